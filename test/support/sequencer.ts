@@ -23,7 +23,7 @@ export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     const rankOf = ({ moduleId, project }: TestSpecification): number =>
-      (project.name === 'pure' ? 2 : 0) + (LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1);
+      (project.name === 'shared' ? 2 : 0) + (LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1);
     return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }

@@ -14,5 +14,5 @@ export function setup({ provide }: TestProject): () => void {
   const scratch = mkdtempSync(join(tmpdir(), 'zablab-tests-'));
   provide('scratch', scratch);
   installWhereAsked([{ tool: findChromium(), packages: ['chromium-headless-shell'] }, ...clientWishes(), redisWish()]);
-  return () => rmSync(scratch, { recursive: true, force: true });
+  return () => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
 }

@@ -14,7 +14,7 @@ export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void):
   if ('found' in tool) {
     // These suites wait in real time for other programs, which may be slow on a busy machine. A failed test is retried once, and the end of the run
     // names it.
-    describe(name, { retry: 1 }, () => body(tool.found));
+    describe(name, { retry: 1, timeout: 120_000 }, () => body(tool.found));
   } else if (isRequired(name)) {
     test(`${name} can be run`, () => {
       throw new Error(`ZABLAB_REQUIRE asks for the suite '${name}', which cannot run here: ${tool.install}`);
