@@ -5,6 +5,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inject } from 'vitest';
 
+/** An empty file beside the built page. Tests clear the page's storage from there. */
+export const BLANK_PAGE = 'blank.html';
+
 /**
  * Resolves to the folder of the built page. Suites run in separate processes: the one that creates the folder builds, and the others wait for its
  * marker file.
@@ -15,6 +18,7 @@ export async function builtPage(): Promise<string> {
   if (claims(`${outDir}.claimed`)) {
     try {
       await buildAsForUsers(outDir);
+      writeFileSync(join(outDir, BLANK_PAGE), '<!doctype html><link rel="icon" href="data:,">');
       writeFileSync(mark, '');
     } catch (error) {
       writeFileSync(mark, String(error));

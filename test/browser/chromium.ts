@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { homedir, platform } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { type Browser, chromium } from 'playwright-core';
+import { type BrowserContext, chromium } from 'playwright-core';
 import type { Environment } from '../support/debian.ts';
 import type { Tool } from '../support/suites.ts';
 
@@ -58,8 +58,24 @@ function newestFirst(entries: readonly string[]): string[] {
   return entries.filter((entry) => /^chromium-\d+$/.test(entry)).toSorted((a, b) => revisionOf(b) - revisionOf(a));
 }
 
-/** Starts the browser. Playwright adds --no-sandbox, which root and most containers need. The browser opens only pages of this project. */
-export function launchBrowser(executablePath: string): Promise<Browser> {
-  const quiet = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update'];
-  return chromium.launch({ executablePath, args: ['--headless=new', ...quiet, '--disable-sync'] });
+/** Playwright adds --no-sandbox, which root and most containers need. The browser opens only pages of this project. */
+const ARGS = [
+  '--headless=new',
+  '--disable-gpu',
+  '--disable-quic',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+];
+
+/** Starts the browser with a profile in this folder. Only a profile on disk keeps the compiled scripts of workers between page loads. */
+export function launchProfile(executablePath: string, folder: string): Promise<BrowserContext> {
+  // Vitest ends a test process with SIGTERM. The browser then ends by itself, because its pipe closes.
+  return chromium.launchPersistentContext(join(folder, 'profile'), {
+    executablePath,
+    args: ARGS,
+    artifactsDir: join(folder, 'artifacts'),
+    handleSIGTERM: false,
+  });
 }

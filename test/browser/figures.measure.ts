@@ -29,7 +29,6 @@ const LOAD = [
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
-  const { open } = bench;
 
   test('time until the first page shows its machines', { timeout: 300_000 }, async () => {
     const visits: { readonly clock: number; readonly processor: number }[] = [];
@@ -55,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('frames a second', { timeout: 300_000 }, async () => {
-    const page = await open('#s=basics/first-steps&seed=1&e=5');
+    const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=5');
     await atEvent(page, 5);
     await dropText(page, LOAD);
     await page.getByRole('button', { name: 'Pause' }).click();

@@ -14,15 +14,16 @@ suite('browser', findChromium(), (chromium) => {
   /** Event in the run of ZOOKEEPER-4643 shortly before the note is lost. */
   const BEFORE_LOSS = 865;
 
-  test('the remote control leads from the question over the broken promise to the answers, and back', async () => {
+  test('a story begins with its question and three answers', async () => {
     const page = await bench.open('#s=bugs/zookeeper-4643');
     await page.getByRole('button', { name: 'Play the story' }).waitFor();
     await page.keyboard.press('f');
     await title(page, 'Can a saved note get lost?').waitFor();
     expect(await page.locator('.hall-words li').count()).toBe(3);
     expect(await complaints(page)).toEqual([]);
-    await bench.browser.contexts()[0]!.close();
+  });
 
+  test('the remote control leads over the broken promise to the answers, and back', async () => {
     const later = await bench.openAt(BEFORE_LOSS, 'bugs/zookeeper-4643');
     await later.keyboard.press('f');
     const next = async (): Promise<void> => {

@@ -12,10 +12,10 @@ const EVENTS = 1_000_000;
 const MEGABYTE = 1_000_000;
 
 suite('browser', findChromium(), (chromium) => {
-  const { open, problems } = workbench(chromium);
+  const { openWindow, problems } = workbench(chromium);
 
   test('a million events: every one can be gone to, nothing freezes, and memory stays below 300 MB', { timeout: 300_000 }, async () => {
-    const page = await open(`#s=basics/first-steps&seed=1&e=${EVENTS}`);
+    const page = await openWindow(`#s=basics/first-steps&seed=1&e=${EVENTS}`);
     const client = await page.context().newCDPSession(page);
     const worker = await attachToWorker(client);
     await page.locator(`.page[data-event="${EVENTS}"]`).waitFor({ timeout: 240_000 });

@@ -158,7 +158,7 @@ suite('browser', findChromium(), (chromium) => {
     ['stage,timeline', ['stage', 'slider'], ['Details', 'Transactions']],
     ['tree,events', ['Details'], ['Transactions']],
   ] as const)('?embed=%s shows that and nothing around it', async ([panels, there, absent]) => {
-    const page = await bench.browser.newPage({ viewport: { width: 1000, height: 520 } });
+    const page = await bench.blank({ viewport: { width: 1000, height: 520 } });
     await page.goto(`${bench.address}?embed=${panels},nonsense#s=basics/first-steps&seed=1&e=650`);
     await atEvent(page, 650);
     await page.getByText('The address asks for nonsense').waitFor();
@@ -177,7 +177,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a frame with all panels has whatever the page can do with a run, and the manual names each panel', async () => {
-    const page = await bench.browser.newPage({ viewport: { width: 900, height: 560 } });
+    const page = await bench.blank({ viewport: { width: 900, height: 560 } });
     await page.goto(`${bench.address}?embed=#s=basics/first-steps&seed=1&e=650`);
     await atEvent(page, 650);
     for (const name of ['Run until', 'Branches']) {

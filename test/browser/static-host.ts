@@ -9,9 +9,9 @@ export interface StaticHost {
   readonly close: () => void;
 }
 
-/** Serves only the files of this folder, on a free port. `path` is where the folder appears; it starts and ends with a slash. */
+/** Serves only the files of this folder, on a free port. Browsers may cache them. `path` is where the folder appears; it starts and ends with a slash. */
 export async function serveFolder(folder: string, path = '/'): Promise<StaticHost> {
-  const files = sirv(folder);
+  const files = sirv(folder, { maxAge: 3600, immutable: true });
   const server = createServer((request, response) => {
     const refuse = (): void => void response.writeHead(404).end();
     const { url = '' } = request;
