@@ -55,6 +55,8 @@ export interface WorldReader {
   readonly lastDurable: (node: number) => Zxid;
   /** Lower one of the epochs in the server's two epoch files; -1 if either is missing. */
   readonly durableEpoch: (node: number) => number;
+  /** Round of the server's current or last election (logicalclock). */
+  readonly electionRound: (node: number) => number;
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Note } from '../../src/actions/note.ts';
 import {
   establish,
   makeNotedRun,
+  readerOf,
   returned,
   say,
   startEnsemble,
@@ -128,6 +129,25 @@ describe('I-LIVE', () => {
     expect(verdictOf(run, 'I-LIVE')).not.toBe('no-leader');
     wait(run, 10_000_000);
     expect(verdictOf(run, 'I-LIVE')).toBe('no-leader');
+  });
+
+  test('no leader is due so soon where the elected one has lost its quorum to a later round [ELEC-18] [ELEC-25]', () => {
+    const late = (rounds: readonly number[]): NotedRun => {
+      const reader = readerOf({ electionRound: (node) => rounds[node] ?? 0 });
+      const run = makeNotedRun({ servers: 4, reader, live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
+      for (const node of [0, 1, 2, 3]) say(run, node, { type: 'node-up' }, { type: 'state', state: 'LOOKING', epoch: 1 });
+      say(run, -1, calm);
+      say(run, 3, { type: 'state', state: 'LEADING', epoch: 1 });
+      say(run, 1, { type: 'state', state: 'FOLLOWING', epoch: 1 });
+      wait(run, 2_000_000);
+      return run;
+    };
+    const outrun = late([2, 1, 2, 1]);
+    expect(verdictOf(outrun, 'I-LIVE')).not.toBe('no-leader');
+    wait(outrun, 10_000_000);
+    expect(verdictOf(outrun, 'I-LIVE')).toBe('no-leader');
+    // Three voters are still in the leader's round, and they are a quorum.
+    expect(verdictOf(late([2, 1, 1, 1]), 'I-LIVE')).toBe('no-leader');
   });
 
   test('no leader is due so soon where old votes may elect a server that has lost by its restart what they say of it [ELEC-17] [DISC-20]', () => {

@@ -36,6 +36,7 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     lastLogged: () => Infinity,
     lastDurable: () => Infinity,
     durableEpoch: () => Infinity,
+    electionRound: () => 0,
     ...options,
   };
 }
