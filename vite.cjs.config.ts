@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { defineConfig, type Plugin } from 'vite';
+import { engineChunk } from './vite.engine.config.ts';
 
 const TYPES = {
   index: 'src/library/simulate-types.d.ts',
@@ -23,7 +24,7 @@ const types: Plugin = {
 // The library for those who `require` it, as Jest does by default.
 export default defineConfig({
   publicDir: false,
-  plugins: [types],
+  plugins: [types, engineChunk()],
   ssr: { noExternal: true, target: 'node' },
   build: {
     ssr: true,

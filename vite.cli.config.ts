@@ -1,9 +1,11 @@
 import { defineConfig } from 'vite';
+import { engineChunk } from './vite.engine.config.ts';
 
 // The `zablab` command as one bundle with all its dependencies, so that it starts fast; beside it `zablab`, `zablab/gateway` and `zablab/node`, for
 // programs.
 export default defineConfig({
   publicDir: false,
+  plugins: [engineChunk()],
   ssr: { noExternal: true, target: 'node' },
   build: {
     ssr: true,
