@@ -9,7 +9,10 @@ export type Deque<T> = { items: T[]; head: number };
 
 const shortMax = 16;
 
-export function makeDeque<T>(items: readonly T[] = []): Deque<T> {
+/** Empty array that V8 already takes for one of objects. A literal `[]` starts as one of integers, and makes every `push` here slower. */
+const NO_ITEMS: readonly never[] = [null as never].slice(1);
+
+export function makeDeque<T>(items: readonly T[] = NO_ITEMS): Deque<T> {
   return { items: items.slice(), head: 0 };
 }
 
@@ -25,6 +28,12 @@ export function push<T>(queue: Deque<T>, item: T): void {
   queue.items.push(item);
 }
 
+/** Replaces the content of the queue. */
+export function refill<T>(queue: Deque<T>, items: readonly T[] = NO_ITEMS): void {
+  queue.items = (items.length === 0 ? NO_ITEMS : items).slice();
+  queue.head = 0;
+}
+
 /** Inserts `item` at the front. Takes time proportional to the queue's length. */
 export function pushFront<T>(queue: Deque<T>, item: T): void {
   compact(queue);
@@ -33,12 +42,14 @@ export function pushFront<T>(queue: Deque<T>, item: T): void {
 
 /** Removes and returns the first item. Throws Bug on an empty queue. */
 export function shift<T>(queue: Deque<T>): T {
+  if (queue.items.length > shortMax) return shiftLong(queue);
+  const first = queue.items.shift();
+  assert(first !== undefined, 'shift of an empty queue');
+  return first;
+}
+
+function shiftLong<T>(queue: Deque<T>): T {
   const { items } = queue;
-  if (items.length <= shortMax) {
-    const first = items.shift();
-    assert(first !== undefined, 'shift of an empty queue');
-    return first;
-  }
   const first = at(queue, 0);
   queue.head++;
   if (items.length - queue.head <= shortMax || 2 * queue.head >= items.length) compact(queue);
@@ -58,6 +69,6 @@ function compact(queue: Deque<unknown>): void {
   if (head === 0) return;
   const length = items.length - head;
   for (let i = 0; i < length; i++) items[i] = items[head + i];
-  items.length = length;
+  while (items.length > length) items.pop();
   queue.head = 0;
 }

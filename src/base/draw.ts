@@ -46,12 +46,17 @@ export function draw(key: DrawKey, stream: Stream, counter: number): number {
 }
 
 /**
- * Integer in 0..n-1, for 1 <= n <= 2^32: the upper word of the 64-bit product draw * n. The bias is at most n / 2^32 of a value's share. The product
- * is computed in two halves, because the whole would exceed an exact double.
+ * Integer in 0..n-1, for 1 <= n <= 2^32: the upper word of the 64-bit product draw * n. The bias is at most n / 2^32 of a value's share.
  */
 export function drawBelow(key: DrawKey, stream: Stream, counter: number, n: number): number {
-  assert(Number.isInteger(n) && n >= 1 && n <= 0x1_0000_0000, 'drawBelow takes an integer n, 1 <= n <= 2^32');
   const bits = draw(key, stream, counter);
+  // With an n of 21 bits at most, the product is an exact double.
+  return n > 0 && (n & 0x1f_ffff) === n ? ((bits * n) / 0x1_0000_0000) | 0 : upperWord(bits, n);
+}
+
+/** Upper word of a product that may exceed an exact double. It is computed in two halves. */
+function upperWord(bits: number, n: number): number {
+  assert(Number.isInteger(n) && n >= 1 && n <= 0x1_0000_0000, 'drawBelow takes an integer n, 1 <= n <= 2^32');
   const carry = Math.floor(((bits & 0xffff) * n) / 0x1_0000);
   return Math.floor(((bits >>> 16) * n + carry) / 0x1_0000);
 }

@@ -45,10 +45,13 @@ export function copySlotHeap(heap: SlotHeap): SlotHeap {
 
 /** Sets the due time of `slot`: a safe integer, or Infinity to remove the slot from the queue. */
 export function setTime(heap: SlotHeap, slot: number, time: number): void {
+  if (heap.times[slot] !== time) changeTime(heap, slot, time);
+}
+
+function changeTime(heap: SlotHeap, slot: number, time: number): void {
   assert(Number.isSafeInteger(time) || time === Infinity, () => `${time} is not a time`);
   assert(slot >= 0 && (slot | 0) === slot, () => `${slot} is not a slot`);
   if (slot >= heap.capacity) grow(heap, slot);
-  if (heap.times[slot] === time) return;
   heap.times[slot] = time;
   replay(heap, slot);
 }

@@ -3,7 +3,7 @@
  * difference from an image is stored.
  */
 import type { Lanes } from './hash.ts';
-import type { Parts } from './parts.ts';
+import { disown, type Parts } from './parts.ts';
 
 /** Complete, immutable copy of the parts. `hashes` belong to the caller and may differ from the parts' own hashes. */
 export interface PartsImage {
@@ -26,7 +26,7 @@ type HashOf = (parts: Parts, slot: number) => Lanes | null;
 
 /** Takes an image of the parts. From then on every part is copied before a write. */
 export function imageOf(parts: Parts, hashOf: HashOf): PartsImage {
-  parts.owned.fill(0);
+  disown(parts);
   parts.kindsShared = true;
   parts.hashes = null;
   const { values, kinds, free } = parts;
@@ -39,7 +39,7 @@ export function load(parts: Parts, { values, kinds, free }: PartsImage): void {
   parts.kinds = kinds;
   parts.kindsShared = true;
   parts.hashes = null;
-  parts.owned.fill(0);
+  disown(parts);
   parts.free = free.slice();
 }
 

@@ -55,6 +55,8 @@ export interface Parts {
   kindsShared: boolean;
   /** Bit set of slots that only this world holds and may write to, sixteen slots to a number. */
   owned: number[];
+  /** Whether a write needs bookkeeping: false until a part is first shared or hashed. Most runs never fork. */
+  isTracked: boolean;
   /** Cached hash of each part, null if outdated. The whole array is null until the first request. */
   hashes: (Lanes | null)[] | null;
   /** Released slots in descending order. The lowest is reused first, so that slots depend little on history. */
@@ -78,7 +80,7 @@ export function makePartKind<T>(name: string, options: PartKindOptions<T> = {}):
 }
 
 export function makeParts(guard = false): Parts {
-  return { values: [], kinds: [], kindsShared: false, owned: [], hashes: null, free: [], guard };
+  return { values: [], kinds: [], kindsShared: false, owned: [], isTracked: false, hashes: null, free: [], guard };
 }
 
 /** Stores a new part in the lowest free slot. */
@@ -120,9 +122,13 @@ export function peek<T>(parts: Parts, ref: Ref<T>): Readonly<T> {
 
 /** Returns the part for writing. Copies it first if another world shares it. */
 export function own<T>(parts: Parts, ref: Ref<T>): T {
+  if (parts.isTracked) trackWrite(parts, ref);
+  return parts.values[ref] as T;
+}
+
+function trackWrite(parts: Parts, ref: Ref<unknown>): void {
   if (((parts.owned[ref >> 4] ?? 0) & (1 << (ref & 15))) === 0) takeOver(parts, ref);
   else if (parts.hashes !== null) parts.hashes[ref] = null;
-  return parts.values[ref] as T;
 }
 
 function takeOver<T>(parts: Parts, ref: Ref<T>): void {
@@ -141,13 +147,14 @@ export function replace<T>(parts: Parts, ref: Ref<T>, value: T): void {
 /** Second world with the same parts. From then on each world copies a part before it writes to it. */
 export function forkParts(parts: Parts): Parts {
   if (parts.guard) seal(parts);
-  else parts.owned.fill(0);
+  else disown(parts);
   parts.kindsShared = true;
   return {
     values: parts.values.slice(),
     kinds: parts.kinds,
     kindsShared: true,
     owned: parts.owned.slice(),
+    isTracked: true,
     hashes: parts.hashes === null ? null : parts.hashes.slice(),
     free: parts.free.slice(),
     guard: parts.guard,
@@ -159,7 +166,13 @@ export function seal(parts: Parts): void {
   for (let slot = 0; slot < parts.values.length; slot++) {
     if (((parts.owned[slot >> 4] ?? 0) & (1 << (slot & 15))) !== 0) freezeDeep(parts.values[slot]);
   }
+  disown(parts);
+}
+
+/** Marks every part as shared. */
+export function disown(parts: Parts): void {
   parts.owned.fill(0);
+  parts.isTracked = true;
 }
 
 /** Slots whose parts differ between two forks of one world, in ascending order. */
@@ -173,6 +186,7 @@ export function diffParts(before: Parts, after: Parts): number[] {
 /** Adds the hash of every part to `into`. Each hash stays cached until the part is owned again. */
 export function hashParts(parts: Parts, into: Lanes): void {
   const { values, kinds } = parts;
+  parts.isTracked = true;
   parts.hashes ??= values.map(() => null);
   for (let slot = 0; slot < values.length; slot++) {
     const kind = kinds[slot];

@@ -110,7 +110,7 @@ export function runDisk(world: World, slot: Ref<DiskPart>, id = -1): void {
     const sync = disk.pending[i];
     if (sync !== undefined && (sync.thread === id || (id === -1 && sync.at < (disk.pending[first]?.at ?? 0)))) first = i;
   }
-  const [done] = disk.pending.splice(first, 1);
+  const done = first === 0 ? disk.pending.shift() : disk.pending.splice(first, 1)[0];
   if (done === undefined) return;
   const { record } = world;
   record.cause = done.cause;

@@ -5,7 +5,7 @@
  * partition are silent: the other side gives up after retransmitting in vain, or by keepalive. A broken connection loses a suffix in each direction,
  * and each side notices at its own time.
  */
-import { at, lengthOf } from '../base/deque.ts';
+import { at, lengthOf, refill } from '../base/deque.ts';
 import { setTime } from '../base/heap.ts';
 import { own, peek, release, type Ref } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';
@@ -54,8 +54,7 @@ function keepArrivals(flow: Flow, arrives: (entry: InFlight, i: number) => boole
     if (!arrives(entry, i)) break;
     arriving.push(entry);
   }
-  flow.queue.items = arriving;
-  flow.queue.head = 0;
+  refill(flow.queue, arriving);
 }
 
 /** Closes the socket of a process. Everything it sent still arrives, then the end of the stream. Its own reader gets 'local'. */
@@ -87,8 +86,7 @@ function closeSide(world: World, link: LinkPart, side: Side, state: 'closed' | '
   const first = lengthOf(inward.queue) === 0 ? null : at(inward.queue, 0);
   end.state = state;
   end.giveUpAt = Infinity;
-  inward.queue.items = [];
-  inward.queue.head = 0;
+  refill(inward.queue);
   if (isKnown && outward.end === null) {
     const held = !arrivesOn(world, link, side);
     const when = Math.max(outward.lastAt, lastArrival(outward), world.now + reliableDelayOf(world, link, side, END_DRAW));
@@ -132,8 +130,7 @@ export function endSideAfterPowerLoss(world: World, slot: Ref<LinkPart>, side: S
     const entry = at(inward.queue, i);
     if (entry.at > world.now) unanswered.push({ ...entry, at: Infinity, held: entry.held ?? 'partition' });
   }
-  inward.queue.items = unanswered;
-  inward.queue.head = 0;
+  refill(inward.queue, unanswered);
   wakeWriters(world, link, other);
   armGiveUp(world, link, other, unanswered.length > 0);
   discardIfOver(world, slot);
@@ -145,8 +142,7 @@ function dialAgain(world: World, slot: Ref<LinkPart>, link: LinkPart): void {
   link.answer = null;
   link.ends[1].state = 'gone';
   for (const flow of link.flows) {
-    flow.queue.items = [];
-    flow.queue.head = 0;
+    refill(flow.queue);
     flow.end = null;
   }
   for (const end of link.ends) {

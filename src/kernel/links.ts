@@ -2,12 +2,23 @@
 import { at, lengthOf } from '../base/deque.ts';
 import { peek, type Ref } from '../base/parts.ts';
 import type { LinkId } from '../base/step.ts';
-import type { InFlight, LinkPart, Side } from './network-state.ts';
+import { LINK, type InFlight, type LinkPart, type Side } from './network-state.ts';
+import { hintAt, makeHints } from './slot-hints.ts';
 import type { World } from './world.ts';
+
+const hints = makeHints();
 
 /** Slot of the link; -1 after its end. Ids are never reused, so the id of an ended connection is safe to look up. */
 export function linkSlot(world: World, id: LinkId): Ref<LinkPart> {
-  return peek(world.parts, world.links).slots.get(id) ?? -1;
+  const hint: Ref<LinkPart> = hints[hintAt(id)] ?? 0;
+  return world.parts.kinds[hint] === LINK && peek(world.parts, hint).id === id ? hint : lookUpLink(world, id);
+}
+
+function lookUpLink(world: World, id: LinkId): Ref<LinkPart> {
+  const slot = peek(world.parts, world.links).slots.get(id);
+  if (slot === undefined) return -1;
+  hints[hintAt(id)] = slot;
+  return slot;
 }
 
 export function linkOf(world: World, id: LinkId): Readonly<LinkPart> | null {
@@ -17,9 +28,9 @@ export function linkOf(world: World, id: LinkId): Readonly<LinkPart> | null {
 
 /** Side whose socket this node's process holds; -1 for none. */
 export function sideAt(link: Readonly<LinkPart>, node: number): Side | -1 {
-  if (link.ends[0].node === node && link.ends[0].state === 'open') return 0;
-  if (link.ends[1].node === node && link.ends[1].state === 'open') return 1;
-  return -1;
+  const side = link.ends[0].node === node ? 0 : 1;
+  const end = link.ends[side];
+  return end.node === node && end.state === 'open' ? side : -1;
 }
 
 /** First packet that a read on this side will return, whether or not it has arrived. */

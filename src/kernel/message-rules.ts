@@ -15,7 +15,10 @@ export function matches(match: MessageMatch, from: number, to: number, port: str
 
 /** First rule that applies to this packet, with its counter advanced. */
 export function ruleFor(world: World, from: number, to: number, port: string, packet: Item): MessageRule | null {
-  if (peek(world.parts, world.network).rules.length === 0) return null;
+  return peek(world.parts, world.network).rules.length === 0 ? null : takeRule(world, from, to, port, packet);
+}
+
+function takeRule(world: World, from: number, to: number, port: string, packet: Item): MessageRule | null {
   const network = own(world.parts, world.network);
   for (let i = 0; i < network.rules.length; i++) {
     const rule = network.rules[i];

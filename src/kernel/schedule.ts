@@ -7,20 +7,19 @@ import { worldTimeOf } from './clock.ts';
 import type { DiskPart } from './disk-state.ts';
 import { answeredAt, headOf, linkOf, sideAt } from './links.ts';
 import type { LinkPart } from './network-state.ts';
-import type { Stall } from './node-state.ts';
+import type { NodePart, Stall } from './node-state.ts';
 import { nodeOf } from './nodes.ts';
 import type { ThreadPart } from './thread-state.ts';
-import type { World } from './world.ts';
+import type { NodeHandle, World } from './world.ts';
 
 /** Earliest time of the thread's next event; Infinity while its precondition has not occurred. */
-export function availableAt(world: World, thread: Readonly<ThreadPart>): number {
-  if (thread.syncing || thread.writing !== -1) return Infinity;
-  const { paused, stalls, clock } = peek(world.parts, nodeOf(world, thread.node).part);
-  if (paused) return Infinity;
-  const { todo, readyAt } = thread;
-  const from = stalls.length === 0 ? readyAt : Math.max(readyAt, stalledUntil(stalls, thread));
-  if (todo.length > 0) return from;
-  const time = Math.min(eventAt(world, thread), worldTimeOf(clock, thread.waitsUntil));
+function availableAt(world: World, thread: Readonly<ThreadPart>, { paused, stalls, clock }: Readonly<NodePart>): number {
+  if (paused || thread.syncing || thread.writing !== -1) return Infinity;
+  const from = stalls.length === 0 ? thread.readyAt : Math.max(thread.readyAt, stalledUntil(stalls, thread));
+  if (thread.todo.length > 0) return from;
+  const event = eventAt(world, thread);
+  const deadline = clock === null ? thread.waitsUntil : worldTimeOf(clock, thread.waitsUntil);
+  const time = event < deadline ? event : deadline;
   return time < from ? from : time;
 }
 
@@ -37,14 +36,12 @@ export function stalledUntil(stalls: readonly Stall[], { kind, key, id }: Readon
 /** Time at which the awaited input arrives, ignoring the deadline. */
 export function eventAt(world: World, thread: Readonly<ThreadPart>): number {
   if (thread.answer !== null) return thread.answer.at;
-  const { waitsFor, blockedOn } = thread;
-  if (waitsFor === 'queue') {
-    const { items, head } = thread.mailbox;
-    return items[head]?.at ?? Infinity;
-  }
-  if (waitsFor === 'read') return readableAt(world, thread.reading, thread.node);
-  if (waitsFor === 'connect') return answeredAt(world, thread.connecting);
-  return blockedOn !== null && blockedOn.on === 'accept' ? acceptableAt(world, thread.node, blockedOn.port) : Infinity;
+  if (thread.waitsFor === 'queue') return firstAt(thread.mailbox);
+  return thread.waitsFor === 'read' ? readableAt(world, thread.reading, thread.node) : connectionAt(world, thread);
+}
+
+function firstAt({ items, head }: ThreadPart['mailbox']): number {
+  return head < items.length ? (items[head]?.at ?? Infinity) : Infinity;
 }
 
 function readableAt(world: World, id: LinkId, node: number): number {
@@ -52,9 +49,14 @@ function readableAt(world: World, id: LinkId, node: number): number {
   const side = link === null ? -1 : sideAt(link, node);
   if (link === null || side === -1) return 0; // closed long ago: the read ends at once
   const { queue, end } = link.flows[side === 0 ? 1 : 0];
-  const first = queue.items[queue.head];
-  if (first === undefined) return end === null ? Infinity : end.at;
-  return first.at;
+  if (queue.head < queue.items.length) return queue.items[queue.head]?.at ?? Infinity;
+  return end === null ? Infinity : end.at;
+}
+
+/** Time at which the thread gets the connection that it dials or accepts; Infinity if it does neither. */
+function connectionAt(world: World, { waitsFor, blockedOn, connecting, node }: Readonly<ThreadPart>): number {
+  if (waitsFor === 'connect') return answeredAt(world, connecting);
+  return waitsFor === 'accept' && blockedOn?.on === 'accept' ? acceptableAt(world, node, blockedOn.port) : Infinity;
 }
 
 function acceptableAt(world: World, node: number, port: string): number {
@@ -68,29 +70,27 @@ export function scheduleNode(world: World, index: number): void {
 
 /** Reschedules one thread. */
 export function scheduleThread(world: World, slot: Ref<ThreadPart>): void {
-  const isCoarse = world.config.mode === 'coarse';
-  if (world.choosing && !isCoarse) return;
+  if (world.choosing && !world.isCoarse) return;
   const thread = peek(world.parts, slot);
-  const available = availableAt(world, thread);
-  if (isCoarse) {
+  const handle = nodeOf(world, thread.node);
+  const available = availableAt(world, thread, peek(world.parts, handle.part));
+  if (world.isCoarse) {
     if (available > world.now || (world.choosing && waitsForOthers(thread))) {
       if (world.isHot[slot] === 1) leaveQueue(world, slot);
       setTime(world.heap, slot, available);
-    } else if (world.isHot[slot] !== 1) {
-      while (world.isHot.length <= slot) world.isHot.push(0);
-      world.isHot[slot] = 1;
-      world.hot.push(slot);
-      setTime(world.heap, slot, Infinity);
-    }
-    return;
+    } else if (world.isHot[slot] !== 1) joinQueue(world, slot);
+  } else {
+    // A second call never postpones the event, so a stream of new items cannot starve the thread.
+    const due = available === Infinity ? available : available + serviceTime(world, handle, thread, available);
+    setTime(world.heap, slot, due > world.now ? due : world.now);
   }
-  if (available === Infinity) {
-    setTime(world.heap, slot, Infinity);
-    return;
-  }
-  // A second call never postpones the event, so a stream of new items cannot starve the thread.
-  const due = available + serviceTime(world, thread, available);
-  setTime(world.heap, slot, due > world.now ? due : world.now);
+}
+
+function joinQueue(world: World, slot: number): void {
+  while (world.isHot.length <= slot) world.isHot.push(0);
+  world.isHot[slot] = 1;
+  world.hot.push(slot);
+  setTime(world.heap, slot, Infinity);
 }
 
 /**
@@ -111,8 +111,8 @@ export function leaveQueue(world: World, slot: number): void {
  * Time that the thread needs before its next event. Drawn by the event's zxid, or by the millisecond in which it is due. An additional event
  * elsewhere therefore changes no other draw.
  */
-function serviceTime(world: World, thread: Readonly<ThreadPart>, available: number): number {
-  const times = nodeOf(world, thread.node).program.serviceTimes(thread.kind);
+function serviceTime(world: World, { program }: NodeHandle, thread: Readonly<ThreadPart>, available: number): number {
+  const times = program.serviceTimes(thread.kind);
   if (times.length === 0) return 0;
   const { todo } = thread;
   const zxid = (todo.length > 0 ? itemOfEffect(todo[todo.length - 1]) : awaitedItem(world, thread))?.zxid ?? -1;

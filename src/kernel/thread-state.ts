@@ -62,15 +62,20 @@ export interface ThreadPart extends ThreadControl {
  */
 export function adoptBlock(thread: ThreadPart): void {
   const block = thread.blockedOn;
-  thread.waitsFor = block === null ? 'queue' : block.on;
-  thread.waitsUntil = deadlineOf(block);
-  thread.reading = block !== null && block.on === 'read' ? block.link : -1;
-}
-
-function deadlineOf(block: Block | null): number {
-  if (block === null || block.on === 'accept') return Infinity;
-  if (block.on === 'sleep') return block.until;
-  return block.deadline ?? Infinity;
+  thread.reading = -1;
+  if (block === null) {
+    thread.waitsFor = 'queue';
+    thread.waitsUntil = Infinity;
+    return;
+  }
+  // Each branch sees few shapes of blocks, so only the read of `on` is slow.
+  const { on } = block;
+  thread.waitsFor = on;
+  if (on === 'read') {
+    thread.reading = block.link;
+    thread.waitsUntil = block.deadline ?? Infinity;
+  } else if (on === 'sleep') thread.waitsUntil = block.until;
+  else thread.waitsUntil = on === 'accept' ? Infinity : (block.deadline ?? Infinity);
 }
 
 function copyThread(part: ThreadPart): ThreadPart {

@@ -12,14 +12,9 @@ export function rollEvent(hash: Lanes, record: EventRecord): void {
   const { at, node, slot, cause, thread, input, effect } = record;
   const who = Math.imul(node + 2, 0x9e3779b1) ^ Math.imul(slot + 2, 0x85ebca6b);
   mix(hash.lo ^ at ^ who, hash.hi ^ highLane(at) ^ Math.imul(cause + 1, 0xc2b2ae35));
-  let lo = (mixed[0] ?? 0) ^ threadCode(thread);
-  let hi = mixed[1] ?? 0;
-  if (input !== null) {
-    const subject = (input as HostFields).packet ?? input;
-    lo ^= codeOf(input.type) ^ operandOfInput(input) ^ numberCode(subject.zxid ?? -1);
-  }
-  if (effect !== null) hi ^= codeOfEffect(effect);
-  mix(lo, hi);
+  const lo = (mixed[0] ?? 0) ^ threadCode(thread);
+  const hi = mixed[1] ?? 0;
+  mix(input === null ? lo : lo ^ codeOfInput(input), effect === null ? hi : hi ^ codeOfEffect(effect));
   hash.lo = mixed[0] ?? 0;
   hash.hi = mixed[1] ?? 0;
 }
@@ -30,6 +25,16 @@ interface HostFields extends Item {
   readonly packet?: Item;
   readonly how?: string;
   readonly error?: string;
+}
+
+function codeOfInput(input: HostFields): number {
+  const { type, link, packet } = input;
+  const code = link === undefined ? 0 : Math.imul(link, 0x2545f491);
+  if (type === 'packet' && packet !== undefined) return code ^ PACKET ^ codeOfItem(packet);
+  const { how, error } = input;
+  const subject = packet === undefined ? numberCode(input.zxid ?? -1) : codeOfItem(packet);
+  const outcome = (how === undefined ? 0 : Math.imul(codeOf(how), 3)) ^ (error === undefined ? 0 : Math.imul(codeOf(error), 7));
+  return code ^ codeOf(type) ^ subject ^ outcome;
 }
 
 function codeOfEffect(effect: Effect): number {
@@ -94,14 +99,6 @@ function operandOf(effect: Simple): number {
   }
 }
 
-function operandOfInput({ link, packet, how, error }: HostFields): number {
-  let code = link === undefined ? 0 : Math.imul(link, 0x2545f491);
-  if (packet !== undefined) code ^= Math.imul(codeOf(packet.type), 5);
-  if (how !== undefined) code ^= Math.imul(codeOf(how), 3);
-  if (error !== undefined) code ^= Math.imul(codeOf(error), 7);
-  return code;
-}
-
 function threadCode(id: number): number {
   return Math.imul(id, 0x9e3779b1) ^ Math.imul(highLane(id), 0x85ebca6b);
 }
@@ -110,14 +107,20 @@ function numberCode(n: number): number {
   return Math.imul(n, 0x27d4eb2f) ^ Math.imul(highLane(n), 0x165667b1);
 }
 
-/** Cache of the names' codes; emptied when full. */
-const codes = new Map<string, number>();
+/** Cache of recent names and their codes. A name's place depends on its length and three of its characters, which is faster than a Map. */
+const PLACES = 1024;
+const names: (string | null)[] = Array.from({ length: PLACES }, () => null);
+const codes = new Int32Array(PLACES);
 
-function codeOf(text: string): number {
-  const known = codes.get(text);
-  if (known !== undefined) return known;
-  const code = hashString(text) | 0;
-  if (codes.size >= 10_000) codes.clear();
-  codes.set(text, code);
-  return code;
+function codeOf(name: string): number {
+  const { length } = name;
+  const place =
+    length === 0 ? 0 : (length * 131 + name.charCodeAt(0) * 29 + name.charCodeAt(length >> 1) * 7 + name.charCodeAt(length - 1)) % PLACES;
+  if (names[place] !== name) {
+    names[place] = name;
+    codes[place] = hashString(name);
+  }
+  return codes[place] ?? 0;
 }
+
+const PACKET = codeOf('packet');

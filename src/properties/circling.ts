@@ -84,6 +84,11 @@ export function copyCircling({ ballots, spell }: Circling): Circling {
   return { ballots: ballots.slice(), spell: spell === null ? null : { ...spell } };
 }
 
+/** Whether the detector must see the event. */
+export function mayCircle({ spell }: Circling, { thread }: World['record']): boolean {
+  return spell !== null || thread === LOOK_FOR_LEADER;
+}
+
 /** Learns from the event that has just happened. Reports a circle once, and again after as many further returns. */
 export function observeCircling(circling: Circling, ensemble: Ensemble): Circle | null {
   const { record } = ensemble.world;

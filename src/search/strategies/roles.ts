@@ -1,9 +1,9 @@
 /** Finds the current leader and the state of servers, for strategies that choose their targets. */
 import { lengthOf } from '../../base/deque.ts';
 import { peek } from '../../base/parts.ts';
-import { kindOf } from '../../base/step.ts';
+import { threadId } from '../../base/step.ts';
 import { clientRefAt, serverRefsAt } from '../../ensemble/memory.ts';
-import { nodeOf } from '../../kernel/nodes.ts';
+import { nodeOf, threadRef } from '../../kernel/nodes.ts';
 import type { World } from '../../kernel/world.ts';
 import { QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 
@@ -73,9 +73,7 @@ function isBroughtUpToDate(world: World, node: number): boolean {
  * predecessor.
  */
 function peerOf(world: World, node: number) {
-  const { threads } = peek(world.parts, nodeOf(world, node).part);
-  for (const id of threads.keys()) if (kindOf(id) === QUORUM_PEER) return peek(world.parts, serverRefsAt(world, node).peer);
-  return null;
+  return threadRef(world, node, threadId(QUORUM_PEER, 0)) === null ? null : peek(world.parts, serverRefsAt(world, node).peer);
 }
 
 /** Whether every running client has a session and no call without a reply. */

@@ -1,6 +1,6 @@
 /** Entry point of the replication layer: passes an input to the code of its thread. All thread kinds below 32 belong to this layer. */
 import { Bug } from '../../base/assert.ts';
-import { kindOf, type Item } from '../../base/step.ts';
+import type { Item } from '../../base/step.ts';
 import { stepConnector } from './connector.ts';
 import type { ZabContext } from './context.ts';
 import { stepLearnerCnxAcceptor } from './learner-cnx-acceptor.ts';
@@ -18,7 +18,7 @@ import { stepSync } from './sync-request-processor.ts';
 import * as kinds from './thread-kinds.ts';
 
 export function stepZab(ctx: ZabContext, input: Item): void {
-  const kind = kindOf(ctx.thread.id);
+  const { kind } = ctx.thread;
   switch (kind) {
     case kinds.QUORUM_PEER:
       return stepQuorumPeer(ctx, input);
