@@ -3,7 +3,7 @@
  * difference from an image is stored.
  */
 import type { Lanes } from './hash.ts';
-import { disown, type Parts } from './parts.ts';
+import { disown, ownedSlots, type Parts } from './parts.ts';
 
 /** Complete, immutable copy of the parts. `hashes` belong to the caller and may differ from the parts' own hashes. */
 export interface PartsImage {
@@ -84,13 +84,4 @@ export function changed(image: PartsImage, changes: readonly PartsChange[]): Par
     if (change.kinds !== null) ({ kinds, free } = { kinds: change.kinds, free: change.free });
   }
   return { values, hashes, kinds, free };
-}
-
-/** Lists the owned slots. Only they can differ from the image, because every write owns its slot first. */
-function ownedSlots({ owned }: Parts): number[] {
-  const slots: number[] = [];
-  for (let word = 0; word < owned.length; word++) {
-    for (let bits = owned[word] ?? 0; bits !== 0; bits &= bits - 1) slots.push((word << 4) + 31 - Math.clz32(bits & -bits));
-  }
-  return slots;
 }

@@ -163,10 +163,17 @@ export function forkParts(parts: Parts): Parts {
 
 /** Gives up ownership of every part, so that each is copied before its next write. With `guard` this happens at every event. */
 export function seal(parts: Parts): void {
-  for (let slot = 0; slot < parts.values.length; slot++) {
-    if (((parts.owned[slot >> 4] ?? 0) & (1 << (slot & 15))) !== 0) freezeDeep(parts.values[slot]);
-  }
+  for (const slot of ownedSlots(parts)) freezeDeep(parts.values[slot]);
   disown(parts);
+}
+
+/** Lists the owned slots in ascending order. Only they can have changed since the last fork, because every write owns its slot first. */
+export function ownedSlots({ owned }: Parts): number[] {
+  const slots: number[] = [];
+  for (let word = 0; word < owned.length; word++) {
+    for (let bits = owned[word] ?? 0; bits !== 0; bits &= bits - 1) slots.push((word << 4) + 31 - Math.clz32(bits & -bits));
+  }
+  return slots;
 }
 
 /** Marks every part as shared. */

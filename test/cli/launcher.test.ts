@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parseSync } from 'oxc-parser';
 import { build } from 'vite';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { exports, files, main, types, typesVersions, version } from '../../package.json';
@@ -27,6 +28,22 @@ describe('a published package', () => {
 
   test('runs from its bundle alone, without node_modules', () => {
     expect(zablab(folder, '--version')).toMatchObject({ status: 0, stdout: `${version}\n`, stderr: '' });
+  });
+
+  test('has the whole engine inside one function, and does not load it for the help', () => {
+    const bundle = join(folder, 'dist', 'cli');
+    const [engine = '', ...others] = readdirSync(bundle).filter((name) => name.startsWith('engine-'));
+    const code = readFileSync(join(bundle, engine), 'utf8');
+    expect(others).toEqual([]);
+    expect(parseSync(engine, code).program.body.flatMap(({ type }) => (type === 'ImportDeclaration' ? [] : [type]))).toEqual([
+      'VariableDeclaration',
+      'ExportNamedDeclaration',
+    ]);
+    for (const name of ['own', 'runThread', 'stepZab', 'stepServer', 'observeEvent']) expect(code).toMatch(RegExp(`function ${name}\\b`));
+
+    const without = newFolder();
+    cpSync(folder, without, { recursive: true, filter: (path) => !path.endsWith(engine) });
+    expect(zablab(without, '--help')).toMatchObject({ status: 0, stderr: '' });
   });
 
   // The package imports itself by its own name, as its users do.

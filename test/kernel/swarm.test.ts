@@ -7,15 +7,16 @@ import { setDiskFaults } from '../../src/kernel/disk.ts';
 import { HEALTHY } from '../../src/kernel/disk-state.ts';
 import { addRule } from '../../src/kernel/message-rules.ts';
 import { breakBetween, healAll, livingLinks, partition, setBlocked } from '../../src/kernel/network-faults.ts';
-import { boot, kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
+import type { LinkEnd } from '../../src/kernel/network-state.ts';
+import { boot, isUp, kill, powerLoss, setPaused } from '../../src/kernel/node.ts';
+import { threadRef } from '../../src/kernel/nodes.ts';
 import { nextTime } from '../../src/kernel/run.ts';
 import { stateKey } from '../support/state-key.ts';
 import { interruptThread } from '../../src/kernel/thread.ts';
 import { THREAD, type ThreadPart } from '../../src/kernel/thread-state.ts';
 import { forkWorld, type Mode, type World } from '../../src/kernel/world.ts';
 import { act, idOf, makeLab, play, type LabContext, type LabInput, type Threads } from '../support/kernel-world.ts';
-import { choices } from '../support/choices.ts';
-import { nextChoice } from '../support/choices.ts';
+import { choices, nextChoice } from '../support/choices.ts';
 
 const NODES = ['A', 'B', 'C', 'D'];
 
@@ -140,31 +141,33 @@ function disturb(world: World, below: (n: number) => number): void {
 
 /** Checks invariants that hold in any world between two events. */
 function examine(world: World): void {
+  expect([...wrongThreads(world), ...wrongLinks(world)]).toEqual([]);
+}
+
+/** Describes each thread that its node lists wrongly, or that `threadRef` does not find. */
+function wrongThreads(world: World): string[] {
   const { parts } = world;
-  const threads = new Set<number>();
-  for (const node of world.nodes) {
-    const { threads: own, power } = peek(parts, node.part);
-    if (power !== 'up') expect(own.size).toBe(0);
-    for (const [id, slot] of own) {
-      expect(parts.kinds[slot]).toBe(THREAD);
+  const wrong: string[] = [];
+  const listed = new Set<number>();
+  for (const { part, index, name } of world.nodes) {
+    const { threads, power } = peek(parts, part);
+    if (power !== 'up' && threads.size > 0) wrong.push(`${name} is ${power} and has threads`);
+    for (const [id, slot] of threads) {
       const thread = peek<ThreadPart>(parts, slot);
-      expect([thread.id, thread.node]).toEqual([id, node.index]);
-      threads.add(slot);
+      if (parts.kinds[slot] !== THREAD || thread.id !== id || thread.node !== index)
+        wrong.push(`thread ${id} of ${name} is not in its slot`);
+      if (threadRef(world, index, id) !== slot) wrong.push(`thread ${id} of ${name} is not found`);
+      listed.add(slot);
     }
   }
-  expect(parts.kinds.filter((kind) => kind === THREAD)).toHaveLength(threads.size);
-  for (const link of livingLinks(world)) {
-    for (const side of [0, 1] as const) {
-      const end = link.ends[side];
-      const { power } = peek(parts, world.nodes[end.node]!.part);
-      if (end.state === 'open') expect(power).toBe('up');
-      if (end.giveUpAt !== Infinity) expect([end.state, end.reset], JSON.stringify(link)).toEqual(['open', null]);
-    }
-    expect(
-      link.ends.some((end) => end.state === 'open'),
-      JSON.stringify(link),
-    ).toBe(true);
-  }
+  return parts.kinds.filter((kind) => kind === THREAD).length === listed.size ? wrong : [...wrong, 'a thread has no node'];
+}
+
+/** Returns the links that no process holds, that a dead one holds, or whose ended side still waits to give up. */
+function wrongLinks(world: World): unknown[] {
+  const isRight = ({ node, state, giveUpAt, reset }: LinkEnd): boolean =>
+    (state !== 'open' || isUp(world, node)) && (giveUpAt === Infinity || (state === 'open' && reset === null));
+  return livingLinks(world).filter(({ ends }) => !ends.every(isRight) || !ends.some(({ state }) => state === 'open'));
 }
 
 function story(
@@ -219,10 +222,8 @@ test.for(['fine', 'coarse'] as const)('under any faults a connection is a prefix
   let connections = 0;
   for (const seed of SEEDS) {
     const { heard } = story(seed, mode, seed % 4 === 0);
-    for (const numbers of heard.values()) {
-      expect(numbers).toEqual(numbers.map((_, i) => i + 1));
-      longest = Math.max(longest, numbers.length);
-    }
+    expect([...heard].filter(([, numbers]) => numbers.some((n, i) => n !== i + 1))).toEqual([]);
+    for (const numbers of heard.values()) longest = Math.max(longest, numbers.length);
     connections += heard.size;
   }
   expect(longest).toBeGreaterThan(20);
