@@ -6,7 +6,7 @@ import { allot, own, peek, release, type Ref } from '../base/parts.ts';
 import type { Item, ThreadId } from '../base/step.ts';
 import { abandon } from './link-dial.ts';
 import { linkSlot, sideAt } from './links.ts';
-import { SEVERAL } from './node-state.ts';
+import { SEVERAL, type NodePart } from './node-state.ts';
 import { nodeOf, threadRef } from './nodes.ts';
 import { leaveQueue, scheduleThread } from './schedule.ts';
 import { makeThread, THREAD, type WaitEnd, type ThreadPart } from './thread-state.ts';
@@ -70,7 +70,18 @@ export function registerSleeper(world: World, slot: Ref<ThreadPart>, { node, blo
   const known = peek(world.parts, part).sleepers.get(condition);
   if (known === slot || known === SEVERAL) return;
   const isShared = known !== undefined && isOf(world, known, node) && sleepsOn(peek(world.parts, known), condition);
-  own(world.parts, part).sleepers.set(condition, isShared ? SEVERAL : slot);
+  const { threads, sleepers } = own(world.parts, part);
+  if (sleepers.size > 2 * threads.size + 32) forgetSleepers(world, threads, sleepers);
+  sleepers.set(condition, isShared ? SEVERAL : slot);
+}
+
+/** Removes the conditions that no thread waits for. Each connection has conditions of its own, so the table would grow with every reconnect. */
+function forgetSleepers(world: World, threads: NodePart['threads'], sleepers: NodePart['sleepers']): void {
+  const awaited = [...threads.values()].flatMap((slot) => {
+    const { blockedOn } = peek(world.parts, slot);
+    return blockedOn?.on === 'condition' ? [blockedOn.condition] : [];
+  });
+  for (const condition of sleepers.keys()) if (!awaited.includes(condition)) sleepers.delete(condition);
 }
 
 function sleepsOn({ waitsFor, blockedOn }: Readonly<ThreadPart>, condition: string): boolean {
