@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { act } from '../../web/worker/act.ts';
+import { activeOf } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/show.ts';
 import { moveTo } from '../../web/worker/move.ts';
 import { quorumPictures } from '../../src/view/quorum-picture.ts';
@@ -20,10 +21,10 @@ test('one plain sentence tells each moment, in 80 letters where there are words 
 });
 
 test('a server without a vote asks who leads, and a machine that is taken away is gone', async () => {
-  const session = sessionAt('basics/members-change', 0);
+  const session = sessionAt('basics/members-change', 3000);
   const sentences = new Set<string>();
-  for (let event = -1; event !== frameAt(session, NOTHING).cursor.event && event < 1500; moveTo(session, { story: 1 })) {
-    ({ event } = frameAt(session, NOTHING).cursor);
+  for (const { event } of activeOf(session).eventLog.entries.slice()) {
+    moveTo(session, { event });
     sentences.add(frameAt(session, NOTHING).narration?.sentence ?? '');
   }
   await expectTexts('view/sentences-of-members.txt', {
