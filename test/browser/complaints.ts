@@ -1,14 +1,17 @@
 // Runs axe accessibility checks in the page: the WCAG rules and axe's best practices.
 
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import type axe from 'axe-core';
 import type { Page } from 'playwright-core';
+
+const SOURCE = readFileSync('node_modules/axe-core/axe.min.js', 'utf8');
 
 /**
  * Returns one line for each violation of these rules, by default all, in the whole page or in the part that the selector matches. Throws when nothing
  * matches.
  */
 export async function complaints(page: Page, part: string | null = null, rules: string[] | null = null): Promise<string[]> {
-  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(SOURCE);
   const { violations } = await page.evaluate(
     ([selector, wanted]) => {
       const context = selector === null ? document : { include: [[selector]] };

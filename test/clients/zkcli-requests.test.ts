@@ -9,6 +9,7 @@ import { decodeRequest } from '../../src/zookeeper/wire/client-packet.ts';
 import { makeFramer, piecesOf } from '../../src/zookeeper/wire/framer.ts';
 import { operationText } from '../../src/words/english-operations.ts';
 import { call, hush, makeServing, notesOf } from '../support/serving-ensemble.ts';
+import { JVM } from '../conformance/reference.ts';
 import { suite } from '../support/suites.ts';
 import { talkWith } from './process.ts';
 import { findZkCli } from './tools.ts';
@@ -121,7 +122,7 @@ suite('zkCli', findZkCli(), (jar) => {
 
   test('every command makes the requests of the real zkCli, in its order', { timeout: 120_000 }, async () => {
     const { port, overheard, server } = await tap(ensemble.servers[0]!.port);
-    const shell = talkWith('java', ['-Xmx128m', '-cp', jar, 'org.apache.zookeeper.ZooKeeperMain', '-server', `127.0.0.1:${port}`]);
+    const shell = talkWith('java', [...JVM, '-cp', jar, 'org.apache.zookeeper.ZooKeeperMain', '-server', `127.0.0.1:${port}`]);
     try {
       for (const [i, line] of LINES.entries()) {
         // A sync prints the same text as the marker, so its own reply must be read first.

@@ -1,6 +1,7 @@
 // The shell of ZooKeeper's Java client over TCP: all of its commands, and an election while it is connected.
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { JVM } from '../conformance/reference.ts';
 import { suite } from '../support/suites.ts';
 import { type Conversation, talkWith } from './process.ts';
 import { startTarget } from './start-target.ts';
@@ -139,7 +140,7 @@ suite('zkcli', findZkCli(), (jar) => {
 
   function openShell(to = target): Conversation {
     const logged = `${jar}:/usr/share/java/slf4j-simple.jar`;
-    return talkWith('java', ['-Xmx128m', '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
+    return talkWith('java', [...JVM, '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
   }
 
   /** Returns the session id once the session is established. */

@@ -48,8 +48,7 @@ test('after a stall of more than a tick virtual time goes on where it stood, and
   pacer.start();
   await pause(50);
   const before = now();
-  const end = performance.now() + 4500;
-  while (performance.now() < end); // Blocks the process, as a busy machine would.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4500); // Blocks the process, as a busy machine would.
   await pause(20);
   pacer.stop();
   expect(now() - before).toBeLessThan(2_500_000);

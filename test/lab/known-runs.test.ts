@@ -33,8 +33,8 @@ test.for([VOTE_LAB, ORDER_LAB, SYNC_LAB])('lab $number: the same verdicts after 
   const right = solutionOf(lab.id);
   const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);
   const known = makeKnownRuns();
-  for (const source of [right, wrong, `${right}\n// again`, `${wrong}\n// again`])
-    expect(hiddenRunsOf(lab, source, known)).toEqual(hiddenRunsOf(lab, source, makeKnownRuns()));
+  const alone = [right, wrong].map((source) => hiddenRunsOf(lab, source, makeKnownRuns()));
+  for (const end of ['', '\n// again']) expect([right, wrong].map((source) => hiddenRunsOf(lab, source + end, known))).toEqual(alone);
 });
 
 function codeOf(isEven: (n: number) => boolean): ForeignCode {

@@ -2,8 +2,9 @@
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { delimiter, dirname, join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { VERSION } from '../../src/base/version.ts';
 import { gradesJson } from '../../src/cli/lab-json.ts';
 import { fileOf, isFindLab, isProgramLab } from '../../src/lab/lab.ts';
 import { LABS } from '../../src/lab/labs.ts';
@@ -14,6 +15,14 @@ import { solutionOf } from './solutions.ts';
 function handIn(folder: string, student: string, lab: string, source: string): void {
   mkdirSync(join(folder, student), { recursive: true });
   writeFileSync(join(folder, student, `${lab}.ts`), source);
+}
+
+/** Replaces `npm pack`, which takes seconds and does the same for every lab, by a script that writes an empty archive. */
+function skipPacking(): void {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'npm'), `#!/bin/sh\nfor last; do :; done\n: > "$last/zablab-${VERSION}.tgz"\n`, { mode: 0o755 });
+  vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
 }
 
 test('a class: one report each, a table, and nothing is graded twice', { timeout: 300_000 }, async () => {
@@ -89,6 +98,7 @@ test.for(LABS.filter((lab) => !isProgramLab(lab)))(
   { timeout: 300_000 },
   async (lab) => {
     const { id } = lab;
+    if (id !== 'vote') skipPacking();
     const folder = join(newFolder(), id);
     expect(await zablab(['lab', 'start', id, folder])).toMatchObject({ code: 0 });
     expect(readFileSync(join(folder, 'README.md'), 'utf8')).toContain(`\`${fileOf(lab)}\``);
@@ -111,6 +121,7 @@ test.for(LABS.filter((lab) => !isProgramLab(lab)))(
 
 test("lab 6: bugs drawn for a student, the teacher's own first, and words for a person to grade", { timeout: 300_000 }, async () => {
   const [folder, own] = [newFolder(), newFolder()];
+  skipPacking();
   writeFileSync(join(own, 'mine.ts'), '/** Nobody may lead. */\nexport const containsQuorum = (): boolean => false;\n');
   writeFileSync(join(own, 'mine.yaml'), 'script:\n  - until: leader elected\n');
   const secret = ['--secret', 'winter', '--bugs', own];

@@ -68,9 +68,10 @@ describe.for(SHIPPED)('%s', ([file, text]) => {
     expect(all.filter(({ section }) => section === 'script')).toHaveLength(lines.length);
     for (const [i, { toggle }] of all.entries()) {
       const turned = edited(text, toggle);
-      expect(stepsOf(turned)[i]!.isOn).toBe(false);
+      const step = stepsOf(turned)[i]!;
+      expect(step.isOn).toBe(false);
       expect(parseScenario(turned, file).lines).toHaveLength(lines.length - 1);
-      expect(edited(turned, stepsOf(turned)[i]!.toggle)).toBe(text);
+      expect(edited(turned, step.toggle)).toBe(text);
     }
   });
 });
