@@ -1,6 +1,18 @@
 // Rules for tests: names are unique, and only test/support/suites.ts may skip tests.
 
-import { type Finding, finding, isNode, lineOf, memberNameOf, nameOf, type Node, nodesOf, type Rule, type Source } from './source.ts';
+import {
+  childrenOf,
+  type Finding,
+  finding,
+  isNode,
+  lineOf,
+  memberNameOf,
+  nameOf,
+  type Node,
+  nodesOf,
+  type Rule,
+  type Source,
+} from './source.ts';
 
 const grouping = new Set(['describe', 'suite']);
 const testing = new Set(['test', 'it']);
@@ -39,7 +51,7 @@ function* testNames(source: Source, node: Node, groups: readonly string[]): Gene
   const inside = called !== null && grouping.has(called) ? [...groups, titleOf(source, node)] : groups;
   const title = titleOf(source, node);
   if (called !== null && testing.has(called) && title !== '') yield { name: [...groups, title].join(' > '), start: node.start };
-  for (const { node: child, parent } of nodesOf(node)) if (parent === node) yield* testNames(source, child, inside);
+  for (const child of childrenOf(node)) yield* testNames(source, child, inside);
 }
 
 /** Returns `test` for both `test(...)` and `test.for(rows)(...)`. */
