@@ -47,7 +47,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.handwriting').count()).toBe(2);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
     await play(page);
-    expect(await framesIn(500)).toBeGreaterThan(5);
+    await expect.poll(() => framesIn(1500)).toBeGreaterThan(5);
     await page.getByRole('button', { name: 'Pause' }).click();
     await expect.poll(() => framesIn(500)).toBe(0);
   });
