@@ -149,7 +149,7 @@ export function storagePictures(
   const lost = losses.filter(({ txn }) => isCommitted(committed, txn.zxid)).flatMap((loss) => lostNotes(loss, ensemble, holdings, guide));
   const reading: Reading = { ensemble, holdings, guide, isSaved, lost, ended: endedNotes(guide), opened };
   const paths = pathsOf(reading);
-  const queue = queueIn(paths);
+  const queue = queueIn(paths, reading);
   const shown = (queue ?? paths).slice(0, NOTES_MAX).sort((a, b) => a.made - b.made || compareText(a.path, b.path));
   const others = paths.filter((each) => !shown.includes(each));
   const newest = queue === null ? shown.findIndex(({ path }) => path === paths[0]?.path) : shown.length === 0 ? -1 : 0;
@@ -259,11 +259,17 @@ function pathsOf({ ensemble, holdings, lost, ended }: Reading): NodePath[] {
   return [...found.values()].sort((a, b) => b.changed - a.changed || compareText(a.path, b.path));
 }
 
-/** Returns the sequential znodes beside the latest changed one, lowest number first; null if that one is not sequential. */
-function queueIn(paths: readonly NodePath[]): readonly NodePath[] | null {
+/**
+ * Returns the sequential znodes beside the latest changed one, lowest number first; null if that one is not sequential. A single znode that no
+ * session owns is no queue either: its text says more than its number.
+ */
+function queueIn(paths: readonly NodePath[], { ensemble, holdings }: Reading): readonly NodePath[] | null {
   const [parent] = /^.*\/(?=[^/]*\d{10}$)/.exec(paths[0]?.path ?? '') ?? [];
   if (parent === undefined) return null;
   const line = paths.filter(({ path }) => path.startsWith(parent) && !path.slice(parent.length).includes('/') && isSequential(path));
+  const isOwned = ({ path }: NodePath): boolean =>
+    holdings.some((each) => (versionOn(each, ensemble, path)?.owner ?? NO_SESSION) !== NO_SESSION);
+  if (line.length === 1 && !line.some(isOwned)) return null;
   return line.toSorted((a, b) => compareText(a.path.slice(-10), b.path.slice(-10)));
 }
 

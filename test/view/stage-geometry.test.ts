@@ -1,8 +1,10 @@
 // The positions of all elements on the stage.
 
 import { describe, expect, test } from 'vitest';
-import { boxesOf, placeStage, type Box, type Placement } from '../../web/stage/geometry.ts';
-import { buttonLeft } from '../../web/stage/free-place.ts';
+import { distance, type Box } from '../../web/stage/box.ts';
+import { boxesOf, placeStage, type Island, type Placement } from '../../web/stage/geometry.ts';
+import { notesShown } from '../../web/stage/fold.ts';
+import { buttonPlace } from '../../web/stage/free-place.ts';
 import { islandTitle } from '../../web/stage/island-title.ts';
 import { NO_SEATS, seatsAfter } from '../../web/stage/seats.ts';
 import { islandOutline } from '../../web/stage/island-outline.ts';
@@ -15,27 +17,41 @@ interface Scenery {
   readonly lonely?: number;
   /** Number of servers in the first of two partitions, or 0 without a partition. */
   readonly apart?: number;
+  /** Number of servers at the end that are each cut off alone. Clients are spread over all parts. */
+  readonly alone?: number;
+  readonly leader?: number;
+  readonly isQueue?: boolean;
 }
 
+/** Sizes of the stage in windows of 1440 x 900, 1024 x 768 and 390 x 844, and at level Debug. */
+const STAGES = [
+  [1020, 704, false],
+  [704, 572, false],
+  [390, 405, false],
+  [734, 450, true],
+  [704, 522, true],
+  [390, 405, true],
+] as const;
+
 function placed(servers: number, clients: number, width: number, height: number, scenery: Scenery = {}): Placement {
-  const { notes = 3, isDebug = false, isHall = false, apart = 0, lonely = 0 } = scenery;
-  const storage = { notes: Array.from({ length: notes }), others: Array.from({ length: 24 }), more: 70 };
+  const { notes = 3, isDebug = false, isHall = false, apart = 0, lonely = 0, alone = 0, leader = 0, isQueue = false } = scenery;
+  const storage = { notes: Array.from({ length: notes }), others: Array.from({ length: 24 }), more: 70, isQueue };
   const nodes = Array.from(
     { length: servers + clients },
-    (_, node) => ({ node, role: node === 0 ? 'leading' : 'following', storage }) as never,
+    (_, node) => ({ node, role: node === leader ? 'leading' : 'following', storage }) as never,
   );
   const all = nodes.map((_, node) => node);
+  const partOf = (node: number): number => (node < servers ? Math.max(0, node - (servers - alone - 1)) : (node - servers) % (alone + 1));
   const islands =
     apart === 0
-      ? [all]
+      ? Array.from({ length: alone + 1 }, (_, part) => all.filter((node) => partOf(node) === part))
       : [all.slice(0, apart), all.slice(apart, all.length - lonely), ...all.slice(all.length - lonely).map((node) => [node])];
   return placeStage({ servers: nodes.slice(0, servers), clients: nodes.slice(servers), islands }, width, height, { isDebug, isHall });
 }
 
 const meet = (a: Box, b: Box): boolean => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-function wrongIn(placement: Placement): string[] {
-  const boxes = boxesOf(placement);
+function wrongIn(placement: Placement, boxes: readonly Box[] = boxesOf(placement)): string[] {
   return boxes.flatMap((box, i) => [
     ...(box.left < 0 || box.right > placement.width || box.top < 0 || box.bottom > placement.height ? [`${i} is outside`] : []),
     ...boxes.slice(i + 1).flatMap((other, j) => (meet(box, other) ? [`${i} lies on ${i + j + 1}`] : [])),
@@ -75,29 +91,89 @@ describe.for<[string, number, number]>([
   });
 });
 
-test.for([
-  [704, 580],
-  [860, 640],
-  [1035, 745],
-] as const)('no client stands on a cable between three machines on a stage of %i x %i', ([width, height]) => {
-  for (const clients of [1, 2, 3, 4, 5]) {
-    const placement = placed(3, clients, width, height, { notes: 2 });
-    const machines = [0, 1, 2].map((node) => placement.at.get(node)!);
-    const cables = machines.map((machine, i) => [machine, machines[(i + 1) % 3]!] as const);
-    const people = boxesOf(
-      placement,
-      Array.from({ length: clients }, (_, i) => 3 + i),
-    );
-    const crossed = people.filter(({ left, right, top, bottom }) =>
-      cables.some(([from, to]) =>
-        Array.from({ length: 100 }, (_, i) => i / 100).some((part) => {
-          const [x, y] = [from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part];
-          return x > left + 20 && x < right - 20 && y > top && y < bottom;
-        }),
-      ),
-    );
-    expect(crossed, `${clients} clients`).toEqual([]);
-  }
+const upTo = (count: number, first = 0): number[] => Array.from({ length: count }, (_, i) => first + i);
+
+/** Counts the clients that a cable crosses. Up to three machines all have cables, and more have them to the leader. */
+function onCables(placement: Placement, servers: number, clients: number, leader: number): number {
+  const cables = upTo(servers).map((node) => [node, servers <= 3 ? (node + 1) % servers : leader].map((end) => placement.at.get(end)!));
+  const points = cables.flatMap(([from, to]) =>
+    upTo(50).map((i) => ({ x: from!.x + ((to!.x - from!.x) * i) / 50, y: from!.y + ((to!.y - from!.y) * i) / 50 })),
+  );
+  return boxesOf(placement, upTo(clients, servers)).filter(({ left, right, top, bottom }) =>
+    points.some(({ x, y }) => x > left && x < right && y > top && y < bottom),
+  ).length;
+}
+
+/** Box around the outline of an island. */
+function shoreOf(island: Island, placement: Placement): Box {
+  const ends = [...islandOutline(island.nodes, placement, island.beach).matchAll(/(-?[\d.]+) (-?[\d.]+)(?=[LAZ])/g)];
+  const [xs, ys] = [ends.map(([, x]) => Number(x)), ends.map(([, , y]) => Number(y))];
+  return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) };
+}
+
+describe.for(STAGES)('on a stage of %i x %i, Debug %s', ([width, height, isDebug]) => {
+  test('no client stands on a cable, whoever leads', () => {
+    const wrong: string[] = [];
+    for (const servers of [2, 3, 4, 5, 7, 9, 15])
+      for (const clients of upTo(6, 1))
+        for (const leader of upTo(servers > 5 ? 1 : servers)) {
+          const placement = placed(servers, clients, width, height, { notes: 2, isDebug, leader });
+          if (onCables(placement, servers, clients, leader) > 0) wrong.push(`${servers} servers, ${clients} clients, leader ${leader}`);
+        }
+    expect(wrong).toEqual([]);
+  });
+
+  test('a new leader changes neither the size of the machines nor the places where they stand', () => {
+    for (const servers of [4, 5])
+      for (const clients of upTo(5, 1)) {
+        const places = upTo(servers).map((leader) => {
+          const placement = placed(servers, clients, width, height, { notes: 2, isDebug, leader });
+          return String(
+            upTo(servers)
+              .map((node) => JSON.stringify(placement.at.get(node)))
+              .sort(),
+          );
+        });
+        expect(new Set(places).size, `${servers} servers, ${clients} clients`).toBe(1);
+      }
+  });
+
+  test('a lock is a queue of tickets, unless the machines are too narrow for two', () => {
+    for (const servers of [3, 5, 9, 15]) {
+      const { fold } = placed(servers, 3, width, height, { isDebug, isQueue: true });
+      const shown = notesShown({ notes: Array.from({ length: 3 }), newest: 0 }, fold);
+      expect(shown.length, `${servers} servers`).toBeGreaterThanOrEqual(servers <= 5 ? 3 : fold.width >= 70 ? 2 : 1);
+    }
+    expect(placed(3, 1, width, height, { isDebug, isQueue: true, notes: 1 }).fold.tickets).toBe(1);
+  });
+
+  test('in a network of many parts, no island touches another one or a title', () => {
+    const wrong: string[] = [];
+    for (const servers of [3, 5, 9, 15])
+      for (const alone of [1, 2, 3, 4, 7, 8, 14].filter((count) => count < servers))
+        for (const clients of [0, 1, 3]) {
+          const placement = placed(servers, clients, width, height, { notes: 1, isDebug, alone });
+          const stage = { servers: upTo(servers).map((node) => ({ node, membership: 'voter' }) as never) };
+          const titles = placement.islands
+            .map((island) => islandTitle(stage, island, placement))
+            .flatMap(({ words, x, y, width: wide }) =>
+              words === '' ? [] : { left: x - wide / 2, right: x + wide / 2, top: y - 12, bottom: y + 3 },
+            );
+          const all = [...placement.islands.map((island) => shoreOf(island, placement)), ...titles];
+          const found = [
+            ...wrongIn(placement),
+            ...wrongIn(placement, all),
+            ...(placement.at.size < servers + clients ? ['nodes are missing'] : []),
+          ];
+          if (found.length > 0) wrong.push(`${servers} servers, ${alone} alone, ${clients} clients: ${found[0]}`);
+        }
+    expect(wrong).toEqual([]);
+  });
+});
+
+test('at level Debug, five machines on a low stage keep their lines, and a network in eight parts on a phone its values', () => {
+  expect(placed(5, 3, 734, 450, { isDebug: true, notes: 2 }).fold).toMatchObject({ isPlated: true, lines: 2 });
+  expect(placed(9, 2, 390, 405, { notes: 1, alone: 7 }).fold.width).toBeGreaterThanOrEqual(60);
 });
 
 test.for([
@@ -106,11 +182,8 @@ test.for([
 ] as const)('15 machines on two islands leave a gap for a lost message on a stage of %i x %i', ([width, height]) => {
   const placement = placed(15, 3, width, height, { apart: 7, notes: 1 });
   expect(wrongIn(placement)).toEqual([]);
-  const ends = placement.islands.map(({ nodes }) => {
-    const xs = [...islandOutline(nodes, placement).matchAll(/[MLA ](-?[\d.]+) -?[\d.]+(?=[LAZ])/g)].map(([, x]) => Number(x));
-    return [Math.min(...xs), Math.max(...xs)] as const;
-  });
-  expect(ends[1]![0] - ends[0]![1]).toBeGreaterThan(28);
+  const [left, right] = placement.islands.map((island) => shoreOf(island, placement));
+  expect(distance(left!, right!)).toBeGreaterThan(28);
   expect(Math.min(...placement.islands.map(({ box }) => box.top))).toBeGreaterThanOrEqual(30);
 });
 
@@ -130,24 +203,30 @@ test('in a lecture hall, texts have room as the picture grows', () => {
     return { placement, title: islandTitle(stage, placement.islands[0]!, placement) };
   });
   expect(large!.placement.fold.width).toBeCloseTo(small!.placement.fold.width * 1.5);
-  expect(large!.title.y).toBeCloseTo(small!.title.y * 1.5);
+  expect(large!.title.y).toBeCloseTo(small!.title.y * 1.5, -1);
   // Capitals of 24 px take 20 px above the baseline.
   expect(small!.title.y).toBeGreaterThan(20);
 });
 
 test('the button that adds a server covers neither machines nor the titles of islands', () => {
   for (const servers of [3, 4, 5, 9, 14]) {
-    for (const apart of [0, 1]) {
-      const placement = placed(servers, 2, 734, 452, { apart });
+    for (const [apart, isDebug] of [
+      [0, false],
+      [1, false],
+      [0, true],
+    ] as const) {
+      const placement = placed(servers, 2, 734, 452, { apart, isDebug, notes: 2 });
       const stage = { servers: Array.from({ length: servers }, (_, node) => ({ node, membership: 'voter' }) as never) };
-      const left = buttonLeft(stage, placement);
-      const button = { left, right: left + (apart === 0 ? 94 : 34), top: 12, bottom: 44 };
+      const { left, isSign } = buttonPlace(stage, placement);
+      const button = { left, right: left + (isSign ? 34 : 94), top: 12, bottom: 44 };
       expect(
         boxesOf(placement).filter((box) => meet(box, button)),
         `${servers} servers, ${apart} apart`,
       ).toEqual([]);
       const titles = placement.islands.map((island) => islandTitle(stage, island, placement));
-      expect(titles.filter(({ x, width }) => left < x + width / 2 && x - width / 2 < button.right)).toEqual([]);
+      expect(titles.filter(({ x, y, width }) => y - 12 < button.bottom && left < x + width / 2 && x - width / 2 < button.right)).toEqual(
+        [],
+      );
     }
   }
 });

@@ -124,3 +124,12 @@ test('disks that lie have the note in memory; without power a saved note is lost
   act(session, '{"wipe":"s1"}', session.time);
   expect(frameAt(session, NOTHING).stage.servers.map(({ storage }) => storage.notes)).toEqual([[], [], []]);
 });
+
+test.for([
+  ['-s -e', true],
+  ['-s', false],
+] as const)('a single znode from create %s is a queue: %s', ([flags, isQueue]) => {
+  const session = open(TEXT.replace('create /note', `create ${flags} /note`));
+  moveTo(session, { end: true });
+  expect(frameAt(session, NOTHING).stage.servers[2]!.storage).toMatchObject({ isQueue, notes: [{ text: 'Meet bob at 7' }] });
+});

@@ -14,14 +14,14 @@ interface Props {
 
 export const DiskContent = memo(
   ({ storage, fold, isDebug }: Props): ReactElement => {
-    const { notes, newest, isQueue, others, more, log, hasSlowDisk } = storage;
+    const { notes, newest, others, more, log, hasSlowDisk } = storage;
     const shown = notesShown(storage, fold);
     const folded = [...notes.flatMap(({ state }, i) => (shown.includes(i) ? [] : [state])), ...others];
     const hidden = folded.length + more - fold.squares;
     const [first] = shown.map((i) => notes[i]);
     return (
       <>
-        {isQueue && fold.lines > 0 ? (
+        {fold.tickets > 0 ? (
           <Queue notes={shown.flatMap((i) => notes[i] ?? [])} />
         ) : fold.lines > 0 ? (
           <div className="notes">
@@ -59,7 +59,7 @@ const KEY = 'M10.5 12a4 4 0 1 1-8 0a4 4 0 1 1 8 0zM10.5 12H22v4M17.5 12v3';
 /** Queue of a lock: the lowest number holds the key, and each other client watches the one before it. */
 function Queue({ notes }: { readonly notes: readonly StoredNote[] }): ReactElement {
   return (
-    <ol className="queue" style={{ gridTemplateColumns: `repeat(${notes.length}, 1fr)` }}>
+    <ol className="queue">
       {notes.map(({ path, state, ownerName }, i) => (
         <li key={path} className={`${state} ${i === 0 ? 'first' : ''}`}>
           <b>

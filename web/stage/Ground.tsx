@@ -2,7 +2,8 @@
 import type { ReactElement } from 'react';
 import type { LinkPicture, StagePicture } from '../../src/view/stage.ts';
 import { Cable, type CableLook } from './Cable.tsx';
-import { endsOf, type Placement, type Spot } from './geometry.ts';
+import type { Placement, Spot } from './geometry.ts';
+import { endsOf } from './lane.ts';
 import { Overlap } from './Overlap.tsx';
 import { islandOutline } from './island-outline.ts';
 import { islandTitle } from './island-title.ts';
@@ -30,10 +31,12 @@ export function Ground({ stage, placement, fields = null, onPick }: Props): Reac
         const { words, x, y } = islandTitle(stage, island, placement);
         return (
           <g key={island.nodes.join()} className="island">
-            <path d={islandOutline(island.nodes, placement)} />
-            <text x={x} y={y}>
-              {words}
-            </text>
+            <path d={islandOutline(island.nodes, placement, island.beach)} />
+            {words !== '' && (
+              <text x={x} y={y}>
+                {words}
+              </text>
+            )}
           </g>
         );
       })}

@@ -4,7 +4,8 @@ import type { MessagePicture } from '../../src/view/message-picture.ts';
 import { arrivalWords, HELD, arrivalOfDrag } from '../words/hands.ts';
 import { messageHint } from '../words/stage.ts';
 import { delayAt, SCALE } from './flight.ts';
-import { onLane, type Placement, type Point } from './geometry.ts';
+import type { Placement, Point } from './geometry.ts';
+import { onLane } from './lane.ts';
 import { listenToHands, partOf, type Gesture } from './hands.ts';
 
 interface Props {

@@ -100,7 +100,7 @@ function placeOfCard(text: string, width: number, head: number): Vars {
 /** Width in pixels below which a card needs the room beside the head, and a value two lines. */
 const SMALL = 100;
 /** Width below which no value is readable. Its colour still says how it is kept. */
-const WORDLESS = 50;
+const WORDLESS = 46;
 
 function looksOf({ leads, watches, joins, isChosen, plate, width }: MachineProps): string {
   const looks = { leads, watches, joins, chosen: isChosen, plated: plate !== undefined, small: width < SMALL, wordless: width < WORDLESS };

@@ -24,7 +24,7 @@ import { membersChange } from '../words/stage.ts';
 import { toggleMark } from './acts.ts';
 import type * as Films from './Film.tsx';
 import { messagesToDraw } from './flight.ts';
-import { buttonLeft } from './free-place.ts';
+import { buttonPlace } from './free-place.ts';
 import type { Placement } from './geometry.ts';
 import { Ground } from './Ground.tsx';
 import { Machines } from './Machines.tsx';
@@ -100,7 +100,7 @@ export function Stage({ children }: { readonly children?: ReactNode }): ReactEle
         <MoreClients stage={stage} placement={placement} />
         {children}
       </div>
-      <Suspense fallback={null}>{hasHands && canAdd && <AddServer left={buttonLeft(stage, placement)} />}</Suspense>
+      <Suspense fallback={null}>{hasHands && canAdd && <AddServer place={buttonPlace(stage, placement)} />}</Suspense>
       {menu !== null && (
         <Suspense fallback={null}>
           <NodeMenu key={JSON.stringify(menu.subject)} menu={menu} />

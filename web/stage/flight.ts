@@ -2,7 +2,8 @@
 import { continuesSnapshot, type MessagePicture } from '../../src/view/message-picture.ts';
 import type { StagePicture } from '../../src/view/stage.ts';
 import { prefersReducedMotion, shownTime } from '../run/clock.ts';
-import { endsOf, onLane, type Placement, type Point, type Spot } from './geometry.ts';
+import type { Placement, Point, Spot } from './geometry.ts';
+import { endsOf, onLane } from './lane.ts';
 
 /** Position of a held message, as a fraction of its way. */
 const HELD_AT = 0.36;

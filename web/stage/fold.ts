@@ -30,9 +30,11 @@ export interface Fold {
   readonly letter: number;
   /** Number of znodes with a line of their own; 0 shows the znode that changed last as a card. */
   readonly lines: number;
+  /** Number of tickets that a queue shows side by side; 0 shows the znodes as lines or as a card. */
+  readonly tickets: number;
   /** Font size of a line. */
   readonly row: number;
-  /** Height of all lines together. */
+  /** Height of all lines together, of the tickets, or of the card. */
   readonly block: number;
   /** Number of znodes shown as squares. */
   readonly squares: number;
@@ -44,7 +46,7 @@ export interface Fold {
   readonly hasRole: boolean;
 }
 
-interface Kind extends Pick<Fold, 'width' | 'head' | 'card' | 'letter' | 'lines' | 'row' | 'bars' | 'hasRole'> {
+export interface Kind extends Pick<Fold, 'width' | 'head' | 'card' | 'letter' | 'lines' | 'row' | 'bars' | 'hasRole'> {
   readonly hasSquares: boolean;
   /** Maximum width as a fraction of the stage's width. */
   readonly share: number;
@@ -74,6 +76,8 @@ const MEDIUM: Kind = {
   bars: 8,
   hasRole: true,
 };
+/** The same on a stage of medium size, if there is room for it. Its lines are then large enough to read. */
+const BROAD: Kind = { ...MEDIUM, share: 0.27 };
 const SMALL: Kind = {
   width: 146,
   share: 0.142,
@@ -153,8 +157,8 @@ export function kindsFor(servers: number, width: number, hall: Hall = null): rea
     return [...large, ...kindsFor(servers, width, null)];
   }
   if (width < NARROW) return servers <= 5 ? [POCKET, LEAST] : [LEAST];
-  const kinds = [LARGE, MEDIUM, servers <= 5 ? SMALL_OF_FEW : SMALL, TINY, LEAST];
-  return kinds.slice(servers <= 3 ? 0 : servers <= 5 ? 1 : servers <= 9 ? 2 : 3);
+  const kinds = [LARGE, BROAD, MEDIUM, servers <= 5 ? SMALL_OF_FEW : SMALL, TINY, LEAST];
+  return kinds.slice(servers <= 3 ? 0 : servers <= 5 ? 1 : servers <= 9 ? 3 : 4);
 }
 
 /** Minimum width of a machine with a plate. A narrower one keeps its face, because the plate's text would not fit. */
@@ -166,6 +170,8 @@ const SQUARE = 17;
 const SQUARE_ROWS = 2;
 const BAR = { plain: 23, numbered: 33, width: 37 } as const;
 const WORDS = 25;
+/** Least size of the tickets of a queue: the width of the first one, which has a name, the width of each other one, and their height. */
+const TICKET = { first: 36, other: 17, height: 36 } as const;
 
 export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, isQueue, letters, isDebug }: Content, size: number): Fold {
   const width = Math.min(kind.width * size, kind.share * stageWidth);
@@ -175,17 +181,19 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
   const [card, letter, row] = [kind.card * scale, kind.letter * Math.max(0.8, scale), kind.row * scale];
   const padding = isPlated ? 7 : width * 0.042;
   const inner = width - BORDER - 2 * padding;
-  const folded = others + Math.max(0, notes - (isQueue && lines > 0 ? notes : Math.max(1, lines)));
+  const fitting = Math.min(notes, 1 + Math.floor((inner - TICKET.first) / TICKET.other));
+  const tickets = isQueue && fitting >= Math.min(2, notes) ? fitting : 0;
+  const folded = others + Math.max(0, notes - (tickets > 0 ? tickets : Math.max(1, lines)));
   const perRow = Math.max(1, Math.floor((inner - 4) / SQUARE));
   const room = perRow * SQUARE_ROWS;
   // The counter of the znodes without a square takes the room of two squares.
   const squares = !kind.hasSquares || (isDebug && kind.bars === 0) ? 0 : more > 0 || folded > room ? Math.min(folded, room - 2) : folded;
   const squareRows = Math.ceil(squares / perRow);
   const bars = isDebug ? Math.min(Math.max(2, kind.bars), Math.floor((inner - 10) / BAR.width)) : kind.bars;
-  const block = lines * row * 1.8 + Math.max(0, lines - 1) * row * 0.28;
+  const block = Math.max(lines === 0 ? card : lines * row * 1.8 + (lines - 1) * row * 0.28, tickets === 0 ? 0 : TICKET.height * letters);
   const log = bars === 0 ? 0 : isDebug ? BAR.numbered : BAR.plain;
   const head = isPlated ? PLATE : kind.head * scale;
-  const disk = BORDER + 2 * padding + (lines === 0 ? card : block) + (squareRows === 0 ? 0 : 8 + squareRows * SQUARE - 4) + log;
+  const disk = BORDER + 2 * padding + block + (squareRows === 0 ? 0 : 8 + squareRows * SQUARE - 4) + log;
   return {
     width,
     head,
@@ -194,6 +202,7 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
     card,
     letter,
     lines,
+    tickets,
     row,
     block,
     squares,
@@ -205,11 +214,11 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
 
 /** Indexes of the znodes that have a line, a ticket or the card. They always include the one that changed last. */
 export function notesShown(
-  { notes, newest, isQueue }: Pick<StoragePicture, 'notes' | 'newest' | 'isQueue'>,
-  { lines }: Pick<Fold, 'lines'>,
+  { notes, newest }: Pick<StoragePicture, 'notes' | 'newest'>,
+  { lines, tickets }: Pick<Fold, 'lines' | 'tickets'>,
 ): number[] {
+  if (tickets > 0) return notes.slice(0, tickets).map((_, i) => i);
   if (lines === 0) return [newest];
-  if (isQueue) return notes.map((_, i) => i);
   const others = notes.flatMap((_, i) => (i === newest ? [] : [i]));
   return [newest, ...(lines === 1 ? [] : others.slice(1 - lines))].sort((a, b) => a - b);
 }

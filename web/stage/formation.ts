@@ -2,10 +2,12 @@
 
 /**
  * ring: around the middle.
+ * arch: five machines in two rows. The leader has the middle of the upper row, and the clients that of the lower one.
  * three-rows: the same in less space.
  * rows: as many rows as the width requires, which has room for most.
+ * shelves: the islands of a network with many parts stand in rows themselves.
  */
-export type Formation = 'ring' | 'three-rows' | 'rows';
+export type Formation = 'ring' | 'arch' | 'three-rows' | 'rows' | 'shelves';
 
 export type Position = readonly [x: number, y: number];
 
@@ -63,8 +65,17 @@ const FIVE_ON_PHONE: readonly Position[] = [
   [0, 1],
 ];
 
+export const ARCH: readonly Position[] = [
+  [0.5, 0],
+  [1, 0],
+  [1, 1],
+  [0, 1],
+  [0, 0],
+];
+
 /** Number of points from which the length of the ring is summed. */
 const STEPS = 240;
+const RING = Array.from({ length: STEPS + 1 }, (_, i) => onRing((i * 2 * Math.PI) / STEPS));
 
 interface Space {
   /** Whether the space is higher than wide. */
@@ -81,16 +92,15 @@ export function ringOf(count: number, { isHigh, isPhone, across, down }: Space):
   if (isPhone && count === FIVE_ON_PHONE.length) return FIVE_ON_PHONE;
   const few = (isHigh ? HIGH[count] : undefined) ?? FEW[count];
   if (few !== undefined) return few;
-  const points = Array.from({ length: STEPS + 1 }, (_, i) => onRing((i * 2 * Math.PI) / STEPS));
-  const lengths = [0];
-  points.slice(1).forEach(([x, y], i) => {
-    const [beforeX, beforeY] = points[i] ?? [x, y];
-    lengths.push((lengths[i] ?? 0) + Math.hypot((x - beforeX) * across, (y - beforeY) * down));
+  let length = 0;
+  const lengths = RING.map((point, i) => {
+    const before = RING[i - 1] ?? point;
+    length += Math.sqrt(((point[0] - before[0]) * across) ** 2 + ((point[1] - before[1]) * down) ** 2);
+    return length;
   });
-  const whole = lengths.at(-1) ?? 1;
   const around = Array.from({ length: count - 1 }, (_, i): Position => {
-    const part = (whole * i) / (count - 1);
-    return points[lengths.findIndex((length) => length >= part - 1e-9)] ?? [0.5, 0];
+    const part = (length * i) / (count - 1);
+    return RING[lengths.findIndex((each) => each >= part - 1e-9)] ?? [0.5, 0];
   });
   return [...around, [0.5, 0.5]];
 }

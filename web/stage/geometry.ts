@@ -3,11 +3,13 @@
  * with its own clients.
  */
 import type { CSSProperties } from 'react';
-import { assert } from '../../src/base/assert.ts';
+import { assert, unreachable } from '../../src/base/assert.ts';
 import type { StagePicture } from '../../src/view/stage.ts';
-import { foldOf, kindsFor, NARROW, type Content, type Fold } from './fold.ts';
-import { hasMiddle, mostCentral, MIDDLE_MIN, ringOf, rowsOf, threeRows, type Formation } from './formation.ts';
+import { areApart, around, distance, isCrossed, isInside, type Box, type Line } from './box.ts';
+import { foldOf, kindsFor, NARROW, type Content, type Fold, type Kind } from './fold.ts';
+import { ARCH, hasMiddle, mostCentral, MIDDLE_MIN, ringOf, rowsOf, threeRows, type Formation, type Position } from './formation.ts';
 import { FREE, NO_SEATS, seatsAfter, type Seats } from './seats.ts';
+import { shelve } from './shelves.ts';
 
 export interface Point {
   readonly x: number;
@@ -27,6 +29,10 @@ export interface Spot extends Point {
 export interface Island {
   readonly nodes: readonly number[];
   readonly box: Box;
+  /** Distance from the outermost nodes to the outline around them, in pixels. */
+  readonly beach: number;
+  /** Room for the words above the island, in pixels; 0 for an island without them. */
+  readonly titleWidth: number;
 }
 
 export interface Placement {
@@ -45,28 +51,21 @@ export interface Placement {
 export interface Figure {
   /** Height of the figure without its name. */
   readonly height: number;
-  /** Height of the name. */
-  readonly name: number;
+  /** Height of the name and of the line below it. */
+  readonly words: number;
   /** Full height, including the text below the name. */
   readonly row: number;
   /** Full width, including the text below the name. */
   readonly column: number;
 }
 
-export const NO_FIGURE: Figure = { height: 0, name: 0, row: 0, column: 0 };
-
-export interface Box {
-  readonly left: number;
-  readonly right: number;
-  readonly top: number;
-  readonly bottom: number;
-}
+export const NO_FIGURE: Figure = { height: 0, words: 0, row: 0, column: 0 };
 
 export type Standing = Pick<StagePicture, 'servers' | 'clients' | 'islands'>;
 
 const SHRINKS = [1, 0.93, 0.86, 0.79] as const;
 /** The smallest kind of machine can shrink further, because no smaller kind follows. */
-const LAST_SHRINKS = [...SHRINKS, 0.7, 0.6, 0.5, 0.42] as const;
+const LAST_SHRINKS = [0.7, 0.6, 0.5, 0.42] as const;
 /** Maximum factor by which machines grow on a large stage. */
 const GROWTH_MAX = 1.6;
 const USUAL = { width: 1020, height: 640 } as const;
@@ -95,31 +94,56 @@ export function placeStage(
   const isRow = isHall && width > height * WIDE && seats.ring.length <= ROW_MAX && standing.islands.length < 2;
   const kinds = kindsFor(seats.ring.length, width, isHall ? (isRow ? 'row' : 'ring') : null);
   const simulated = standing.clients.filter(({ isReal }) => !isReal).length;
-  const smallest = kinds.slice(-1).flatMap((kind) => LAST_SHRINKS.map((shrink) => ({ kind, shrink })));
-  // On a low stage the machines of an island keep their plates in a row, but not one above the other.
-  const formations: readonly Formation[] = isDebug && standing.islands.length > 1 ? ['ring', 'rows'] : ['ring', 'three-rows'];
+  const parts = partsOf(standing).length;
+  const smallest = kinds.slice(-1);
+  const shelves: readonly Formation[] = parts > 1 ? ['shelves'] : [];
   const tries = [
-    ...kinds.flatMap((kind) => SHRINKS.map((shrink) => ({ kind, shrink }))).flatMap((size) => withEach(size, formations)),
-    ...smallest.flatMap((size) => withEach(size, ['ring', 'rows'])),
+    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, isDebug, width < NARROW)),
+    ...triesOf(smallest, SHRINKS, ['rows']),
+    ...triesOf(smallest, SHRINKS, shelves),
+    ...triesOf(smallest, LAST_SHRINKS, ['ring', 'rows', ...shelves]),
   ];
+  const tried = new Set<string>();
   let last: Placement | null = null;
   for (const { kind, shrink, formation } of tries) {
     const fold = foldOf(kind, width, content, shrink * growth);
-    last = placeAt(
-      standing,
-      { middle: seats.middle, fold, formation, isRow, isHall, letters, isPhone: width < NARROW, simulated },
-      seats.ring,
-      width,
-      height,
-    );
+    // The stage's width limits the machine's, so several factors can give the same size.
+    const key = `${formation} ${fold.width} ${fold.height}`;
+    if (tried.has(key)) continue;
+    tried.add(key);
+    const order = { middle: seats.middle, fold, formation, isRow, isHall, letters, isPhone: width < NARROW, simulated };
+    last = (formation === 'shelves' ? placeOnShelves : placeAt)(standing, order, seats.ring, width, height);
     if (isFree(last)) break;
   }
   assert(last !== null, 'there is a kind for any number of machines');
   return last;
 }
 
-function withEach<T extends object>(size: T, formations: readonly Formation[]): readonly (T & { readonly formation: Formation })[] {
-  return formations.map((formation) => ({ ...size, formation }));
+/** Number of parts from which a network's islands rather stand in rows than have smaller machines. */
+const SHELVES_MIN = 4;
+
+/** Formations that are tried with each size of machine, best first. */
+function formationsFor(servers: number, parts: number, isDebug: boolean, isPhone: boolean): readonly Formation[] {
+  if (parts >= SHELVES_MIN) return ['ring', 'shelves'];
+  // On a low stage the machines of an island keep their plates in a row, but not one above the other.
+  if (isDebug && parts > 1) return ['ring', 'rows'];
+  if (servers >= MIDDLE_MIN) return ['ring', 'three-rows'];
+  return isDebug && !isPhone && servers === ARCH.length ? ['ring', 'arch'] : ['ring'];
+}
+
+/** Parts of the network that have a server. */
+function partsOf({ servers, islands }: Standing): Standing['islands'] {
+  return islands.filter((island) => servers.some(({ node }) => island.includes(node)));
+}
+
+interface Try {
+  readonly kind: Kind;
+  readonly shrink: number;
+  readonly formation: Formation;
+}
+
+function triesOf(kinds: readonly Kind[], shrinks: readonly number[], formations: readonly Formation[]): Try[] {
+  return kinds.flatMap((kind) => shrinks.flatMap((shrink) => formations.map((formation) => ({ kind, shrink, formation }))));
 }
 
 function contentOf({ servers }: Standing, letters: number, isDebug: boolean): Content {
@@ -142,6 +166,8 @@ const FRAME = 10;
 /** Width of the gap between two islands, and height of the server count above an island. */
 const STRAIT = { wide: 70, phone: 40 } as const;
 const COUNT = { wide: 34, phone: 30 } as const;
+/** Pixels by which the server count may be wider than its island. */
+const WIDER = 28;
 
 /** Options for arranging machines, the same in every part of the stage. */
 interface Order {
@@ -158,11 +184,12 @@ interface Order {
   readonly simulated: number;
 }
 
-function placeAt({ servers, clients, islands }: Standing, order: Order, ring: readonly number[], width: number, height: number): Placement {
+function placeAt(standing: Standing, order: Order, ring: readonly number[], width: number, height: number): Placement {
+  const { servers, clients } = standing;
   const at = new Map<number, Spot>();
   const isNarrow = width < NARROW;
   const stage = { left: 0, top: 0, right: width, bottom: height };
-  const parts = islands.filter((island) => servers.some(({ node }) => island.includes(node)));
+  const parts = partsOf(standing);
   const person = figureOf(clients.length, order, isNarrow);
   // Clients on an island without servers stand at the lower edge, below the others.
   const lonely = clients.flatMap(({ node }) => (parts.length > 1 && !parts.some((part) => part.includes(node)) ? [node] : []));
@@ -176,7 +203,7 @@ function placeAt({ servers, clients, islands }: Standing, order: Order, ring: re
     const people = clients.flatMap(({ node }) => (nodes.includes(node) ? [node] : []));
     const room = { left: box.left + side, right: box.right - side, top: box.top + BEACH + 2, bottom: box.bottom - MARGIN };
     const between = order.isRow ? null : placeBetween(machines, people, order, person, room);
-    const found = between ?? placeBelow(machines, people, order, person, room);
+    const found = between ?? placeBeside(machines, people, order, person, room) ?? placeBelow(machines, people, order, person, room);
     for (const [node, spot] of found) at.set(node, spot);
   }
   for (const [node, spot] of peopleInRows(lonely, person, { ...stage, top: shore })) at.set(node, spot);
@@ -198,35 +225,101 @@ function groundsOf(parts: Standing['islands'], servers: Standing['servers'], sta
     const right = left + unit * (columns[i] ?? 1);
     const box = { left, right, top: COUNT[screen] * letters, bottom: stage.bottom - MARGIN };
     left = right + strait;
-    return { nodes, box };
+    return { nodes, box, beach: BEACH, titleWidth: box.right - box.left + Math.min(WIDER, strait) };
   });
 }
 
+/** Distances on shelves in pixels: from nodes to their outline, between two outlines, and between two machines of an island. */
+const SHELF = { beach: 7, strait: 6, gap: 12 } as const;
+/** Height of an island's title on a shelf, and width of a machine's name, in pixels. */
+const [TITLE, NAME] = [22, 38] as const;
+/** With more parts than this, a server that is alone has no title. */
+const TITLED_MAX = 5;
+/** Room in pixels for the button that adds a server, in the upper right corner of the stage (free-place.ts). */
+const BUTTON = { width: 96, height: 46 } as const;
+
+/** Places each island as a line of machines and clients, and the islands in rows. */
+function placeOnShelves(standing: Standing, order: Order, ring: readonly number[], width: number, height: number): Placement {
+  const { fold, letters, isPhone, isHall } = order;
+  const person = figureOf(standing.clients.length, order, isPhone);
+  const rim = SHELF.beach + SHELF.strait / 2;
+  const step = stepOnShelf(fold, letters);
+  const high = fold.height + fold.crown;
+  const parts = standing.islands.map((nodes) => {
+    const machines = ring.filter((node) => nodes.includes(node));
+    const people = standing.clients.flatMap(({ node }) => (nodes.includes(node) ? [node] : []));
+    const title = machines.length > (partsOf(standing).length > TITLED_MAX ? 1 : 0) ? TITLE * letters : 0;
+    // Clients stand at the right of the machines, where no cable between machines passes.
+    const beside = Math.min(people.length, Math.max(1, Math.floor(width / 2 / person.column))) * person.column;
+    const lines = Math.ceil(machines.length / Math.max(1, Math.floor((width - 2 * rim - beside + SHELF.gap) / step)));
+    const wide = lines === 0 ? 0 : Math.ceil(machines.length / lines) * step - SHELF.gap;
+    const tall = Math.max(lines * (high + 1), Math.ceil((people.length * person.column) / Math.max(1, beside) - 1e-9) * person.row);
+    return { nodes, machines, people, title, wide, width: wide + beside + 2 * rim, height: tall + title + 2 * rim };
+  });
+  const at = new Map<number, Spot>();
+  const boxes = shelve(parts, { left: 0, right: width, top: isPhone || isHall ? 0 : BUTTON.height, bottom: height });
+  const islands = parts.flatMap(({ nodes, machines, people, title, wide }, i): Island[] => {
+    const slot = boxes[i];
+    assert(slot !== undefined, 'each part has a place on a shelf');
+    const room = { left: slot.left + rim, right: slot.right - rim, top: slot.top + title + rim, bottom: slot.bottom - rim };
+    const line = room.left + wide;
+    const top = Math.max(room.top, room.bottom - person.row * Math.ceil((people.length * person.column) / (room.right - line + 1)));
+    const placed = [
+      ...placeMachines(machines, order, { ...room, right: line }),
+      ...peopleInRows(people, person, { ...room, left: line, top }),
+    ];
+    for (const [node, spot] of placed) at.set(node, spot);
+    const titleWidth = title === 0 ? 0 : slot.right - slot.left;
+    return machines.length === 0 ? [] : [{ nodes, box: around([room], SHELF.beach), beach: SHELF.beach, titleWidth }];
+  });
+  return { width, height, fold, at, islands, person, letters };
+}
+
+/** Distance between the centres of two neighbours on a shelf, in pixels. */
+const stepOnShelf = (fold: Fold, letters: number): number => Math.max(fold.width, NAME * letters) + SHELF.gap;
+
 // Machines
 
-function placeMachines(nodes: readonly number[], { middle, fold, formation, isRow, isPhone }: Order, box: Box): Map<number, Spot> {
-  const { width, height, crown } = fold;
+function placeMachines(nodes: readonly number[], order: Order, box: Box): Map<number, Spot> {
+  const { width, height, crown } = order.fold;
   const [left, right] = [box.left + width / 2, box.right - width / 2];
   const [top, bottom] = [box.top + crown + height / 2, box.bottom - height / 2];
-  const leader = nodes.includes(middle) ? middle : nodes.at(-1);
-  const isHigh = box.right - box.left < (isPhone ? 1.5 : 1.35) * (box.bottom - box.top);
-  const order = isHigh && nodes.length === 3 ? leaderFirst(nodes, middle) : nodes;
-  const perRow = isRow ? nodes.length : Math.floor((box.right - box.left) / (width + 6));
+  const leader = nodes.includes(order.middle) ? order.middle : nodes.at(-1);
+  const isHigh = box.right - box.left < (order.isPhone ? 1.5 : 1.35) * (box.bottom - box.top);
+  const sitting = isHigh && nodes.length === 3 ? leaderFirst(nodes, order.middle) : nodes;
   const places =
-    isRow || formation === 'rows'
-      ? rowsOf(nodes.length, perRow)
-      : ((formation === 'three-rows' ? threeRows(nodes.length, perRow) : null) ??
-        ringOf(nodes.length, { isHigh, isPhone, across: (right - left) / width, down: (bottom - top) / height }));
+    outsideRing(nodes.length, order, box.right - box.left) ??
+    ringOf(nodes.length, { isHigh, isPhone: order.isPhone, across: (right - left) / width, down: (bottom - top) / height });
   const at = new Map<number, Spot>();
   // The leader changes places with the machine in the middle.
   const central = mostCentral(places);
-  const isCentral = nodes.length >= MIDDLE_MIN || hasMiddle(places);
-  order.forEach((node, i) => {
-    const other = leader === undefined ? i : order.indexOf(leader);
+  const isCentral = nodes.length >= MIDDLE_MIN || places === ARCH || hasMiddle(places);
+  sitting.forEach((node, i) => {
+    const other = leader === undefined ? i : sitting.indexOf(leader);
     const [x, y] = places[isCentral && i === central ? other : isCentral && i === other ? central : i] ?? [0.5, 0.5];
     if (node !== FREE) at.set(node, { x: left + (right - left) * x, y: top + (bottom - top) * y, width, height });
   });
   return at;
+}
+
+/** Positions of machines in a space of this width; null if they stand on a ring. */
+function outsideRing(count: number, { fold, formation, isRow, letters }: Order, width: number): readonly Position[] | null {
+  if (isRow) return rowsOf(count, count);
+  const perRow = Math.floor(width / (fold.width + 6));
+  switch (formation) {
+    case 'ring':
+      return null;
+    case 'arch':
+      return ARCH;
+    case 'three-rows':
+      return threeRows(count, perRow);
+    case 'rows':
+      return rowsOf(count, perRow);
+    case 'shelves':
+      return rowsOf(count, Math.round((width + SHELF.gap) / stepOnShelf(fold, letters)));
+    default:
+      return unreachable(formation);
+  }
 }
 
 function leaderFirst(nodes: readonly number[], leader: number): readonly number[] {
@@ -251,65 +344,68 @@ function figureOf(people: number, { fold: { width }, isHall, letters }: Order, i
     : isNarrow && !isHall
       ? 32
       : Math.min(56 * Math.max(1, letters / HALL_LETTERS), Math.max(32, width * 0.16 + 8));
-  const name = PERSON.name * letters;
+  const words = (PERSON.name + (isCrowd ? 0 : PERSON.line)) * letters;
   return {
     height,
-    name,
-    row: height * (1 + RING) + name + (isCrowd ? 0 : PERSON.line * letters) + PERSON.gap,
+    words,
+    row: height * (1 + RING) + words + PERSON.gap,
     column: PERSON.width * Math.min(1, Math.max(0.78, height / 40)) * letters,
   };
 }
 
 /** Number of grid steps at which positions for the clients are tried. */
 const [ACROSS, DOWN] = [8, 12] as const;
-/** Penalty, in pixels of free space, for a position on a cable. */
-const ON_CABLE = 60;
+/** Width in pixels of the answer that a single client holds beside it. */
+const HELD = 80;
 
 type Placed = readonly (readonly [node: number, spot: Spot])[];
 
-/** Places the clients between the machines; null if they do not fit. */
+/** Places the clients between the machines, where no cable crosses them; null if there is no such place. */
 function placeBetween(nodes: readonly number[], people: readonly number[], order: Order, person: Figure, box: Box): Placed | null {
-  const machines = placeMachines(nodes, order, { ...box, bottom: box.bottom - stepUp(nodes, people, order, person, box) });
+  const upper = { ...box, bottom: box.bottom - stepUp(nodes, people, order, person, box) };
+  const machines = placeMachines(nodes, order, upper);
   if (people.length === 0) return [...machines];
   const taken = [...machines.values()].map((spot) => boxOf(spot, order.fold.crown));
-  const cables = cablesOf(machines, order.middle);
-  let best: { readonly room: number; readonly box: Box } | null = null;
-  for (const columns of new Set([people.length, Math.ceil(people.length / 2)])) {
-    const [wide, tall] = [columns * person.column, Math.ceil(people.length / columns) * person.row];
+  if (!areApart(taken)) return null;
+  const blocks = freeBlocks(people.length, person, taken, box);
+  const held = people.length === 1 && !order.isPhone ? HELD * order.letters : 0;
+  const blockUnder = (middle: number): Box | undefined => {
+    const cables = cablesOf(middle === order.middle ? machines : placeMachines(nodes, { ...order, middle }, upper), middle);
+    return blocks.find((block) => !cables.some((cable) => isCrossed({ ...block, right: block.right + held }, cable)));
+  };
+  const best = blockUnder(order.middle);
+  // Each possible leader must leave a place. Otherwise an election would move all machines to make room below them.
+  const leaders = nodes.length < MIDDLE_MIN ? [...machines.keys()] : [];
+  return best === undefined || !leaders.every(blockUnder) ? null : [...machines, ...peopleInRows(people, person, best)];
+}
+
+/** Returns the places for a block of clients that no machine takes, best first. */
+function freeBlocks(people: number, person: Figure, taken: readonly Box[], box: Box): Box[] {
+  const found: { readonly score: number; readonly block: Box }[] = [];
+  for (const columns of new Set([people, Math.ceil(people / 2)])) {
+    const [wide, tall] = [columns * person.column, Math.ceil(people / columns) * person.row];
     if (wide > box.right - box.left || tall > box.bottom - box.top) continue;
     for (let i = 0; i <= ACROSS; i++) {
       for (let j = 0; j <= DOWN; j++) {
         const left = box.left + ((box.right - box.left - wide) * i) / ACROSS;
         const top = box.top + ((box.bottom - box.top - tall) * j) / DOWN;
         const block = { left, right: left + wide, top, bottom: top + tall };
-        const free = Math.min(30, ...taken.map((other) => distance(block, other)));
-        // Among positions with equal space, the best is near the middle, low, and not on a cable.
-        const room = free - Math.abs(i - ACROSS / 2) * 12 + j * 3 - (cables.some((cable) => lieOn(block, cable)) ? ON_CABLE : 0);
-        if (free > 2 && room > (best?.room ?? -Infinity)) best = { room, box: block };
+        const free = taken.reduce((least, other) => Math.min(least, distance(block, other)), 30);
+        // Among positions with equal space, the best is near the middle and low.
+        if (free > 2) found.push({ score: free - Math.abs(i - ACROSS / 2) * 12 + j * 3, block });
       }
     }
   }
-  return best === null ? null : [...machines, ...peopleInRows(people, person, best.box)];
+  return found.sort((a, b) => b.score - a.score).map(({ block }) => block);
 }
 
-type Line = readonly [from: Point, to: Point];
-
-/** Cables that clients should not cover: between all machines if there are at most three, otherwise from the leader to each. */
+/** Cables from the leader to each machine. Up to three machines, and machines that the leader cannot reach, may have any cable. */
 function cablesOf(machines: ReadonlyMap<number, Spot>, leader: number): Line[] {
   const all = [...machines];
+  const isAny = all.length <= 3 || !machines.has(leader);
   return all.flatMap(([node, from], i) =>
-    all.slice(i + 1).flatMap(([other, to]) => (all.length <= 3 || node === leader || other === leader ? [[from, to] as const] : [])),
+    all.slice(i + 1).flatMap(([other, to]): Line[] => (isAny || node === leader || other === leader ? [[from.x, from.y, to.x, to.y]] : [])),
   );
-}
-
-/** Number of points on a cable that are tested. */
-const PLACES = 24;
-
-function lieOn({ left, right, top, bottom }: Box, [from, to]: Line): boolean {
-  return Array.from({ length: PLACES }, (_, i) => (i + 0.5) / PLACES).some((part) => {
-    const [x, y] = [from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part];
-    return x > left && x < right && y > top && y < bottom;
-  });
 }
 
 /** Distance by which the lower machines move up, so that the cable between them passes above the clients. Limited by the free space. */
@@ -317,6 +413,18 @@ function stepUp(nodes: readonly number[], people: readonly number[], { fold }: O
   if (people.length === 0 || nodes.length < 2 || nodes.length > 3) return 0;
   const room = box.bottom - box.top - (nodes.length - 1) * (fold.height + fold.crown + 6);
   return Math.max(0, Math.min(person.row + PERSON.gap, room));
+}
+
+/** Places the clients in a column at the right, where many machines need all the height of a wide space; otherwise null. */
+function placeBeside(nodes: readonly number[], people: readonly number[], order: Order, person: Figure, box: Box): Placed | null {
+  const height = box.bottom - box.top;
+  const spare = height - BUTTON.height - people.length * person.row;
+  if (nodes.length < MIDDLE_MIN || box.right - box.left < height * WIDE || spare < 0) return null;
+  const line = box.right - Math.max(person.column, BUTTON.width);
+  return [
+    ...placeMachines(nodes, order, { ...box, right: line }),
+    ...peopleInRows(people, person, { ...box, left: line, top: box.top + BUTTON.height + spare / 2 }),
+  ];
 }
 
 /** Places the clients in rows below the machines. Clients that do not fit get no position. */
@@ -349,60 +457,20 @@ function boxOf({ x, y, width, height }: Spot, crown: number): Box {
   return { left: x - width / 2, right: x + width / 2, top: y - height / 2 - crown, bottom: y + height / 2 };
 }
 
-/** Boxes that must not overlap: machines with their crowns and text, and clients with their names. */
+/** Boxes that must not overlap: machines with their crowns and text, and clients with their words. */
 export function boxesOf({ at, fold, person }: Placement, nodes: readonly number[] = [...at.keys()]): Box[] {
   return nodes.flatMap((node) => {
     const spot = at.get(node);
     if (spot === undefined) return [];
     const isPerson = spot.height === person.height;
     const box = boxOf(spot, isPerson ? 0 : fold.crown);
-    return isPerson ? { ...box, bottom: box.bottom + person.name } : box;
+    return isPerson ? { ...box, bottom: box.bottom + person.words } : box;
   });
 }
 
+/** Whether all nodes are on the stage and apart, and all islands too. */
 function isFree(placement: Placement): boolean {
-  const boxes = boxesOf(placement);
-  const { width, height } = placement;
-  return boxes.every(
-    (a, i) => a.left >= 0 && a.top >= 0 && a.right <= width && a.bottom <= height && boxes.slice(i + 1).every((b) => areApart(a, b)),
-  );
-}
-
-function areApart(a: Box, b: Box): boolean {
-  return a.left >= b.right || b.left >= a.right || a.top >= b.bottom || b.top >= a.bottom;
-}
-
-/** Distance between two boxes; 0 if they touch or overlap. */
-function distance(a: Box, b: Box): number {
-  const [dx, dy] = [Math.max(a.left - b.right, b.left - a.right), Math.max(a.top - b.bottom, b.top - a.bottom)];
-  return Math.max(0, dx, dy);
-}
-
-// Lanes of messages
-
-/** Distance between a node's edge and its messages, in pixels. */
-const GAP = 8;
-/** Distance of a lane from the middle line, in pixels. It separates the two directions. */
-const LANE = 9;
-
-/** Point between the edges of two nodes, shifted to the right of the direction of travel. */
-export function onLane(from: Spot, to: Spot, progress: number): Point {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const length = Math.max(1, Math.hypot(dx, dy));
-  const [ux, uy] = [dx / length, dy / length];
-  const [start, end] = endsOf(from, to);
-  const far = start + (end - start) * progress;
-  return { x: from.x + ux * far - uy * LANE, y: from.y + uy * far + ux * LANE };
-}
-
-/** Start and end of a lane: distances from the centre of `from`, along the line between both centres. */
-export function endsOf(from: Spot, to: Spot): readonly [start: number, end: number] {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const length = Math.max(1, Math.hypot(dx, dy));
-  const start = rimOf(from, dx / length, dy / length) + GAP;
-  return [start, Math.max(start, length - rimOf(to, dx / length, dy / length) - GAP)];
-}
-
-function rimOf({ width, height }: Spot, ux: number, uy: number): number {
-  return Math.min(width / 2 / Math.max(0.001, Math.abs(ux)), height / 2 / Math.max(0.001, Math.abs(uy)));
+  const stage = { left: 0, top: 0, right: placement.width, bottom: placement.height };
+  const shores = placement.islands.map(({ nodes, beach }) => around(boxesOf(placement, nodes), beach));
+  return [boxesOf(placement), shores].every((boxes) => boxes.every((box) => isInside(box, stage)) && areApart(boxes));
 }

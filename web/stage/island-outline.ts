@@ -1,18 +1,19 @@
 /** Outline of an island: a line with round corners around everything on it. */
 import { polygonHull } from 'd3';
-import { BEACH, boxesOf, type Box, type Placement } from './geometry.ts';
+import type { Box } from './box.ts';
+import { BEACH, boxesOf, type Placement } from './geometry.ts';
 
 /** Maximum radius of the outline's corners beyond its distance, in pixels. */
 const ROUND = 26;
 
 /** Returns the outline as SVG path data; '' without nodes. */
-export function islandOutline(nodes: readonly number[], placement: Placement): string {
+export function islandOutline(nodes: readonly number[], placement: Placement, beach = BEACH): string {
   const boxes = boxesOf(placement, nodes);
   // Small machines have sharper corners, so that the distance to the outline is the same for all.
   const round = Math.min(ROUND, ...boxes.map(({ left, right, top, bottom }) => Math.min(right - left, bottom - top) / 2 - 1));
   const hull = polygonHull(boxes.flatMap((box) => cornersOf(box, round))) ?? [];
   // d3 returns the corners counterclockwise as seen on the screen.
-  const far = BEACH + round;
+  const far = beach + round;
   const sides = hull.map(([x, y], i): readonly [string, string] => {
     const [nextX, nextY] = hull[(i + 1) % hull.length] ?? [x, y];
     const length = Math.hypot(nextX - x, nextY - y) || 1;

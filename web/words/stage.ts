@@ -26,14 +26,14 @@ const NUMBERS = [
 ];
 const numberWord = (count: number): string => NUMBERS[count] ?? String(count);
 
-/** Label above an island: its number of voters, and whether they form a majority. The second part is omitted above the maximum number of letters. */
+/** Label above an island: its number of voters, and whether they form a majority. Shorter forms keep to the maximum number of letters. */
 export function islandWords({ servers }: Pick<StagePicture, 'servers'>, nodes: readonly number[], lettersMax: number): string {
   const voters = servers.filter(({ membership }) => membership === 'voter');
   const here = voters.filter(({ node }) => nodes.includes(node)).length;
   const count = `${numberWord(here)} of ${numberWord(voters.length)}`;
   const words = `${count.charAt(0).toUpperCase()}${count.slice(1)}`;
   const judged = `${words}: ${here * 2 > voters.length ? 'enough' : 'too few'}`;
-  return judged.length <= lettersMax ? judged : words;
+  return [judged, words].find(({ length }) => length <= lettersMax) ?? `${here} of ${voters.length}`;
 }
 
 /** Describes a running reconfiguration. Until it ends, a decision needs a majority of the old and of the new members. */
