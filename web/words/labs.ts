@@ -2,7 +2,7 @@
 export const LABS = {
   none: 'There are no labs.',
   which: 'Lab',
-  handout: 'Your task',
+  handout: 'Handout',
   scenarios: 'Public scenarios',
   playTitle: 'Run it with your program',
   editor: 'Your program',

@@ -66,7 +66,8 @@ function cellsOf(row: string): string[] {
     .map((cell) => cell.trim());
 }
 
-function inline(text: string): ReactNode[] {
+/** Sets the parts between backticks as code. */
+export function inline(text: string): ReactNode[] {
   let at = 0;
   return text.split('`').map((part, i) => {
     at += part.length + 1;

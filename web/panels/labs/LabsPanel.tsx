@@ -8,7 +8,7 @@ import { download } from '../script/files.ts';
 import '../../style/labs.css';
 import { gradeText, LABS, labTitle, pointsText, runsText } from '../../words/labs.ts';
 import { gradeProgram, playFind, playPublic, PRACTICE_RUNS, showRun, stopGrading, useGrading } from './grading.ts';
-import { Handout } from './Handout.tsx';
+import { Handout, inline } from './Handout.tsx';
 import { chooseLab, IN_PAGE, useLab } from './in-page.ts';
 import { labText, publicScenarios } from './lab-texts.ts';
 import { forgetProgram, mountProgram, programOf } from './program.ts';
@@ -138,7 +138,7 @@ function MarkItem({ mark: { title, points, of, why, scenario, story, diagram } }
       </p>
       {why.map((each) => (
         <p key={each} className="reason">
-          {each}
+          {inline(each)}
         </p>
       ))}
       {story !== undefined && <pre>{story}</pre>}
