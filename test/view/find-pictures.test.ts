@@ -14,6 +14,8 @@ test('a lost write is told in four pictures, which end at the violation', () => 
   const text = pictures.flatMap(({ sentences }) => sentences).join(' ');
   expect(text).toMatch(/saved/);
   expect(text).toMatch(/crash|killed|power/);
+  // Only clients that a sentence names are in the pictures.
+  expect(pictures.flatMap(({ stage }) => stage.clients).filter(({ name }) => !text.includes(name))).toEqual([]);
 });
 
 test('a run that keeps its promises has no pictures', () => {

@@ -32,18 +32,6 @@ export function FindItem({ card, preset }: Props): ReactElement {
         <b>{property}</b> <span title={mutations.map((id) => findExhibit(id)?.title).join(', ')}>{violatedBy(mutations, preset)}</span>
         <span className="muted">, {foundAfter(seed, runsToFind, wallMsToFind)}</span>
       </p>
-      {pictures.length > 0 && (
-        <ol className="find-pictures" aria-label={HUNT.pictures}>
-          {pictures.map((picture) => (
-            <li key={picture.event}>
-              <StillStage stage={picture.stage} />
-              <button type="button" title={HUNT.openMoment(picture.event)} onClick={() => void open(picture.event)}>
-                {picture.sentences.join(' ')}
-              </button>
-            </li>
-          ))}
-        </ol>
-      )}
       <div className="shrinking">
         <span>
           {shrinking === 'waits'
@@ -70,6 +58,18 @@ export function FindItem({ card, preset }: Props): ReactElement {
           {HUNT.save}
         </button>
       </div>
+      {pictures.length > 0 && (
+        <ol className="find-pictures" aria-label={HUNT.pictures}>
+          {pictures.map((picture) => (
+            <li key={picture.event}>
+              <StillStage stage={picture.stage} />
+              <button type="button" title={HUNT.openMoment(picture.event)} onClick={() => void open(picture.event)}>
+                {picture.sentences.join(' ')}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
     </li>
   );
 }
