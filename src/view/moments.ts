@@ -44,8 +44,8 @@ export function momentsOf(
 function common(story: readonly StoryPair[], from: number, to: number): string {
   const row = story.findLast(({ mine, theirs }) => mine !== null && theirs !== null && mine.at > from && mine.at <= to)?.mine;
   if (row === null || row === undefined) return '';
-  const text = row.plain ?? row.text;
-  return text.startsWith(row.subject) ? text : `${row.subject} ${text}`;
+  // Plain words are a whole sentence.
+  return row.plain ?? (row.text.startsWith(row.subject) ? row.text : `${row.subject} ${row.text}`);
 }
 
 /** Returns the subject's pictures if they differ, else those of another server that differs. */
