@@ -100,13 +100,16 @@ interface StandingProps extends Scenery {
   readonly onOpen: (name: string | null) => void;
 }
 
+/** Width of a machine, in pixels, from which the dashed line around it has room for the longer words below it. */
+const BOTH_MIN = 200;
+
 function Standing({ play, step, layout, machine, isOpen, onOpen }: StandingProps): ReactElement {
   const { name, power, role, note } = machine;
   const { moment, flights } = step;
   const isFilm = play.phase === 'bug';
   const isBeingSaved = play.phase === 'write' || play.phase === 'way';
   const pairs = pairsOf(play);
-  const isBoth = !layout.isNarrow && role === 'leads' && pairs?.both === name;
+  const isBoth = layout.width >= BOTH_MIN && role === 'leads' && pairs?.both === name;
   const says = isBoth ? SAYS.both : saysOf(moment, machine, isFilm ? [] : play.attempts);
   const isLost = isFilm && isLostAt(play.frame, name);
   const heard = isFilm ? newerEpochSeen(play.frame, name) : null;
