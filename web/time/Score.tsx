@@ -13,6 +13,8 @@ import { LETTER, labelsIn, wordsFor } from './Track.tsx';
 const WORDS = 20;
 /** Limits for the distance between two lines, and for all lines together, in pixels. */
 const ROW = { most: 17, least: 8, all: 110 } as const;
+/** Size of a server's name in pixels. If the lines are closer than its height, the names stand in two columns. */
+const NAME = { width: 28, height: 13 } as const;
 
 const rowHeight = (servers: number): number => Math.max(ROW.least, Math.min(ROW.most, ROW.all / Math.max(1, servers)));
 export const scoreHeight = (servers: number): number => Math.ceil(WORDS + rowHeight(servers) * servers + 4);
@@ -59,8 +61,8 @@ export function Score({ tape, servers, x, width }: Props): ReactElement | null {
       {marks.map((mark) => (
         <Broken key={`${mark.kind} ${mark.event}`} mark={mark} x={x(mark.event)} height={height} />
       ))}
-      {servers.map(({ node, name }) => (
-        <text key={node} className="of" x={0} y={(lines.get(node) ?? 0) + 4}>
+      {servers.map(({ node, name }, i) => (
+        <text key={node} className="of" x={gap < NAME.height ? (i % 2) * NAME.width : 0} y={(lines.get(node) ?? 0) + 4}>
           {name}
         </text>
       ))}

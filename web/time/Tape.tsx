@@ -138,8 +138,8 @@ function Cursor({ x, width, height }: CursorProps): ReactElement {
   const at = Math.max(0, Math.min(width, x(event)));
   return (
     <svg className="tape-cursor" width={width} height={height ?? LANES.height} aria-hidden="true">
-      <path d={`M${at} 18V${height ?? 42}`} />
-      <circle cx={at} cy="18" r="6.5" />
+      <path d={`M${at} 20V${height ?? 42}`} />
+      <circle cx={at} cy="20" r="6.5" />
     </svg>
   );
 }

@@ -10,7 +10,7 @@ import { MARK_SIGNS } from './signs.ts';
 import type { TapeScale } from './tape-scale.ts';
 
 /** Vertical positions and heights on the tape, in pixels: labels, ticks, epoch bands, and bars for calls. */
-export const LANES = { words: 14, tick: 17, band: 22, bandHeight: 14, calls: 38, callsHeight: 7, height: 56 } as const;
+export const LANES = { words: 11, tick: 17, band: 22, bandHeight: 14, calls: 38, callsHeight: 7, height: 56 } as const;
 
 interface Props {
   readonly tape: TapePicture;
