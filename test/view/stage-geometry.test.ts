@@ -171,6 +171,16 @@ describe.for(STAGES)('on a stage of %i x %i, Debug %s', ([width, height, isDebug
   });
 });
 
+test('on a low stage three machines stand in a row, or so that no cable passes behind one', () => {
+  for (const height of [200, 230, 260, 290, 320])
+    for (const width of [344, 390, 704]) {
+      const { at, fold } = placed(3, 3, width, height, { notes: 1 });
+      const ys = upTo(3).map((node) => at.get(node)!.y);
+      const spread = Math.max(...ys) - Math.min(...ys);
+      expect(spread === 0 || spread >= fold.height / 2, `${width} x ${height}`).toBe(true);
+    }
+});
+
 test('at level Debug, five machines on a low stage keep their lines, and a network in eight parts on a phone its values', () => {
   expect(placed(5, 3, 734, 450, { isDebug: true, notes: 2 }).fold).toMatchObject({ isPlated: true, lines: 2 });
   expect(placed(9, 2, 390, 405, { notes: 1, alone: 7 }).fold.width).toBeGreaterThanOrEqual(60);

@@ -17,6 +17,7 @@ test('a partition shows one lost message for each gap between islands, and one f
   const messages = left.flatMap((a) => right.flatMap((b) => [heldBetween(a, b), heldBetween(b, a)]));
   expect(messagesToDraw(messages, [left, right])).toEqual(messages.slice(-1));
   expect(messagesToDraw(messages, [left, right.slice(0, 4), right.slice(4)])).toHaveLength(2);
+  expect(messagesToDraw(messages, [left, ...right.map((node) => [node])])).toHaveLength(1);
   expect(messagesToDraw(messages, [[...left, ...right]])).toHaveLength(left.length * right.length);
 });
 

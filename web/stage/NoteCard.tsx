@@ -41,8 +41,11 @@ export function NoteCard({ text, state, pen = null, isInMemory = false }: Props)
   );
 }
 
-/** Passes the length of the text to the stylesheet, which shrinks the letters of a long one. */
-export const lettersOf = (text: string): Vars => ({ '--count': String(Math.max(1, text.length)) });
+/** Passes the lengths of the text and of its longest word to the stylesheet, which shrinks the letters of long ones. */
+export function lettersOf(text: string): Vars {
+  const word = Math.max(1, ...text.split(' ').map(({ length }) => length));
+  return { '--count': String(Math.max(1, text.length)), '--word': String(word) };
+}
 
 function Cloud({ text }: { readonly text: string }): ReactElement {
   return (

@@ -35,11 +35,14 @@ export function around(boxes: readonly Box[], margin: number): Box {
 
 export type Line = readonly [fromX: number, fromY: number, toX: number, toY: number];
 
-export function isCrossed({ left, right, top, bottom }: Box, [fromX, fromY, toX, toY]: Line): boolean {
-  if (Math.max(fromX, toX) <= left || Math.min(fromX, toX) >= right) return false;
-  if (Math.max(fromY, toY) <= top || Math.min(fromY, toY) >= bottom) return false;
-  // The line misses the box if the box's centre is farther from it than the box's corners reach.
-  const [dx, dy] = [toX - fromX, toY - fromY];
-  const off = dx * (top + bottom - 2 * fromY) - dy * (left + right - 2 * fromX);
-  return Math.abs(off) < Math.abs(dx) * (bottom - top) + Math.abs(dy) * (right - left);
+/** Fractions of a line's length at which it enters and leaves a box; null if it misses the box. */
+export function crossing(
+  { left, right, top, bottom }: Box,
+  [fromX, fromY, toX, toY]: Line,
+): readonly [enter: number, leave: number] | null {
+  const [dx, dy] = [toX - fromX || 1e-9, toY - fromY || 1e-9];
+  const [x1, x2, y1, y2] = [(left - fromX) / dx, (right - fromX) / dx, (top - fromY) / dy, (bottom - fromY) / dy];
+  const enter = Math.max(0, Math.min(x1, x2), Math.min(y1, y2));
+  const leave = Math.min(1, Math.max(x1, x2), Math.max(y1, y2));
+  return enter < leave ? [enter, leave] : null;
 }

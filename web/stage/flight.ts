@@ -2,6 +2,7 @@
 import { continuesSnapshot, type MessagePicture } from '../../src/view/message-picture.ts';
 import type { StagePicture } from '../../src/view/stage.ts';
 import { prefersReducedMotion, shownTime } from '../run/clock.ts';
+import { crossing } from './box.ts';
 import type { Placement, Point, Spot } from './geometry.ts';
 import { endsOf, onLane } from './lane.ts';
 
@@ -42,18 +43,15 @@ export function placesNow(messages: readonly MessagePicture[], { at, islands }: 
 
 /** Fraction of the way at which a message between two islands stops: the middle of the gap. */
 function inWater(from: Spot, to: Spot, islands: Placement['islands']): number {
-  const shores = islands.flatMap(({ box }) => [box.left, box.right]).sort((a, b) => a - b);
-  const [near, far] = [Math.min(from.x, to.x), Math.max(from.x, to.x)];
-  const [begin, end] = [shores.find((x) => x > near), shores.findLast((x) => x < far)];
-  if (begin === undefined || end === undefined || end < begin) return 0.5;
+  const lands = islands.map(({ box }) => crossing(box, [from.x, from.y, to.x, to.y])).filter((land) => land !== null);
   // With several gaps, the first one counts.
-  const water = (begin + (shores[shores.indexOf(begin) + 1] ?? end)) / 2;
-  return Math.min(0.95, Math.max(0.05, (water - from.x) / (to.x - from.x || 1)));
+  const [first, second] = lands.sort((a, b) => a[0] - b[0]);
+  return first === undefined || second === undefined ? 0.5 : Math.min(0.95, Math.max(0.05, (first[1] + second[0]) / 2));
 }
 
 /**
  * Messages to draw. Of those that a partition holds, only the last one is drawn for each gap between two islands, or for each pair of nodes on the
- * same island. A snapshot is one pile.
+ * same island. Many islands have narrow gaps, and show one message in all. A snapshot is one pile.
  */
 export function messagesToDraw(messages: readonly MessagePicture[], islands: StagePicture['islands']): readonly MessagePicture[] {
   const last = new Map<string, string>();
@@ -62,8 +60,12 @@ export function messagesToDraw(messages: readonly MessagePicture[], islands: Sta
   return messages.filter((message) => (message.held !== 'partition' || drawn.has(message.key)) && !continuesSnapshot(messages, message));
 }
 
+/** Number of islands up to which each gap shows a message. */
+const GAPS_MAX = 4;
+
 function gapBetween(from: number, to: number, islands: StagePicture['islands']): string {
   const [a = -1, b = -1] = [from, to].map((node) => islands.findIndex((island) => island.includes(node)));
+  if (a !== b && islands.length > GAPS_MAX) return 'any';
   return a === b ? `${a}: ${Math.min(from, to)}-${Math.max(from, to)}` : `${Math.min(a, b)}-${Math.max(a, b)}`;
 }
 

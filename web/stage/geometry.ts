@@ -5,7 +5,7 @@
 import type { CSSProperties } from 'react';
 import { assert, unreachable } from '../../src/base/assert.ts';
 import type { StagePicture } from '../../src/view/stage.ts';
-import { areApart, around, distance, isCrossed, isInside, type Box, type Line } from './box.ts';
+import { areApart, around, crossing, distance, isInside, type Box, type Line } from './box.ts';
 import { foldOf, kindsFor, NARROW, type Content, type Fold, type Kind } from './fold.ts';
 import { ARCH, hasMiddle, mostCentral, MIDDLE_MIN, ringOf, rowsOf, threeRows, type Formation, type Position } from './formation.ts';
 import { FREE, NO_SEATS, seatsAfter, type Seats } from './seats.ts';
@@ -98,7 +98,7 @@ export function placeStage(
   const smallest = kinds.slice(-1);
   const shelves: readonly Formation[] = parts > 1 ? ['shelves'] : [];
   const tries = [
-    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, isDebug, width < NARROW)),
+    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, isDebug, width, height)),
     ...triesOf(smallest, SHRINKS, ['rows']),
     ...triesOf(smallest, SHRINKS, shelves),
     ...triesOf(smallest, LAST_SHRINKS, ['ring', 'rows', ...shelves]),
@@ -113,7 +113,7 @@ export function placeStage(
     tried.add(key);
     const order = { middle: seats.middle, fold, formation, isRow, isHall, letters, isPhone: width < NARROW, simulated };
     last = (formation === 'shelves' ? placeOnShelves : placeAt)(standing, order, seats.ring, width, height);
-    if (isFree(last)) break;
+    if (isFree(last) && (formation !== 'ring' || isRow || !isSquashed(last, seats.ring))) break;
   }
   assert(last !== null, 'there is a kind for any number of machines');
   return last;
@@ -121,14 +121,17 @@ export function placeStage(
 
 /** Number of parts from which a network's islands rather stand in rows than have smaller machines. */
 const SHELVES_MIN = 4;
+/** Ratio of width to height from which three machines rather stand in a row than become smaller. */
+const FLAT = 2.6;
 
 /** Formations that are tried with each size of machine, best first. */
-function formationsFor(servers: number, parts: number, isDebug: boolean, isPhone: boolean): readonly Formation[] {
+function formationsFor(servers: number, parts: number, isDebug: boolean, width: number, height: number): readonly Formation[] {
   if (parts >= SHELVES_MIN) return ['ring', 'shelves'];
   // On a low stage the machines of an island keep their plates in a row, but not one above the other.
   if (isDebug && parts > 1) return ['ring', 'rows'];
   if (servers >= MIDDLE_MIN) return ['ring', 'three-rows'];
-  return isDebug && !isPhone && servers === ARCH.length ? ['ring', 'arch'] : ['ring'];
+  if (servers === ROW_MAX && parts < 2 && width > height * FLAT) return ['ring', 'rows'];
+  return isDebug && width >= NARROW && servers === ARCH.length ? ['ring', 'arch'] : ['ring'];
 }
 
 /** Parts of the network that have a server. */
@@ -371,7 +374,7 @@ function placeBetween(nodes: readonly number[], people: readonly number[], order
   const held = people.length === 1 && !order.isPhone ? HELD * order.letters : 0;
   const blockUnder = (middle: number): Box | undefined => {
     const cables = cablesOf(middle === order.middle ? machines : placeMachines(nodes, { ...order, middle }, upper), middle);
-    return blocks.find((block) => !cables.some((cable) => isCrossed({ ...block, right: block.right + held }, cable)));
+    return blocks.find((block) => cables.every((cable) => crossing({ ...block, right: block.right + held }, cable) === null));
   };
   const best = blockUnder(order.middle);
   // Each possible leader must leave a place. Otherwise an election would move all machines to make room below them.
@@ -473,4 +476,14 @@ function isFree(placement: Placement): boolean {
   const stage = { left: 0, top: 0, right: placement.width, bottom: placement.height };
   const shores = placement.islands.map(({ nodes, beach }) => around(boxesOf(placement, nodes), beach));
   return [boxesOf(placement), shores].every((boxes) => boxes.every((box) => isInside(box, stage)) && areApart(boxes));
+}
+
+/** Whether three machines stand in so flat a triangle that the cable between two of them passes behind the third. */
+function isSquashed({ at, islands }: Placement, ring: readonly number[]): boolean {
+  const spots = ring.flatMap((node) => at.get(node) ?? []);
+  if (spots.length !== 3 || islands.length > 0) return false;
+  return spots.some((spot) => {
+    const [from = spot, to = spot] = spots.filter((other) => other !== spot);
+    return crossing(boxOf(spot, 0), [from.x, from.y, to.x, to.y]) !== null;
+  });
 }
