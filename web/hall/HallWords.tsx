@@ -19,8 +19,13 @@ export function HallWords({ page }: { readonly page: HallPage }): ReactElement |
     case 'picture':
       return <Sentence />;
     default:
-      return null;
+      return <LessonName />;
   }
+}
+
+/** Heading for screen readers. A lesson shows its own text in the panel. */
+function LessonName(): ReactElement {
+  return <h1 className="hidden">{useStore((state) => state.run?.name)}</h1>;
 }
 
 function Question(): ReactElement {
