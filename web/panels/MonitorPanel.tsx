@@ -8,6 +8,7 @@ import { useAnswer } from '../run/use-answer.ts';
 import { useStore } from '../store/store.ts';
 import '../style/monitor.css';
 import { FIGURE_WORDS, figureText, leadersText, MONITOR } from '../words/monitor.ts';
+import { TABS } from '../words/page.ts';
 import { axisTicks } from './space-time/axis.ts';
 
 /** Size of a chart's coordinate system. The chart is stretched to the panel's width. */
@@ -19,7 +20,9 @@ export function MonitorPanel(): ReactElement {
   if (answer?.about !== 'monitor' || answer.picture.times.length === 0) return <p className="empty">{MONITOR.nothing}</p>;
   const { picture } = answer;
   return (
-    <div className="monitor">
+    // The section scrolls, so keyboards must be able to focus it.
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
+    <section className="monitor" aria-label={TABS.monitor} tabIndex={0}>
       <Summary picture={picture} />
       <Lanes picture={picture} />
       <dl>
@@ -35,7 +38,7 @@ export function MonitorPanel(): ReactElement {
         ))}
       </dl>
       <TimeAxis picture={picture} />
-    </div>
+    </section>
   );
 }
 

@@ -41,11 +41,7 @@ function Parts(): ReactElement {
       <section className="desk-events" aria-label={DESK.events}>
         <h2 className="hidden">{DESK.events}</h2>
         <Suspense fallback={null}>
-          {bugs !== null && (bugs.length > 0 || hasAccident) && (
-            <div className="desk-bugs">
-              <ExhibitBar bugs={bugs} />
-            </div>
-          )}
+          {bugs !== null && (bugs.length > 0 || hasAccident) && <ExhibitBar bugs={bugs} />}
           {hasStory && (
             <div className="guide-box">
               <Guide />

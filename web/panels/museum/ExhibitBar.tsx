@@ -65,9 +65,9 @@ export function ExhibitBar({ bugs }: Props): ReactElement | null {
   );
 }
 
-/** Description of the bug. A narrow page and the desk show it on demand, to leave room for the panel and the events. */
+/** Description of the bug. A small page and the desk show it on demand, to leave room for the panel and the events. */
 function Summary({ text }: { readonly text: string }): ReactElement {
-  const isFolded = useStore((state) => state.isNarrow || hasDesk(state));
+  const isFolded = useStore((state) => !state.isBroad || hasDesk(state));
   if (!isFolded) return <p className="exhibit-about">{text}</p>;
   return (
     <details className="exhibit-about">
