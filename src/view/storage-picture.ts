@@ -69,12 +69,12 @@ export interface LogBar {
 }
 
 export interface StoragePicture {
-  /** Most recently changed znodes, the same on every machine, in order of creation. */
+  /** Most recently changed znodes, the same on every machine, in order of creation. A queue comes first, and one other znode after it. */
   readonly notes: readonly StoredNote[];
-  /** Index in `notes` of the znode that changed last; with `isQueue`, of the first in the queue. -1 for none. */
+  /** Index in `notes` of the znode that changed last; if that one is in the queue, of the first in the queue. -1 for none. */
   readonly newest: number;
-  /** Whether `notes` are sequential znodes, such as the waiters of a lock. The lowest number is first in the queue. */
-  readonly isQueue: boolean;
+  /** Number of `notes` that are a queue of sequential znodes, such as the waiters of a lock. The lowest number is first. */
+  readonly queued: number;
   /** States of further znodes. */
   readonly others: readonly NoteState[];
   /** Number of znodes beyond those. */
@@ -83,7 +83,7 @@ export interface StoragePicture {
   readonly hasSlowDisk: boolean;
 }
 
-export const EMPTY_STORAGE: StoragePicture = { notes: [], newest: -1, isQueue: false, others: [], more: 0, log: [], hasSlowDisk: false };
+export const EMPTY_STORAGE: StoragePicture = { notes: [], newest: -1, queued: 0, others: [], more: 0, log: [], hasSlowDisk: false };
 
 /** Number of the user's znodes on a machine. */
 export function notesOn({ notes, others, more }: StoragePicture): number {
@@ -150,16 +150,18 @@ export function storagePictures(
   const reading: Reading = { ensemble, holdings, guide, isSaved, lost, ended: endedNotes(guide), opened };
   const paths = pathsOf(reading);
   const queue = queueIn(paths, reading);
-  const shown = (queue ?? paths).slice(0, NOTES_MAX).sort((a, b) => a.made - b.made || compareText(a.path, b.path));
+  const tickets = queue.slice(0, NOTES_MAX);
+  const latest = paths.filter((each) => !queue.includes(each)).slice(0, queue.length > 0 ? 1 : NOTES_MAX);
+  const shown = [...tickets, ...latest.sort((a, b) => a.made - b.made || compareText(a.path, b.path))];
   const others = paths.filter((each) => !shown.includes(each));
-  const newest = queue === null ? shown.findIndex(({ path }) => path === paths[0]?.path) : shown.length === 0 ? -1 : 0;
+  const newest = shown.findIndex((each) => each === (queue.some(({ path }) => path === paths[0]?.path) ? queue[0] : paths[0]));
   return new Map(
     holdings.map((holding) => [
       holding.server.node,
       {
         notes: shown.map(({ path }) => noteOn(reading, holding, path)),
         newest,
-        isQueue: queue !== null,
+        queued: tickets.length,
         others: others.slice(0, OTHERS_MAX).map(({ path }) => lookOf(noteOn(reading, holding, path))),
         more: Math.max(0, others.length - OTHERS_MAX),
         log: barsOf(reading, holding),
@@ -260,17 +262,18 @@ function pathsOf({ ensemble, holdings, lost, ended }: Reading): NodePath[] {
 }
 
 /**
- * Returns the sequential znodes beside the latest changed one, lowest number first; null if that one is not sequential. A single znode that no
- * session owns is no queue either: its text says more than its number.
+ * Returns the latest changed sequential znode with its siblings, lowest number first. A lock, whose znodes sessions own, is always a queue. Other
+ * znodes are one only while several exist and one of them changed last.
  */
-function queueIn(paths: readonly NodePath[], { ensemble, holdings }: Reading): readonly NodePath[] | null {
-  const [parent] = /^.*\/(?=[^/]*\d{10}$)/.exec(paths[0]?.path ?? '') ?? [];
-  if (parent === undefined) return null;
+function queueIn(paths: readonly NodePath[], { ensemble, holdings }: Reading): readonly NodePath[] {
+  const latest = paths.find(({ path }) => isSequential(path));
+  if (latest === undefined) return [];
+  const parent = latest.path.slice(0, latest.path.lastIndexOf('/') + 1);
   const line = paths.filter(({ path }) => path.startsWith(parent) && !path.slice(parent.length).includes('/') && isSequential(path));
-  const isOwned = ({ path }: NodePath): boolean =>
-    holdings.some((each) => (versionOn(each, ensemble, path)?.owner ?? NO_SESSION) !== NO_SESSION);
-  if (line.length === 1 && !line.some(isOwned)) return null;
-  return line.toSorted((a, b) => compareText(a.path.slice(-10), b.path.slice(-10)));
+  const isLock = holdings.some((each) => (versionOn(each, ensemble, latest.path)?.owner ?? NO_SESSION) !== NO_SESSION);
+  return isLock || (latest === paths[0] && line.length > 1)
+    ? line.toSorted((a, b) => compareText(a.path.slice(-10), b.path.slice(-10)))
+    : [];
 }
 
 const isSequential = (path: string): boolean => /\d{10}$/.test(path);

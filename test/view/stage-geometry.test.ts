@@ -20,7 +20,7 @@ interface Scenery {
   /** Number of servers at the end that are each cut off alone. Clients are spread over all parts. */
   readonly alone?: number;
   readonly leader?: number;
-  readonly isQueue?: boolean;
+  readonly queued?: number;
 }
 
 /** Sizes of the stage in windows of 1440 x 900, 1024 x 768 and 390 x 844, and at level Debug. */
@@ -34,8 +34,8 @@ const STAGES = [
 ] as const;
 
 function placed(servers: number, clients: number, width: number, height: number, scenery: Scenery = {}): Placement {
-  const { notes = 3, isDebug = false, isHall = false, apart = 0, lonely = 0, alone = 0, leader = 0, isQueue = false } = scenery;
-  const storage = { notes: Array.from({ length: notes }), others: Array.from({ length: 24 }), more: 70, isQueue };
+  const { notes = 3, isDebug = false, isHall = false, apart = 0, lonely = 0, alone = 0, leader = 0, queued = 0 } = scenery;
+  const storage = { notes: Array.from({ length: notes }), others: Array.from({ length: 24 }), more: 70, queued };
   const nodes = Array.from(
     { length: servers + clients },
     (_, node) => ({ node, role: node === leader ? 'leading' : 'following', storage }) as never,
@@ -140,11 +140,11 @@ describe.for(STAGES)('on a stage of %i x %i, Debug %s', ([width, height, isDebug
 
   test('a lock is a queue of tickets, unless the machines are too narrow for two', () => {
     for (const servers of [3, 5, 9, 15]) {
-      const { fold } = placed(servers, 3, width, height, { isDebug, isQueue: true });
-      const shown = notesShown({ notes: Array.from({ length: 3 }), newest: 0 }, fold);
+      const { fold } = placed(servers, 3, width, height, { isDebug, queued: 3 });
+      const shown = notesShown({ notes: Array.from({ length: 3 }), newest: 0, queued: 3 }, fold);
       expect(shown.length, `${servers} servers`).toBeGreaterThanOrEqual(servers <= 5 ? 3 : fold.width >= 70 ? 2 : 1);
     }
-    expect(placed(3, 1, width, height, { isDebug, isQueue: true, notes: 1 }).fold.tickets).toBe(1);
+    expect(placed(3, 1, width, height, { isDebug, queued: 1, notes: 1 }).fold.tickets).toBe(1);
   });
 
   test('in a network of many parts, no island touches another one or a title', () => {
@@ -179,6 +179,10 @@ test('on a low stage three machines stand in a row, or so that no cable passes b
       const spread = Math.max(...ys) - Math.min(...ys);
       expect(spread === 0 || spread >= fold.height / 2, `${width} x ${height}`).toBe(true);
     }
+});
+
+test('in a lesson on a phone, three machines show a queue and the note below it', () => {
+  expect(placed(3, 3, 390, 287, { notes: 4, queued: 3 }).fold).toMatchObject({ tickets: 3, below: 30 });
 });
 
 test('at level Debug, five machines on a low stage keep their lines, and a network in eight parts on a phone its values', () => {

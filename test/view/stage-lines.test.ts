@@ -6,7 +6,9 @@ import { messagesToDraw } from '../../web/stage/flight.ts';
 import { notesShown } from '../../web/stage/fold.ts';
 import { placeStage } from '../../web/stage/geometry.ts';
 import { stringsOf } from '../../web/stage/strings.ts';
-import { sessionAt, stepUntil } from './moment.ts';
+import { moveTo } from '../../web/worker/move.ts';
+import { frameAt } from '../../web/worker/show.ts';
+import { NOTHING, sessionAt, stepUntil } from './moment.ts';
 
 const heldBetween = (from: number, to: number): MessagePicture =>
   ({ key: `${from}>${to}`, from, to, held: 'partition', copied: null }) as MessagePicture;
@@ -43,15 +45,18 @@ test('the line from an ephemeral znode to its owner makes no loop', () => {
   }
 });
 
-test('each of five machines shows the whole queue of a lock, the holder first', () => {
-  const session = sessionAt('services/lock', 0);
-  const { stage } = stepUntil(session, ({ stage: { servers } }) =>
-    servers.every(({ storage }) => storage.isQueue && storage.notes.length === 3),
-  );
-  const [one] = stage.servers;
+test('the whole queue of a lock stays in sight, the holder first, above the note that it guards', () => {
+  const session = sessionAt('lessons/11-the-table-by-the-window', 0);
+  moveTo(session, { end: true });
+  const [one] = frameAt(session, NOTHING).stage.servers;
+  expect(one!.storage.notes.map(({ ownerName, text }) => ownerName || text)).toEqual(['alice', 'bob', 'carol', 'free']);
   const servers = [0, 1, 2, 3, 4].map((node) => ({ ...one!, node }));
-  const { fold } = placeStage({ servers, clients: [], islands: [[0, 1, 2, 3, 4]] }, 1035, 690);
-  expect(fold.lines).toBe(2);
-  expect(notesShown(one!.storage, fold)).toEqual([0, 1, 2]);
-  expect(fold.squares).toBe(one!.storage.others.length);
+  for (const [width, height] of [
+    [1035, 690],
+    [390, 405],
+  ] as const) {
+    const { fold } = placeStage({ servers, clients: [], islands: [[0, 1, 2, 3, 4]] }, width, height);
+    expect(notesShown(one!.storage, fold)).toEqual([0, 1, 2, 3]);
+    expect(fold.squares).toBe(one!.storage.others.length);
+  }
 });

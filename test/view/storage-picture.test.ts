@@ -126,10 +126,10 @@ test('disks that lie have the note in memory; without power a saved note is lost
 });
 
 test.for([
-  ['-s -e', true],
-  ['-s', false],
-] as const)('a single znode from create %s is a queue: %s', ([flags, isQueue]) => {
+  ['-s -e', 1],
+  ['-s', 0],
+] as const)('a single znode from create %s makes a queue of %i', ([flags, queued]) => {
   const session = open(TEXT.replace('create /note', `create ${flags} /note`));
   moveTo(session, { end: true });
-  expect(frameAt(session, NOTHING).stage.servers[2]!.storage).toMatchObject({ isQueue, notes: [{ text: 'Meet bob at 7' }] });
+  expect(frameAt(session, NOTHING).stage.servers[2]!.storage).toMatchObject({ queued, notes: [{ text: 'Meet bob at 7' }] });
 });

@@ -33,15 +33,15 @@ export function Scene({ play, open, onOpen }: Props): ReactElement {
   const layout = layoutOf(size, phase === 'write', phase === 'bug');
   const step = phase === 'bug' ? stepOfFilm(frame) : steps[at];
   const vars: Vars = {
-    // Labels below machines have an opaque background, because a cable may cross them. On the yellow area it is transparent.
-    '--under': pairsOf(play) === null ? 'var(--paper)' : 'transparent',
+    // Labels below machines have an opaque background, because a cable may cross them.
+    '--under': 'var(--paper)',
     '--card': `${layout.card}px`,
     '--letter': `${layout.letter}px`,
     '--says': layout.isNarrow ? '14px' : '16px',
   };
   const scenery = step === undefined || size.width === 0 ? null : { play, step, layout };
   return (
-    <section className="front-stage" aria-label={FRONT.stage} ref={box} style={vars}>
+    <section className={pairsOf(play) === null ? 'front-stage' : 'front-stage has-fields'} aria-label={FRONT.stage} ref={box} style={vars}>
       {scenery !== null && (
         <>
           <Wires {...scenery} />

@@ -34,6 +34,9 @@ export function Lesson({ guide, run, beat: written }: BeatProps & { readonly run
   useAnswersOnStage(guide, beat);
   const box = useRef<HTMLElement>(null);
   useFocus(box, { guide, beat }, isLast);
+  // Each beat begins at its top, however far the one before was scrolled.
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  useEffect(() => void box.current?.parentElement?.scrollTo({ top: 0 }), [guide.beat]);
   return (
     <section className="guide" aria-label={GUIDE.title} ref={box}>
       <div className="guide-head">

@@ -14,27 +14,13 @@ interface Props {
 
 export const DiskContent = memo(
   ({ storage, fold, isDebug }: Props): ReactElement => {
-    const { notes, newest, others, more, log, hasSlowDisk } = storage;
+    const { notes, others, more, log } = storage;
     const shown = notesShown(storage, fold);
     const folded = [...notes.flatMap(({ state }, i) => (shown.includes(i) ? [] : [state])), ...others];
     const hidden = folded.length + more - fold.squares;
-    const [first] = shown.map((i) => notes[i]);
     return (
       <>
-        {fold.tickets > 0 ? (
-          <Queue notes={shown.flatMap((i) => notes[i] ?? [])} />
-        ) : fold.lines > 0 ? (
-          <div className="notes">
-            {shown.map((i) => {
-              const note = notes[i];
-              return note === undefined ? null : <NoteLine key={note.path} note={note} isNewest={i === newest} hasSlowDisk={hasSlowDisk} />;
-            })}
-          </div>
-        ) : first === undefined ? (
-          <div className="note empty" />
-        ) : (
-          <LastNote note={first} hasSlowDisk={hasSlowDisk} />
-        )}
+        <Notes storage={storage} fold={fold} shown={shown} />
         {fold.squares > 0 && (
           <div className="squares">
             {folded.slice(0, fold.squares).map((state, i) => (
@@ -50,6 +36,31 @@ export const DiskContent = memo(
   },
   (a, b) => a.fold === b.fold && a.isDebug === b.isDebug && JSON.stringify(a.storage) === JSON.stringify(b.storage),
 );
+
+/** Shows the tickets of a queue, and the other znodes as lines or as one card. `shown` has their indexes. */
+function Notes({ storage, fold, shown }: Omit<Props, 'isDebug'> & { readonly shown: readonly number[] }): ReactElement {
+  const { notes, newest, queued, hasSlowDisk } = storage;
+  const isTicket = (i: number): boolean => fold.tickets > 0 && i < queued;
+  const tickets = shown.filter(isTicket).flatMap((i) => notes[i] ?? []);
+  const rest = shown.filter((i) => !isTicket(i)).flatMap((i) => notes[i] ?? []);
+  const [first] = rest;
+  return (
+    <>
+      {tickets.length > 0 && <Queue notes={tickets} />}
+      {first === undefined ? (
+        tickets.length === 0 && <div className="note empty" />
+      ) : fold.lines > 0 ? (
+        <div className="notes">
+          {rest.map((note) => (
+            <NoteLine key={note.path} note={note} isNewest={note === notes[newest]} hasSlowDisk={hasSlowDisk} />
+          ))}
+        </div>
+      ) : (
+        <LastNote note={first} hasSlowDisk={hasSlowDisk} />
+      )}
+    </>
+  );
+}
 
 const penOf = (isUnderWay: boolean, hasSlowDisk: boolean): Pen => (!isUnderWay ? null : hasSlowDisk ? 'slow' : 'moves');
 

@@ -26,7 +26,7 @@ export function Machines({ stage, placement, isDebug, chosen = [], buttonOf }: P
   const { fold, at } = placement;
   const { hasRole } = fold;
   const style: Vars = {
-    '--card': `${fold.card}px`,
+    '--card': `${fold.tickets === 0 ? fold.card : fold.below || fold.block}px`,
     '--letter': `${fold.letter}px`,
     '--row': `${fold.row}px`,
     '--block': `${fold.block}px`,

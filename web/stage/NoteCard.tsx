@@ -49,7 +49,7 @@ export function lettersOf(text: string): Vars {
 
 function Cloud({ text }: { readonly text: string }): ReactElement {
   return (
-    <div className="note cloud">
+    <div className="note cloud" style={lettersOf(text)}>
       <svg viewBox="0 0 200 70" preserveAspectRatio="none" aria-hidden="true">
         <path d="M28 64C4 64 0 38 20 34C16 12 46 4 60 18C72 0 108 0 120 15C140 2 172 12 172 32C200 34 200 64 174 64Z" />
       </svg>

@@ -21,11 +21,14 @@ interface Props {
 
 /** Average width of a letter in a name, in pixels. */
 const LETTER = 8;
+/** Pixels by which the text below a name may be wider than its column. */
+const WIDER = 6;
 
 export function People({ stage, placement, chosen = [], buttonOf }: Props): ReactElement {
   const { at, person } = placement;
   // Beside a single client there is room for its note, and for the answer.
   const hasRoom = stage.clients.length === 1 && placement.width >= NARROW;
+  const owners = new Set(stage.servers.flatMap(({ storage }) => storage.notes.map(({ owner }) => owner)));
   return (
     <>
       {stage.clients.map((client) => {
@@ -41,11 +44,12 @@ export function People({ stage, placement, chosen = [], buttonOf }: Props): Reac
             at={spot}
             height={person.height}
             says={stage.clients.length > CROWD || ticket !== null || isWriting ? '' : clientLine(client)}
+            room={stage.clients.length > 1 ? person.column + WIDER : null}
             ticket={ticket}
             card={client.seen !== null && mayBeRefused(client, stage.servers) ? sawUpTo(client.seen) : null}
             isGone={!isUp || state === 'CLOSED'}
             isChosen={chosen.includes(node)}
-            ring={<Rings client={client} />}
+            ring={<Rings client={client} isOwner={owners.has(node)} />}
             {...(buttonOf !== undefined && { button: buttonOf(client) })}
           >
             {isWriting ? <NoteCard text={writes} state="saved" /> : undefined}
@@ -57,11 +61,12 @@ export function People({ stage, placement, chosen = [], buttonOf }: Props): Reac
 }
 
 /** Rings for the client's session and, outside it, for an earlier one that has not expired yet. */
-function Rings({ client: { expiresAt, timeoutMs, former } }: { readonly client: ClientPicture }): ReactElement {
+function Rings({ client, isOwner }: { readonly client: ClientPicture; readonly isOwner: boolean }): ReactElement {
+  const { expiresAt, timeoutMs, former } = client;
   return (
     <>
       {former !== null && <SessionRing from={former.expiresAt - former.timeoutMs * 1000} until={former.expiresAt} isFormer />}
-      {expiresAt !== null && <SessionRing from={expiresAt - timeoutMs * 1000} until={expiresAt} />}
+      {expiresAt !== null && <SessionRing from={expiresAt - timeoutMs * 1000} until={expiresAt} isOwner={isOwner} />}
     </>
   );
 }

@@ -14,6 +14,8 @@ export interface PersonProps {
   readonly height: number;
   /** Text below the name. */
   readonly says?: string;
+  /** Width in pixels that this text may take; null for any. */
+  readonly room?: number | null;
   readonly isGone?: boolean;
   readonly isChosen?: boolean;
   /** Answer that the client received; null for none. */
@@ -30,10 +32,11 @@ export interface PersonProps {
 
 export function Person(props: PersonProps): ReactElement {
   const { name, at, height, says = '', isGone = false, isChosen = false, ticket = null, card = null, ring, button, children } = props;
-  const style: Vars = { '--x': `${at.x}px`, '--y': `${at.y}px`, '--h': `${height}px` };
+  const { room = null } = props;
+  const style: Vars = { '--x': `${at.x}px`, '--y': `${at.y}px`, '--h': `${height}px`, '--room': `${room ?? 0}px` };
   const isQuiet = button !== undefined;
   return (
-    <div className={`person ${isGone ? 'gone' : ''} ${isChosen ? 'chosen' : ''}`} style={style}>
+    <div className={`person ${isGone ? 'gone' : ''} ${isChosen ? 'chosen' : ''} ${room === null ? '' : 'among'}`} style={style}>
       {ring}
       <svg className="figure" viewBox="0 0 48 48" aria-hidden="true">
         <path d="M6 46c0-11 8-17 18-17s18 6 18 17z" />

@@ -80,7 +80,7 @@ export function Stage({ children }: { readonly children?: ReactNode }): ReactEle
 
   return (
     <section className="stage" aria-label={STAGE}>
-      <div className={`scene ${placement.islands.length > 0 ? 'split' : ''}`} ref={scene}>
+      <div className={`scene ${placement.islands.length > 0 ? 'split' : ''} ${fields === null ? '' : 'has-fields'}`} ref={scene}>
         <svg width={width} height={height} viewBox={`0 0 ${Math.max(1, width)} ${Math.max(1, height)}`} aria-hidden="true">
           <Ground stage={stage} placement={placement} fields={fields} onPick={openLink} />
           {hasHands && (

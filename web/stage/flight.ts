@@ -26,7 +26,7 @@ export function placesNow(messages: readonly MessagePicture[], { at, islands }: 
     const flown = Math.min(1, Math.max(0, (time - sentAt) / flight));
     const progress = held !== null ? (held === 'partition' ? inWater(start, end, islands) : HELD_AT) : isStill && flown < 1 ? 0.5 : flown;
     const length = Math.max(1, Math.hypot(end.x - start.x, end.y - start.y));
-    const shore = says === '' ? 0 : Math.min(SLIP_MAX, SLIP / length);
+    const shore = says === '' || held === 'partition' ? 0 : Math.min(SLIP_MAX, SLIP / length);
     const point = onLane(start, end, shore + progress * (1 - 2 * shore));
     if (progress > 0 && progress < 1 && held === null && !isStill) return point;
     // Waiting messages queue behind one another.
@@ -46,7 +46,9 @@ function inWater(from: Spot, to: Spot, islands: Placement['islands']): number {
   const lands = islands.map(({ box }) => crossing(box, [from.x, from.y, to.x, to.y])).filter((land) => land !== null);
   // With several gaps, the first one counts.
   const [first, second] = lands.sort((a, b) => a[0] - b[0]);
-  return first === undefined || second === undefined ? 0.5 : Math.min(0.95, Math.max(0.05, (first[1] + second[0]) / 2));
+  if (first === undefined || second === undefined) return 0.5;
+  const water = (first[1] + second[0]) / 2;
+  return Math.min(0.95, Math.max(0.05, partOfWay(from, to, { x: from.x + (to.x - from.x) * water, y: from.y + (to.y - from.y) * water })));
 }
 
 /**

@@ -9,8 +9,8 @@ export interface Content {
   /** Number of znodes that can be shown as squares. */
   readonly others: number;
   readonly more: number;
-  /** Whether the znodes are the queue of a lock, whose tickets stand side by side. */
-  readonly isQueue: boolean;
+  /** Number of these znodes that are the queue of a lock, whose tickets stand side by side. */
+  readonly queued: number;
   /** Factor for font sizes of texts that do not shrink with the machine. */
   readonly letters: number;
   /** Whether plates replace the faces, and log bars show their zxids. */
@@ -32,6 +32,8 @@ export interface Fold {
   readonly lines: number;
   /** Number of tickets that a queue shows side by side; 0 shows the znodes as lines or as a card. */
   readonly tickets: number;
+  /** Height of the znode below the tickets; 0 if there is none, or no room for it. */
+  readonly below: number;
   /** Font size of a line. */
   readonly row: number;
   /** Height of all lines together, of the tickets, or of the card. */
@@ -170,10 +172,12 @@ const SQUARE = 17;
 const SQUARE_ROWS = 2;
 const BAR = { plain: 23, numbered: 33, width: 37 } as const;
 const WORDS = 25;
+/** Card below the tickets of a queue: the least width of its machine's disk, its height, and its distance from the tickets. */
+const BELOW = { width: 76, height: 30, gap: 4 } as const;
 /** Least size of the tickets of a queue: the width of the first one, which has a name, the width of each other one, and their height. */
 const TICKET = { first: 36, other: 17, height: 36 } as const;
 
-export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, isQueue, letters, isDebug }: Content, size: number): Fold {
+export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, queued, letters, isDebug }: Content, size: number): Fold {
   const width = Math.min(kind.width * size, kind.share * stageWidth);
   const scale = width / kind.width;
   const isPlated = isDebug && width >= PLATE_MIN;
@@ -181,19 +185,24 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
   const [card, letter, row] = [kind.card * scale, kind.letter * Math.max(0.8, scale), kind.row * scale];
   const padding = isPlated ? 7 : width * 0.042;
   const inner = width - BORDER - 2 * padding;
-  const fitting = Math.min(notes, 1 + Math.floor((inner - TICKET.first) / TICKET.other));
-  const tickets = isQueue && fitting >= Math.min(2, notes) ? fitting : 0;
-  const folded = others + Math.max(0, notes - (tickets > 0 ? tickets : Math.max(1, lines)));
+  const fitting = Math.min(queued, 1 + Math.floor((inner - TICKET.first) / TICKET.other));
+  const tickets = fitting >= Math.min(2, queued) ? Math.max(0, fitting) : 0;
+  const below = tickets === 0 || notes === queued || inner < BELOW.width ? 0 : lines > 0 ? row * 1.8 : BELOW.height * letters;
+  const folded = others + Math.max(0, notes - (tickets > 0 ? tickets + Math.sign(below) : Math.max(1, lines)));
   const perRow = Math.max(1, Math.floor((inner - 4) / SQUARE));
   const room = perRow * SQUARE_ROWS;
   // The counter of the znodes without a square takes the room of two squares.
   const squares = !kind.hasSquares || (isDebug && kind.bars === 0) ? 0 : more > 0 || folded > room ? Math.min(folded, room - 2) : folded;
   const squareRows = Math.ceil(squares / perRow);
-  const bars = isDebug ? Math.min(Math.max(2, kind.bars), Math.floor((inner - 10) / BAR.width)) : kind.bars;
-  const block = Math.max(lines === 0 ? card : lines * row * 1.8 + (lines - 1) * row * 0.28, tickets === 0 ? 0 : TICKET.height * letters);
+  // On a machine without lines, a card below the tickets takes the room of the log.
+  const plain = below > 0 && lines === 0 ? 0 : kind.bars;
+  const bars = isDebug ? Math.min(Math.max(2, kind.bars), Math.floor((inner - 10) / BAR.width)) : plain;
+  const alone = lines === 0 ? card : lines * row * 1.8 + (lines - 1) * row * 0.28;
+  const block = tickets === 0 ? alone : Math.max(TICKET.height * letters, below === 0 ? alone : row * 2.9);
   const log = bars === 0 ? 0 : isDebug ? BAR.numbered : BAR.plain;
   const head = isPlated ? PLATE : kind.head * scale;
-  const disk = BORDER + 2 * padding + block + (squareRows === 0 ? 0 : 8 + squareRows * SQUARE - 4) + log;
+  const disk =
+    BORDER + 2 * padding + block + (below === 0 ? 0 : below + BELOW.gap) + (squareRows === 0 ? 0 : 8 + squareRows * SQUARE - 4) + log;
   return {
     width,
     head,
@@ -203,6 +212,7 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
     letter,
     lines,
     tickets,
+    below,
     row,
     block,
     squares,
@@ -214,11 +224,11 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, is
 
 /** Indexes of the znodes that have a line, a ticket or the card. They always include the one that changed last. */
 export function notesShown(
-  { notes, newest }: Pick<StoragePicture, 'notes' | 'newest'>,
-  { lines, tickets }: Pick<Fold, 'lines' | 'tickets'>,
+  { notes, newest, queued }: Pick<StoragePicture, 'notes' | 'newest' | 'queued'>,
+  { lines, tickets, below }: Pick<Fold, 'lines' | 'tickets' | 'below'>,
 ): number[] {
-  if (tickets > 0) return notes.slice(0, tickets).map((_, i) => i);
-  if (lines === 0) return [newest];
+  if (tickets > 0 && (below > 0 || newest < queued)) return notes.flatMap((_, i) => (i < tickets || (i >= queued && below > 0) ? i : []));
+  if (lines === 0 || tickets > 0) return [newest];
   const others = notes.flatMap((_, i) => (i === newest ? [] : [i]));
   return [newest, ...(lines === 1 ? [] : others.slice(1 - lines))].sort((a, b) => a - b);
 }

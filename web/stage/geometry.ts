@@ -98,7 +98,7 @@ export function placeStage(
   const smallest = kinds.slice(-1);
   const shelves: readonly Formation[] = parts > 1 ? ['shelves'] : [];
   const tries = [
-    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, isDebug, width, height)),
+    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, content, width, height)),
     ...triesOf(smallest, SHRINKS, ['rows']),
     ...triesOf(smallest, SHRINKS, shelves),
     ...triesOf(smallest, LAST_SHRINKS, ['ring', 'rows', ...shelves]),
@@ -125,12 +125,14 @@ const SHELVES_MIN = 4;
 const FLAT = 2.6;
 
 /** Formations that are tried with each size of machine, best first. */
-function formationsFor(servers: number, parts: number, isDebug: boolean, width: number, height: number): readonly Formation[] {
+function formationsFor(servers: number, parts: number, content: Content, width: number, height: number): readonly Formation[] {
+  const { isDebug, queued } = content;
   if (parts >= SHELVES_MIN) return ['ring', 'shelves'];
   // On a low stage the machines of an island keep their plates in a row, but not one above the other.
   if (isDebug && parts > 1) return ['ring', 'rows'];
   if (servers >= MIDDLE_MIN) return ['ring', 'three-rows'];
-  if (servers === ROW_MAX && parts < 2 && width > height * FLAT) return ['ring', 'rows'];
+  // The tickets of a queue need the full width of a phone's machines.
+  if (servers === ROW_MAX && parts < 2 && (width > height * FLAT || (queued > 0 && width < NARROW))) return ['ring', 'rows'];
   return isDebug && width >= NARROW && servers === ARCH.length ? ['ring', 'arch'] : ['ring'];
 }
 
@@ -155,7 +157,7 @@ function contentOf({ servers }: Standing, letters: number, isDebug: boolean): Co
     notes: storage?.notes.length ?? 0,
     others: storage?.others.length ?? 0,
     more: storage?.more ?? 0,
-    isQueue: storage?.isQueue ?? false,
+    queued: storage?.queued ?? 0,
     letters,
     isDebug,
   };
@@ -337,7 +339,7 @@ const HALL_LETTERS = 1.6;
 /** Above this number, clients are drawn small and without text. */
 export const CROWD = 8;
 const CROWDED = 24;
-/** Distance that the ring of a session needs below the figure, as a fraction of the figure's height (style/machine.css). */
+/** Distance that the ring of a session needs above and below the figure, as a fraction of the figure's height (style/machine.css). */
 const RING = 0.22;
 
 function figureOf(people: number, { fold: { width }, isHall, letters }: Order, isNarrow: boolean): Figure {
@@ -370,11 +372,19 @@ function placeBetween(nodes: readonly number[], people: readonly number[], order
   if (people.length === 0) return [...machines];
   const taken = [...machines.values()].map((spot) => boxOf(spot, order.fold.crown));
   if (!areApart(taken)) return null;
-  const blocks = freeBlocks(people.length, person, taken, box);
   const held = people.length === 1 && !order.isPhone ? HELD * order.letters : 0;
+  const blocks = freeBlocks(
+    people.length,
+    person,
+    taken.map((each) => ({ ...each, left: each.left - held })),
+    box,
+  );
   const blockUnder = (middle: number): Box | undefined => {
     const cables = cablesOf(middle === order.middle ? machines : placeMachines(nodes, { ...order, middle }, upper), middle);
-    return blocks.find((block) => cables.every((cable) => crossing({ ...block, right: block.right + held }, cable) === null));
+    return blocks.find(({ left, right, top, bottom }) => {
+      const reach = { left, right: right + held, top: top - person.height * RING, bottom };
+      return cables.every((cable) => crossing(reach, cable) === null);
+    });
   };
   const best = blockUnder(order.middle);
   // Each possible leader must leave a place. Otherwise an election would move all machines to make room below them.

@@ -20,7 +20,7 @@ export function usePlacement(stage: StagePicture, width: number, height: number,
     storage?.notes.length,
     storage?.others.length,
     (storage?.more ?? 0) > 0,
-    storage?.isQueue,
+    storage?.queued,
   ];
   const key = JSON.stringify(reasons);
   const unit = Math.min(window.innerHeight / 720, window.innerWidth / 1280);

@@ -23,8 +23,8 @@ const SIZES = { wide: 0.9, narrow: 0.62 } as const;
 export function MachineThen({ server, stage, isDebug, isNarrow }: Props): ReactElement | null {
   const [kind] = kindsFor(SERVERS, STAGE);
   if (kind === undefined) return null;
-  const { notes, others, more, isQueue } = server.storage;
-  const content = { notes: notes.length, others: others.length, more, isQueue, letters: 1, isDebug };
+  const { notes, others, more, queued } = server.storage;
+  const content = { notes: notes.length, others: others.length, more, queued, letters: 1, isDebug };
   const fold = foldOf(kind, STAGE, content, isNarrow ? SIZES.narrow : SIZES.wide);
   const [width, height] = [fold.width, fold.height + fold.crown];
   const spot = { x: width / 2, y: fold.crown + fold.height / 2, width, height: fold.height };
