@@ -17,7 +17,7 @@ suite('browser', findChromium(), (chromium) => {
     const verdict = page.getByRole('region', { name: 'Verdict' });
     await page.getByRole('button', { name: 'Try it' }).click();
     await verdict
-      .getByText(/your `voteBeats` preferred s3/)
+      .getByText(/your voteBeats preferred s3/)
       .first()
       .waitFor({ timeout: 120_000 });
     await keep(page, 'labs');
