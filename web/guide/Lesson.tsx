@@ -1,5 +1,5 @@
 /** One beat of a lesson: its text, its question or task, and the button to continue. */
-import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState, type ReactElement } from 'react';
 import { textWithNames } from '../../src/scenario/beats.ts';
 import { piecesOf } from '../../src/words/glossary.ts';
 import { usePointer } from '../frame/pointer.ts';
@@ -35,8 +35,10 @@ export function Lesson({ guide, run, beat: written }: BeatProps & { readonly run
   const box = useRef<HTMLElement>(null);
   useFocus(box, { guide, beat }, isLast);
   // Each beat begins at its top, however far the one before was scrolled.
-  // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  useEffect(() => void box.current?.parentElement?.scrollTo({ top: 0 }), [guide.beat]);
+  useLayoutEffect(() => {
+    box.current?.parentElement?.scrollTo({ top: 0 });
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  }, [guide.beat]);
   return (
     <section className="guide" aria-label={GUIDE.title} ref={box}>
       <div className="guide-head">
