@@ -6,10 +6,11 @@ import type { CSSProperties } from 'react';
 import { assert, unreachable } from '../../src/base/assert.ts';
 import type { StagePicture } from '../../src/view/stage.ts';
 import { areApart, around, crossing, distance, isInside, type Box, type Line } from './box.ts';
-import { foldOf, kindsFor, NARROW, type Content, type Fold, type Kind } from './fold.ts';
+import { foldOf, kindsFor, NARROW, type Content, type Fold } from './fold.ts';
 import { ARCH, hasMiddle, mostCentral, MIDDLE_MIN, ringOf, rowsOf, threeRows, type Formation, type Position } from './formation.ts';
 import { FREE, NO_SEATS, seatsAfter, type Seats } from './seats.ts';
 import { shelve } from './shelves.ts';
+import { triesFor } from './tries.ts';
 
 export interface Point {
   readonly x: number;
@@ -63,9 +64,6 @@ export const NO_FIGURE: Figure = { height: 0, words: 0, row: 0, column: 0 };
 
 export type Standing = Pick<StagePicture, 'servers' | 'clients' | 'islands'>;
 
-const SHRINKS = [1, 0.93, 0.86, 0.79] as const;
-/** The smallest kind of machine can shrink further, because no smaller kind follows. */
-const LAST_SHRINKS = [0.7, 0.6, 0.5, 0.42] as const;
 /** Maximum factor by which machines grow on a large stage. */
 const GROWTH_MAX = 1.6;
 const USUAL = { width: 1020, height: 640 } as const;
@@ -94,15 +92,7 @@ export function placeStage(
   const isRow = isHall && width > height * WIDE && seats.ring.length <= ROW_MAX && standing.islands.length < 2;
   const kinds = kindsFor(seats.ring.length, width, isHall ? (isRow ? 'row' : 'ring') : null);
   const simulated = standing.clients.filter(({ isReal }) => !isReal).length;
-  const parts = partsOf(standing).length;
-  const smallest = kinds.slice(-1);
-  const shelves: readonly Formation[] = parts > 1 ? ['shelves'] : [];
-  const tries = [
-    ...triesOf(kinds, SHRINKS, formationsFor(seats.ring.length, parts, content, width, height)),
-    ...triesOf(smallest, SHRINKS, ['rows']),
-    ...triesOf(smallest, SHRINKS, shelves),
-    ...triesOf(smallest, LAST_SHRINKS, ['ring', 'rows', ...shelves]),
-  ];
+  const tries = triesFor(kinds, { servers: seats.ring.length, parts: partsOf(standing).length, content, width, height });
   const tried = new Set<string>();
   let last: Placement | null = null;
   for (const { kind, shrink, formation } of tries) {
@@ -119,36 +109,9 @@ export function placeStage(
   return last;
 }
 
-/** Number of parts from which a network's islands rather stand in rows than have smaller machines. */
-const SHELVES_MIN = 4;
-/** Ratio of width to height from which three machines rather stand in a row than become smaller. */
-const FLAT = 2.6;
-
-/** Formations that are tried with each size of machine, best first. */
-function formationsFor(servers: number, parts: number, content: Content, width: number, height: number): readonly Formation[] {
-  const { isDebug, queued } = content;
-  if (parts >= SHELVES_MIN) return ['ring', 'shelves'];
-  // On a low stage the machines of an island keep their plates in a row, but not one above the other.
-  if (isDebug && parts > 1) return ['ring', 'rows'];
-  if (servers >= MIDDLE_MIN) return ['ring', 'three-rows'];
-  // The tickets of a queue need the full width of a phone's machines.
-  if (servers === ROW_MAX && parts < 2 && (width > height * FLAT || (queued > 0 && width < NARROW))) return ['ring', 'rows'];
-  return isDebug && width >= NARROW && servers === ARCH.length ? ['ring', 'arch'] : ['ring'];
-}
-
 /** Parts of the network that have a server. */
 function partsOf({ servers, islands }: Standing): Standing['islands'] {
   return islands.filter((island) => servers.some(({ node }) => island.includes(node)));
-}
-
-interface Try {
-  readonly kind: Kind;
-  readonly shrink: number;
-  readonly formation: Formation;
-}
-
-function triesOf(kinds: readonly Kind[], shrinks: readonly number[], formations: readonly Formation[]): Try[] {
-  return kinds.flatMap((kind) => shrinks.flatMap((shrink) => formations.map((formation) => ({ kind, shrink, formation }))));
 }
 
 function contentOf({ servers }: Standing, letters: number, isDebug: boolean): Content {
