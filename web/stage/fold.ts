@@ -187,18 +187,19 @@ export function foldOf(kind: Kind, stageWidth: number, { notes, others, more, qu
   const inner = width - BORDER - 2 * padding;
   const fitting = Math.min(queued, 1 + Math.floor((inner - TICKET.first) / TICKET.other));
   const tickets = fitting >= Math.min(2, queued) ? Math.max(0, fitting) : 0;
-  const below = tickets === 0 || notes === queued || inner < BELOW.width ? 0 : lines > 0 ? row * 1.8 : BELOW.height * letters;
+  // On a machine without lines, a card below the tickets takes the room of the log. Level Debug keeps the log.
+  const hasCard = !isDebug && inner >= BELOW.width;
+  const below = tickets === 0 || notes === queued ? 0 : lines > 0 ? row * 1.8 : hasCard ? BELOW.height * letters : 0;
   const folded = others + Math.max(0, notes - (tickets > 0 ? tickets + Math.sign(below) : Math.max(1, lines)));
   const perRow = Math.max(1, Math.floor((inner - 4) / SQUARE));
   const room = perRow * SQUARE_ROWS;
   // The counter of the znodes without a square takes the room of two squares.
   const squares = !kind.hasSquares || (isDebug && kind.bars === 0) ? 0 : more > 0 || folded > room ? Math.min(folded, room - 2) : folded;
   const squareRows = Math.ceil(squares / perRow);
-  // On a machine without lines, a card below the tickets takes the room of the log.
   const plain = below > 0 && lines === 0 ? 0 : kind.bars;
   const bars = isDebug ? Math.min(Math.max(2, kind.bars), Math.floor((inner - 10) / BAR.width)) : plain;
   const alone = lines === 0 ? card : lines * row * 1.8 + (lines - 1) * row * 0.28;
-  const block = tickets === 0 ? alone : Math.max(TICKET.height * letters, below === 0 ? alone : row * 2.9);
+  const block = tickets === 0 ? alone : Math.max(TICKET.height * letters, below === 0 ? alone : row * 3.2);
   const log = bars === 0 ? 0 : isDebug ? BAR.numbered : BAR.plain;
   const head = isPlated ? PLATE : kind.head * scale;
   const disk =
