@@ -127,9 +127,10 @@ test('who connects and leaves at once, or says nothing, leaves nothing behind', 
 });
 
 test('a client that asks without end and reads nothing is held, and others are served', async () => {
-  const { port } = await start();
+  // The client sends no pings, so its session must outlast the test on a busy machine.
+  const { port } = await start({ config: { maxSessionTimeout: 600_000 } });
   const client = await tcpClient(port);
-  await client.handshake();
+  await client.handshake(undefined, 600_000);
   await client.call(create('/big', 500_000));
   client.socket.pause();
   for (let xid = 100; xid < 300; xid++) {
@@ -140,16 +141,16 @@ test('a client that asks without end and reads nothing is held, and others are s
   // The client reads again, and all hundred megabytes arrive in order. No socket had buffered them.
   const total = 200 * 500_000;
   client.socket.removeAllListeners('data');
-  const all = new Promise<void>((resolve) => {
+  const all = new Promise<string>((resolve) => {
     let size = 0;
     client.socket.on('data', (chunk: Uint8Array) => {
       size += chunk.length;
-      if (size >= total) resolve();
+      if (size >= total) resolve('all read');
     });
   });
   client.socket.resume();
-  await all;
-}, 90_000);
+  expect(await Promise.race([all, client.ended])).toBe('all read');
+});
 
 test('a thousand requests in one piece are answered in order', async () => {
   const { port } = await start();
