@@ -130,17 +130,19 @@ async function showStill(): Promise<void> {
 
 /** Runs to the end of the beat without animation. One request runs a limited number of events, so this may take several. */
 export async function endBeat(): Promise<void> {
-  await acts;
   while (await runInBeat(false));
 }
 
 /** Runs to the end of the beat, or only to the next event of the story. Returns false if the beat does not run. */
 async function runInBeat(isStepwise: boolean): Promise<boolean> {
+  // A timer or loop of the previous beat may call this function before the acts of this beat are done.
+  const awaited = acts;
+  await awaited;
   if (runningBeat() === null) return false;
   pause();
   callOff();
   // Another request may end the beat first, and the reader may turn the page.
-  const guide = (await idle()) ? runningBeat() : null;
+  const guide = (await idle()) && acts === awaited ? runningBeat() : null;
   if (guide === null) return false;
   const { beat, since, bound } = guide;
   await askNow({ type: 'frame', to: { time: since + BEAT_MAX, beat, since, bound, isStepwise }, want: wantOf(getState()) }, false);
