@@ -9,10 +9,23 @@ import { clientWishes } from '../clients/tools.ts';
 import { redisWish } from '../queue/redis-server.ts';
 import { installWhereAsked } from './debian.ts';
 
-/** Creates the temporary folder and installs missing tools. Returns the teardown function. */
-export function setup({ provide }: TestProject): () => void {
+/** Creates the temporary folder and installs missing tools. */
+export function setup({ provide }: TestProject): void {
   const scratch = mkdtempSync(join(tmpdir(), 'zablab-tests-'));
   provide('scratch', scratch);
   installWhereAsked([{ tool: findChromium(), packages: ['chromium-headless-shell'] }, ...clientWishes(), redisWish()]);
-  return () => rmSync(scratch, { recursive: true, force: true, maxRetries: 5 });
+  // Vitest's teardown would be too early: the test processes and their browsers end after it.
+  process.once('exit', () => remove(scratch));
+}
+
+/** Removes a folder. Tries for five seconds, because a browser that is ending still writes to its profile. */
+function remove(folder: string): void {
+  for (let left = 50; ; left--) {
+    try {
+      return rmSync(folder, { recursive: true, force: true });
+    } catch (error) {
+      if (left === 0) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+    }
+  }
 }
