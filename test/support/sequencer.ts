@@ -15,7 +15,7 @@ const LONGEST = [
 ];
 
 /** Folders with more files that take half a minute. */
-const LONG = /\/test\/(browser|clients|conformance|determinism|hunt|kernel|lab|mutations|queue|real)\//;
+const LONG = /\/test\/(browser|clients|conformance|determinism|hunt|kernel|lab|mutations|real)\//;
 
 /**
  * Starts long files first; otherwise the last of them would run alone while other cores are idle. Files with a process of their own come before all
