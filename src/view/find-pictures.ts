@@ -36,15 +36,15 @@ export function findPictures(
     const event = Math.max(last, (chapters[i + 1]?.[0]?.event ?? 0) - 1);
     return { event, sentences: chapter.slice(-SENTENCES).map(({ sentence }) => sentence), stage: stageAt(event) };
   });
-  return withNamedClients([...pictures, { event: violation.event, sentences: [`${violation.text}.`], stage: stageAt(violation.event) }]);
+  return bare([...pictures, { event: violation.event, sentences: [`${violation.text}.`], stage: stageAt(violation.event) }]);
 }
 
-/** Removes the clients that no sentence names. The pictures are small, and the machines need their room. */
-function withNamedClients(pictures: readonly FindPicture[]): FindPicture[] {
+/** Removes the messages, and the clients that no sentence names. The pictures are small, and the machines need their room. */
+function bare(pictures: readonly FindPicture[]): FindPicture[] {
   const words = new Set(pictures.flatMap(({ sentences }) => sentences.flatMap((sentence) => sentence.split(/[\s,.:;']+/))));
   return pictures.map((picture) => ({
     ...picture,
-    stage: { ...picture.stage, clients: picture.stage.clients.filter(({ name }) => words.has(name)) },
+    stage: { ...picture.stage, messages: [], clients: picture.stage.clients.filter(({ name }) => words.has(name)) },
   }));
 }
 
