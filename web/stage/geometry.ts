@@ -346,7 +346,7 @@ function placeBetween(nodes: readonly number[], people: readonly number[], order
     const cables = cablesOf(middle === order.middle ? machines : placeMachines(nodes, { ...order, middle }, upper), middle);
     return blocks.find(({ left, right, top, bottom }) => {
       const reach = { left, right: right + held, top: top - person.height * RING, bottom };
-      return cables.every((cable) => crossing(reach, cable) === null);
+      return reach.right <= box.right + 1 && cables.every((cable) => crossing(reach, cable) === null);
     });
   };
   const best = blockUnder(order.middle);
