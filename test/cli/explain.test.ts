@@ -40,7 +40,7 @@ test('a mutation from the command line is what one of the two runs has', async (
   expect([difference?.mutated.mutations, difference?.fixed.mutations]).toEqual([['ZOOKEEPER-4643'], []]);
 });
 
-test('a violation that no mutation explains: the single changes that save the promise, each tried', { timeout: 60_000 }, async () => {
+test('a violation that no mutation explains: the single changes that save the promise, each tried', async () => {
   const { code, out } = await zablab(['explain', 'failures/stale-sync', '--json']);
   expect(code).toBe(0);
   const { difference, saving } = explainJson.parse(JSON.parse(out));
@@ -50,7 +50,7 @@ test('a violation that no mutation explains: the single changes that save the pr
   expect(saving?.message?.event).toBeLessThan(saving?.violation.event ?? 0);
 });
 
-test('a defect in the rules themselves, by a rule that the run does not name', { timeout: 60_000 }, () => {
+test('a defect in the rules themselves, by a rule that the run does not name', () => {
   const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8').replace(/^mutations:.*\n/m, '');
   const scenario = parseScenario(text, 'found.yaml');
   const saved = savingChanges(scenario, { wrapDecisions: (table) => applyMutations(table, [zookeeper4643]) });
@@ -71,7 +71,7 @@ function defectiveBuild(): string {
   return folder;
 }
 
-test('--against another build: the first event that differs, and what comes of it there', { timeout: 120_000 }, async () => {
+test('--against another build: the first event that differs, and what comes of it there', async () => {
   const folder = defectiveBuild();
   const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8').replace(/^mutations:.*\n/m, '');
   const { code, out, err } = await zablab(['explain', '-', '--against', folder, '--json'], { stdin: text });

@@ -5,7 +5,7 @@ import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { expectAnswers } from '../support/messages.ts';
 
-test('what was explored, within which bounds, and what came of it: exit 0', { timeout: 300_000 }, async () => {
+test('what was explored, within which bounds, and what came of it: exit 0', async () => {
   const answers = [];
   for (const line of ['models/one-write', 'models/one-write --depth 3 --power-losses 1', 'models/two-writers']) {
     const { code, out, err } = await zablab(['explore', ...line.split(' ')]);

@@ -13,7 +13,7 @@ import { expectTexts } from '../support/messages.ts';
 
 const ALONE = ['--jobs', '1'] as const;
 
-test('a bug that was put in: exit 1, the culprit, and a shrunk file that replays', { timeout: 300_000 }, async () => {
+test('a bug that was put in: exit 1, the culprit, and a shrunk file that replays', async () => {
   const out = newFolder();
   const junit = join(out, 'junit.xml');
   const hunted = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--json', '--out', out, '--junit', junit, ...ALONE]);
@@ -30,7 +30,7 @@ test('a bug that was put in: exit 1, the culprit, and a shrunk file that replays
   expect(await zablab(['replay', join(out, file)])).toMatchObject({ code: 0, out: expect.stringContaining('It reproduces.') });
 });
 
-test('what a preset is exposed to: each bug once, by the name of the mutations that its file has', { timeout: 300_000 }, async () => {
+test('what a preset is exposed to: each bug once, by the name of the mutations that its file has', async () => {
   const folder = newFolder();
   const { out } = await zablab(['hunt', '--preset', '3.6.2', '--seeds', '1..3', '--json', '--out', folder, ...ALONE]);
   const { found } = huntJson.parse(JSON.parse(out));
@@ -47,7 +47,7 @@ test('what a preset is exposed to: each bug once, by the name of the mutations t
   expect(ranks).toEqual(ranks.toSorted((a, b) => a - b));
 });
 
-test('shards run other seeds, and merging adds up each chunk once', { timeout: 300_000 }, async () => {
+test('shards run other seeds, and merging adds up each chunk once', async () => {
   const [one, two, all] = [newFolder(), newFolder(), newFolder()];
   const hunt = (...more: string[]): Promise<unknown> => zablab(['hunt', '--seeds', '1..32', '--strategy', 'episodes', ...ALONE, ...more]);
   await hunt('--shard', '1/2', '--out', one);
@@ -62,7 +62,7 @@ test('shards run other seeds, and merging adds up each chunk once', { timeout: 3
   expect((await zablab(['hunt', '--merge', one, join(one, 'nowhere')])).code).toBe(2);
 });
 
-test('merged: a seed that two hunts have counts once, and a part is told from the whole', { timeout: 300_000 }, async () => {
+test('merged: a seed that two hunts have counts once, and a part is told from the whole', async () => {
   const [some, more, part, small] = [newFolder(), newFolder(), newFolder(), newFolder()];
   const hunt = (out: string, ...argv: string[]): Promise<unknown> => zablab(['hunt', '--strategy', 'pct', ...ALONE, '--out', out, ...argv]);
   await hunt(some, '--seeds', '1..20');
@@ -75,7 +75,7 @@ test('merged: a seed that two hunts have counts once, and a part is told from th
   expect(await merge(some, small)).toMatchObject({ code: 2, err: expect.stringContaining('expected version') });
 });
 
-test('merged: the worst canary, and unknown bugs apart', { timeout: 300_000 }, async () => {
+test('merged: the worst canary, and unknown bugs apart', async () => {
   const folders = [newFolder(), newFolder()];
   for (const [i, folder] of folders.entries()) {
     await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--seeds', '1..32', '--out', folder, ...ALONE]);
@@ -89,14 +89,14 @@ test('merged: the worst canary, and unknown bugs apart', { timeout: 300_000 }, a
   expect(err).toContain('the canary, commit-with-minority');
 });
 
-test('with a release the hunt goes on until it has the bug that was put in', { timeout: 300_000 }, async () => {
+test('with a release the hunt goes on until it has the bug that was put in', async () => {
   const { out } = await zablab(['hunt', '--preset', '3.8.0', '--mutate', 'ack-before-fsync', '--no-shrink', '--json', ...ALONE]);
   const { found, complete } = huntJson.parse(JSON.parse(out));
   expect(complete).toBe(true);
   expect(found.map(({ mutations }) => mutations.includes('ack-before-fsync'))).toEqual([...found.slice(1).map(() => false), true]);
 });
 
-test('--all ends when nothing is left that is known to be wrong', { timeout: 300_000 }, async () => {
+test('--all ends when nothing is left that is known to be wrong', async () => {
   const { out } = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--all', '--no-shrink', '--json', '--seeds', '1..999999', ...ALONE]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ mutation: 'ZOOKEEPER-2845' }], complete: true });
 });
@@ -123,7 +123,7 @@ test('one server alone, and clients that know some of the servers', async () => 
   expect(alone).toMatchObject({ code: 0, err: '' });
 });
 
-test('a hunt that was ended goes on, and comes to what one without a break does', { timeout: 300_000 }, async () => {
+test('a hunt that was ended goes on, and comes to what one without a break does', async () => {
   const [part, whole] = [newFolder(), newFolder()];
   const hunt = (out: string, seeds: string, ...argv: string[]) =>
     zablab(['hunt', '--strategy', 'pct', '--seeds', seeds, '--json', ...ALONE, '--out', out, ...argv]);
@@ -136,7 +136,7 @@ test('a hunt that was ended goes on, and comes to what one without a break does'
   expect(other).toMatchObject({ code: 2, err: expect.stringContaining('strategy episodes') });
 });
 
-test('a folder that takes nothing any more: the finds are told, with their files', { timeout: 300_000 }, async () => {
+test('a folder that takes nothing any more: the finds are told, with their files', async () => {
   const out = newFolder();
   mkdirSync(join(out, 'hunt.json.tmp'));
   const hunted = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', ...ALONE, '--out', out]);
@@ -153,7 +153,7 @@ test('a folder with an earlier hunt is left as it is', async () => {
   expect(readFileSync(join(out, 'hunt.json'), 'utf8')).toBe('precious');
 });
 
-test('a process that is asked to end keeps what it found', { timeout: 300_000 }, async () => {
+test('a process that is asked to end keeps what it found', async () => {
   const out = newFolder();
   const argv = ['hunt', '--preset', '3.6.2', '--budget', '10min', '--jobs', '1', '--out', out];
   const child = spawn(process.execPath, ['src/cli/zablab.mjs', ...argv], { stdio: 'ignore' });
@@ -166,7 +166,7 @@ test('a process that is asked to end keeps what it found', { timeout: 300_000 },
   expect(found.map(({ repro }) => repro)).toEqual(files());
 });
 
-test('seeds that end every thread are left out, and named', { timeout: 300_000 }, () => {
+test('seeds that end every thread are left out, and named', () => {
   const deadly = `
     import { parentPort } from 'node:worker_threads';
     const on = parentPort?.on;
@@ -180,7 +180,7 @@ test('seeds that end every thread are left out, and named', { timeout: 300_000 }
   expect(status).toBe(1);
 });
 
-test('two jobs, which are threads of the built command, run what one does', { timeout: 300_000 }, async () => {
+test('two jobs, which are threads of the built command, run what one does', async () => {
   const argv = ['hunt', '--json', '--seeds', '1..18', '--strategy', 'episodes'];
   const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
   const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
@@ -191,7 +191,7 @@ test('two jobs, which are threads of the built command, run what one does', { ti
   expect(both).toEqual(one);
 });
 
-test('the ensemble of a file is hunted in, with its mutations', { timeout: 300_000 }, async () => {
+test('the ensemble of a file is hunted in, with its mutations', async () => {
   const { out, code } = await zablab(['hunt', 'bugs/zookeeper-2845', '--json', '--no-shrink', ...ALONE]);
   expect(code).toBe(1);
   const json = huntJson.parse(JSON.parse(out));
@@ -199,7 +199,7 @@ test('the ensemble of a file is hunted in, with its mutations', { timeout: 300_0
   expect(json.found[0]?.repro).toContain('alice');
 });
 
-test('for a person: what each bug is called, what it breaks, and how to see it again', { timeout: 300_000 }, async () => {
+test('for a person: what each bug is called, what it breaks, and how to see it again', async () => {
   const out = newFolder();
   const hunted = await zablab(['hunt', '--mutate', 'ZOOKEEPER-2845', '--no-shrink', '--out', out, ...ALONE]);
   const [, title, , , again = '', demands] = hunted.out.split('\n');

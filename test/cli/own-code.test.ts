@@ -16,7 +16,7 @@ export default {
 } satisfies Mutation;
 `;
 
-test('threads of a hunt load it, and what they find names it with its hash', { timeout: 300_000 }, () => {
+test('threads of a hunt load it, and what they find names it with its hash', () => {
   const folder = newFolder();
   const mine = join(folder, 'mine.ts');
   writeFileSync(mine, MINE);

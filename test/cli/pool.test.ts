@@ -29,7 +29,7 @@ async function reportsOf(pool: Pool<HuntTask, ChunkReport>): Promise<ChunkReport
   return reports.map((report) => ({ ...report, wallMs: 0 }));
 }
 
-test('two threads, one of them killed over its chunk: the same as in this thread', { timeout: 300_000 }, async () => {
+test('two threads, one of them killed over its chunk: the same as in this thread', async () => {
   let started = 0;
   const pool = openPool(
     2,

@@ -9,7 +9,7 @@ import { hashOf, openSwarm, playSwarm } from '../support/swarm-world.ts';
 
 const EVENTS = 1500;
 
-test('a world whose tables are all turned round goes on as before', { timeout: 120_000 }, () => {
+test('a world whose tables are all turned round goes on as before', () => {
   for (let seed = 1; seed <= 8; seed++) {
     const run = openSwarm(seed, { mode: 'fine' });
     for (let point = 0; point < 4; point++) {
@@ -22,22 +22,18 @@ test('a world whose tables are all turned round goes on as before', { timeout: 1
   }
 });
 
-test(
-  'a coarse one too: there the threads of a node, which wake in the order of their starts, are left as they are',
-  { timeout: 120_000 },
-  () => {
-    for (let seed = 1; seed <= 8; seed++) {
-      const run = openSwarm(seed, { mode: 'coarse' });
-      for (let point = 0; point < 4; point++) {
-        playSwarm(run, run.world.events + 611);
-        expect(
-          futureOf(run, (world) => turnTables(world, ['node'])),
-          `seed ${seed}, event ${run.world.events}`,
-        ).toBe(futureOf(run, () => undefined));
-      }
+test('a coarse one too: there the threads of a node, which wake in the order of their starts, are left as they are', () => {
+  for (let seed = 1; seed <= 8; seed++) {
+    const run = openSwarm(seed, { mode: 'coarse' });
+    for (let point = 0; point < 4; point++) {
+      playSwarm(run, run.world.events + 611);
+      expect(
+        futureOf(run, (world) => turnTables(world, ['node'])),
+        `seed ${seed}, event ${run.world.events}`,
+      ).toBe(futureOf(run, () => undefined));
     }
-  },
-);
+  }
+});
 
 function futureOf(run: Ensemble, change: (world: World) => void): string {
   const fork = forkEnsemble(run);

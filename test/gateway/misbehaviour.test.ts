@@ -158,7 +158,7 @@ test('a thousand requests in one piece are answered in order', async () => {
   await client.handshake();
   const replies = await Promise.all(Array.from({ length: 1000 }, (_, i) => client.call(create(`/n${i}`))));
   expect(replies.map(({ xid, error }) => `${xid} ${error}`)).toEqual(Array.from({ length: 1000 }, (_, i) => `${i + 1} OK`));
-}, 60_000);
+});
 
 test('a thousand connections have a session each', async () => {
   const { ensemble: many } = await start({ config: { maxClientCnxns: 0, maxSessionTimeout: 60_000 } });
@@ -173,7 +173,7 @@ test('a thousand connections have a session each', async () => {
   expect(many.status().connections).toBe(1000);
   for (const { client } of clients) client.socket.destroy();
   while (many.status().connections > 0) await pause(10);
-}, 60_000);
+});
 
 test('a recorded session replays with the same trace, faults and all; a changed one does not', async () => {
   const file = join(newFolder(), 'session.ndjson');
@@ -199,7 +199,7 @@ test('a recorded session replays with the same trace, faults and all; a changed 
   const cut = text.slice(0, text.lastIndexOf('{"events"') - 5);
   expect(replayed(cut)).toMatchObject({ expected: null, inputs: inputs - 1 });
   expect(() => replayed(text.replace('"after"', '"behind"'))).toThrow(/session:2:1: /);
-}, 60_000);
+});
 
 function replayed(text: string) {
   const { scenario, options, session } = runOfText(text, 'session');

@@ -17,7 +17,6 @@ const selectionOf = (...mutations: string[]): BugSelection => ({ preset: 'fixed'
 
 test.each(['episodes', 'themes', 'random'] as StrategyName[])(
   '%s: the file of a found run violates the same property at the same time, and replays to its hash',
-  { timeout: 120_000 },
   (strategy) => {
     const selection = selectionOf('ZOOKEEPER-2845');
     let found = 0;
@@ -40,23 +39,19 @@ test.each(['episodes', 'themes', 'random'] as StrategyName[])(
   },
 );
 
-test(
-  'nobody leads in time: the file shows it too, where an event of the hunt was the first after that moment',
-  { timeout: 120_000 },
-  () => {
-    const selection = selectionOf('ZOOKEEPER-1343');
-    for (let seed = 641; seed <= 2000; seed++) {
-      const result = runPlan(planOf('themes', String(seed)), decisionsOf(selection), { stops: true, properties: ['I-LIVE'] });
-      const [violated] = result.violations;
-      if (violated === undefined || result.acts.at(-1)?.at === violated.violation?.at) continue;
-      expect(counterexampleOf(result, selection, violated)).toContain('violates: I-LIVE');
-      return;
-    }
-    expect.unreachable('no run of the theme has it');
-  },
-);
+test('nobody leads in time: the file shows it too, where an event of the hunt was the first after that moment', () => {
+  const selection = selectionOf('ZOOKEEPER-1343');
+  for (let seed = 641; seed <= 2000; seed++) {
+    const result = runPlan(planOf('themes', String(seed)), decisionsOf(selection), { stops: true, properties: ['I-LIVE'] });
+    const [violated] = result.violations;
+    if (violated === undefined || result.acts.at(-1)?.at === violated.violation?.at) continue;
+    expect(counterexampleOf(result, selection, violated)).toContain('violates: I-LIVE');
+    return;
+  }
+  expect.unreachable('no run of the theme has it');
+});
 
-test('a run with machines that joined can be written too, and they keep their names', { timeout: 60_000 }, () => {
+test('a run with machines that joined can be written too, and they keep their names', () => {
   const selection = selectionOf('ZOOKEEPER-2172');
   for (let seed = 1; seed <= 100; seed++) {
     const result = runPlan(planOf('members', String(seed)), decisionsOf(selection), { stops: true, properties: ['I-CFG'] });
@@ -100,7 +95,7 @@ test('every action of a hunt is a script line that means the same action', () =>
   );
 });
 
-test('no strategy reads the mutation: the same choices until the first event that differs', { timeout: 120_000 }, () => {
+test('no strategy reads the mutation: the same choices until the first event that differs', () => {
   const mutated = decisionsOf(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
   let diverged = 0;
   for (const strategy of STRATEGIES) {
@@ -123,7 +118,7 @@ test('no strategy reads the mutation: the same choices until the first event tha
   expect(diverged).toBeGreaterThan(10);
 });
 
-test('the culprit is told from its companions', { timeout: 120_000 }, () => {
+test('the culprit is told from its companions', () => {
   const selection = selectionOf('ZOOKEEPER-2845', 'ZOOKEEPER-1412', 'ZOOKEEPER-1156', 'no-stepdown');
   const decisions = decisionsOf(selection);
   // Different runs may need different mutations of the four.

@@ -1,10 +1,6 @@
 import { test } from 'vitest';
 import { expectRandomRunsHold } from './swarm.ts';
 
-test(
-  'random faults, seeds 401 to 800: no property of `fixed` is violated and every fault and synchronisation occurs',
-  { timeout: 600_000 },
-  () => {
-    expectRandomRunsHold(401, 800);
-  },
-);
+test('random faults, seeds 401 to 800: no property of `fixed` is violated and every fault and synchronisation occurs', () => {
+  expectRandomRunsHold(401, 800);
+});

@@ -29,14 +29,14 @@ function solutionFor(four: readonly string[], edits: readonly (readonly [found: 
   return `${answers.join('\n')}\nbugs:\n${sealed.join('')}`;
 }
 
-test.for([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)])('the references have all points: %s', { timeout: 300_000 }, async (four) => {
+test.for([ids.slice(0, 4), ids.slice(4, 8), ids.slice(-4)])('the references have all points: %s', async (four) => {
   const { marks, points, of, words } = await gradeOf('find', solutionFor(four), 0);
   expect(marks.flatMap(({ why }) => why)).toEqual([]);
   expect([points, of]).toEqual([80, 80]);
   expect(words.map(({ text }) => text.split(' ').length <= 100 && text.length > 100)).toEqual([true, true, true, true]);
 });
 
-test('wrong: by luck, too long, a near miss that breaks, and one that is no other line', { timeout: 300_000 }, async () => {
+test('wrong: by luck, too long, a near miss that breaks, and one that is no other line', async () => {
   const source = solutionFor(
     ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'],
     [
@@ -51,7 +51,7 @@ test('wrong: by luck, too long, a near miss that breaks, and one that is no othe
   await expectTexts('lab/find.txt', { 'wrong answers': marks.flatMap(({ why }) => why) });
 });
 
-test('wrong: a script that breaks a promise without the bug too', { timeout: 300_000 }, async () => {
+test('wrong: a script that breaks a promise without the bug too', async () => {
   const lies = ['s1', 's2', 's3'].map((server) => `disk: { server: ${server}, lying: true }`).join('\n  - ');
   const four = ['never-forced', 'epoch-not-kept', 'half-is-enough', 'two-are-enough'];
   const { marks } = await gradeOf('find', solutionFor(four, [['until: all serving', `until: all serving\n  - ${lies}`]]), 0);
@@ -59,7 +59,7 @@ test('wrong: a script that breaks a promise without the bug too', { timeout: 300
   expect(marks[3]?.points).toBeGreaterThan(0);
 });
 
-test('what is no answer is said with its place', { timeout: 300_000 }, async () => {
+test('what is no answer is said with its place', async () => {
   const source = solutionFor(
     ['never-forced', 'never-forced', 'never-forced', 'never-forced'],
     [
@@ -115,7 +115,7 @@ test.for<[string, number]>([
   ['epoch-not-kept', 19],
   ['two-at-a-time', 9],
   ['one-more-is-fine', 4],
-])('a hunt finds %s, and carries it', { timeout: 300_000 }, async ([id, seed]) => {
+])('a hunt finds %s, and carries it', async ([id, seed]) => {
   const bug = BUGS.find((each) => each.id === id);
   if (bug === undefined) throw new Error(`no bug ${id}`);
   const sealed = sealBug(bug, 'hunter');

@@ -29,7 +29,7 @@ const MISTAKES = {
   sync: ['zxid > peerLastZxid)', 'zxid >= peerLastZxid)'],
 } as const;
 
-test.for([VOTE_LAB, ORDER_LAB, SYNC_LAB])('lab $number: the same verdicts after others as alone', { timeout: 120_000 }, (lab) => {
+test.for([VOTE_LAB, ORDER_LAB, SYNC_LAB])('lab $number: the same verdicts after others as alone', (lab) => {
   const right = solutionOf(lab.id);
   const wrong = solutionOf(lab.id, [MISTAKES[lab.id as keyof typeof MISTAKES]]);
   const known = makeKnownRuns();

@@ -25,7 +25,7 @@ function skipPacking(): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
-test('a class: one report each, a table, and nothing is graded twice', { timeout: 300_000 }, async () => {
+test('a class: one report each, a table, and nothing is graded twice', async () => {
   const [folder, out] = [newFolder(), newFolder()];
   const half = solutionOf('vote', [['> voters.length / 2', '>= voters.length / 2']]);
   handIn(folder, 'ann', 'vote', solutionOf('vote'));
@@ -57,7 +57,7 @@ test('a class: one report each, a table, and nothing is graded twice', { timeout
   expect(again.submissions.map(({ points }) => points)).toEqual(json.submissions.map(({ points }) => Math.min(points, 99)));
 });
 
-test('files are found as browsers, editors and course servers leave them', { timeout: 300_000 }, async () => {
+test('files are found as browsers, editors and course servers leave them', async () => {
   const folder = newFolder();
   const put = (path: string, data: string | Uint8Array): void => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -95,7 +95,6 @@ test('files are found as browsers, editors and course servers leave them', { tim
 
 test.for(LABS.filter((lab) => !isProgramLab(lab)))(
   'lab $number begins with a program that runs and fails its first scenario',
-  { timeout: 300_000 },
   async (lab) => {
     const { id } = lab;
     if (id !== 'vote') skipPacking();
@@ -119,7 +118,7 @@ test.for(LABS.filter((lab) => !isProgramLab(lab)))(
   },
 );
 
-test("lab 6: bugs drawn for a student, the teacher's own first, and words for a person to grade", { timeout: 300_000 }, async () => {
+test("lab 6: bugs drawn for a student, the teacher's own first, and words for a person to grade", async () => {
   const [folder, own] = [newFolder(), newFolder()];
   skipPacking();
   writeFileSync(join(own, 'mine.ts'), '/** Nobody may lead. */\nexport const containsQuorum = (): boolean => false;\n');
@@ -136,7 +135,7 @@ test("lab 6: bugs drawn for a student, the teacher's own first, and words for a 
   expect(page.match(/^## find, /gm)).toHaveLength(4);
 });
 
-test('a submission that never returns is not judged, and nobody waits for it', { timeout: 300_000 }, () => {
+test('a submission that never returns is not judged, and nobody waits for it', () => {
   const folder = newFolder();
   handIn(folder, 'ann', 'vote', solutionOf('vote'));
   const hang = "return [].concat(new Array(4294967295)).join('').length === 0;";

@@ -30,7 +30,7 @@ test.for([
   ['const g = (): T => g() + 1; return g();', '`f` calls itself again and again'],
   ['const all: T[][] = []; for (;;) all.push([1, 2, 3, 4, 5, 6, 7, 8, 9]);', '`f` needs more than 8 MB of memory'],
   ['const all: string[] = []; for (;;) all.push("x".repeat(100000));', '`f` needs more than 8 MB of memory'],
-] as const)('%s', { timeout: 120_000 }, ([body, says]) => {
+] as const)('%s', ([body, says]) => {
   expect(() => call(body)).toThrow(says);
 });
 

@@ -3,11 +3,11 @@
 import { expect, test } from 'vitest';
 import { gradeOf, solutionOf, type Edited } from './solutions.ts';
 
-test('the reference has all points', { timeout: 300_000 }, async () => {
+test('the reference has all points', async () => {
   expect(await gradeOf('sync', solutionOf('sync'), 40)).toMatchObject({ points: 100, hidden: { held: 40 } });
 });
 
-test('safe and costly: everybody gets a copy of everything', { timeout: 300_000 }, async () => {
+test('safe and costly: everybody gets a copy of everything', async () => {
   const always = solutionOf('sync', [
     [
       'if (peerLastZxid === lastProcessedZxid)',
@@ -19,7 +19,7 @@ test('safe and costly: everybody gets a copy of everything', { timeout: 300_000 
   expect(marks.at(-1)).toMatchObject({ points: 0, why: [expect.stringMatching(/bytes/)] });
 });
 
-test('wrong in every run: an order that no server can carry out', { timeout: 300_000 }, async () => {
+test('wrong in every run: an order that no server can carry out', async () => {
   const never = solutionOf('sync', [
     ['if (peerLastZxid ===', "if (peerLastZxid >= 0) return { mode: 'TRUNC', zxid: lastProcessedZxid };\n  if (peerLastZxid ==="],
   ]);
@@ -55,7 +55,7 @@ test.for<[string, number, Edited, RegExp]>([
     /your `planSync` answered TRUNC/,
   ],
   ['sends the newest write that is there already', 0, [['zxid > peerLastZxid', 'zxid >= peerLastZxid']], /your `planSync` answered DIFF/],
-])('wrong: %s', { timeout: 300_000 }, async ([, seed, edits, says]) => {
+])('wrong: %s', async ([, seed, edits, says]) => {
   const { marks, hidden } = await gradeOf('sync', solutionOf('sync', edits), 1, seed);
   expect(hidden?.failed.length).toBeGreaterThan(0);
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);

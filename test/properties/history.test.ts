@@ -42,7 +42,7 @@ test('what a correct ensemble lets happen holds, whatever answers get lost', () 
   expect(unknown).toBeGreaterThan(5000);
 });
 
-test('a history that the twin can explain holds, and one that it cannot is refused', { timeout: 120_000 }, () => {
+test('a history that the twin can explain holds, and one that it cannot is refused', () => {
   const tally: Record<string, number> = {};
   for (let seed = 1; seed <= 1500; seed++) {
     const below = belowOf(`twin ${seed}`);

@@ -13,7 +13,7 @@ const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;
 const WITHIN_US = 300_000;
 
-test('on random runs every property finds what its twin finds, at the same event', { timeout: 120_000 }, () => {
+test('on random runs every property finds what its twin finds, at the same event', () => {
   const violated = new Map<string, number>();
   const exercised = new Map<string, number>();
   for (let seed = 1; seed <= RUNS; seed++) {

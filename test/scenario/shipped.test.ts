@@ -56,7 +56,7 @@ const results = new Map<string, RunResult>();
 describe.for(SHIPPED)('%s', ([file, text]) => {
   const scenario = parseScenario(text, file);
 
-  test('its transcript was read and approved, its story is true, and it can be gone back and forth in', { timeout: 300_000 }, async () => {
+  test('its transcript was read and approved, its story is true, and it can be gone back and forth in', async () => {
     const run = openRun(scenario, { guard: true });
     const lines: string[] = [];
     const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
@@ -92,7 +92,7 @@ describe.for(SHIPPED)('%s', ([file, text]) => {
   });
 });
 
-test('every scenario has the same trace in two processes', { timeout: 300_000 }, async () => {
+test('every scenario has the same trace in two processes', async () => {
   const elsewhere = await verdicts;
   expect([...elsewhere.keys()]).toEqual(SHIPPED.map(([file]) => file));
   for (const [file, { traceHash, events, ok }] of results) expect(elsewhere.get(file), file).toMatchObject({ file, traceHash, events, ok });

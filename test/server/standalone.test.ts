@@ -85,7 +85,7 @@ test('a failing disk ends the process, and a stop is orderly [LOGT-08]', () => {
   expect(notesOf(it, 'left-role').at(-1)).toMatchObject({ why: 'stopped' });
 });
 
-test('random faults on a server alone, 120 seeds: no property is violated', { timeout: 300_000 }, () => {
+test('random faults on a server alone, 120 seeds: no property is violated', () => {
   const violations: string[] = [];
   let held = 0;
   for (let seed = 1; seed <= 120; seed++) {
