@@ -9,7 +9,7 @@ const EARLY = /src[\\/]base[\\/](text|version)\.ts$/;
 
 /**
  * Bundles the engine as one chunk, inside one function. V8 assumes that every top-level name of a module may be assigned, so it loads and checks a
- * function before each call, and a constant before each use. Names in a function's scope are compiled in. The simulator runs a fifth faster this way.
+ * function before each call, and a constant before each use. Names in a function's scope are compiled in. The simulator runs a tenth faster this way.
  */
 export function engineChunk(): Plugin {
   return {
