@@ -37,6 +37,7 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     lastDurable: () => Infinity,
     durableEpoch: () => Infinity,
     electionRound: () => 0,
+    hasCountedVote: () => false,
     ...options,
   };
 }

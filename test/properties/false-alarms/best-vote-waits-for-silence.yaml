@@ -1,0 +1,31 @@
+name: The best vote is repeated only after a silence
+about: >-
+  s3 and s4 had roles when s5 sent its vote, so they missed it. Their own repeated votes keep s5 from repeating the better one, until its timer wins
+  the race.
+seed: 3
+mode: coarse
+ensemble:
+  servers: 5
+  tickTime: 200ms
+  initLimit: 25
+  syncLimit: 3
+  maxNotificationInterval: 1s
+  reconfigEnabled: true
+  skipACL: true
+clients:
+  - c1
+script:
+  - until: all serving
+  - kill: s1
+  - start: s1
+  - c1: reconfig -remove 2
+    async: true
+  - delay: { from: s4, to: s3, by: 1s }
+  - wait: 4s
+  - kill: s5
+  - wait: 1.1s
+  - start: s5
+  - wait: 5s
+  - calm: all
+  - wait: 3.5s
+  - until: all serving
