@@ -1,10 +1,11 @@
 // Lists the next possible events of a world by name, for tests that schedule events themselves.
 
+import { firstSlot, firstTime } from '../../src/base/heap.ts';
 import { peek } from '../../src/base/parts.ts';
 import { enabledEvents, nameOfEvent, type Choice, type Enabled } from '../../src/kernel/choose.ts';
 import { DISK, type DiskPart } from '../../src/kernel/disk-state.ts';
 import { LINK, type LinkPart } from '../../src/kernel/network-state.ts';
-import { nextSlot, nextTime } from '../../src/kernel/run.ts';
+import { nextTime } from '../../src/kernel/run.ts';
 import { eventAt } from '../../src/kernel/schedule.ts';
 import type { ThreadPart } from '../../src/kernel/thread-state.ts';
 import type { World } from '../../src/kernel/world.ts';
@@ -23,6 +24,12 @@ export function nextChoice(world: World): Choice | null {
   if (slot === -1 || slot === world.driver) return null;
   const event = nextOf(world, slot, nextTime(world));
   return { ...event, name: nameOfEvent(world, event) };
+}
+
+/** Returns the slot of the next actor by the clock: a thread of the coarse queue, the driver, or the earliest by time; -1 for none. */
+function nextSlot({ hot, hotHead, heap, parts, driver }: World): number {
+  const { dueAt } = peek(parts, driver);
+  return hot.slice(hotHead).find((slot) => slot !== -1) ?? (dueAt !== Infinity && dueAt <= firstTime(heap) ? driver : firstSlot(heap));
 }
 
 function nextOf(world: World, slot: number, time: number): Enabled {

@@ -3,7 +3,7 @@
 import { own } from '../../src/base/parts.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { choiceNamed, type Choice } from '../../src/kernel/choose.ts';
-import { choose, nextSlot, nextTime, runNext } from '../../src/kernel/run.ts';
+import { choose, nextTime, runNext } from '../../src/kernel/run.ts';
 import type { World } from '../../src/kernel/world.ts';
 import { nextChoice } from './choices.ts';
 
@@ -13,7 +13,7 @@ export type Turn = Choice | number;
 /** Runs up to `events` events and returns the turn of each. */
 export function recordTurns({ world }: Ensemble, events: number): Turn[] {
   const turns: Turn[] = [];
-  while (turns.length < events && nextSlot(world) !== -1) {
+  while (turns.length < events && nextTime(world) !== Infinity) {
     turns.push(nextChoice(world) ?? nextTime(world));
     runNext(world);
   }
