@@ -1,5 +1,6 @@
 /** Tells a run in plain sentences of at most 80 characters, for readers who do not know ZooKeeper. */
 import type { Note } from '../actions/note.ts';
+import type { SequenceOperation } from '../zookeeper/client/items.ts';
 import type { Operation, Result } from '../zookeeper/server/protocol.ts';
 import { resultWords } from './english-operations.ts';
 import { LEAVE } from './english-zab.ts';
@@ -72,9 +73,7 @@ function sentenceFor(note: Note, who: string, { names, majority, written }: Sent
     case 'learner-acked-newleader':
       return `${who} has the leader's log, and follows leader no. ${note.epoch}.`;
     case 'committed':
-      return note.acks.length === 1
-        ? `${writtenWords(written)} is saved: ${names.servers(note.acks)} has it on disk.`
-        : `${writtenWords(written)} is saved: ${listed(note.acks.map(names.server))} have it on disk, a majority.`;
+      return savedWords(writtenWords(written), note.acks.map(names.server));
     case 'truncated':
       return `${who} forgets what its leader does not have.`;
     case 'client-session':
@@ -85,6 +84,8 @@ function sentenceFor(note: Note, who: string, { names, majority, written }: Sent
         : note.error === 'OK' && bringsNoNews(note.operation, note.result)
           ? `${who} is told “done”.`
           : `${who} gets the answer: ${resultWords(note.error, note.result)}`;
+    case 'client-sequence-done':
+      return note.error === 'OK' ? turnWords(note.command.op, who) : null;
     case 'left-role':
       return `${who} ${note.role === 'LEADING' ? 'gives up its lead' : 'no longer follows'}: ${LEAVE[note.why]}.`;
     case 'client-expired':
@@ -94,6 +95,10 @@ function sentenceFor(note: Note, who: string, { names, majority, written }: Sent
     default:
       return stateWords(note, who, names);
   }
+}
+
+function turnWords(op: SequenceOperation['op'], who: string): string | null {
+  return op === 'lock' ? `${who} holds the key.` : op === 'unlock' ? `${who} gives the key back.` : null;
 }
 
 function stateWords(note: Note, who: string, names: Names): string | null {
@@ -116,12 +121,23 @@ function writtenWords(written: Written | null): string {
   return text === '' ? path : `“${text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX - 1)}…` : text}”`;
 }
 
-/** Describes a partition. If only one group is named, all other nodes form the rest. */
+/** Names the servers that have a change on disk, or counts them if their names are too long. */
+function savedWords(what: string, servers: readonly string[]): string {
+  if (servers.length === 1) return `${what} is saved: ${listed(servers)} has it on disk.`;
+  const named = `${what} is saved: ${listed(servers)} have it on disk, a majority.`;
+  return named.length <= LETTERS_MAX ? named : `${what} is saved: ${servers.length} servers have it on disk, a majority.`;
+}
+
+/** Describes a partition. If only one group is named, all other nodes form the rest. Groups with too many names are counted. */
 function splitWords(groups: readonly (readonly string[])[]): string {
-  const [first = [], ...others] = groups;
-  if (others.length === 1) return `The network splits: ${listed(first)} here, ${listed(others[0] ?? [])} there.`;
-  if (others.length > 1) return `The network splits into ${groups.length} parts.`;
-  return `${listed(first)} ${first.length === 1 ? 'is' : 'are'} cut off from all others.`;
+  if (groups.length > 2) return `The network splits into ${groups.length} parts.`;
+  const [first = [], second] = groups;
+  const sentence = (wordsOf: (group: readonly string[]) => string): string =>
+    second === undefined
+      ? `${wordsOf(first)} ${first.length === 1 ? 'is' : 'are'} cut off from all others.`
+      : `The network splits: ${wordsOf(first)} here, ${wordsOf(second)} there.`;
+  const named = sentence(listed);
+  return named.length <= LETTERS_MAX ? named : sentence((group) => (group.length <= 2 ? listed(group) : `${group.length} machines`));
 }
 
 function listed(names: readonly string[]): string {

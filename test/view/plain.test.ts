@@ -5,8 +5,11 @@ import { act } from '../../web/worker/act.ts';
 import { activeOf } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/show.ts';
 import { moveTo } from '../../web/worker/move.ts';
+import type { Note } from '../../src/actions/note.ts';
+import type { Names } from '../../src/ensemble/names.ts';
 import { quorumPictures } from '../../src/view/quorum-picture.ts';
 import { makeVerifier } from '../../src/zookeeper/zab/quorum-verifier.ts';
+import { plainSentence } from '../../src/words/plain.ts';
 import { NOTHING, sessionAt } from './moment.ts';
 import { expectTexts } from '../support/messages.ts';
 
@@ -30,6 +33,19 @@ test('a server without a vote asks who leads, and a machine that is taken away i
   await expectTexts('view/sentences-of-members.txt', {
     'basics/members-change': [...sentences].filter((sentence) => /^s[14] /.test(sentence)),
   });
+});
+
+test('servers are counted where their names would not fit, and a lock is a key', () => {
+  const names = { node: (node: number) => `s${node + 1}`, server: (sid: number) => `s${sid}` } as Names;
+  const told = (note: unknown) =>
+    plainSentence([note as Note], 0, { names, majority: null, written: { path: '/note', text: 'Meet bob at 7' } });
+  const from = (first: number, length: number): number[] => Array.from({ length }, (_, i) => first + i);
+  const split = (...groups: number[][]) => told({ type: 'acted', applied: true, action: { type: 'partition', groups } });
+  expect(told({ type: 'committed', acks: [1, 2] })).toBe('“Meet bob at 7” is saved: s1 and s2 have it on disk, a majority.');
+  expect(told({ type: 'committed', acks: from(1, 8) })).toBe('“Meet bob at 7” is saved: 8 servers have it on disk, a majority.');
+  expect(split(from(0, 2), from(2, 13))).toBe('The network splits: s1 and s2 here, 13 machines there.');
+  expect(split(from(0, 14))).toBe('14 machines are cut off from all others.');
+  expect(told({ type: 'client-sequence-done', error: 'OK', command: { op: 'lock' } })).toBe('s1 holds the key.');
 });
 
 test('the quorum counts who runs and reaches the others', () => {
