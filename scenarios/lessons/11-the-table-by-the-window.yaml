@@ -48,7 +48,7 @@ beats:
         click: bob
       bob and carol, and the faster one wins:
         when: EVENT from s3 to carol in flight
-        why: Follow the arrows. carol's points at bob's ticket, and that one is whole.
+        why: carol watches only the ticket before hers. That is bob's, and it is whole.
     until: bob is idle
   - say: >
       bob has the table for two. He takes out his phone to write that down, and the phone freezes.

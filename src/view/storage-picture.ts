@@ -75,6 +75,8 @@ export interface StoragePicture {
   readonly newest: number;
   /** Number of `notes` that are a queue of sequential znodes, such as the waiters of a lock. The lowest number is first. */
   readonly queued: number;
+  /** Paths of the tickets whose owner watches the ticket before, at any server. */
+  readonly watching: readonly string[];
   /** States of further znodes. */
   readonly others: readonly NoteState[];
   /** Number of znodes beyond those. */
@@ -83,7 +85,16 @@ export interface StoragePicture {
   readonly hasSlowDisk: boolean;
 }
 
-export const EMPTY_STORAGE: StoragePicture = { notes: [], newest: -1, queued: 0, others: [], more: 0, log: [], hasSlowDisk: false };
+export const EMPTY_STORAGE: StoragePicture = {
+  notes: [],
+  newest: -1,
+  queued: 0,
+  watching: [],
+  others: [],
+  more: 0,
+  log: [],
+  hasSlowDisk: false,
+};
 
 /** Number of the user's znodes on a machine. */
 export function notesOn({ notes, others, more }: StoragePicture): number {
@@ -155,6 +166,7 @@ export function storagePictures(
   const shown = [...tickets, ...latest.sort((a, b) => a.made - b.made || compareText(a.path, b.path))];
   const others = paths.filter((each) => !shown.includes(each));
   const newest = shown.findIndex((each) => each === (queue.some(({ path }) => path === paths[0]?.path) ? queue[0] : paths[0]));
+  const watching = watchingIn(tickets, reading);
   return new Map(
     holdings.map((holding) => [
       holding.server.node,
@@ -162,6 +174,7 @@ export function storagePictures(
         notes: shown.map(({ path }) => noteOn(reading, holding, path)),
         newest,
         queued: tickets.length,
+        watching,
         others: others.slice(0, OTHERS_MAX).map(({ path }) => lookOf(noteOn(reading, holding, path))),
         more: Math.max(0, others.length - OTHERS_MAX),
         log: barsOf(reading, holding),
@@ -274,6 +287,18 @@ function queueIn(paths: readonly NodePath[], { ensemble, holdings }: Reading): r
   return isLock || (latest === paths[0] && line.length > 1)
     ? line.toSorted((a, b) => compareText(a.path.slice(-10), b.path.slice(-10)))
     : [];
+}
+
+/** Returns the paths of the tickets whose owner watches the ticket before. The watch and the ticket are at the owner's server. */
+function watchingIn(tickets: readonly NodePath[], reading: Reading): string[] {
+  return tickets.flatMap(({ path }, i) => {
+    const before = tickets[i - 1];
+    const watches = (holding: Holding): boolean =>
+      before !== undefined &&
+      holding.isUp &&
+      watchersOn(reading.ensemble, holding.server, before.path).some((name) => name === noteOn(reading, holding, path).ownerName);
+    return reading.holdings.some(watches) ? [path] : [];
+  });
 }
 
 const isSequential = (path: string): boolean => /\d{10}$/.test(path);

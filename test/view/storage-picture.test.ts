@@ -133,3 +133,20 @@ test.for([
   moveTo(session, { end: true });
   expect(frameAt(session, NOTHING).stage.servers[2]!.storage).toMatchObject({ queued, notes: [{ text: 'Meet bob at 7' }] });
 });
+
+test('a ticket has an arrow while its owner watches the ticket before', () => {
+  const watching = (lines: readonly string[]): readonly string[] => {
+    const start = ['until: all serving', 'alice: create /lock', 'bob: sync /', 'carol: sync /'];
+    const script = [...start, ...lines, 'wait: 100ms'].map((line) => `  - { ${line} }`).join('\n');
+    const session = open(`name: A lock\nclients: [alice, bob, carol]\nscript:\n${script}\n`);
+    moveTo(session, { event: 2500 });
+    const { notes, watching: paths } = frameAt(session, NOTHING).stage.servers[0]!.storage;
+    expect(notes.filter(({ path }) => path.startsWith('/lock/'))).toHaveLength(3);
+    return notes.flatMap(({ path, ownerName }) => (paths.includes(path) ? [ownerName!] : []));
+  };
+  expect(watching(['alice: lock /lock', 'bob: lock /lock, async: true', 'wait: 100ms', 'carol: lock /lock, async: true'])).toEqual([
+    'bob',
+    'carol',
+  ]);
+  expect(watching(['alice', 'bob', 'carol'].map((name) => `${name}: create -s -e /lock/t-`))).toEqual([]);
+});

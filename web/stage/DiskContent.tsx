@@ -46,7 +46,7 @@ function Notes({ storage, fold, shown }: Omit<Props, 'isDebug'> & { readonly sho
   const [first] = rest;
   return (
     <>
-      {tickets.length > 0 && <Queue notes={tickets} />}
+      {tickets.length > 0 && <Queue notes={tickets} watching={storage.watching} />}
       {first === undefined ? (
         tickets.length === 0 && <div className="note empty" />
       ) : fold.lines > 0 ? (
@@ -68,11 +68,16 @@ const FLAG = 'M6 21V4h11l-3 4 3 4H6';
 const KEY = 'M10.5 12a4 4 0 1 1-8 0a4 4 0 1 1 8 0zM10.5 12H22v4M17.5 12v3';
 
 /** Queue of a lock: the lowest number holds the key, and each other client watches the one before it. */
-function Queue({ notes }: { readonly notes: readonly StoredNote[] }): ReactElement {
+function Queue({ notes, watching }: Pick<StoragePicture, 'notes' | 'watching'>): ReactElement {
   return (
     <ol className="queue">
       {notes.map(({ path, state, ownerName }, i) => (
         <li key={path} className={`${state} ${i === 0 ? 'first' : ''}`}>
+          {state !== 'none' && watching.includes(path) && (
+            <svg className="watches" viewBox="0 0 16 12" aria-hidden="true">
+              <path d="M16 6H2M7 1.5L2 6l5 4.5" />
+            </svg>
+          )}
           <b>
             {state !== 'none' && (
               <svg viewBox="0 0 24 24" aria-hidden="true">
