@@ -8,9 +8,9 @@ script:
     within: 10s
   - until: alice is connected
   - until: bob is connected
+  - link: { from: s3, to: s1, latency: 20ms } # so that one can see how late s1 is
   - alice: create /note "Meet bob at 7"
     expect: /note
-  - link: { from: s3, to: s1, latency: 20ms } # so that one can see how late s1 is
   - bob: sync /note
 begin: /note = Meet bob at 7 on all && alice is idle && bob is idle
 expect:
@@ -32,7 +32,7 @@ beats:
         when: /note = Meet bob at 8 on s1
         why: Saved means two of three. s1 is the third, and the 8 is still in the air.
       7:
-        when: /note = Meet bob at 7 on s1
+        when: /note = Meet bob at 7 on s1 && bob is idle
         why: s1 answers from its own disk, and there it says 7.
       Nothing, until s1 has the 8:
         when: otherwise
