@@ -56,7 +56,7 @@ const results = new Map<string, RunResult>();
 describe.for(SHIPPED)('%s', ([file, text]) => {
   const scenario = parseScenario(text, file);
 
-  test('its transcript was read and approved, its story is true, and it can be gone back and forth in', async () => {
+  test('its transcript is the golden one, its story is true, and it can be gone back and forth in', async () => {
     const run = openRun(scenario, { guard: true });
     const lines: string[] = [];
     const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
