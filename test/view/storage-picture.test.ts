@@ -142,7 +142,7 @@ test('a ticket has an arrow while its owner watches the ticket before', () => {
     moveTo(session, { event: 2500 });
     const { notes, watching: paths } = frameAt(session, NOTHING).stage.servers[0]!.storage;
     expect(notes.filter(({ path }) => path.startsWith('/lock/'))).toHaveLength(3);
-    return notes.flatMap(({ path, ownerName }) => (paths.includes(path) ? [ownerName!] : []));
+    return notes.flatMap(({ path, ownerName }) => (paths.includes(path) ? [ownerName] : []));
   };
   expect(watching(['alice: lock /lock', 'bob: lock /lock, async: true', 'wait: 100ms', 'carol: lock /lock, async: true'])).toEqual([
     'bob',
