@@ -203,9 +203,12 @@ describe('the main loop', () => {
     const { ctx, key } = leading({ stage: 'main' });
     const txn = txnAt(z(2, 1));
     leaderOf(ctx).outstandingProposals = [{ txn, packet: { type: 'PROPOSAL', zxid: txn.zxid, txn }, acks: [], joint: null }];
-    const newer = addHandler(ctx, 2, { stage: 'main' });
+    const ended = addHandler(ctx, 2, { stage: 'info' });
+    read(ctx, ended, packet({ type: 'FOLLOWERINFO', zxid: z(1, 0), sid: 2, protocolVersion: 0x10000 }));
+    read(ctx, ended, { type: 'remove-handler' });
     read(ctx, key, packet({ type: 'ACK', zxid: z(2, 1) }));
     expect(leaderOf(ctx).outstandingProposals[0]?.acks).toEqual([]);
+    const newer = addHandler(ctx, 2, { stage: 'main' });
     read(ctx, newer, packet({ type: 'ACK', zxid: z(2, 1) }));
     expect(leaderOf(ctx).outstandingProposals[0]?.acks).toEqual([2]);
   });

@@ -129,6 +129,8 @@ export interface LearnerHandlerState {
   alive: boolean;
   /** Whether the connection is being closed. Queued packets are then no longer sent. */
   closing: boolean;
+  /** Whether the learner has opened a newer connection. Its sync may truncate transactions that the learner acknowledged on this one. */
+  isSuperseded: boolean;
   /** Virtual time at which the reader thread's wait on a monitor times out; -1 if it does not wait. */
   waitDeadline: number;
   /** Last tick in which the learner counts as synced without sending another packet. */
@@ -226,6 +228,7 @@ function copyHandler(part: LearnerHandlerState): LearnerHandlerState {
     stage: part.stage,
     alive: part.alive,
     closing: part.closing,
+    isSuperseded: part.isSuperseded,
     waitDeadline: part.waitDeadline,
     tickOfNextAckDeadline: part.tickOfNextAckDeadline,
     lastAcceptedEpoch: part.lastAcceptedEpoch,
@@ -293,6 +296,7 @@ export function allotHandler(parts: Parts, leader: LeaderState, link: LinkId): n
     stage: 'info',
     alive: false,
     closing: false,
+    isSuperseded: false,
     waitDeadline: -1,
     tickOfNextAckDeadline: 0,
     lastAcceptedEpoch: -1,
