@@ -57,8 +57,6 @@ export interface WorldReader {
   readonly durableEpoch: (node: number) => number;
   /** Round of the server's current or last election (logicalclock). */
   readonly electionRound: (node: number) => number;
-  /** Whether the server has counted a vote of `sid` in that round (recvset). */
-  readonly hasCountedVote: (node: number, sid: number) => boolean;
 }
 
 /**

@@ -48,6 +48,7 @@ export const DEFECT_WORDS: Readonly<Record<string, string>> = {
   'ZOOKEEPER-4712': 'an abandoned write stays on one server',
   'epoch-frozen-before-file': 'no start after a disk error',
   'first-snapshot-not-fsynced': 'no start of a new server after a power loss',
+  'best-vote-never-repeated': 'an election does not end, because the best vote is not repeated',
   'joins-by-next-config': 'a voter stays outside while members change',
   'newer-epoch-ignored': 'a server is refused after failed elections',
   'reconfig-behind-commit': 'a new member goes by the old member list',

@@ -150,29 +150,6 @@ describe('I-LIVE', () => {
     expect(verdictOf(late([2, 1, 1, 1]), 'I-LIVE')).toBe('no-leader');
   });
 
-  test('no leader is due so soon where a voter has missed the vote of one that hears it [ELEC-13]', () => {
-    const late = (hasCountedVote: (node: number, sid: number) => boolean): NotedRun => {
-      const run = running({ reader: readerOf({ hasCountedVote }), live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
-      for (const node of [0, 1, 2])
-        say(run, node, { type: 'state', state: 'LOOKING', epoch: 1 }, { type: 'zab-state', zabState: 'ELECTION' });
-      say(run, -1, calm);
-      wait(run, 2_000_000);
-      return run;
-    };
-    const unheard = late((node, sid) => node === 2 || sid !== 3);
-    expect(verdictOf(unheard, 'I-LIVE')).not.toBe('no-leader');
-    wait(unheard, 10_000_000);
-    expect(verdictOf(unheard, 'I-LIVE')).toBe('no-leader');
-    // No excuse applies if all have heard each other, or none has heard another.
-    for (const all of [true, false])
-      expect(
-        verdictOf(
-          late(() => all),
-          'I-LIVE',
-        ),
-      ).toBe('no-leader');
-  });
-
   test('no leader is due so soon where old votes may elect a server that has lost by its restart what they say of it [ELEC-17] [DISC-20]', () => {
     const down: Note = { type: 'node-down', how: 'kill', why: '' };
     const late = (snapshotOf: number, last: Note): NotedRun => {

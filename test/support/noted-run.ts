@@ -37,7 +37,6 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     lastDurable: () => Infinity,
     durableEpoch: () => Infinity,
     electionRound: () => 0,
-    hasCountedVote: () => false,
     ...options,
   };
 }

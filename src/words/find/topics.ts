@@ -75,7 +75,7 @@ export const TOPICS: readonly Topic[] = [
   {
     words: ['follower cannot join', 'follower does not join', 'stuck in looking'],
     log: ['is less than accepted epoch'],
-    about: ['bugs/newer-epoch-ignored', 'I-LIVE'],
+    about: ['bugs/newer-epoch-ignored', 'bugs/best-vote-never-repeated', 'I-LIVE'],
   },
   {
     words: ['high cpu', 'log flood', 'notification storm'],

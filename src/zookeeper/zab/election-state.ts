@@ -61,6 +61,8 @@ export interface ElectionState {
   notTimeoutUs: number;
   /** Virtual time at which the current poll of recvqueue times out; null between polls. */
   deadline: number | null;
+  /** Virtual time at which this server last sent its vote to all voters. */
+  sentAt: number;
   /** Whether the election must restart at its next poll, because the configuration has changed. */
   restarts: boolean;
 }
@@ -68,7 +70,7 @@ export interface ElectionState {
 export const CNX = makePartKind<CnxState>('cnx', { copy: copyCnx });
 export const ELECTION = makePartKind<ElectionState>('election', {
   copy: copyElection,
-  skip: ['deadline', 'notTimeoutUs', 'restarts'],
+  skip: ['deadline', 'notTimeoutUs', 'sentAt', 'restarts'],
   essence: (part) => (part.restarts ? [part] : part),
 });
 
@@ -86,6 +88,7 @@ export function makeElectionState(): ElectionState {
     outofelection: [],
     notTimeoutUs: 0,
     deadline: null,
+    sentAt: 0,
     restarts: false,
   };
 }
@@ -117,6 +120,7 @@ function copyElection(election: ElectionState): ElectionState {
     outofelection: election.outofelection.slice(),
     notTimeoutUs: election.notTimeoutUs,
     deadline: election.deadline,
+    sentAt: election.sentAt,
     restarts: election.restarts,
   };
 }

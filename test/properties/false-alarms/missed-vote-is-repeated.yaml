@@ -1,7 +1,6 @@
-name: The best vote is repeated only after a silence
+name: A missed vote is repeated without a silence
 about: >-
-  s3 and s4 had roles when s5 sent its vote, so they missed it. Their own repeated votes keep s5 from repeating the better one, until its timer wins
-  the race.
+  s3 and s4 had roles when s5 sent its vote, so they missed it. They repeat their worse votes, and s5 answers with its own.
 seed: 3
 mode: coarse
 ensemble:

@@ -1,0 +1,34 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: The best candidate cannot get a word in
+about: >
+  s1 and s2 are the voters, and s3 is about to join them. s1 misses the vote of s2, which has the newest log. Here a rule drops it; a server also
+  misses votes during its finalizeWait. s2 would repeat its vote after a silence, but s1 and s3 repeat theirs by turns. So the election never ends.
+  Read in the source of master, and not tried on a real server.
+mutations: best-vote-never-repeated
+ensemble: { tickTime: 200ms, maxNotificationInterval: 1s, reconfigEnabled: true, skipACL: true }
+clients:
+  - { name: alice, servers: s2 }
+script:
+  - until: all serving
+  - until: alice is connected
+  - alice: reconfig -remove 3
+    async: true
+  - wait: 3s
+  - kill: all
+  - start: all
+  - wait: 4s
+  - until: alice is connected
+  - alice: reconfig -add "server.3=s3:2888:3888;2181"
+    async: true
+  - kill: s1
+  - wait: 1s
+  - kill: [s2, s3]
+  - start: [s2, s3]
+  - wait: 3300ms
+  - drop: { from: s2, to: s1, type: NOTIFICATION, times: 20 }
+  - start: s1
+  - wait: 500ms
+  - calm: all
+  - wait: 20s
+expect:
+  - violates: I-LIVE
