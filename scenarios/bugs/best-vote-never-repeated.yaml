@@ -3,7 +3,7 @@ name: The best candidate cannot get a word in
 about: >
   s1 and s2 are the voters, and s3 is about to join them. s1 misses the vote of s2, which has the newest log. Here a rule drops it; a server also
   misses votes during its finalizeWait. s2 would repeat its vote after a silence, but s1 and s3 repeat theirs by turns. So the election never ends.
-  Read in the source of master, and not tried on a real server.
+  Read in master's source, and not tried on a real server.
 mutations: best-vote-never-repeated
 ensemble: { tickTime: 200ms, maxNotificationInterval: 1s, reconfigEnabled: true, skipACL: true }
 clients:
