@@ -28,6 +28,8 @@ const found = z.strictObject({
   repro: z.string(),
   /** Seed of the counterexample. It differs from `seed` when shrinking found a shorter run of the same bug. */
   reproSeed: count,
+  /** Up to 20 further seeds with this property and kind, for a violation without a known defect. Their cause may be another one. */
+  moreSeeds: z.array(count).default([]),
 });
 
 /** A finished range of seeds, with the mutations that were switched off. Reports are merged chunk by chunk. */

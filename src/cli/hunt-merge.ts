@@ -1,6 +1,6 @@
 /** `zablab hunt --merge`: merges the folders of several hunts, such as shards of one hunt, into one report. */
 import { makeTable, type Table } from '../base/table.ts';
-import { bugName } from '../search/hunt/hunt-state.ts';
+import { bugName, withSeeds } from '../search/hunt/hunt-state.ts';
 import { strategyNamed } from '../search/strategies/strategy.ts';
 import { InputError } from '../scenario/input-error.ts';
 import type { ExitCode } from './exit-code.ts';
@@ -49,7 +49,8 @@ export function settingsOf({ version, preset, mutations, strategy, properties, g
 function mergedOf(head: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const chunks = inOrder(eachSeedOnce(hunts.flatMap((hunt) => hunt.chunks)));
   const found = new Map<string, HuntJson['found'][number]>();
-  for (const each of hunts.flatMap((hunt) => hunt.found)) if (!found.has(bugName(each))) found.set(bugName(each), each);
+  for (const each of hunts.flatMap((hunt) => hunt.found))
+    found.set(bugName(each), withSeeds(found.get(bugName(each)) ?? each, [each.seed, ...each.moreSeeds]));
   const states = new Set(hunts.flatMap((hunt) => hunt.states ?? []));
   const situations = new Set(hunts.flatMap((hunt) => hunt.situations ?? []));
   const sum = (what: 'runs' | 'events' | 'wallMs' | 'undecided'): number => chunks.reduce((total, chunk) => total + chunk[what], 0);

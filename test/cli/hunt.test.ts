@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, test } from 'vitest';
@@ -87,6 +87,19 @@ test('merged: the worst canary, and unknown bugs apart', async () => {
   const { out, err } = await zablab(['hunt', '--json', '--merge', ...folders]);
   expect(JSON.parse(out)).toMatchObject({ found: [{ kind: 'way 0' }, { kind: 'way 1' }], canary: { found: false } });
   expect(err).toContain('the canary, commit-with-minority');
+});
+
+test('merged: a second seed with the same unknown violation is named', async () => {
+  const [one, two] = [newFolder(), newFolder()];
+  await zablab(['hunt', '--mutate', 'commit-with-minority', '--no-shrink', '--out', one, ...ALONE]);
+  const json = huntJson.parse(JSON.parse(readFileSync(join(one, 'hunt.json'), 'utf8')));
+  cpSync(one, two, { recursive: true });
+  for (const [i, folder] of [one, two].entries()) {
+    const found = json.found.map((each) => ({ ...each, mutations: [], mutation: null, seed: 70 + i }));
+    writeFileSync(join(folder, 'hunt.json'), JSON.stringify({ ...json, found }));
+  }
+  expect(JSON.parse((await zablab(['hunt', '--json', '--merge', one, two])).out)).toMatchObject({ found: [{ seed: 70, moreSeeds: [71] }] });
+  expect((await zablab(['hunt', '--merge', one, two])).out).toContain('--seeds 71..71');
 });
 
 test('with a release the hunt goes on until it has the bug that was put in', async () => {

@@ -66,6 +66,16 @@ test('otherwise each chunk counts as it comes, and every seed counts once', () =
   expect(last.chunks[0]?.first).toBeGreaterThan(1);
 });
 
+test('further violations without a mutation are not thrown away: the first find lists 20 of their seeds', () => {
+  const settings = { preset: '3.6.2', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
+  const hunt = makeHunt({ settings, first: 1, last: 300, shard: { index: 1, of: 1 }, goesOn: true, inSeedOrder: true });
+  for (let task = nextTask(hunt); task !== null; task = nextTask(hunt)) {
+    const { find, ...report } = reportOf(task);
+    addReport(hunt, { ...report, find: find === null ? null : { ...find, mutations: [] } }, task, 0);
+  }
+  expect(hunt.found).toMatchObject([{ seed: 7, moreSeeds: Array.from({ length: 20 }, (_, i) => 14 + 7 * i) }]);
+});
+
 test('a chunk that nobody can run holds nothing up, and the hunt is not whole', () => {
   const settings = { preset: 'fixed', mutations: [], without: [], strategy: 'random', properties: [], ensemble: null } as const;
   const hunt = makeHunt({ settings, first: 1, last: 32, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });

@@ -32,6 +32,8 @@ export interface HuntFind extends Find {
   /** Whether `repro` is already minimised. */
   readonly shrunk: boolean;
   readonly repro: string;
+  /** Later seeds with the same kind of violation, if it needs no mutation. Their cause may be another one. */
+  readonly moreSeeds: readonly number[];
 }
 
 interface Seeds {
@@ -74,6 +76,8 @@ export interface Hunt {
 
 /** Number of seeds in a chunk. */
 export const CHUNK = 16;
+/** Maximum length of `moreSeeds`. A defect that shows in every run would otherwise list them all. */
+const MORE_SEEDS_MAX = 20;
 
 export function makeHunt(order: HuntOrder): Hunt {
   return {
@@ -172,7 +176,10 @@ function countReport(hunt: Hunt, { totals, find, ...chunk }: ChunkReport, { last
 
 function onFind(hunt: Hunt, find: Find): void {
   const [mutation = null] = find.mutations;
-  if (!isKnown(hunt.found, find) && find.repro !== null) {
+  const at = hunt.found.findIndex((each) => bugName(each) === bugName(find));
+  const known = hunt.found[at];
+  if (known !== undefined) hunt.found[at] = withSeeds(known, [find.seed]);
+  else if (find.repro !== null) {
     hunt.found.push({
       ...find,
       repro: find.repro,
@@ -181,9 +188,17 @@ function onFind(hunt: Hunt, find: Find): void {
       runsToFind: hunt.totals.runs,
       wallMsToFind: Math.round(hunt.wallMs),
       shrunk: false,
+      moreSeeds: [],
     });
   }
   setAside(hunt, find.mutations);
+}
+
+/** Adds the seeds of duplicates to a find. A find with a mutation stays as it is, because the mutation is the cause of all its duplicates. */
+export function withSeeds<T extends Pick<HuntFind, 'mutations' | 'seed' | 'moreSeeds'>>(find: T, seeds: readonly number[]): T {
+  if (find.mutations.length > 0) return find;
+  const all = [...find.moreSeeds, ...seeds].filter((seed, i, list) => seed !== find.seed && list.indexOf(seed) === i);
+  return { ...find, moreSeeds: all.toSorted((a, b) => a - b).slice(0, MORE_SEEDS_MAX) };
 }
 
 /** Leaves a found bug out of later runs. Ends the hunt if the bug was its only target. */
