@@ -80,16 +80,14 @@ export class JavaProcess {
     const { folder, isTemporary, classPath, javaOption, settings } = this.#options;
     const log = openSync(this.#log, 'a');
     this.#logBegins = fstatSync(log).size;
-    const child = spawn(
-      'java',
-      [...JVM_OPTIONS, ...javaSettingsOf(settings), javaOption, '-cp', classPath, MAIN, join(folder, 'zoo.cfg')],
-      {
-        stdio: ['ignore', log, log],
-      },
-    );
+    const java = [...JVM_OPTIONS, ...javaSettingsOf(settings), javaOption, '-cp', classPath, MAIN, join(folder, 'zoo.cfg')];
+    const watcher = startWatcher(isTemporary ? folder : null);
+    const child =
+      watcher === null
+        ? spawn('java', java, { stdio: ['ignore', log, log] })
+        : spawn('sh', ['-c', TELL_PID, 'sh', 'java', ...java], { stdio: ['ignore', log, log, watcher.stdin] });
     closeSync(log);
     this.#child = child;
-    const watcher = watch(child, isTemporary ? folder : null);
     if (this.#fileBytesMax !== null) this.#limit(child);
     this.#ended = new Promise((resolve) => {
       const end = (): void => {
@@ -139,14 +137,16 @@ export class JavaProcess {
   }
 }
 
+/** Writes its own pid to the watcher, then becomes the server. So the watcher knows the server even if this process is killed during the start. */
+const TELL_PID = 'echo $$ >&3; exec "$@" 3>&-';
+
 /**
- * Starts a shell that kills the server when this process ends, even by `kill -9`, and deletes its folder. The shell blocks on a pipe, which the system
- * closes at that moment.
+ * Starts a shell that kills the server when this process ends, even by `kill -9`, and deletes its folder. The shell reads the server's pid from a pipe,
+ * and then blocks on it until the system closes it. Returns null if the system has no shell.
  */
-function watch({ pid }: ChildProcess, folder: string | null): ChildProcess | null {
-  if (pid === undefined) return null;
-  const script = 'read -r _; kill -9 "$1"; [ -z "$2" ] || { sleep 1; rm -rf "$2"; }';
-  const watcher = spawn('sh', ['-c', script, 'sh', String(pid), folder ?? ''], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
-  watcher.on('error', () => undefined); // the system has no shell
-  return watcher;
+function startWatcher(folder: string | null): ChildProcess | null {
+  const script = 'read -r pid && { read -r _; kill -9 "$pid"; }; [ -z "$1" ] || { sleep 1; rm -rf "$1"; }';
+  const watcher = spawn('sh', ['-c', script, 'sh', folder ?? ''], { stdio: ['pipe', 'ignore', 'ignore'], detached: true });
+  watcher.on('error', () => undefined);
+  return watcher.pid === undefined ? null : watcher;
 }

@@ -14,19 +14,22 @@ function isAlive(pid: number): boolean {
   }
 }
 
-test('`kill -9` on the command ends the real server too, and deletes its folder', { timeout: 60_000 }, async () => {
+test.for([
+  ['while it runs', ''],
+  ['in the moment of its start', 'kill -9 $PPID'],
+])('`kill -9` on the command ends the real server too, and deletes its folder: %s', { timeout: 120_000 }, async ([, atStart]) => {
   const folder = newFolder();
   const pidFile = join(folder, 'pid');
   writeFileSync(
     join(folder, 'java'),
-    `#!/bin/sh\n[ "$1" = -version ] && exit 0\nfor last; do :; done\necho "$last" > "${folder}/cfg"\necho $$ > "${pidFile}"\nexec sleep 60\n`,
+    `#!/bin/sh\n[ "$1" = -version ] && exit 0\nfor last; do :; done\necho "$last" > "${folder}/cfg"\necho $$ > "${pidFile}"\n${atStart}\nexec sleep 60\n`,
     { mode: 0o755 },
   );
   const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--real', 's1', '--jar', folder, '--port', '0', '--control', '0'];
   const command = spawn(process.execPath, argv, { env: { ...process.env, PATH: `${folder}:${process.env['PATH']}` }, stdio: 'ignore' });
   await vi.waitFor(() => expect(existsSync(pidFile) && readFileSync(pidFile, 'utf8')).toMatch(/^\d+\n$/), 50_000);
   const server = Number(readFileSync(pidFile, 'utf8'));
-  expect(isAlive(server)).toBe(true);
+  if (atStart === '') expect(isAlive(server)).toBe(true);
   command.kill('SIGKILL');
   await vi.waitFor(() => expect(isAlive(server)).toBe(false), 30_000);
   await vi.waitFor(() => expect(existsSync(readFileSync(join(folder, 'cfg'), 'utf8').trim())).toBe(false), 30_000);
