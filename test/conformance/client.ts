@@ -39,6 +39,9 @@ const EVENTS: Readonly<Record<number, string>> = {
   4: 'NodeChildrenChanged',
 };
 
+/** Type of a setACL request. */
+const SET_ACL = 7;
+
 export class Client {
   readonly name: string;
   private readonly names: Names;
@@ -57,6 +60,8 @@ export class Client {
   password: Buffer = Buffer.alloc(16);
   lastZxid = 0n;
   isSessionClosed = false;
+  /** Awaited by `call` after a successful setACL, with its zxid. */
+  afterSetAcl: (zxid: bigint) => Promise<void> = () => Promise.resolve();
 
   constructor(name: string, address: Address, names: Names, tell: (line: Fields) => void) {
     this.name = name;
@@ -170,7 +175,9 @@ export class Client {
   /** Sends a request and reads up to its reply. Events that arrive first enter the transcript first. */
   async call(request: Request): Promise<Reply | null> {
     this.send(request);
-    return this.reply();
+    const reply = await this.reply();
+    if (request.type === SET_ACL && reply?.err === 0) await this.afterSetAcl(reply.zxid);
+    return reply;
   }
 
   /** Sends each request after the reply to the previous one. */

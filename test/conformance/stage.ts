@@ -5,7 +5,7 @@ import type { Buffer } from 'node:buffer';
 import { connect } from 'node:net';
 import { Client, type ConnectOptions } from './client.ts';
 import type { Names } from './names.ts';
-import { addAuth, closeSession, create2, getChildren, remove, setData, sync } from './operations.ts';
+import { addAuth, closeSession, create2, exists, getChildren, remove, setData, sync } from './operations.ts';
 import type { Fields } from './request.ts';
 import type { Role, Setup } from './setups.ts';
 import type { Running } from './target.ts';
@@ -23,6 +23,9 @@ export interface Case {
 }
 
 const FOLDER = '/stage';
+
+/** The real server counts a request only after it has passed it on. If the reply comes first, the count is -1 for a moment. */
+const COUNTED_LATE = /^(Outstanding: |zk_outstanding_requests\t)-1$/m;
 
 export class Stage {
   readonly running: Running;
@@ -125,13 +128,22 @@ export class Stage {
   /** Opens a connection without sending anything. */
   socket(name: string, at: Role = this.home): Client {
     const client = new Client(name, this.running.address(at), this.names, (line) => this.lines.push(line));
+    if (at !== 'leader' && this.hands.has('leader')) client.afterSetAcl = (zxid) => this.leaderHas(zxid);
     this.clients.push(client);
     return client;
   }
 
+  /** Waits until the leader has applied this zxid. A learner may answer a setACL earlier, and until then the leader checks by the old list [VAL-16]. */
+  private async leaderHas(zxid: bigint): Promise<void> {
+    const hand = this.hand('leader');
+    while (hand.lastZxid < zxid && hand.isOpen) await hand.call(exists(FOLDER));
+  }
+
   /** Sends a four-letter word on a separate connection. The transcript gets the comparable part of the answer. */
   async word(word: string, at: Role = this.home): Promise<void> {
-    this.lines.push({ word: at === this.home ? word : `${word} at ${at}`, lines: stableLines(word, await this.ask(word, at), this.names) });
+    let answer = await this.ask(word, at);
+    while (COUNTED_LATE.test(answer)) answer = await this.ask(word, at);
+    this.lines.push({ word: at === this.home ? word : `${word} at ${at}`, lines: stableLines(word, answer, this.names) });
   }
 
   /** Sends `text` and returns everything that the server sends before it closes the connection. */
