@@ -36,7 +36,10 @@ function suitesNotRun(modules: readonly TestModule[]): string[] {
 function secondTries(modules: readonly TestModule[]): string[] {
   return modules.flatMap((module) => {
     const tests = [...module.children.allTests('passed')].filter((test) => test.diagnostic()?.flaky);
-    return tests.map((test) => `passed at the second try: ${module.relativeModuleId} > ${test.fullName}`);
+    return tests.flatMap((test) => [
+      `passed at the second try: ${module.relativeModuleId} > ${test.fullName}`,
+      ...(test.result().errors ?? []).map(({ stack, message, diff }) => [stack ?? message, diff ?? ''].join('\n').trimEnd()),
+    ]);
   });
 }
 
