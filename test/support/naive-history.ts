@@ -17,7 +17,9 @@ interface Established {
 
 export interface NaiveHistory {
   readonly before: readonly NotedAt[];
-  committed: Txn[];
+  readonly committed: Txn[];
+  /** Length of `committed` after each note of `before`. */
+  readonly committedAfter: number[];
   readonly established: Established[];
   /** Transactions applied to the tree of each server, by node. */
   readonly trees: Txn[][];
@@ -101,11 +103,14 @@ export function broadcastBy(before: readonly NotedAt[], zxid: number, node: numb
   return found;
 }
 
-export function historyBefore(notes: readonly NotedAt[], nodes: number): NaiveHistory {
+/** Yields each note with the history before it. A history is valid until the next one is taken, because they share their lists. */
+export function* historiesOf(notes: readonly NotedAt[], nodes: number): Generator<readonly [NaiveHistory, NotedAt]> {
+  const before: NotedAt[] = [];
   const lists = <T>(): T[][] => Array.from({ length: nodes }, () => []);
   const history: NaiveHistory = {
-    before: notes,
+    before,
     committed: [],
+    committedAfter: [],
     established: [],
     trees: lists(),
     loading: lists(),
@@ -117,12 +122,14 @@ export function historyBefore(notes: readonly NotedAt[], nodes: number): NaiveHi
     uncommittedReplies: [],
     seen: [],
   };
-  for (let i = 0; i < notes.length; i++) {
-    const { note, where } = notes[i]!;
-    if (where.node >= 0 && where.node < nodes) learnServer(history, notes.slice(0, i), note, where.node);
-    else learnClient(history, note, sessionOfClient(notes.slice(0, i), where.node));
+  for (const noted of notes) {
+    yield [{ ...history }, noted];
+    const { note, where } = noted;
+    if (where.node >= 0 && where.node < nodes) learnServer(history, before.slice(), note, where.node);
+    else learnClient(history, note, sessionOfClient(before, where.node));
+    before.push(noted);
+    history.committedAfter.push(history.committed.length);
   }
-  return history;
 }
 
 export function sessionOfClient(before: readonly NotedAt[], node: number): string {

@@ -1,9 +1,9 @@
 // Slow reference implementations of the two watch properties. Each watch starts with the reply that set it, and all later notes are scanned for its
 // events.
 
-import { sameTxn, type NoteOf, type Txn } from '../../src/properties/fact.ts';
+import { type NoteOf, type Txn } from '../../src/properties/fact.ts';
 import { duesOf, isReceived, type Due, type Step } from './lasting-twins.ts';
-import { changesIn, historyBefore, type Change, type NaiveHistory, type NotedAt } from './naive-history.ts';
+import { changesIn, type Change, type NaiveHistory, type NotedAt } from './naive-history.ts';
 
 const GRACE_US = 1_000_000;
 
@@ -54,14 +54,13 @@ function handledFor(before: readonly NotedAt[], node: number): Handled[] {
 }
 
 /** Returns the client's watches by replaying its notes, with the event that is due to each. */
-function watchesOf({ before, trees }: NaiveHistory, node: number): NaiveWatch[] {
+function watchesOf({ before, committed, committedAfter }: NaiveHistory, node: number): NaiveWatch[] {
   const open = new Map<string, NaiveWatch & { since: number; armed: boolean }>();
   for (let i = 0; i < before.length; i++) {
     const noted = before[i]!;
     const { note, where } = noted;
-    const after = historyBefore(before.slice(0, i + 1), trees.length).committed;
-    const earlier = historyBefore(before.slice(0, i), trees.length).committed;
-    const fresh = after.filter((txn) => !earlier.some((each) => sameTxn(each, txn)));
+    const after = committed.slice(0, committedAfter[i]);
+    const fresh = after.slice(committedAfter[i - 1] ?? 0);
     for (const [key, watch] of open) {
       const change = fresh.find((txn) => txn.zxid > watch.since && concerns(watch.table, watch.path, changesIn(after, txn)));
       if (change !== undefined && watch.due === -1 && watch.armed) open.set(key, { ...watch, due: change.zxid });
@@ -148,13 +147,10 @@ function lastingDues(history: NaiveHistory, node: number): readonly Due[] {
 const known = new WeakMap<NaiveHistory, Map<number, readonly Due[]>>();
 
 /** Returns the notes with the data that lasting-twins.ts needs for each. */
-function stepsOf({ before, trees }: NaiveHistory, node: number): Step[] {
-  let earlier: readonly Txn[] = [];
+function stepsOf({ before, committed: all, committedAfter }: NaiveHistory, node: number): Step[] {
   return before.map((noted, i) => {
-    const changes = noted.note.type === 'committed' || noted.note.type === 'established';
-    const committed = changes ? historyBefore(before.slice(0, i + 1), trees.length).committed : earlier;
-    const fresh = committed.filter((txn) => !earlier.some((each) => sameTxn(each, txn)));
-    earlier = committed;
+    const committed = all.slice(0, committedAfter[i]);
+    const fresh = committed.slice(committedAfter[i - 1] ?? 0);
     const isOwn = 'session' in noted.note && ownerOf(before.slice(0, i), noted.note.session) === node;
     const handled = handledFor(before.slice(0, i), node);
     return { noted, fresh, committed, endsAll: endsAll(noted, node), isOwn, handled };
