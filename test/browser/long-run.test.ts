@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, keep, openPanel, workbench } from './workbench.ts';
+import { SPACE_TIME } from '../../web/words/space-time.ts';
 
 const EVENTS = 1_000_000;
 const MEGABYTE = 1_000_000;
@@ -85,7 +86,7 @@ suite('browser', findChromium(), (chromium) => {
     await openPanel(page, 'Space-time');
     await page.getByRole('button', { name: 'All messages' }).click();
     await page.getByRole('checkbox', { name: 'Pings', exact: true }).check();
-    await page.getByRole('button', { name: 'The whole run in the diagram' }).click();
+    await page.getByRole('button', { name: SPACE_TIME.zoomAll }).click();
     for (let i = 0; i < 4; i++) await page.getByRole('button', { name: 'Zoom in on the diagram' }).click();
     await keep(page, 'diagrams-million');
     return page.evaluate(async () => {

@@ -8,6 +8,8 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { atEvent, DEFAULT_RUN, dropText, eventOf, hold, node, openActs, openPanel, openPlayback, play, workbench } from './workbench.ts';
+import { restarted } from '../../web/words/notices.ts';
+import { FAULTS } from '../../web/words/faults.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -92,10 +94,10 @@ suite('browser', findChromium(), (chromium) => {
     await openPanel(page, 'Faults');
     await page.getByRole('button', { name: 'cut s1 to s2' }).click();
     await page.getByText('s1 cannot reach s2').waitFor();
-    await page.getByRole('button', { name: 'Cut the leader off' }).click();
+    await page.getByRole('button', { name: FAULTS.isolateLeader }).click();
     await page.getByText('s3 cut off from the rest').waitFor();
     await page.getByRole('button', { name: 'Heal all links' }).click();
-    await page.getByText('None. To cause one, click a server').waitFor();
+    await page.getByText(FAULTS.none).waitFor();
   });
 
   test('acting in the past begins a branch and keeps the run it leaves', async () => {
@@ -183,7 +185,7 @@ suite('browser', findChromium(), (chromium) => {
         throw new Error('the end');
       });
     });
-    await page.getByText('The simulation stopped and was started again').waitFor();
+    await page.getByText(restarted('', 0).title).waitFor();
     await atEvent(page, 600);
     await page.locator('.page').press('ArrowRight');
     await atEvent(page, 601);
@@ -201,7 +203,7 @@ suite('browser', findChromium(), (chromium) => {
       });
     });
     await inspector.getByRole('button', { name: 's2', exact: true }).click();
-    await page.getByText('The simulation stopped and was started again').waitFor();
+    await page.getByText(restarted('', 0).title).waitFor();
     await page.locator('.page[data-phase=ready]').waitFor();
     await inspector.getByRole('button', { name: 's2', exact: true }).click();
     await inspector.getByRole('heading', { name: 's2' }).waitFor();

@@ -10,6 +10,7 @@ import { NOTHING } from '../view/moment.ts';
 import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { atEvent, chooseScenario, eventOf, keep, node, openPanel, workbench } from './workbench.ts';
+import { SCRIPT } from '../../web/words/script.ts';
 
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
 const timeOf = async (page: Page): Promise<string | undefined> =>
@@ -158,7 +159,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('name: Leader crash').waitFor();
     await editor(page).press('Control+z');
     await page.getByText('name: precious').waitFor();
-    await page.getByRole('button', { name: 'Back to the text that was run' }).click();
+    await page.getByRole('button', { name: SCRIPT.discard }).click();
     await page.getByText('name: Leader crash').waitFor();
   });
 

@@ -12,6 +12,7 @@ import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { serveFolder } from './static-host.ts';
 import { atEvent, chooseScenario, dropText, eventOf, keep, node, openPanel, workbench } from './workbench.ts';
+import { LINK } from '../../web/words/link.ts';
 
 const plain: Link = {
   scenario: { name: 'basics/first-steps' },
@@ -345,7 +346,7 @@ suite('browser', findChromium(), (chromium) => {
     const marks = ['0000'];
     const made = { ...plain, choices: { seed: '1' }, event: 320, hash: '0123456789abcdef' };
     await page.goto(bench.address + (await writeFragment({ ...made, engine: '9.9.9', marks })));
-    await page.getByText('This is not the run that the link’s author saw').waitFor();
+    await page.getByText(LINK.otherRun).waitFor();
     await page.getByText('The two runs have diverged by event 20. Version 9.9.9 made the link').waitFor();
     // The page for comparing runs also compares a link's run with the same run in this version.
     await page.getByRole('button', { name: 'Show where they part' }).click();

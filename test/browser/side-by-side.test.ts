@@ -6,6 +6,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { atEvent, chooseScenario, eventOf, hold, keep, workbench } from './workbench.ts';
+import { JOB_DEATH } from '../../web/words/jobs.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
@@ -68,7 +69,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.route('**/job-worker-*.js', (route) => route.abort());
     await page.getByRole('button', { name: 'Compare with the repair' }).click();
     await page.getByRole('button', { name: 'All differences' }).click({ timeout: 60_000 });
-    await page.getByText('its worker could not be loaded', { exact: true }).waitFor();
+    await page.getByText(JOB_DEATH.notLoaded, { exact: true }).waitFor();
   });
 
   const FIRST = 's2 joins a new epoch. What does it save first?';

@@ -6,6 +6,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { dropText, keep, node, openActs, openPanel, play, workbench } from './workbench.ts';
+import { MARK } from '../../web/words/hands.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
@@ -96,7 +97,7 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^client bob/).focus();
     await page.keyboard.press('Shift+Enter');
     await bar.getByText('s2', { exact: true }).waitFor();
-    await bar.getByRole('button', { name: 'Cut off from the rest' }).click();
+    await bar.getByRole('button', { name: MARK.isolate }).click();
     await page.locator('.island').getByText('One of three: too few').waitFor();
     await page.locator('.island').getByText('Two of three: enough').waitFor();
     await keep(page, 'stage-islands');

@@ -6,6 +6,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { complaints } from './complaints.ts';
 import { atEvent, dropText, eventOf, keep, node, openPanel, openPlayback, play, workbench } from './workbench.ts';
+import { STORIES, STATE } from '../../web/words/compare.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
@@ -222,8 +223,8 @@ suite('browser', findChromium(), (chromium) => {
     const panel = page.getByRole('region', { name: 'Compare' });
     await panel.getByRole('button', { name: 'All differences' }).click();
     await panel.getByText(/Event 451 is the first that differs/).waitFor();
-    await panel.getByRole('table', { name: 'Both stories from the first difference on' }).getByText('s1 is killed').first().waitFor();
-    await panel.getByRole('table', { name: 'Differences at the cursor' }).getByText('s1 state').waitFor();
+    await panel.getByRole('table', { name: STORIES }).getByText('s1 is killed').first().waitFor();
+    await panel.getByRole('table', { name: STATE }).getByText('s1 state').waitFor();
     await page.getByRole('heading', { name: /^What if s1 is killed at 0\.\d+ s\?$/ }).waitFor();
     await panel.getByRole('button', { name: 'Both stages' }).click();
     await page

@@ -6,6 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
+import { expectTexts } from '../support/messages.ts';
 
 const launcher = join('src', 'cli', 'zablab.mjs');
 let endless: string;
@@ -38,9 +39,10 @@ test('exit 2 on bad input, told on stderr', () => {
   });
 });
 
-test('a command with a progress line ends on bad input too', () => {
+test('a command with a progress line ends on bad input too', async () => {
   const { status, stderr } = zablab('', 'confirm', 'bugs/zookeeper-4643', '--real', 's1', '--keep', '.');
-  expect({ status, stderr }).toEqual({ status: 2, stderr: 'zablab: --keep: found ., expected a folder that is not there yet\n' });
+  expect(status).toBe(2);
+  await expectTexts('cli/confirm-keep.txt', { 'confirm --keep .': stderr });
 });
 
 test('Ctrl-C: exit 130 with what is known so far', async () => {

@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { shippedText } from '../../src/cli/scenario-input.ts';
 import { confirm } from '../../src/real/confirm.ts';
+import { expectTexts, refusalOf } from '../support/messages.ts';
 
 test('the leader proposes the unreadable transaction, so the leader must be the real server', async () => {
   const started: string[] = [];
@@ -18,6 +19,6 @@ test('the leader proposes the unreadable transaction, so the leader must be the 
     onPart: (part) => started.push(part),
     signal: new AbortController().signal,
   });
-  await expect(asked).rejects.toThrow('found s1, expected s3: the model shows this bug only with that server');
+  await expectTexts('cli/confirm-place.txt', { 's1 is real, and the bug needs s3': await refusalOf(() => asked) });
   expect(started).toEqual(['model']);
 });

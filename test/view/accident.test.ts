@@ -9,6 +9,7 @@ import { promisesInShort } from '../../web/words/promises.ts';
 import { frameAt, runInfo } from '../../web/worker/show.ts';
 import { moveTo } from '../../web/worker/move.ts';
 import { ALL, sessionAt } from './moment.ts';
+import { expectTexts } from '../support/messages.ts';
 
 test('every run that ends in a broken promise leads to it: as its scenario expects, or as it has run', () => {
   const isThere = (id: string, event: number, bare = false): boolean => {
@@ -24,9 +25,8 @@ test('every run that ends in a broken promise leads to it: as its scenario expec
   expect(isThere('failures/stale-sync', 700, true)).toBe(false);
 });
 
-test('the code of a promise comes with its words', () => {
-  expect(violation('I-MONO', 7).title).toBe('I-MONO is broken: reads never go back');
-  expect(promisesInShort(['I-WLOST', 'I-MUTEX'])).toBe('I-WLOST: no watch is lost; I-MUTEX: one holder a lock');
+test('the code of a promise comes with its words', async () => {
+  await expectTexts('view/codes.txt', { title: violation('I-MONO', 7).title, list: promisesInShort(['I-WLOST', 'I-MUTEX']) });
 });
 
 test('a long code of an error breaks between its words', () => {

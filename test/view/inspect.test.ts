@@ -7,6 +7,7 @@ import { inspectIn } from '../../web/worker/inspect.ts';
 import { moveTo } from '../../web/worker/move.ts';
 import type { Session } from '../../web/worker/session.ts';
 import { eventOf, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
+import { expectTexts } from '../support/messages.ts';
 
 function sheetOf(session: Session, chosen: Chosen, selected = 0): Sheet | null {
   const found = inspectIn(session, { about: 'inspect', chosen, selected, isOfStory: false });
@@ -144,27 +145,20 @@ test('a session, a node of the tree and a message lead to each other', () => {
   expect(sheetOf(session, message)).toBeNull();
 });
 
-test('an old value is explained by the split, the newer leader and the write that the server missed', () => {
+test('an old value is explained by the split, the newer leader and the write that the server missed', async () => {
   const session = sessionAt('failures/stale-sync', 784);
   const decisive = eventOf(session).why.filter(({ isDecisive }) => isDecisive);
-  expect(decisive.map(({ subject, text }) => `${subject} ${text}`.trim())).toEqual([
-    expect.stringContaining('the network splits'),
-    expect.stringMatching(/^s2 is established as leader of epoch 2/),
-    expect.stringMatching(/^bob gets from set \/a new: ok/),
-  ]);
+  await expectTexts('view/old-value.txt', { 'failures/stale-sync': decisive.map(({ subject, text }) => `${subject} ${text}`.trim()) });
   // After the repair the same read shows the newest value.
   moveTo(session, { event: 450 });
   goToSaid(session, /^gets from get \/a: "new"/);
   expect(eventOf(session).why.filter(({ isDecisive }) => isDecisive)).toEqual([]);
 });
 
-test('a deposed leader only believes that its followers are up to date', () => {
+test('a deposed leader only believes that its followers are up to date', async () => {
   const session = sessionAt('failures/stale-sync', 784);
   const learners = rowsOf(sheetOf(session, { kind: 'server', node: 2 }), 'learners');
-  expect(learners.map((row) => `${row.name}: ${textOf(row)}`).toSorted()).toEqual([
-    's1: up to date, it believes',
-    's2: up to date, it believes',
-  ]);
+  await expectTexts('view/deposed-leader.txt', { learners: learners.map((row) => `${row.name}: ${textOf(row)}`).toSorted() });
   const follower = rowsOf(sheetOf(session, { kind: 'server', node: 1 }), 'learners');
   expect(follower.map(textOf)).toEqual(['up to date']);
 });

@@ -6,6 +6,7 @@ import { fillLibrary } from '../../web/library.ts';
 import { exhibits, searchIn } from '../../web/panels/museum/entries.ts';
 import { breaksText, originText } from '../../web/words/museum.ts';
 import { allEntries, harmTopics, inRelease, LABS_TOPIC, labTopics } from '../../web/panels/museum/topics.ts';
+import { expectTexts } from '../support/messages.ts';
 
 test('every bug that does harm has its place by what it does', () => {
   fillLibrary(Object.fromEntries(SHIPPED));
@@ -29,13 +30,11 @@ test('a search finds labs beside bugs, and each lab says what there is to do', (
   expect(LABS_TOPIC.entries.filter(({ about }) => about === '')).toEqual([]);
 });
 
-test('a bug that breaks one promise says which in words', () => {
-  expect(breaksText(['I-MUTEX'])).toBe('breaks I-MUTEX (one holder a lock)');
-  expect(breaksText(['I-MONO', 'I-LIN'])).toBe('breaks I-MONO, I-LIN');
+test('a bug that breaks one promise says which in words', async () => {
+  await expectTexts('view/breaks.txt', { one: breaksText(['I-MUTEX']), two: breaksText(['I-MONO', 'I-LIN']) });
 });
 
-test('a mistake of applications is not said to be made for teaching', () => {
+test('a mistake of applications is not said to be made for teaching', async () => {
   const textOf = (id: string): string => originText(exhibits().find(({ key }) => key === id)!.exhibit!);
-  expect(textOf('lock-without-fencing')).toBe('a mistake of applications, common in production');
-  expect(textOf('no-stepdown')).toBe('never released: made for teaching');
+  await expectTexts('view/origins.txt', { 'lock-without-fencing': textOf('lock-without-fencing'), 'no-stepdown': textOf('no-stepdown') });
 });

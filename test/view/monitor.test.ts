@@ -8,6 +8,7 @@ import { moveTo } from '../../web/worker/move.ts';
 import type { Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/show.ts';
 import { NOTHING, sessionAt } from './moment.ts';
+import { expectTexts } from '../support/messages.ts';
 
 async function monitor(session: Session): Promise<MonitorPicture> {
   const answer = await answerTo(session, { about: 'monitor' });
@@ -80,9 +81,9 @@ test('the monitor shows the loss of a leader, and what clients do', async () => 
   expect(earlier.events[earlier.here + 1]).toBeGreaterThan(400);
 });
 
-test('a leader that the others have deposed is named, with what its clients read', () => {
+test('a leader that the others have deposed is named, with what its clients read', async () => {
   const session = sessionAt('failures/stale-sync', 784);
-  expect(leadersText(frameAt(session, NOTHING).stage.servers)).toBe('Two claim to lead: clients of s3 may read old data.');
+  await expectTexts('view/two-leaders.txt', { 'failures/stale-sync': leadersText(frameAt(session, NOTHING).stage.servers) });
   moveTo(session, { event: 480 });
   expect(leadersText(frameAt(session, NOTHING).stage.servers)).toBe('');
 });

@@ -35,17 +35,19 @@ test('a server without a vote asks who leads, and a machine that is taken away i
   });
 });
 
-test('servers are counted where their names would not fit, and a lock is a key', () => {
+test('servers are counted where their names would not fit, and a lock is a key', async () => {
   const names = { node: (node: number) => `s${node + 1}`, server: (sid: number) => `s${sid}` } as Names;
   const told = (note: unknown) =>
     plainSentence([note as Note], 0, { names, majority: null, written: { path: '/note', text: 'Meet bob at 7' } });
   const from = (first: number, length: number): number[] => Array.from({ length }, (_, i) => first + i);
   const split = (...groups: number[][]) => told({ type: 'acted', applied: true, action: { type: 'partition', groups } });
-  expect(told({ type: 'committed', acks: [1, 2] })).toBe('“Meet bob at 7” is saved: s1 and s2 have it on disk, a majority.');
-  expect(told({ type: 'committed', acks: from(1, 8) })).toBe('“Meet bob at 7” is saved: 8 servers have it on disk, a majority.');
-  expect(split(from(0, 2), from(2, 13))).toBe('The network splits: s1 and s2 here, 13 machines there.');
-  expect(split(from(0, 14))).toBe('14 machines are cut off from all others.');
-  expect(told({ type: 'client-sequence-done', error: 'OK', command: { op: 'lock' } })).toBe('s1 holds the key.');
+  await expectTexts('view/sentences-of-many.txt', {
+    'a commit by 2': told({ type: 'committed', acks: [1, 2] }) ?? '',
+    'a commit by 8': told({ type: 'committed', acks: from(1, 8) }) ?? '',
+    'a split into 2 and 13': split(from(0, 2), from(2, 13)) ?? '',
+    '14 cut off': split(from(0, 14)) ?? '',
+    'a lock is taken': told({ type: 'client-sequence-done', error: 'OK', command: { op: 'lock' } }) ?? '',
+  });
 });
 
 test('the quorum counts who runs and reaches the others', () => {
