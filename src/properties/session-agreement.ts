@@ -3,9 +3,11 @@
  *
  * When a server starts to serve clients, its table must contain exactly the sessions that its history has opened and not closed (SESS-08). I-UNC
  * and I-AGR judge trees with uncommitted transactions. At each commit, no session id may be opened twice. At each expiry, the server must be the
- * leader (SESS-14). At each reply to a write, the write must have come through the server to which the client was connected when the write was
- * broadcast. A write that was broadcast before the client moved may be answered on the old connection (SESS-38). A closeSession may come from any
- * server (SESS-23), and a new leader accepts the first server that reports the session (SESS-32). Exercised by the creation of a session.
+ * leader (SESS-14). The tracker of a leader that has just stopped may finish its bucket, because nobody takes its closes any more.
+ *
+ * At each reply to a write, the write must have come through the server to which the client was connected when the write was broadcast. A write
+ * that was broadcast before the client moved may be answered on the old connection (SESS-38). A closeSession may come from any server (SESS-23),
+ * and a new leader accepts the first server that reports the session (SESS-32). Exercised by the creation of a session.
  */
 import { unreachable } from '../base/assert.ts';
 import { epochOf, type Zxid } from '../base/zxid.ts';
@@ -63,7 +65,7 @@ function judgeNote(check: CheckState, note: Note, where: Where): Found | null {
     case 'committed':
       return judgeCommit(check, server, note.zxid);
     case 'session-expired':
-      return server.state === 'LEADING'
+      return server.state === 'LEADING' || note.isLate === true
         ? null
         : { property: 'I-SESS', kind: 'expired-elsewhere', operands: { sid: server.sid, session: note.session } };
     case 'replied':
