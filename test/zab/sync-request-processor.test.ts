@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { own, peek } from '../../src/base/parts.ts';
 import { threadId } from '../../src/base/step.ts';
 import type { PeerConfig } from '../../src/zookeeper/zab/context.ts';
+import { clearDatabase } from '../../src/zookeeper/zab/database.ts';
 import type { ZabDecisions } from '../../src/zookeeper/zab/decisions.ts';
 import { performShutdownStep } from '../../src/zookeeper/zab/shutdown.ts';
 import { logEffect, startSyncThread } from '../../src/zookeeper/zab/sync-thread.ts';
@@ -31,6 +32,7 @@ const FIRST = threadId(SYNC, 1);
 function makeSyncing({ role = 'follower', config = {}, decisions = {} }: Options = {}): SingleServer {
   const server = makeServer({ ...makePeerConfig(1, [1, 2, 3]), ...config }, decisions);
   Object.assign(own(server.ctx.parts, server.ctx.refs.peer), { state: role === 'follower' ? 'FOLLOWING' : 'OBSERVING' });
+  own(server.ctx.parts, server.ctx.refs.database).initialized = true;
   newRole(server, 1, role);
   runThread(server, FIRST);
   return server;
@@ -135,6 +137,19 @@ describe('periodic snapshots', () => {
     enqueue(server, 8, 9);
     runThread(server, FIRST);
     expect(server.threads.has(threadId(SNAPSHOT, 1, 1))).toBe(true);
+  });
+
+  test.for([0, 2])('a snapshot ends without a seal if the database is cleared after %i of its effects', (effects) => {
+    const server = makeSyncing({ config });
+    server.tree = [1, 2];
+    enqueue(server, 1, 2, 3, 4);
+    runThread(server, FIRST);
+    runThread(server, threadId(SNAPSHOT, 1, 0), effects);
+    runOnQuorumPeer(server, clearDatabase);
+    runThread(server, threadId(SNAPSHOT, 1, 0));
+    expect(effectsOf(server, SNAPSHOT)).toHaveLength(effects);
+    expect(notesOf(server, 'snapshot-done')).toEqual([]);
+    expect(server.threads.has(threadId(SNAPSHOT, 1, 0))).toBe(false);
   });
 
   test('a snapshot that cannot be written ends the process [DISK-17]', () => {

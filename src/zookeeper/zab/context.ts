@@ -3,7 +3,7 @@
  * owns the data tree, the sessions and the request processors.
  */
 import type { Ref } from '../../base/parts.ts';
-import type { Context, Effect, Item } from '../../base/step.ts';
+import type { Context, Effect, Item, ThreadId } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { ZabDecisions } from './decisions.ts';
 import type { CnxState, ElectionState } from './election-state.ts';
@@ -115,6 +115,8 @@ export interface DatabaseState {
   lastProcessedZxid: Zxid;
   /** Last committed transactions, oldest first, at most `commitLogCount` (SYNC-19). The entries are immutable. */
   committedLog: Txn[];
+  /** SnapshotThreads that are walking this tree. */
+  walkers: readonly ThreadId[];
 }
 
 export interface PeerRefs {
