@@ -44,6 +44,8 @@ export interface RecipeGhost {
   twice: { readonly call: number; readonly client: string; readonly path: string; readonly first: string } | null;
   /** Latest node of each client in each barrier. */
   readonly entered: Map<string, string>;
+  /** Zxid of the latest listing of each client that is leaving a barrier; Infinity before its first. Keys are those of `entered`. */
+  readonly listed: Map<string, Zxid>;
   /** Client that took each queue item, by the item's path. */
   readonly taken: Map<string, string>;
   /** Node that directly precedes the call's own node, by number of the waiting call. */
@@ -54,7 +56,7 @@ export const recipeMemory: Memory<RecipeGhost> = {
   make: makeRecipes,
   copy: copyRecipes,
   key: keyOfRecipes,
-  learning: { types: ['client-sequence', 'client-sequence-done', 'client-waits'], learn: learnRecipes },
+  learning: { types: ['client-sequence', 'client-sequence-done', 'client-waits', 'client-returned'], learn: learnRecipes },
 };
 
 function makeRecipes(): RecipeGhost {
@@ -65,6 +67,7 @@ function makeRecipes(): RecipeGhost {
     gone: new Map(),
     twice: null,
     entered: new Map(),
+    listed: new Map(),
     taken: new Map(),
     waits: new Map(),
   };
@@ -80,14 +83,16 @@ function copyRecipes(ghost: RecipeGhost): RecipeGhost {
     gone: new Map(ghost.gone),
     twice: ghost.twice,
     entered: new Map(ghost.entered),
+    listed: new Map(ghost.listed),
     taken: new Map(ghost.taken),
     waits: new Map(ghost.waits),
   };
 }
 
-function keyOfRecipes({ scanned, made, holdings, gone, twice, entered, taken, waits }: RecipeGhost): unknown {
+function keyOfRecipes({ scanned, made, holdings, gone, twice, entered, listed, taken, waits }: RecipeGhost): unknown {
   const calls = new Map([...made].map(([name, each]) => [name, { ...each, zxid: each.zxid === Infinity ? -1 : each.zxid }]));
-  return [scanned, calls, holdings, gone, twice, entered, taken, [...waits].sort(([a], [b]) => a - b)];
+  const listings = new Map([...listed].filter(([, zxid]) => zxid !== Infinity));
+  return [scanned, calls, holdings, gone, twice, entered, listings, taken, [...waits].sort(([a], [b]) => a - b)];
 }
 
 export function isHoldingRecipe(op: string): op is HoldingRecipe {
@@ -172,18 +177,28 @@ function learnRecipes(recipes: RecipeGhost, ghost: Ghost, note: Note, { node }: 
   switch (note.type) {
     case 'client-sequence':
       return learnCall(recipes, note, client);
+    case 'client-returned':
+      return learnListing(recipes, note, client);
     case 'client-waits':
       recipes.waits.set(note.call, note.before);
       return;
     case 'client-sequence-done':
       recipes.waits.delete(note.call);
+      if (note.command.op === 'leave') recipes.listed.delete(enteredKey(note.command.path, client));
       if (note.error === 'OK') learnOutcome(recipes, ghost, note, client);
       break;
     default:
   }
 }
 
-function learnCall({ made }: RecipeGhost, { command, call }: NoteOf<'client-sequence'>, client: string): void {
+function learnListing({ listed }: RecipeGhost, { operation, error, zxid }: NoteOf<'client-returned'>, client: string): void {
+  if (listed.size === 0 || operation.op !== 'getChildren' || error !== 'OK') return;
+  const key = enteredKey(operation.path, client);
+  if (listed.has(key)) listed.set(key, zxid);
+}
+
+function learnCall({ made, listed }: RecipeGhost, { command, call }: NoteOf<'client-sequence'>, client: string): void {
+  if (command.op === 'leave') listed.set(enteredKey(command.path, client), Infinity);
   if (!isHoldingRecipe(command.op)) return;
   made.set(`${command.path}/${tagOf(client, call)}`, { client, call, nodes: [], zxid: Infinity });
 }

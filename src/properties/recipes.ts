@@ -105,10 +105,13 @@ function judgeItem({ taken }: RecipeGhost, note: NoteOf<'client-sequence-done'>,
   return first === undefined ? null : { property: 'I-RECIPE', kind: 'taken-twice', operands: { path, first, second } };
 }
 
-/** Ignores clients of another round: those that entered after one had left, and those that had already left this one. */
+/**
+ * Ignores clients of another round: those that entered after one had left, and those that had already left this one. To list the barrier and to
+ * delete the own node are two requests, so the recipe cannot see a client that comes after its last listing.
+ */
 function judgeLeaving(ghost: RecipeGhost, path: string, first: string): Found | null {
   const own = ghost.entered.get(enteredKey(path, first)) ?? '';
-  const gone = ghost.gone.get(own) ?? Infinity;
+  const gone = Math.min(ghost.gone.get(own) ?? Infinity, ghost.listed.get(enteredKey(path, first)) ?? Infinity);
   for (const [node, { recipe, path: barrier, client: second }] of ghost.holdings) {
     if (recipe !== 'enter' || barrier !== path || second === first || madeZxid(ghost, node) > gone) continue;
     if (hasLeft(ghost, path, second, madeZxid(ghost, own))) continue;
