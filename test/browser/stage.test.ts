@@ -126,6 +126,8 @@ suite('browser', findChromium(), (chromium) => {
     };
     let part = 0.2;
     while (part < 0.8 && !(await isOnMessage(part))) part += 0.02;
+    // The first hit is at the edge of the crowd, which may leave it before the click.
+    expect(await isOnMessage(part + 0.02)).toBe(true);
     await page.mouse.down();
     await page.mouse.up();
     await page.getByRole('menu', { name: / → / }).waitFor();
