@@ -29,10 +29,14 @@ suite('browser', findChromium(), (chromium) => {
     expect(await name.count()).toBe(1);
   });
 
-  test('a panel that was chosen while a story opens stays', async () => {
+  test.for([
+    ['another panel', 'Story'],
+    ['the open panel', 'Promises'],
+  ] as const)('%s that was chosen while a story opens stays', async ([, before]) => {
     // The page writes the old address with the first file. The worker needs the second one to open any scenario except the default one.
     const { page, release } = await openWithout('**/{fragment,session-file}-*.js', DEFAULT_RUN);
     await page.locator('.page[data-phase=ready]').waitFor();
+    await openPanel(page, before);
     await chooseScenario(page, 'leader crash');
     await openPanel(page, 'Promises');
     release();

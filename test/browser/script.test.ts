@@ -155,6 +155,7 @@ suite('browser', findChromium(), (chromium) => {
     await openScript(page);
     await rewrite(page, 'name: precious\n');
     await chooseScenario(page, 'leader-crash');
+    await page.getByRole('button', { name: 'Scenario: Leader crash. Open the library' }).waitFor();
     await openScript(page);
     await page.getByText('name: Leader crash').waitFor();
     await editor(page).press('Control+z');

@@ -7,7 +7,7 @@ import { defaultScenario, findScenario } from '../library.ts';
 import { isPage } from '../panels/catalogue.ts';
 import { closeLogs } from '../panels/files/shown-logs.ts';
 import type { Over } from '../protocol.ts';
-import { FRESH_RUN, type Notice } from '../store/state.ts';
+import { FRESH_RUN, type Notice, type State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import * as words from '../words/notices.ts';
 import { beginEntry, writeAddress, writeNow } from './address-bar.ts';
@@ -41,12 +41,12 @@ export interface Opening {
 export type Opened = 'open' | 'refused' | 'overtaken';
 
 /**
- * Opens a run. The previous run stays until the new one is open, and for good if the new one cannot run. `open` is the panel that was open when the
- * reader asked for the run.
+ * Opens a run. The previous run stays until the new one is open, and for good if the new one cannot run. `asked` is the state in which the reader
+ * asked for the run.
  */
 export async function openRun(
   { id, text, seed, over = {}, event: wanted, clicks, lesson = null, plays }: Opening,
-  open = getState().open,
+  asked = getState(),
 ): Promise<Opened> {
   update((draft) => void (draft.phase = 'opening'));
   const bare = withClicks(text, []);
@@ -72,7 +72,7 @@ export async function openRun(
     draft.consoleNode = reply.run.nodes.find(({ kind }) => kind === 'client')?.node ?? -1;
     draft.notices = draft.notices.filter((notice) => notice.of === 'page');
     // A run opened from a full-page panel, such as the library, replaces that panel.
-    if (isPage(open) && draft.open === open && EMBEDDED === null) draft.open = 'story';
+    if (isPage(asked.open) && isPanelUntouched(asked) && EMBEDDED === null) draft.open = 'story';
   });
   takeFrame(reply, true);
   void learnOutline(askQuestion, refresh);
@@ -82,29 +82,34 @@ export async function openRun(
   const isInMidst = (lesson !== null && step === null) || (event ?? 0) > 0;
   // A story from the library does not play at once, so that the reader sees its introduction first.
   const isToRead = reply.run.points.length > 0 && id !== defaultScenario().id && EMBEDDED === null;
-  // A panel that the reader opened while the run loaded stays open.
-  const isThere = getState().open === open;
-  if (isToRead && !isInMidst && isThere) update((draft) => void (draft.open = 'story'));
+  const isUntouched = isPanelUntouched(asked);
+  if (isToRead && !isInMidst && isUntouched) update((draft) => void (draft.open = 'story'));
   beginRun(
     plays && mark === null && !isToRead,
     isInMidst ? (reply.run.beats[savedPlace?.beat ?? -1] === undefined ? null : savedPlace) : firstBeat(getState()),
-    isThere,
+    isUntouched,
   );
   if (step !== null) void import('./guide.ts').then(({ skipTo }) => skipTo(step));
   return 'open';
 }
 
+/** Whether the new run may choose the panel. A panel that the reader chose while the run loaded stays open. */
+function isPanelUntouched(asked: State): boolean {
+  const { open, tabChoices } = getState();
+  return open === asked.open && tabChoices === asked.tabChoices;
+}
+
 /** Replaces the open run. The browser's Back button returns to the old one, at the event where it was left. */
 export async function openAnother(other: Opening): Promise<Opened> {
-  const { open, guide } = getState();
+  const asked = getState();
   // The panel that the reader opens while the old address is written stays open.
   await writeNow(false);
   const from = location.hash;
-  const opened = await openRun(other, open);
+  const opened = await openRun(other, asked);
   if (opened !== 'open') return opened;
   closeLogs();
   beginEntry();
-  if (guide === null) keepOrigin(from);
+  if (asked.guide === null) keepOrigin(from);
   return opened;
 }
 
