@@ -79,12 +79,14 @@ suite('browser', findChromium(), (chromium) => {
     await openPanel(page, 'Inspect');
     await openPlayback(page);
     await page.getByRole('button', { name: 'Next event of s2' }).click();
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(650);
     await page.getByRole('tabpanel').getByText('s2', { exact: true }).first().waitFor();
-    const event = await eventOf(page);
-    expect(event).toBeGreaterThan(650);
+    const next = await eventOf(page);
     await page.getByRole('button', { name: 'Previous event of s2' }).click();
-    await page.waitForFunction((from) => Number(document.querySelector('.page')?.getAttribute('data-event')) < from, event);
+    await expect.poll(() => eventOf(page)).toBeLessThan(next);
+    const previous = await eventOf(page);
     await page.getByRole('button', { name: 'Next event of the story' }).click();
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(previous);
     expect(problems).toEqual([]);
   });
 
