@@ -60,6 +60,8 @@ export type Request =
   | { readonly type: 'act'; readonly line: string; readonly time: number; readonly want: Want }
   /** `index` is the index in the list of branches. With event null the cursor keeps its event, or moves to the branch's end if that is earlier. */
   | { readonly type: 'branch'; readonly index: number; readonly event: number | null; readonly want: Want }
+  /** Shows another branch at a time, in virtual microseconds. The branch runs on to it if necessary. */
+  | { readonly type: 'branch-at'; readonly index: number; readonly time: number; readonly want: Want }
   /** Moves to the next or previous event that matches the watch (src/simulation/watch.ts). */
   | { readonly type: 'find'; readonly watch: string; readonly direction: 1 | -1; readonly want: Want }
   /** Cancels the running search. Gets no reply. */

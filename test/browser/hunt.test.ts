@@ -119,12 +119,19 @@ suite('browser', findChromium(), (chromium) => {
     const page = await open('#s=releases/zookeeper-4785&seed=1&e=900');
     await page.getByText(/^ZooKeeper 3\.9\.1 has \d+ of the museum’s bugs$/).waitFor();
     const hash = await hashOf(page);
+    const shown = await page.locator('.page').evaluateHandle((element) => {
+      const hashes: (string | null)[] = [];
+      new MutationObserver(() => hashes.push(element.getAttribute('data-hash'))).observe(element, { attributeFilter: ['data-hash'] });
+      return hashes;
+    });
     await page.getByRole('button', { name: 'Fixed' }).click();
     await page.getByRole('button', { name: 'Fixed', pressed: true }).waitFor();
+    const fixed = await hashOf(page);
     await page.waitForFunction(() => location.hash.includes('preset=fixed'));
     await page.getByRole('button', { name: 'With the bugs' }).click();
     await page.getByRole('button', { name: 'With the bugs', pressed: true }).waitFor();
-    expect(await hashOf(page)).toBe(hash);
+    // No other moment is shown on the way: a quick second click would keep its time.
+    expect(await shown.jsonValue()).toEqual([fixed, hash]);
     expect(problems).toEqual([]);
   });
 });

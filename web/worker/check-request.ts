@@ -20,6 +20,7 @@ const TYPES: readonly unknown[] = [
   'ask',
   'act',
   'branch',
+  'branch-at',
   'rename-branch',
   'delete-branch',
   'find',
@@ -48,6 +49,8 @@ export function checkRequest(data: unknown): ToWorker {
     return { type, id, want, line: data['line'], time: data['time'] };
   if (type === 'branch' && isIndex(data['index']) && (data['event'] === null || isIndex(data['event'])))
     return { type, id, want, index: data['index'], event: data['event'] };
+  if (type === 'branch-at' && isIndex(data['index']) && isTime(data['time']))
+    return { type, id, want, index: data['index'], time: data['time'] };
   if (type === 'delete-branch' && isIndex(data['index'])) return { type, id, want, index: data['index'] };
   if (type === 'run-again' && isRunAgain(data)) return { type, id, want, seed: data.seed, over: data.over };
   if (type === 'future' && isFuture(data)) return { type, id, want, event: data.event, clicks: data.clicks, until: data.until };

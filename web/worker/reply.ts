@@ -64,6 +64,10 @@ async function move(of: Session, request: Moving, isCalledOff: () => boolean): P
     case 'branch':
       chooseBranch(of, request.index, request.event);
       return {};
+    case 'branch-at':
+      chooseBranch(of, request.index);
+      moveTo(of, { time: request.time });
+      return {};
     case 'rename-branch':
       renameBranch(of, request.index, request.name);
       return {};

@@ -3,7 +3,6 @@
  * created at the first switch, and reused until a further act changes the run.
  */
 import type { Over } from '../../protocol.ts';
-import { chooseBranch } from '../../run/branches.ts';
 import { runAgain } from '../../run/compare.ts';
 import { sendRequest, openingsNow } from '../../run/controller.ts';
 import { play } from '../../run/play.ts';
@@ -32,9 +31,7 @@ export async function showBuggy(wanted: boolean): Promise<void> {
   const place = await twinOf(wanted);
   if (place === -1) return;
   const mine = getState().branches.branches[getState().branches.active]?.id ?? 0;
-  await chooseBranch(place);
-  if (openingsNow() !== opened) return;
-  await sendRequest({ type: 'frame', to: { time: cursor.time }, want: wantOf(getState()) });
+  await sendRequest({ type: 'branch-at', index: place, time: cursor.time, want: wantOf(getState()) });
   if (openingsNow() !== opened) return;
   twins.set(keyNow(), mine);
   if (isPlaying) play();
