@@ -41,7 +41,7 @@ suite('browser', findChromium(), (chromium) => {
     await found.getByRole('button', { name: 'Stop minimising' }).click();
     await found.getByText(/^Minimised/).waitFor({ timeout: 60_000 });
     await keep(page, 'hunt');
-    const [saved] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save' }).click()]);
+    const [saved] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save', exact: true }).click()]);
     await found.getByRole('button', { name: 'Watch it happen' }).click();
     await light(page, 'violated');
     const text = readFileSync(await saved.path(), 'utf8');
