@@ -124,10 +124,10 @@ suite('browser', findChromium(), (chromium) => {
       await page.mouse.move(from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part);
       return (await scene.evaluate(({ style }) => style.cursor)) === 'pointer';
     };
-    let part = 0.2;
-    while (part < 0.8 && !(await isOnMessage(part))) part += 0.02;
-    // The first hit is at the edge of the crowd, which may leave it before the click.
-    expect(await isOnMessage(part + 0.02)).toBe(true);
+    // The crowd has gaps and still moves, so the click aims at the middle of three hits in a row.
+    let [part, hits] = [0.2, 0];
+    while (part < 0.8 && hits < 3) hits = (await isOnMessage((part += 0.02))) ? hits + 1 : 0;
+    expect(await isOnMessage(part - 0.02)).toBe(true);
     await page.mouse.down();
     await page.mouse.up();
     await page.getByRole('menu', { name: / → / }).waitFor();
