@@ -404,6 +404,7 @@ suite('browser', findChromium(), (chromium) => {
     // The invalid scenario can be corrected in the editor, and the open run continues.
     await page.getByRole('textbox', { name: 'Scenario (YAML)' }).getByText('{ not: [a scenario').waitFor();
     await node(page, /^s5: /).waitFor();
+    await expect.poll(async () => Number(await page.getByRole('slider', { name: 'Event' }).inputValue())).toBeGreaterThan(50);
     await page.getByRole('button', { name: 'Pause' }).click();
     await page.getByRole('slider', { name: 'Event' }).fill('50');
     await atEvent(page, 50);

@@ -90,6 +90,21 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('the slider keeps within its range while the run plays ahead of the tape', async () => {
+    const page = await openAt(5);
+    await dropText(page, 'name: Five\nensemble: { servers: 5 }\n');
+    await node(page, /^s5: /).waitFor();
+    const beyond = await page.getByRole('slider', { name: 'Event' }).evaluateHandle((slider: HTMLInputElement) => {
+      const values: string[] = [];
+      const check = (): void => void (Number(slider.defaultValue) > Number(slider.max) && values.push(slider.defaultValue));
+      new MutationObserver(check).observe(slider, { attributes: true });
+      return values;
+    });
+    const from = await eventOf(page);
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(from + 100);
+    expect(await beyond.jsonValue()).toEqual([]);
+  });
+
   test('runs until what is wanted comes, by keys: forwards, on beyond the end, and back', async () => {
     const page = await openAt(100, 'failures/leader-crash');
     await page.locator('.page').press('.');

@@ -150,12 +150,15 @@ function Slider(): ReactElement {
   const narration = useStore((state) => state.narration);
   const end = useStore(knownEnd);
   const sentence = narration === null ? '' : `${narration.subject} ${narration.text}`.trim();
+  const { from, to } = tape ?? { from: 0, to: 0 };
+  // The tape lags behind a playing run. The browser would clamp the value itself, and React would report that as a move of the reader.
+  const value = Math.min(to, Math.max(from, cursor.event));
   return (
     <input
       type="range"
-      min={tape?.from ?? 0}
-      max={tape?.to ?? 0}
-      value={cursor.event}
+      min={from}
+      max={to}
+      value={value}
       aria-label={EVENT}
       aria-valuetext={sliderText(cursor.event, end, timeText(cursor.time), sentence)}
       onChange={(event) => goTo(Math.min(Number(event.target.value), knownEnd(getState())))}
