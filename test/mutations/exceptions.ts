@@ -7,7 +7,7 @@ export const WITHOUT_SCENARIO: Readonly<Record<string, string>> = {
   'ZOOKEEPER-4471': 'what a watcher type removes is what the client was promised by the release: no property compares releases',
   'ZOOKEEPER-4475': 'no property asks which of the watchers of one client is told',
   'ZOOKEEPER-4655': 'no property reads the zxid of an event: clients do not count it as seen (CLI-08)',
-  'ZOOKEEPER-4799': 'no property asks who must not be told',
+  'ZOOKEEPER-4799': 'only I-REF asks who must not be told, and test/properties/boundaries has that scenario',
   'ZOOKEEPER-2590': 'what exists tells without READ is true: no property asks who may know it',
   'read-only-needs-local-sessions': 'no property promises an answer while there is no quorum',
   'release-3.8.0': 'a name that no property reads',

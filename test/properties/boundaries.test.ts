@@ -14,5 +14,5 @@ function run(text: string, name: string) {
 test.for(readdirSync(FOLDER))('%s violates its invariant with the bug, and none without it', (name) => {
   const text = readFileSync(`${FOLDER}/${name}`, 'utf8');
   expect(run(text, name).expectations.filter(({ ok }) => !ok)).toEqual([]);
-  expect(run(text.replace(/^mutations: .*$/m, 'check: [I-DUR, I-REF, I-CAUSE, I-RULE, I-SPEC]'), name).violation).toBeNull();
+  expect(run(text.replace(/^mutations: .*(\ncheck: .*)?$/m, 'check: [I-DUR, I-REF, I-CAUSE, I-RULE, I-SPEC]'), name).violation).toBeNull();
 });

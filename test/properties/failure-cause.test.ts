@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { EventNote } from '../../src/actions/note.ts';
-import { makeClientOptions, makeEnsembleSpec, ZOO_DEFAULTS, type ZooConfig } from '../../src/ensemble/spec.ts';
+import { makeClientOptions, makeEnsembleSpec, ZOO_DEFAULTS, type EnsembleSpec, type ZooConfig } from '../../src/ensemble/spec.ts';
 import type { WorldReader } from '../../src/properties/fact.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import type { ErrorCode } from '../../src/zookeeper/server/protocol.ts';
@@ -160,6 +160,39 @@ test.for<[what: string, kind: string, outside: readonly Step[], inside: readonly
   expect([outcome('I-CAUSE', outside), outcome('I-CAUSE', inside)]).toEqual([kind, null]);
 });
 
+const withSettings = (server: EnsembleSpec['server']) => ({ spec: makeEnsembleSpec({ clients: [makeClientOptions('c1')], server }) });
+const turnedAway = [drops('moved'), by(CLIENT, connects, { type: 'client-attempt-failed', server: 1, why: 'eof' })];
+
+test.for<[what: string, kind: string, steps: readonly Step[], outside: EnsembleSpec['server'], inside: EnsembleSpec['server']]>([
+  ['THROTTLEDOP', 'refused', [fails('THROTTLEDOP')], { requestThrottleMaxRequests: 1 }, { throttledOpWaitTimeMs: 1 }],
+  ['a slow reply', 'delayed', slowReply, { throttledOpWaitTimeMs: 1 }, { requestThrottleMaxRequests: 1 }],
+  ['a refused connection', 'turned-away', turnedAway, { maxCnxns: 4 }, { maxCnxns: 3 }],
+  ['a refused connection', 'turned-away', turnedAway, { maxClientCnxns: 4 }, { maxClientCnxns: 3 }],
+])('I-CAUSE accepts %s only with a setting that causes it', ([, kind, steps, outside, inside]) => {
+  expect([outside, inside].map((server) => outcome('I-CAUSE', steps, withSettings(server)))).toEqual([kind, null]);
+});
+
+test("I-CAUSE doesn't accept THROTTLEDOP for the end of a session", () => {
+  const close = by(CLIENT, returned(z(1, 0), { error: 'THROTTLEDOP', operation: { op: 'closeSession' } }));
+  expect(outcome('I-CAUSE', [close], withSettings({ throttledOpWaitTimeMs: 1 }))).toBe('refused');
+});
+
+const readOnly = (node: number, serving = true): Step => by(node, { type: 'read-only', serving });
+
+test("I-CAUSE doesn't blame the other servers' faults for a read-only server's silence", () => {
+  const connected: EventNote = { type: 'client-state', state: 'CONNECTED', session: 'S', server: 1, why: 'established-read-only' };
+  const timesOut = (node: number) => [
+    act('stop', 0),
+    leaves(1),
+    drops('eof'),
+    readOnly(1),
+    by(CLIENT, connects, connected),
+    act('stop', node),
+    drops('read-timeout'),
+  ];
+  expect([outcome('I-CAUSE', timesOut(2)), outcome('I-CAUSE', timesOut(1))]).toEqual(['disconnected', null]);
+});
+
 const writes =
   (count: number): Step =>
   (run) => {
@@ -186,6 +219,10 @@ const skipEvents =
   (run) =>
     void (run.notes.length += count);
 const late = { ...makeTxn(z(1, 1)), timeMs: 1000 };
+const rejoins =
+  (node: number): Step =>
+  (run) =>
+    join(run, node, 1);
 const clientLeaves = drops('moved');
 
 test.for<[kind: string, wrong: readonly Step[], right: readonly Step[]]>([
@@ -198,6 +235,13 @@ test.for<[kind: string, wrong: readonly Step[], right: readonly Step[]]>([
     [clientLeaves, by(CLIENT, connects, connects)],
     [clientLeaves, by(CLIENT, connects, { type: 'client-dials', server: 2, attempt: 2 })],
   ],
+  ['early-read-only', [leaves(2), wait(SECONDS), readOnly(2)], [leaves(2), wait(2 * SECONDS), readOnly(2)]],
+  [
+    'end-read-only',
+    [leaves(2), wait(2 * SECONDS), readOnly(2), rejoins(2)],
+    [leaves(2), wait(2 * SECONDS), readOnly(2), readOnly(2, false), rejoins(2)],
+  ],
+  ['role-after-stop', [act('stop', 2), leaves(2), rejoins(2)], [leaves(2), rejoins(2), act('stop', 2)]],
   ['busy-loop', [skipEvents(50_000), act('stop', 2)], [skipEvents(5000), act('stop', 2)]],
   ['no-digest', [by(1, delivered(late))], [by(1, digest(late.zxid, late.digest), delivered(late))]],
   ['needless-snapshot', [writes(3), syncs('SNAP', z(1, 2))], [writes(3), syncs('SNAP', z(1, 1))]],

@@ -261,6 +261,11 @@ test.for<readonly [string, string, readonly HistoryEntry[]]>([
   ],
   ['a conditional write that skipped a version', 'wrong-version', [...MADE, ...did('c1', 2, set('1', 0), z(2), stat(2, 2))]],
   ['a conditional write that was refused in vain', 'refused', [...MADE, ...did('c1', 2, set('1', 0), z(2), null, 'BADVERSION')]],
+  [
+    'a sequential create that is refused for a missing parent, which is there',
+    'refused',
+    [...MADE, ...did('c2', 2, { ...create, path: '/a/n-', mode: 'PERSISTENT_SEQUENTIAL' }, z(2), null, 'NONODE')],
+  ],
   ['a node that is refused as missing and is there', 'refused', [...MADE, ...did('c2', 2, remove, z(2), null, 'NONODE')]],
   [
     'a listing that leaves a node out',

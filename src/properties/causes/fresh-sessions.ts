@@ -7,7 +7,7 @@ import type { ClientGhost, GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { isZnodeHoldingRecipe, recipeResultPath } from '../ghost/recipe-ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { beginRecipeCall, isRecipe, withReply, type RecipeCall } from '../reference/recipes.ts';
-import { isThrottled, maxHealthyLatencyUs } from './client-failures.ts';
+import { maxHealthyLatencyUs } from './client-failures.ts';
 import { canSettingsCauseTimeouts } from './recent-faults.ts';
 import { changesRoles, findServingLeader, ROLE_CHANGE_NOTES, settlingUs } from './settling.ts';
 
@@ -17,6 +17,10 @@ export interface FreshSession {
   readonly openedIn: number;
   /** When the client last started to connect, made a call while idle, or got a reply. */
   activeAt: number;
+  /** When a server last answered it, including pings. */
+  answeredAt: number;
+  /** When the client was given a call that it hasn't started yet; Infinity if there is none. */
+  submittedAt: number;
 }
 
 export interface FreshSessions {
@@ -29,6 +33,10 @@ export interface FreshSessions {
   readonly held: Map<string, string>;
   /** Clients whose handle is closed or closing. */
   closed: readonly number[];
+  /** Sessions whose clients have closed them. */
+  closedSessions: readonly string[];
+  /** When a client, a role, or a snapshot last did anything besides heartbeats. */
+  busyAt: number;
   /** When each server last finished a snapshot, by node; Infinity while it's writing one. */
   readonly snapshotAt: number[];
   /** The last event in which a client, a role, or a snapshot made progress, or in which time had visibly passed, and its time. */
@@ -40,6 +48,8 @@ export interface FreshSessions {
   unblocked: ReadonlyMap<number, number>;
 }
 
+const CLOSED_SESSIONS_MAX = 16;
+
 export const freshSessionsMemory: PropertyMemory<FreshSessions> = {
   make: () => ({
     quietAt: 0,
@@ -47,6 +57,8 @@ export const freshSessionsMemory: PropertyMemory<FreshSessions> = {
     recipes: [],
     held: new Map(),
     closed: [],
+    closedSessions: [],
+    busyAt: 0,
     snapshotAt: [],
     progress: 0,
     progressAt: 0,
@@ -64,6 +76,9 @@ export const freshSessionsMemory: PropertyMemory<FreshSessions> = {
     types: [
       ...ROLE_CHANGE_NOTES,
       'acted',
+      'replied',
+      'local-session',
+      'session-expired',
       'snapshot-begun',
       'snapshot-done',
       'request-too-long',
@@ -88,7 +103,7 @@ export function hangLimitUs(spec: EnsembleSpec): number {
 /** Returns the leader if the ensemble has settled, or else null. */
 export function findSettledLeader({ quietAt }: FreshSessions, ghost: GhostState, at: number): ServerGhost | null {
   const spec = ghost.reader?.spec;
-  if (spec === undefined || at < quietAt + settlingUs(spec) || canSettingsCauseTimeouts(spec) || isThrottled(spec)) return null;
+  if (spec === undefined || at < quietAt + settlingUs(spec) || canSettingsCauseTimeouts(spec)) return null;
   return findServingLeader(ghost, spec);
 }
 
@@ -97,10 +112,12 @@ export function findFreshSession({ sessions }: FreshSessions, node: number): Fre
 }
 
 function learn(fresh: FreshSessions, ghost: GhostState, note: EventNote, where: NoteOrigin): void {
+  if (note.type === 'replied') return learnReply(fresh, ghost, note, where.at);
   const client = ghost.clients[where.node];
+  fresh.busyAt = where.at;
   fresh.progress = where.event;
   fresh.progressAt = where.at;
-  if (note.type === 'acted') learnAction(fresh, ghost, note, where.at);
+  if (note.type === 'acted') learnAction(fresh, ghost, note, where);
   else if (note.type === 'snapshot-begun') fresh.snapshotAt[where.node] = Infinity;
   else if (note.type === 'snapshot-done') fresh.snapshotAt[where.node] = where.at;
   else if (client !== undefined) {
@@ -111,13 +128,20 @@ function learn(fresh: FreshSessions, ghost: GhostState, note: EventNote, where: 
   else if (ghost.reader !== null && changesRoles(note, ghost.reader.spec)) unsettle(fresh, Math.max(fresh.quietAt, where.at));
 }
 
+function learnReply(fresh: FreshSessions, { sessions }: GhostState, { session }: NoteOf<'replied'>, at: number): void {
+  const answered = fresh.sessions.length === 0 ? undefined : findFreshSession(fresh, sessions.get(session)?.client ?? -1);
+  if (answered !== undefined) answered.answeredAt = at;
+}
+
 function unsettle(fresh: FreshSessions, quietAt: number): void {
   fresh.quietAt = quietAt;
   fresh.checkAt = Infinity;
   if (fresh.sessions.length > 0) fresh.sessions = [];
 }
 
-function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, applied }: ActionNote, at: number): void {
+function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, applied }: ActionNote, { node, at }: NoteOrigin): void {
+  const session = applied && action.type === 'invoke' ? findFreshSession(fresh, node) : undefined;
+  if (session !== undefined) session.submittedAt = Math.min(session.submittedAt, at);
   // Counterexamples omit actions that had no effect, except for `calm`.
   const effect = applied || action.type === 'calm' ? faultEffectOf(action) : null;
   if (effect === 'fault' || (effect === 'heal' && fresh.quietAt > at)) unsettle(fresh, Math.max(faults.any, at));
@@ -126,13 +150,16 @@ function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, app
 function learnSession(fresh: FreshSessions, ghost: GhostState, client: ClientGhost, note: EventNote, where: NoteOrigin): void {
   const { node, at, event } = where;
   const session = findFreshSession(fresh, node);
+  if (note.type === 'client-returned' && note.operation.op === 'closeSession' && note.error === 'OK')
+    fresh.closedSessions = [...fresh.closedSessions.slice(1 - CLOSED_SESSIONS_MAX), note.session];
   if (session !== undefined) {
+    if (note.type === 'client-invoked' || note.type === 'client-sequence') session.submittedAt = Infinity;
     if (endsFreshSession(note)) fresh.sessions = fresh.sessions.filter((each) => each !== session);
     else if (note.type !== 'client-invoked' || client.calls.size === 1) session.activeAt = at;
   }
   if (note.type !== 'client-state' || note.why !== 'opened' || ghost.reader === null) return;
   if (findSettledLeader(fresh, ghost, at) === null) return;
-  fresh.sessions = [...fresh.sessions, { node, openedIn: event, activeAt: at }];
+  fresh.sessions = [...fresh.sessions, { node, openedIn: event, activeAt: at, answeredAt: -Infinity, submittedAt: Infinity }];
   fresh.checkAt = Math.min(fresh.checkAt, at + hangLimitUs(ghost.reader.spec));
 }
 
@@ -151,7 +178,7 @@ function learnRecipe(fresh: FreshSessions, { node, name }: ClientGhost, note: Ev
   };
   const close = (): void => {
     fresh.closed = [...fresh.closed, node];
-    change(null, (recipe) => ({ ...recipe, isCutShort: true }));
+    change(null, (recipe) => ({ ...recipe, isCutShort: true, isWaiting: false }));
   };
   switch (note.type) {
     case 'client-sequence': {
@@ -161,12 +188,12 @@ function learnRecipe(fresh: FreshSessions, { node, name }: ClientGhost, note: Ev
     }
     case 'client-returned':
       return change(null, (recipe) => {
-        const replied = recipe.call === note.call ? withReply(recipe, note) : recipe;
+        const replied = recipe.call === note.call ? { ...withReply(recipe, note), isWaiting: false } : recipe;
         // A command such as deleteall may take any number of requests, but a recipe that keeps retrying makes no progress.
         return recipe.call === note.call && isRecipe(recipe.command) ? replied : { ...replied, queuedAt: where.at };
       });
     case 'client-waits':
-      return change(note.call, (recipe) => ({ ...recipe, mayPass: true }));
+      return change(note.call, (recipe) => ({ ...recipe, mayPass: true, isWaiting: true }));
     case 'client-sequence-done':
       return learnOutcome(fresh, node, note);
     case 'client-invoked':

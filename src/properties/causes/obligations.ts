@@ -5,7 +5,7 @@ import type { ClientGhost, ServerGhost } from '../ghost/ghost.ts';
 import { clientFaultHistory, hadRecentFault, serverFaultHistory } from './recent-faults.ts';
 import type { FailureContext } from './server-failures.ts';
 
-export type ServerObligation = 'step-down' | 'leave-leader' | 'read-only' | 'catch-up' | 'snapshot';
+export type ServerObligation = 'step-down' | 'leave-leader' | 'read-only' | 'end-read-only' | 'catch-up' | 'snapshot';
 
 /** Time for work that needs no timeout, in virtual microseconds. Far longer than any ordinary delay of a thread. */
 export const IMMEDIATE_WORK_LIMIT_US = 1_000_000;
@@ -15,7 +15,7 @@ export const READ_ONLY_DELAY_US = 2_000_000;
 /** Returns a duty that the server should have fulfilled by now, or null. */
 export function findOverdueObligation(moment: FailureContext, server: ServerGhost): ServerObligation | null {
   const { past, ghost, spec, at } = moment;
-  const { servingAt, lookingAt, isReadOnly, snapshotDueAt } = serverFaultHistory(past, server.node);
+  const { servingAt, lookingAt, readOnlyAt, snapshotDueAt } = serverFaultHistory(past, server.node);
   // A fault that holds up threads or timers restarts every deadline when it ends.
   const { delays, ensemble } = ghost.faults;
   if (!server.up || at <= delays) return null;
@@ -23,9 +23,10 @@ export function findOverdueObligation(moment: FailureContext, server: ServerGhos
     // A new configuration restarts the election, and with it the wait for read-only mode.
     const since = Math.max(lookingAt, delays, past.reconfigAt);
     const dueAt = since + Math.max(READ_ONLY_DELAY_US, 1000 * spec.zoo.tickTimeMs) + IMMEDIATE_WORK_LIMIT_US;
-    return spec.zoo.readOnlyModeEnabled && !isReadOnly && at > dueAt ? 'read-only' : null;
+    return spec.zoo.readOnlyModeEnabled && readOnlyAt === Infinity && at > dueAt ? 'read-only' : null;
   }
   if (servingAt === Infinity) return null;
+  if (readOnlyAt < servingAt) return 'end-read-only';
   if (at > Math.max(snapshotDueAt, delays) + IMMEDIATE_WORK_LIMIT_US) return 'snapshot';
   if (server.state === 'LEADING' ? hasLongLostQuorum(moment, server) : hasLongLostLeader(moment, server))
     return server.state === 'LEADING' ? 'step-down' : 'leave-leader';

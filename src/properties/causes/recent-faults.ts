@@ -26,7 +26,8 @@ export interface ServerFaultHistory {
   readonly gaveUpAt: number;
   /** When it started its current or last election. */
   readonly lookingAt: number;
-  readonly isReadOnly: boolean;
+  /** When it started read-only mode, or Infinity if it isn't in that mode. */
+  readonly readOnlyAt: number;
   /** The leader's epoch and last zxid when it last decided how to synchronize this server. `cut` is the zxid of a TRUNC, or Infinity. */
   readonly syncedTo: { readonly epoch: number; readonly zxid: Zxid; readonly cut: Zxid };
   /** Version of the newest configuration that it has recorded. */
@@ -38,6 +39,8 @@ export interface ServerFaultHistory {
   readonly snapshotDueAt: number;
   /** Whether its process was asked to stop, or has given up on its election port. */
   readonly isStopping: boolean;
+  /** When its process was asked to stop, or Infinity if it wasn't. */
+  readonly stopAt: number;
   /** Whether its disk was ever full or failing, or has lost data. The damage can show at any later time. */
   readonly hasBadDisk: boolean;
   /** Whether its disk may have lost data that it had fsynced. */
@@ -94,13 +97,14 @@ const NEW_SERVER: ServerFaultHistory = {
   lostAt: NEVER,
   gaveUpAt: NEVER,
   lookingAt: Infinity,
-  isReadOnly: false,
+  readOnlyAt: Infinity,
   syncedTo: { epoch: -1, zxid: 0, cut: Infinity },
   seenConfig: 0,
   seenVoters: [],
   activeConfig: 0,
   snapshotDueAt: Infinity,
   isStopping: false,
+  stopAt: Infinity,
   hasBadDisk: false,
   hasLossyDisk: false,
 };
@@ -183,11 +187,11 @@ function learn(past: RecentFaults, ghost: GhostState, note: EventNote, where: No
   else recordServerNote(past, ghost, note, where);
 }
 
-function recordAction(past: RecentFaults, { action, applied }: ActionNote, { node }: NoteOrigin): void {
+function recordAction(past: RecentFaults, { action, applied }: ActionNote, { node, at }: NoteOrigin): void {
   if (applied && action.type === 'move-client') past.clients[node] = { ...clientFaultHistory(past, node), wasMoved: true };
   const fault = applied ? faultTraitsOf(action) : null;
   if (fault === null) return;
-  if (fault.stopsGracefully) past.servers[node] = { ...serverFaultHistory(past, node), isStopping: true };
+  if (fault.stopsGracefully) past.servers[node] = { ...serverFaultHistory(past, node), isStopping: true, stopAt: at };
   if (!fault.affectsDisk) return;
   // A disk that is only slow does no damage.
   const { full = false, failing = null, lying = false, lateNames = false } = action.type === 'disk' ? action.faults : {};
@@ -217,13 +221,13 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
       past.logged[node] = 0;
       return change({ servingAt: note.serving ? at : Infinity, snapshotDueAt: Infinity });
     case 'read-only':
-      return change(note.serving ? { isReadOnly: true } : { isReadOnly: false, lostAt: at });
+      return change(note.serving ? { readOnlyAt: at } : { readOnlyAt: Infinity, lostAt: at });
     case 'left-role':
       if (note.role === 'LEADING') past.leaderLostAt = at;
       return change(lost);
     case 'node-down':
       past.leaderLostAt = at;
-      return change({ ...lost, isStopping: false, isReadOnly: false, lookingAt: Infinity });
+      return change({ ...lost, isStopping: false, stopAt: Infinity, readOnlyAt: Infinity, lookingAt: Infinity });
     case 'bind-abandoned':
       return change({ isStopping: true });
     case 'config-seen':

@@ -295,7 +295,8 @@ function checkRefusal(
 ): LinearizabilityViolation | null {
   if (!('path' in operation) || operation.path === null) return null;
   const mode = 'data' in operation && 'acl' in operation ? operation.mode : null;
-  if (mode?.includes('SEQUENTIAL') === true) return null;
+  // The name of a sequential znode is unknown, but that of its missing parent isn't.
+  if (mode?.includes('SEQUENTIAL') === true && error !== 'NONODE') return null;
   // This error means that the parent is ephemeral, which I-REF checks. It says nothing about the znode itself.
   if (error === 'NOCHILDRENFOREPHEMERALS') return null;
   const path = mode !== null && error === 'NONODE' ? parentPath(operation.path) : operation.path;

@@ -28,7 +28,7 @@ import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
 
 type Finding = { readonly property: 'I-RULE' } & (
-  | { readonly kind: ServerObligation; readonly operands: { readonly sid: number } }
+  | { readonly kind: ServerObligation | 'early-read-only' | 'role-after-stop'; readonly operands: { readonly sid: number } }
   | { readonly kind: 'epoch-not-saved'; readonly operands: { readonly sid: number; readonly epoch: number } }
   | {
       readonly kind: 'history-not-saved' | 'no-digest' | 'config-unseen' | 'two-reconfigs';
@@ -48,7 +48,18 @@ export const protocolRulesInvariant = defineInvariant({
   statement: 'servers save what they acknowledge, act on their timeouts, and release what they no longer need',
   exercisedBy: 'a learner finishes synchronizing',
   memory: recentFaultsMemory,
-  types: ['learner-acked-newleader', 'sync-plan', 'broadcast', 'logged', 'delivered', 'client-dials', 'acted', 'state'],
+  types: [
+    'learner-acked-newleader',
+    'sync-plan',
+    'broadcast',
+    'logged',
+    'delivered',
+    'client-dials',
+    'acted',
+    'state',
+    'read-only',
+    'serving',
+  ],
   onNote: checkNote,
   atEnd: checkEnd,
   sentence,
@@ -72,6 +83,16 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, e
     case 'learner-acked-newleader':
       counts['I-RULE'] += 1;
       return checkAck(moment, server, note.epoch);
+    case 'read-only': {
+      // A clock that runs fast shortens the wait.
+      const isEarly = at < serverFaultHistory(past, node).lookingAt + READ_ONLY_DELAY_US && ghost.faults.delays < at;
+      return note.serving && isEarly ? { property: 'I-RULE', kind: 'early-read-only', operands: { sid } } : null;
+    }
+    case 'serving': {
+      const { stopAt, roleAt } = serverFaultHistory(past, node);
+      const isLate = stopAt < roleAt && at > Math.max(stopAt, ghost.faults.delays);
+      return note.serving && isLate ? { property: 'I-RULE', kind: 'role-after-stop', operands: { sid } } : null;
+    }
     case 'sync-plan':
       return isNeedlessSnapshot(moment, note)
         ? { property: 'I-RULE', kind: 'needless-snapshot', operands: { sid: note.sid, leader: sid, zxid: note.peerLastZxid } }
@@ -174,6 +195,12 @@ function sentence(f: Finding, w: NameLookup): string {
       return `${server} is still serving clients long after it lost its leader`;
     case 'read-only':
       return `${server} has been without a leader for a while but hasn't started read-only mode`;
+    case 'early-read-only':
+      return `${server} started read-only mode before it had looked for a leader for two seconds`;
+    case 'end-read-only':
+      return `${server} is still in read-only mode, although it has a leader`;
+    case 'role-after-stop':
+      return `${server} took a new role after it was asked to shut down`;
     case 'catch-up':
       return `${server} is serving clients but hasn't applied a transaction that was committed long ago`;
     case 'snapshot':

@@ -6,7 +6,7 @@
  * deleted.
  * - Each znode that a transaction has changed must be equal in the server's tree. When a server starts to serve, its whole tree must be.
  * - Each session must live as long as its timeout demands (sessions.ts).
- * - Each watch event must name a change that happened, and a client that reconnects must be notified of what its watches missed.
+ * - Each watch event must name a change that happened to a znode that its client may read, and a client that reconnects must be notified of what its watches missed.
  * - Each transaction must be the one that the model derives from the client's request (writes.ts).
  * - Each reply must be the one that the model gives for the tree at the reply's zxid (replies.ts).
  * - Clients get events only for the watches that they set (watches.ts), and their commands take effect (commands.ts).
@@ -39,6 +39,7 @@ import { checkClientWatches, type WatchesByClient } from '../reference/watches.t
 import {
   copyClientModel,
   aclCallerFor,
+  isWrongEventPermission,
   isWrongWatchEvent,
   updateClientModel,
   makeClientModel,
@@ -91,10 +92,10 @@ type Finding =
       readonly kind: 'untold';
       readonly operands: { readonly session: string; readonly path: string };
     }
-  /** A watch event names a transaction that did not make this change. */
+  /** event: a watch event names a transaction that did not make this change. The others: the znode's ACL demands the opposite. */
   | {
       readonly property: 'I-REF';
-      readonly kind: 'event';
+      readonly kind: 'event' | 'event-exposed' | 'event-withheld';
       readonly operands: { readonly event: string; readonly path: string; readonly zxid: Zxid };
     }
   /**
@@ -202,7 +203,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
     checkContent(check, note, where, memory) ??
     lifetimeViolation(checkSessionLifetime(memory.lives, ghost, note, where)) ??
     staleReadViolation(findWriteMissedAfterSync(memory.clients, ghost, note, where), note) ??
-    checkEvent(memory.model, ghost, note) ??
+    checkEvent(memory, ghost, note) ??
     checkRestored(memory, ghost, note) ??
     checkClient(memory, ghost, note, where);
   if (note.type === 'broadcast') recordProposal(memory.requests, ghost, note.txn, where);
@@ -233,11 +234,13 @@ function checkClient(
   return { property: 'I-REF', kind: 'command', operands: { client, ...command } };
 }
 
-function checkEvent(model: ReferenceTree, ghost: GhostState, note: EventNote): Finding | null {
-  if (note.type !== 'watch-fired') return null;
+function checkEvent({ model, clients }: ReferenceState, ghost: GhostState, note: EventNote): Finding | null {
+  if (note.type !== 'watch-fired' && note.type !== 'watch-withheld') return null;
   catchUpReferenceTree(model, ghost);
   const { event, path, zxid } = note;
-  return isWrongWatchEvent(model, ghost, note) ? { property: 'I-REF', kind: 'event', operands: { event, path, zxid } } : null;
+  if (isWrongWatchEvent(model, ghost, note)) return { property: 'I-REF', kind: 'event', operands: { event, path, zxid } };
+  const kind = note.type === 'watch-fired' ? 'event-exposed' : 'event-withheld';
+  return isWrongEventPermission(model, clients, ghost, note) ? { property: 'I-REF', kind, operands: { event, path, zxid } } : null;
 }
 
 function checkRestored({ model, clients }: ReferenceState, ghost: GhostState, note: EventNote): Finding | null {
@@ -373,6 +376,10 @@ function sentence(f: Finding, w: NameLookup): string {
       return `a server miscounted the znodes or bytes under the quota on ${f.operands.path}`;
     case 'event':
       return `a client received ${f.operands.event} for ${f.operands.path}, but ${w.zxid(f.operands.zxid)} made no such change`;
+    case 'event-exposed':
+      return `a server sent ${f.operands.event} for ${f.operands.path} to a client that may not read that znode`;
+    case 'event-withheld':
+      return `a server withheld ${f.operands.event} for ${f.operands.path} from a client that may read that znode`;
     case 'never-deleted':
       return `${f.operands.path} still exists long after the servers should have deleted it`;
     case 'expired-early':

@@ -1,7 +1,7 @@
 /**
  * I-WORK: once the ensemble has settled (../causes/settling.ts), it works. No server leaves its role, and a session that's opened from then
  * on connects, stays connected, and gets every reply in time. Its recipes wait only for other clients. Earlier faults excuse nothing, and
- * leave nothing behind (../causes/leftovers.ts).
+ * leave nothing behind (../causes/leftovers.ts). Once the clients are idle, the servers hold no unfinished work (../causes/backlog.ts).
  *
  * In any session, a recipe's result must follow from the replies to its requests (../reference/recipes.ts).
  *
@@ -19,7 +19,8 @@ import { formatOperation } from '../../zookeeper/client/zkcli-print.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { listOf } from '../../zookeeper/server/tree/name-set.ts';
 import type { LeaveReason } from '../../zookeeper/zab/note.ts';
-import { isConnectionFailure, maxHealthyLatencyUs, mayExceedConnectionLimit } from '../causes/client-failures.ts';
+import { findBacklog, type Backlog } from '../causes/backlog.ts';
+import { isConnectionFailure, maxHealthyLatencyUs, mayBeThrottled, mayExceedConnectionLimit } from '../causes/client-failures.ts';
 import {
   findFreshSession,
   findSettledLeader,
@@ -29,11 +30,13 @@ import {
   type FreshSessions,
 } from '../causes/fresh-sessions.ts';
 import { findClientLeftover, findServerLeftover, type Leftover } from '../causes/leftovers.ts';
+import { findWrongStatistic } from '../causes/statistics.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin, WorldReader } from '../fact.ts';
 import { committedTree, sidOfNode, type ClientGhost, type GhostState } from '../ghost/ghost.ts';
 import { clientNameOfNode, recipeResultPath } from '../ghost/recipe-ghost.ts';
 import { defineInvariant } from '../property.ts';
+import { grantedTimeoutMs } from '../reference/sessions.ts';
 import { isBlocked, isErrorAllowed, isSuccessAllowed, type RecipeCall } from '../reference/recipes.ts';
 
 interface Failure<Kind, Operands> {
@@ -46,8 +49,9 @@ type Finding =
   | Failure<'lost-role', { readonly sid: number; readonly role: string; readonly why: LeaveReason }>
   | Failure<'disconnected' | 'turned-away', { readonly client: string; readonly sid: number; readonly why: LossReason }>
   | Failure<'spinning', { readonly events: number }>
-  | Failure<'leftover', { readonly name: string; readonly what: Leftover }>
-  | Failure<'expired' | 'unanswered', { readonly client: string }>
+  | Failure<'leftover', { readonly name: string; readonly what: Leftover | Backlog }>
+  | Failure<'statistics', { readonly name: string; readonly what: string }>
+  | Failure<'expired' | 'unanswered' | 'needless-ping', { readonly client: string }>
   | Failure<'refused' | 'recipe-failed', { readonly client: string; readonly command: string; readonly error: ErrorCode }>
   | Failure<'recipe-hangs' | 'recipe-succeeded', { readonly client: string; readonly command: string }>;
 
@@ -59,7 +63,7 @@ export const workingEnsembleInvariant = defineInvariant({
   statement: 'once the ensemble has recovered, no request or recipe of a new session fails or hangs',
   exercisedBy: 'a session that was opened after the ensemble had recovered gets a reply',
   memory: freshSessionsMemory,
-  types: ['left-role', 'client-state', 'client-attempt-failed', 'client-expired', 'client-returned', 'client-sequence-done'],
+  types: ['left-role', 'replied', 'client-state', 'client-attempt-failed', 'client-expired', 'client-returned', 'client-sequence-done'],
   onNote: checkNote,
   onEvent: checkPeriodically,
   sentence,
@@ -81,6 +85,7 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at }:
     const isSettled = findSettledLeader(fresh, ghost, at) !== null;
     return isSettled ? failure('lost-role', { sid: sidOfNode(ghost, node), role: note.role, why: note.why }) : null;
   }
+  if (note.type === 'replied') return note.operation.op === 'ping' ? checkPing(ghost, fresh, note.session, at) : null;
   if (note.type === 'client-sequence-done') return checkRecipe(ghost, fresh, note, node);
   const session = findFreshSession(fresh, node);
   const client = ghost.clients[node];
@@ -88,9 +93,18 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at }:
   if (note.type !== 'client-returned') return checkConnection(ghost, ghost.reader, client, note, at - session.activeAt);
   if (note.zxid === -1) return null;
   counts['I-WORK'] += 1;
-  return SESSION_ERRORS.includes(note.error)
+  return SESSION_ERRORS.includes(note.error) && !(note.error === 'THROTTLEDOP' && mayBeThrottled(ghost.reader.spec, note.operation))
     ? failure('refused', { client: client.name, command: note.operation.op, error: note.error })
     : null;
+}
+
+/** A client pings only after it has sent nothing for a third of its session timeout, or for a second (CLI-02). */
+function checkPing(ghost: GhostState, fresh: FreshSessions, id: string, at: number): Finding | null {
+  const client = ghost.clients[ghost.sessions.get(id)?.client ?? -1];
+  const session = client?.session === id ? findFreshSession(fresh, client.node) : undefined;
+  if (client === undefined || session === undefined || ghost.reader === null) return null;
+  const quietUs = Math.min(1_000_000, (1000 * (grantedTimeoutMs(ghost, client.name) ?? 0)) / 3);
+  return at < session.answeredAt + quietUs - hangLimitUs(ghost.reader.spec) ? failure('needless-ping', { client: client.name }) : null;
 }
 
 function checkConnection(ghost: GhostState, { spec }: WorldReader, { name }: ClientGhost, note: EventNote, idleUs: number): Finding | null {
@@ -133,12 +147,32 @@ function checkPeriodically({ ghost }: CheckState, ensemble: Ensemble, fresh: Fre
   if (now < fresh.checkAt || ghost.reader === null) return null;
   const limitUs = hangLimitUs(ghost.reader.spec);
   fresh.checkAt = now + limitUs;
-  const isUnanswered = ({ node, activeAt }: FreshSession): boolean =>
-    now > activeAt + limitUs && ghost.clients[node]?.server !== -1 && ghost.clients[node]?.calls.size !== 0;
+  const isUnanswered = ({ node, activeAt, submittedAt }: FreshSession): boolean =>
+    now > submittedAt + limitUs ||
+    (now > activeAt + limitUs && ghost.clients[node]?.server !== -1 && ghost.clients[node]?.calls.size !== 0);
   const silent = fresh.sessions.find(isUnanswered);
   if (silent !== undefined) return failure('unanswered', { client: clientNameOfNode(ghost, silent.node) });
   const stuck = findStuckRecipe(ghost, ghost.reader, fresh, now);
-  return stuck === undefined ? checkLeftovers(ghost, ensemble, fresh) : failure('recipe-hangs', identify(ghost, stuck));
+  if (stuck !== undefined) return failure('recipe-hangs', identify(ghost, stuck));
+  return checkLeftovers(ghost, ensemble, fresh) ?? checkIdleEnsemble(ghost, ensemble, fresh);
+}
+
+/** With nothing left to do, no command is between two requests, and the servers have finished and counted all of their work. */
+function checkIdleEnsemble(ghost: GhostState, { world, spec }: Ensemble, fresh: FreshSessions): Finding | null {
+  const isIdle =
+    world.now > fresh.busyAt + 2 * maxHealthyLatencyUs(spec) && ghost.clients.every((client) => (client?.calls.size ?? 0) === 0);
+  // Real clients leave no notes, so there's no telling whether they're idle.
+  if (!isIdle || ghost.hasOutside || findSettledLeader(fresh, ghost, world.now) === null) return null;
+  const stuck = fresh.recipes.find(({ isWaiting }) => !isWaiting);
+  if (stuck !== undefined) return failure('recipe-hangs', identify(ghost, stuck));
+  for (const { index, name } of world.nodes) {
+    if (ghost.servers[index]?.zabState !== 'BROADCAST') continue;
+    const backlog = findBacklog(world, index, fresh.closedSessions);
+    if (backlog !== null) return failure('leftover', { name, what: backlog });
+    const what = findWrongStatistic(ghost, world, index);
+    if (what !== null) return failure('statistics', { name, what });
+  }
+  return null;
 }
 
 /** Checks for a thread that takes steps forever without achieving anything, so that time never advances and no deadline passes. */
@@ -192,7 +226,14 @@ function findStuckRecipe(ghost: GhostState, reader: WorldReader, fresh: FreshSes
   });
 }
 
-const LEFTOVERS: Readonly<Record<Leftover, string>> = {
+const LEFTOVERS: Readonly<Record<Leftover | Backlog, string>> = {
+  requests: 'requests in process, although every client has its replies',
+  transactions: 'transactions in its queues, although all of them are applied',
+  'old-role': 'threads or queues of an earlier role',
+  'learner-handlers': 'the LearnerHandler or the synchronization of a connection that has ended',
+  'connection-threads': 'threads that belong to no connection',
+  'connection-counts': 'a closed connection in its tables',
+  sessions: 'an outdated entry in its session tracker',
   'old-snapshots': 'snapshots that a purge should have deleted',
   'orphaned-watches': 'watches of a connection that has ended',
   'old-socket': 'an earlier connection open',
@@ -213,6 +254,10 @@ function sentence(f: Finding, w: NameLookup): string {
       return `a thread is spinning: ${formatCount(f.operands.events)} events passed within one tick, with no fault and no progress`;
     case 'leftover':
       return `${f.operands.name} still has ${LEFTOVERS[f.operands.what]}`;
+    case 'statistics':
+      return `${f.operands.name} reports the wrong ${f.operands.what} in its statistics`;
+    case 'needless-ping':
+      return `${f.operands.client} sent a ping although it hadn't been idle for long`;
     case 'expired':
       return `${f.operands.client} lost its new session, ${since}`;
     case 'unanswered':

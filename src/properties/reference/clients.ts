@@ -3,13 +3,13 @@ import { utf8OfBytes } from '../../base/bytes.ts';
 import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { digestId } from '../../zookeeper/server/tree/auth-provider.ts';
-import { isWrite } from '../../zookeeper/server/protocol.ts';
+import { isWrite, PERMS } from '../../zookeeper/server/protocol.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
-import type { NoteOrigin } from '../fact.ts';
+import type { NoteOf, NoteOrigin } from '../fact.ts';
 import type { GhostState } from '../ghost/ghost.ts';
 import { isTreeRead } from '../history/history.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
-import type { AclCaller } from './access.ts';
+import { isAccessDenied, type AclCaller } from './access.ts';
 import { isSystemPath, znodeAtZxid, type ReferenceTree } from './tree.ts';
 
 /** Call in progress. */
@@ -129,6 +129,28 @@ export function isWrongWatchEvent(model: ReferenceTree, { committed }: GhostStat
     default:
       return node?.pzxid !== zxid || node.czxid === zxid;
   }
+}
+
+/**
+ * Whether a server sent an event about a znode that the client may not read, or withheld one that any client may (WATCH-23). A connection
+ * gets its identities a little after its client does, so none of them is certain.
+ */
+export function isWrongEventPermission(
+  model: ReferenceTree,
+  { ids }: ClientModel,
+  { committed, sessions, clients, reader }: GhostState,
+  { type, session, event, path, zxid }: NoteOf<'watch-fired' | 'watch-withheld'>,
+): boolean {
+  const client = clients[sessions.get(session)?.client ?? -1];
+  const txn = itemAt(committed, countCommittedUpTo(committed, zxid) - 1);
+  if (client?.session !== session || txn?.zxid !== zxid || txn.body.type === 'multi' || isSystemPath(path)) return false;
+  const node = znodeAtZxid(model, path, event === 'NodeDeleted' ? zxid - 1 : zxid);
+  const { skipACL = false, superDigest = null } = reader?.spec.server ?? {};
+  const caller = { certain: NO_IDENTITIES, possible: ids.get(client.node) ?? NO_IDENTITIES, skipACL, superDigest };
+  if (node === null) return false;
+  const isDenied = isAccessDenied(caller, node.acl, PERMS.READ);
+  // A client that has opened a new handle keeps its session's name until it connects, but has lost its identities.
+  return type === 'watch-withheld' ? isDenied === false : isDenied === true && client.server !== -1;
 }
 
 /**

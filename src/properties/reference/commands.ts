@@ -1,6 +1,6 @@
 /**
  * Checks commands that consist of several requests, such as deleteall, setquota, and the recipes. The model knows what each must achieve,
- * but not which requests it takes. So it checks only a command that ran alone on an up-to-date server, and whose requests met no errors
+ * but little about the requests that it takes. So it checks only a command that ran alone on an up-to-date server, and whose requests met no errors
  * besides missing znodes.
  */
 import type { EventNote } from '../../actions/note.ts';
@@ -12,7 +12,7 @@ import type { NoteOf } from '../fact.ts';
 import { lastCommittedZxid, type GhostState } from '../ghost/ghost.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { pathsWithQuota, isPathWithin, parseQuotaField, quotaZnodePath } from './quotas.ts';
-import { znodeAtZxid, catchUpReferenceTree, subtreePathsAt, type ReferenceTree, type ReferenceZnode } from './tree.ts';
+import { parentPathKey, znodeAtZxid, catchUpReferenceTree, subtreePathsAt, type ReferenceTree, type ReferenceZnode } from './tree.ts';
 import { isModeledPath, checkErrorCode, type ReferenceMismatch } from './writes.ts';
 
 type CommandCompletion = NoteOf<'client-sequence-done'>;
@@ -52,7 +52,7 @@ export function checkCommandProgress(
   if (!isAlone || !isModeledPath(note.command.path) || CLOSED_HANDLE_ERRORS.includes(note.error)) return null;
   catchUpReferenceTree(model, ghost);
   const what = checkOutcome(
-    { model, before, was: (path) => znodeAtZxid(model, path, before), is: (path) => znodeAtZxid(model, path, Infinity) },
+    { model, before, writes, was: (path) => znodeAtZxid(model, path, before), is: (path) => znodeAtZxid(model, path, Infinity) },
     note,
   );
   return what === null ? null : { path: note.command.path, what };
@@ -69,6 +69,8 @@ const CLOSED_HANDLE_ERRORS: readonly ErrorCode[] = ['CONNECTIONLOSS', 'SESSIONEX
 interface TreesBeforeAndAfter {
   readonly model: ReferenceTree;
   readonly before: Zxid;
+  /** Number of write requests that the command took. */
+  readonly writes: number;
   readonly was: (path: string) => ReferenceZnode | null;
   readonly is: (path: string) => ReferenceZnode | null;
 }
@@ -86,7 +88,7 @@ function checkOutcome(trees: TreesBeforeAndAfter, done: CommandCompletion): stri
   );
 }
 
-function hadIntendedEffect({ model, before, was, is }: TreesBeforeAndAfter, { command, output }: CommandCompletion): boolean {
+function hadIntendedEffect({ model, before, writes, was, is }: TreesBeforeAndAfter, { command, output }: CommandCompletion): boolean {
   const { path } = command;
   const shown = output.flatMap((line) => (line.key === 'path' ? [line.path] : []));
   const [own = ''] = shown;
@@ -94,7 +96,7 @@ function hadIntendedEffect({ model, before, was, is }: TreesBeforeAndAfter, { co
     node === null ? undefined : listOf(node.children).toSorted((a, b) => compareText(a.slice(-10), b.slice(-10)))[0];
   switch (command.op) {
     case 'deleteall':
-      return is(path) === null;
+      return is(path) === null && writes === Math.ceil(subtreePathsAt(model, path, before).length / Math.max(1, command.batchSize));
     case 'ls-recursive':
       return shown.toSorted(compareText).join() === subtreePathsAt(model, path, before).sort(compareText).join();
     case 'setAcl-recursive':
@@ -130,10 +132,9 @@ function checkQuotaOutcome({ model, was, is }: TreesBeforeAndAfter, { command, e
       checkErrorCode([['NONODE', !hadQuota]], error) ??
       unless(!hadQuota || output.some((line) => line.key === 'quota' && line.limits === now))
     );
+  const isTrimmed = !hadQuota || is(parentPathKey(limits)) === null;
   if (command.op === 'delquota')
-    return (
-      checkErrorCode([], error) ?? unless(command.limit === null ? now === null && is(stats) === null : hasLimits(now, command.limit, -1))
-    );
+    return checkErrorCode([], error) ?? unless(command.limit === null ? now === null && isTrimmed : hasLimits(now, command.limit, -1));
   if (command.op !== 'setquota') return null;
   const hasRival = pathsWithQuota(model).some(
     (other) => other !== path && was(quotaZnodePath(other, 'limits')) !== null && (isPathWithin(other, path) || isPathWithin(path, other)),

@@ -32,6 +32,8 @@ export interface RecipeCall {
   readonly missing: number;
   /** Whether the call has seen the barrier open, or has waited for an event. */
   readonly mayPass: boolean;
+  /** Whether it has waited for an event since its latest reply, on a handle that's still open. */
+  readonly isWaiting: boolean;
 }
 
 const READY = 'ready';
@@ -59,7 +61,7 @@ export function beginRecipeCall(
   { node, event, at }: NoteOrigin,
   { name, held, isCutShort }: Pick<RecipeCall, 'held' | 'isCutShort'> & { readonly name: string },
 ): RecipeCall {
-  const seen = { error: 'OK', isAboutParent: false, listing: null, missing: 0, mayPass: false } as const;
+  const seen = { error: 'OK', isAboutParent: false, listing: null, missing: 0, mayPass: false, isWaiting: false } as const;
   return { node, call, command, startedIn: event, queuedAt: at, tag: tagOf(name, call), held, isCutShort, ...seen };
 }
 

@@ -53,7 +53,7 @@ function checkWatchEvent(
   { event, path, zxid, consumed }: NoteOf<'client-event'>,
 ): ReferenceMismatch | null {
   const tables = ONE_SHOT_TABLES_BY_EVENT[event];
-  if (tables === undefined) return null;
+  if (tables === undefined) return consumed.length > 0 ? null : { path, what: `it got ${event} although no such watch was removed` };
   const taken = removeFromTables(all, node, path, tables);
   if (taken.length !== consumed.length)
     return { path, what: `${event} used up ${consumed.length} of its watches instead of ${taken.length}` };

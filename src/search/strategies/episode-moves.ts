@@ -3,6 +3,7 @@
  * patterns, such as "a write that only the leader logs, then a crash of the leader". Each run draws its patterns, their number, and the
  * time and target of every move.
  */
+import type { Action } from '../../actions/action.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { COMMIT, COMMIT_WORKER, FOLLOWER_REQUEST, PREP, SESSION_TRACKER } from '../../zookeeper/server/thread-kinds.ts';
@@ -80,7 +81,7 @@ export type EpisodeMove =
       readonly near: TargetRole | null;
     }
   /** A specific operation, sent by client number `who`. */
-  | { readonly type: 'invoke'; readonly who: number; readonly operation: Submission }
+  | { readonly type: 'invoke'; readonly who: number | 'last'; readonly operation: Submission }
   | {
       readonly type: 'client';
       readonly what: 'move' | 'disconnect' | 'kill' | 'start' | 'pause' | 'resume' | 'open';
@@ -97,6 +98,8 @@ export type EpisodeMove =
       readonly oneIn: number;
       readonly what: Disturbance;
     }
+  /** An action of a verb that no other move covers. `server` is the move's target, and `client` a random one. */
+  | { readonly type: 'act'; readonly role: TargetRole; readonly action: (server: number, client: number) => Action }
   | { readonly type: 'start-all' }
   /**
    * `last-writes`: one client changes all the workload's znodes in one transaction, so every watch on them must fire. `last-reads`: each

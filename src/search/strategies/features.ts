@@ -1,8 +1,11 @@
 /**
- * The `features` strategy: `generated` runs that each stress two features that need several settings and steps together, and that random
+ * The `features` strategy: `generated` runs that each stress three features that need several settings and steps together, and that random
  * draws therefore rarely reach. hunt/rare-states.ts counts how often runs get there.
  */
+import { bytesOfUtf8 } from '../../base/bytes.ts';
 import { makeKey, streamOf } from '../../base/random.ts';
+import type { Submission } from '../../zookeeper/client/items.ts';
+import { OPEN_ACL_UNSAFE, PERMS, type Acl } from '../../zookeeper/server/protocol.ts';
 import type { EpisodeMove } from './episode-moves.ts';
 import { finalCheckMoves, EPISODE_OBSERVATION_US, SESSION_SETUP_MOVES, withFixedEnsemble, type EpisodeConfig } from './episodes.ts';
 import { drawFocusedWorkload, type Workload } from './generated-operations.ts';
@@ -27,16 +30,20 @@ const FEATURES: readonly ((below: RandomInt, workload: Workload) => Feature)[] =
   drawReconfiguration,
   drawRequestLimits,
   drawRecipes,
+  drawHiddenZnodes,
+  drawBackgroundTraffic,
+  drawSessionEnds,
+  drawCounters,
 ];
 
 export function drawFeatureConfig(seed: string, fixed: FixedEnsemble | null = null): EpisodeConfig {
   const below = makeRandomInt(makeKey(`features ${seed}`), FEATURES_STREAM);
   const observers = pickFrom(below, [0, 0, 1]);
   const workload = drawFocusedWorkload(below, 3 + observers);
-  const features = [pickFrom(below, FEATURES), pickFrom(below, FEATURES)].map((draw) => draw(below, workload));
+  const features = [pickFrom(below, FEATURES), pickFrom(below, FEATURES), pickFrom(below, FEATURES)].map((draw) => draw(below, workload));
   const settings = Object.fromEntries(features.flatMap((feature) => Object.entries(feature.settings)));
   const client = { timeout: pickFrom(below, ['1200ms', '4s']), connectDelay: '100ms' };
-  // This client sends no requests, as in generated.ts.
+  // This client never reads, because a read-only server answers from its whole log, which violates I-UNC.
   const idle = 'readOnlyModeEnabled' in settings ? [{ name: 'idle', ...client, canBeReadOnly: 'true' }] : [];
   const config: EpisodeConfig = {
     seed,
@@ -85,7 +92,9 @@ function drawReadOnlyMode(below: RandomInt): Feature {
       faultMove('up', { type: below(2) === 0 ? 'kill-others' : 'isolate' }),
       waitMove(2_000_000),
       ...reopen,
-      waitMove(pickFrom(below, [1_500_000, 2_500_000])),
+      waitMove(1_200_000),
+      { type: 'invoke', who: 'last', operation: pickFrom<Submission>(below, [create('/read-only'), { op: 'sync', path: '/' }]) },
+      waitMove(pickFrom(below, [300_000, 1_300_000])),
       { type: 'start-all' },
       waitMove(pickFrom(below, [0, 1_000_000])),
       { type: 'heal' },
@@ -103,6 +112,7 @@ function drawLocalSessions(below: RandomInt, workload: Workload): Feature {
       { type: 'client', what: 'open', to: 'any' },
       ...FINISH_PENDING_CALLS,
       ...drawRequestMoves(creates, below, 8),
+      { type: 'invoke', who: below(3), operation: { op: 'closeSession' } },
       { type: 'client', what: pickFrom(below, ['move', 'disconnect', 'kill'] as const), to: 'any' },
       waitMove(pickFrom(below, [20_000, 1_600_000])),
       { type: 'start-all' },
@@ -150,6 +160,76 @@ function drawRecipes(below: RandomInt): Feature {
       ...FINISH_PENDING_CALLS,
       ...moves.toSpliced(1 + 2 * below(3), 0, interrupt, faultMove('touched', { type: 'start' })),
       WAIT_FOR_ALL_JOINED,
+    ],
+  };
+}
+
+function create(path: string, acl: Acl = OPEN_ACL_UNSAFE): Submission {
+  return { op: 'create', path, data: null, acl, mode: 'PERSISTENT' };
+}
+
+/** Sends each request once the one before it has been answered. */
+function inTurn(who: number, operations: readonly Submission[]): EpisodeMove[] {
+  return operations.flatMap((operation): EpisodeMove[] => [{ type: 'invoke', who, operation }, WAIT_FOR_REPLIES]);
+}
+
+/** One client watches a subtree, in which another changes znodes that the first may or may not read. */
+function drawHiddenZnodes(below: RandomInt): Feature {
+  const drawAcl = (): Acl => [{ scheme: 'world', id: 'anyone', perms: below(3) === 0 ? PERMS.ALL : PERMS.ALL & ~PERMS.READ }];
+  const path = '/hidden/a';
+  return {
+    settings: {},
+    moves: [
+      ...inTurn(0, [{ op: 'addWatch', path: '/hidden', mode: below(4) === 0 ? 0 : 1 }]),
+      ...inTurn(1, [
+        create('/hidden', drawAcl()),
+        create(path, drawAcl()),
+        { op: 'setData', path, data: null, version: -1 },
+        { op: 'delete', path, version: -1 },
+      ]),
+    ],
+  };
+}
+
+/** A client repeats commands by itself while a server fails, at a rate or with several in flight. */
+function drawBackgroundTraffic(below: RandomInt): Feature {
+  const commands = pickFrom(below, [['create -s /$client-$n data', 'ls /'], ['set / $n'], ['create /w$client', 'deleteall /w$client']]);
+  const pace = below(2) === 0 ? { rate: 100, outstanding: 1, forUs: 200_000 } : { rate: null, outstanding: 1 + below(2), forUs: 40_000 };
+  const settings = { name: 'traffic', commands, size: pickFrom(below, [0, 40]), warmupUs: 0, ...pace };
+  return {
+    settings: {},
+    moves: [
+      { type: 'act', role: 'any', action: (_, client) => ({ type: 'workload', nodes: [client], ...settings }) },
+      waitMove(20_000),
+      faultMove('any', { type: pickFrom(below, ['kill', 'stop'] as const) }),
+      waitMove(200_000),
+      { type: 'start-all' },
+      WAIT_FOR_ALL_JOINED,
+    ],
+  };
+}
+
+/** A session ends amid its requests, because the leader expires it or a server rejects its credentials. */
+function drawSessionEnds(below: RandomInt, workload: Workload): Feature {
+  const end: EpisodeMove =
+    below(2) === 0
+      ? { type: 'act', role: 'any', action: (_, node) => ({ type: 'expire', client: { node } }) }
+      : { type: 'invoke', who: below(3), operation: { op: 'auth', scheme: 'unknown', auth: bytesOfUtf8('u0:p') } };
+  const requests = (): EpisodeMove[] => drawRequestMoves(workload, below, 6);
+  return { settings: {}, moves: [...requests(), end, ...requests(), waitMove(250_000), ...FINISH_PENDING_CALLS] };
+}
+
+/** A znode's sequence number and version overflow within a few writes. */
+function drawCounters(below: RandomInt): Feature {
+  const near = 0x7fff_ffff - below(3);
+  const write: Submission = { op: 'setData', path: '/counted', data: null, version: -1 };
+  const child: Submission = { op: 'create', path: '/counted/', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' };
+  return {
+    settings: {},
+    moves: [
+      ...inTurn(0, [create('/counted')]),
+      { type: 'act', role: 'leader', action: (node) => ({ type: 'set-counter', node, path: '/counted', sequence: near, version: near }) },
+      ...inTurn(0, [write, child, write, child, write, child]),
     ],
   };
 }

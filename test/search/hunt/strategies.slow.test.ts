@@ -23,3 +23,7 @@ test("a request while the only running server is loading its data doesn't abort 
 test('a learner that outdated votes sent to the wrong leader may leave it, even while another leader serves', () => {
   expect(runHuntPlan(makeHuntPlan('themes', '730005713'), BUG_FREE_DECISIONS).violations).toEqual([]);
 });
+
+test("a request processor that fails after its follower has rejoined doesn't end the new role", () => {
+  expect(runHuntPlan(makeHuntPlan('themes', '770000275'), BUG_FREE_DECISIONS).violations).toEqual([]);
+});

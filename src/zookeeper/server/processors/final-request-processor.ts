@@ -328,8 +328,8 @@ function continueWith(ctx: ServerContext, next: Next): void {
   ctx.effects.push({ type: 'continue', item });
 }
 
-/** ZooKeeperCriticalThread: marks the server object as failed, which ends its role (LOGT-08, LIVE-18). */
+/** ZooKeeperCriticalThread: marks the server object as failed, which ends its role (LOGT-08, LIVE-18). A later role has its own object. */
 export function failCriticalThread(ctx: ServerContext): void {
-  own(ctx.parts, ctx.refs.peer).failed = true;
+  if (peek(ctx.parts, ctx.refs.peer).incarnation === ctx.thread.incarnation) own(ctx.parts, ctx.refs.peer).failed = true;
   ctx.thread.ending = true;
 }
