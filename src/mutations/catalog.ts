@@ -44,6 +44,7 @@ import { pr1993 } from './bugs/pr-1993.ts';
 import { pr2111 } from './bugs/pr-2111.ts';
 import { purgeBeforeSnapshotSynced } from './bugs/purge-before-snapshot-synced.ts';
 import { readOnlyNeedsLocalSessions } from './bugs/read-only-needs-local-sessions.ts';
+import { throttledSetWatches } from './bugs/throttled-set-watches.ts';
 import { joiningServerMissesReconfig } from './bugs/reconfig-behind-commit.ts';
 import { reconfigWithoutHeader } from './bugs/reconfig-without-header.ts';
 import { recoveredLogNotFsynced } from './bugs/recovered-log-not-fsynced.ts';
@@ -209,6 +210,7 @@ export const MUTATIONS: readonly Mutation[] = [
   zookeeper2590,
   zookeeper2623,
   zookeeper4306,
+  throttledSetWatches,
   readOnlyNeedsLocalSessions,
   release380VersionString,
   zookeeper4026,

@@ -99,5 +99,6 @@ function markIfLate(ctx: ServerContext, { request, createdMs }: ThrottledItem): 
   const { op } = request.operation;
   if (op === 'ping' || op === 'closeSession' || op === 'createSession') return request;
   const isLate = limit > 0 && Math.floor(ctx.now / 1000) - createdMs > limit;
-  return isLate ? { ...request, exception: 'THROTTLEDOP' } : request;
+  if (!isLate || ((op === 'setWatches' || op === 'setWatches2') && !ctx.decide.server.throttlesSetWatches)) return request;
+  return { ...request, exception: 'THROTTLEDOP' };
 }
