@@ -85,12 +85,12 @@ test('sessions that are opened before the ensemble has settled, or that meet a n
 
 type Damage = (parts: Parts, refs: ServerRefs) => unknown;
 
-/** Changes the leader's state once the clients have been idle for a second. */
+/** Changes the leader's state soon after the last reply. */
 function checkDamaged(damage: Damage) {
   let dueAt = Infinity;
   const report = run('\n  - bob: create /a\n  - wait: 4s', null, '2s', ({ world, servers }) => {
     const { now, record, parts } = world;
-    if (record.notes.some(({ type }) => type === 'client-returned')) dueAt = now + 1_000_000;
+    if (record.notes.some(({ type }) => type === 'client-returned')) dueAt = now + 10_000;
     if (now < dueAt) return;
     dueAt = Infinity;
     for (const { refs } of servers) if (peek(parts, refs.peer).state === 'LEADING') damage(parts, refs);

@@ -35,8 +35,9 @@ export interface FreshSessions {
   closed: readonly number[];
   /** Sessions whose clients have closed them. */
   closedSessions: readonly string[];
-  /** When a client, a role, or a snapshot last did anything besides heartbeats. */
-  busyAt: number;
+  /** When to look at the ensemble if nothing but heartbeats happens until then, and whether the last such look found unfinished work. */
+  idleAt: number;
+  wasUnfinished: boolean;
   /** When each server last finished a snapshot, by node; Infinity while it's writing one. */
   readonly snapshotAt: number[];
   /** The last event in which a client, a role, or a snapshot made progress, or in which time had visibly passed, and its time. */
@@ -58,7 +59,8 @@ export const freshSessionsMemory: PropertyMemory<FreshSessions> = {
     held: new Map(),
     closed: [],
     closedSessions: [],
-    busyAt: 0,
+    idleAt: Infinity,
+    wasUnfinished: false,
     snapshotAt: [],
     progress: 0,
     progressAt: 0,
@@ -114,7 +116,8 @@ export function findFreshSession({ sessions }: FreshSessions, node: number): Fre
 function learn(fresh: FreshSessions, ghost: GhostState, note: EventNote, where: NoteOrigin): void {
   if (note.type === 'replied') return learnReply(fresh, ghost, note, where.at);
   const client = ghost.clients[where.node];
-  fresh.busyAt = where.at;
+  fresh.idleAt = fresh.checkAt === Infinity || ghost.reader === null ? Infinity : where.at + 2 * maxHealthyLatencyUs(ghost.reader.spec);
+  fresh.wasUnfinished = false;
   fresh.progress = where.event;
   fresh.progressAt = where.at;
   if (note.type === 'acted') learnAction(fresh, ghost, note, where);

@@ -6,7 +6,8 @@
  * deleted.
  * - Each znode that a transaction has changed must be equal in the server's tree. When a server starts to serve, its whole tree must be.
  * - Each session must live as long as its timeout demands (sessions.ts).
- * - Each watch event must name a change that happened to a znode that its client may read, and a client that reconnects must be notified of what its watches missed.
+ * - Each watch event must name a change that happened to a znode that its client may read.
+ * - A client that reconnects must be notified of what its watches missed.
  * - Each transaction must be the one that the model derives from the client's request (writes.ts).
  * - Each reply must be the one that the model gives for the tree at the reply's zxid (replies.ts).
  * - Clients get events only for the watches that they set (watches.ts), and their commands take effect (commands.ts).

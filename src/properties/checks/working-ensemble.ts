@@ -12,6 +12,7 @@ import { unreachable } from '../../base/assert.ts';
 import { formatCount } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import type { World } from '../../kernel/world.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
 import { LEAVE_REASONS } from '../../text/narration/zab.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
@@ -144,6 +145,7 @@ function isOfFreshSession(fresh: FreshSessions, { node, startedIn }: RecipeCall)
 function checkPeriodically({ ghost }: CheckState, ensemble: Ensemble, fresh: FreshSessions): Finding | null {
   const { now, events } = ensemble.world;
   if (events - fresh.progress >= SPIN_EVENTS && now < fresh.checkAt) return checkSpinning(ghost, ensemble, fresh);
+  if (now >= fresh.idleAt) return checkIdleEnsemble(ghost, ensemble, fresh);
   if (now < fresh.checkAt || ghost.reader === null) return null;
   const limitUs = hangLimitUs(ghost.reader.spec);
   fresh.checkAt = now + limitUs;
@@ -153,16 +155,23 @@ function checkPeriodically({ ghost }: CheckState, ensemble: Ensemble, fresh: Fre
   const silent = fresh.sessions.find(isUnanswered);
   if (silent !== undefined) return failure('unanswered', { client: clientNameOfNode(ghost, silent.node) });
   const stuck = findStuckRecipe(ghost, ghost.reader, fresh, now);
-  if (stuck !== undefined) return failure('recipe-hangs', identify(ghost, stuck));
-  return checkLeftovers(ghost, ensemble, fresh) ?? checkIdleEnsemble(ghost, ensemble, fresh);
+  return stuck === undefined ? checkLeftovers(ghost, ensemble, fresh) : failure('recipe-hangs', identify(ghost, stuck));
+}
+
+/** Looks twice, because the leader may just have begun work of its own, such as deleting a container. */
+function checkIdleEnsemble(ghost: GhostState, { world, spec }: Ensemble, fresh: FreshSessions): Finding | null {
+  fresh.idleAt = Infinity;
+  // Real clients leave no notes, so there's no telling whether they're idle.
+  const isIdle = !ghost.hasOutside && ghost.clients.every((client) => (client?.calls.size ?? 0) === 0);
+  const found = isIdle && findSettledLeader(fresh, ghost, world.now) !== null ? findUnfinishedWork(ghost, world, fresh) : null;
+  if (found === null || fresh.wasUnfinished) return found;
+  fresh.wasUnfinished = true;
+  fresh.idleAt = world.now + maxHealthyLatencyUs(spec);
+  return null;
 }
 
 /** With nothing left to do, no command is between two requests, and the servers have finished and counted all of their work. */
-function checkIdleEnsemble(ghost: GhostState, { world, spec }: Ensemble, fresh: FreshSessions): Finding | null {
-  const isIdle =
-    world.now > fresh.busyAt + 2 * maxHealthyLatencyUs(spec) && ghost.clients.every((client) => (client?.calls.size ?? 0) === 0);
-  // Real clients leave no notes, so there's no telling whether they're idle.
-  if (!isIdle || ghost.hasOutside || findSettledLeader(fresh, ghost, world.now) === null) return null;
+function findUnfinishedWork(ghost: GhostState, world: World, fresh: FreshSessions): Finding | null {
   const stuck = fresh.recipes.find(({ isWaiting }) => !isWaiting);
   if (stuck !== undefined) return failure('recipe-hangs', identify(ghost, stuck));
   for (const { index, name } of world.nodes) {

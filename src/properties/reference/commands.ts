@@ -1,7 +1,7 @@
 /**
  * Checks commands that consist of several requests, such as deleteall, setquota, and the recipes. The model knows what each must achieve,
- * but little about the requests that it takes. So it checks only a command that ran alone on an up-to-date server, and whose requests met no errors
- * besides missing znodes.
+ * but little about the requests that it takes. So it checks only a command that ran alone on an up-to-date server, and whose requests met
+ * no errors besides missing znodes.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { compareText } from '../../base/text.ts';
