@@ -186,6 +186,7 @@ test("I-CAUSE doesn't blame the other servers' faults for a read-only server's s
     leaves(1),
     drops('eof'),
     readOnly(1),
+    wait(SECONDS),
     by(CLIENT, connects, connected),
     act('stop', node),
     drops('read-timeout'),

@@ -11,7 +11,8 @@ export function findWrongStatistic({ servers, sessions, committed }: GhostState,
   const refs = serverRefsAt(world, node);
   const stats = peek(world.parts, refs.stats);
   const last = itemAt(committed, committed.length - 1);
-  const hasProposed = last !== undefined && epochOf(last.zxid) > 0 && epochOf(last.zxid) === servers[node]?.ledEpoch;
+  const ledEpoch = servers[node]?.state === 'LEADING' ? servers[node].ledEpoch : -1;
+  const hasProposed = last !== undefined && ledEpoch > 0 && epochOf(last.zxid) === ledEpoch;
   if (hasProposed && stats.proposal.last !== last.bytes) return 'size of the last proposal';
   for (const [slot, connection] of peek(world.parts, refs.connections).slots.entries()) {
     const counted = stats.connections[slot] ?? null;
