@@ -4,7 +4,7 @@ import { abortedGroupTitle, type AbortedRunGroup } from '../../src/search/hunt/a
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
-  full: 'Full: some of each, then an acceptance phase',
+  full: 'Full: every kind of run',
   all: 'All: mixed, dense, generated, and steady',
   mixed: 'Mixed: episodes, themes, random, and members',
   episodes: 'Episodes: crashes at critical moments',
