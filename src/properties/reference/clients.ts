@@ -44,6 +44,7 @@ export function copyClientModel({ ids, open, synced, lastWrite, reported, at }: 
 }
 
 const NO_IDENTITIES: readonly string[] = [];
+const NO_CALL = -1;
 
 export function aclCallerFor({ ids, open }: ClientModel, { reader }: GhostState, node: number, call: number): AclCaller {
   const { skipACL = false, superDigest = null } = reader?.spec.server ?? {};
@@ -137,18 +138,17 @@ export function isWrongWatchEvent(model: ReferenceTree, { committed }: GhostStat
  */
 export function isWrongEventPermission(
   model: ReferenceTree,
-  { ids }: ClientModel,
-  { committed, sessions, clients, reader }: GhostState,
+  memory: ClientModel,
+  ghost: GhostState,
   { type, session, event, path, zxid }: NoteOf<'watch-fired' | 'watch-withheld'>,
 ): boolean {
+  const { committed, sessions, clients } = ghost;
   const client = clients[sessions.get(session)?.client ?? -1];
   const txn = itemAt(committed, countCommittedUpTo(committed, zxid) - 1);
   if (client?.session !== session || txn?.zxid !== zxid || txn.body.type === 'multi' || isSystemPath(path)) return false;
   const node = znodeAtZxid(model, path, event === 'NodeDeleted' ? zxid - 1 : zxid);
-  const { skipACL = false, superDigest = null } = reader?.spec.server ?? {};
-  const caller = { certain: NO_IDENTITIES, possible: ids.get(client.node) ?? NO_IDENTITIES, skipACL, superDigest };
   if (node === null) return false;
-  const isDenied = isAccessDenied(caller, node.acl, PERMS.READ);
+  const isDenied = isAccessDenied(aclCallerFor(memory, ghost, client.node, NO_CALL), node.acl, PERMS.READ);
   // A client that has opened a new handle keeps its session's name until it connects, but has lost its identities.
   return type === 'watch-withheld' ? isDenied === false : isDenied === true && client.server !== -1;
 }

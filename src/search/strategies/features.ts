@@ -103,7 +103,7 @@ function drawReadOnlyMode(below: RandomInt): Feature {
   };
 }
 
-/** Local sessions create ephemeral znodes, which may upgrade them, and then change servers or fall silent. */
+/** Local sessions create ephemeral znodes, which may upgrade them, and then close, change servers, or fall silent. */
 function drawLocalSessions(below: RandomInt, workload: Workload): Feature {
   const creates = { ...workload, operations: ['create', 'create2', 'multi'] } as const;
   return {
