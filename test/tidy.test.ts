@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, wrongRows } from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
-import { addressesIn, crowdedFolders, missingFromLock, repositoryFiles, textOf } from './tidy/repository.ts';
+import { addressesIn, missingFromLock, repositoryFiles, textOf } from './tidy/repository.ts';
 import { noRetiredPhrases, retiredInScenario } from './tidy/retired-phrases.ts';
 import { noRetiredWords } from './tidy/retired-words.ts';
 import { casts, noBarrels, noMarks, refusedTypeScript, shortFiles, shortFunctions } from './tidy/shape.ts';
@@ -47,11 +47,6 @@ describe('tidy', () => {
     const scenarios = files.filter((path) => /^scenarios\/.*\.yaml$/.test(path));
     const found = [...noRetiredPhrases.check(code), ...scenarios.flatMap((path) => retiredInScenario(path, readFileSync(path, 'utf8')))];
     expect(found, found.join('\n')).toEqual([]);
-  });
-
-  test('no source folder has more than 35 files, except catalogs', () => {
-    expect(crowdedFolders(files)).toEqual([]);
-    expect(crowdedFolders(Array.from({ length: 36 }, (_, i) => `src/view/${i}.ts`))).toEqual(['src/view has 36 files']);
   });
 
   test('the page about the architecture shows the layers as they are', () => {

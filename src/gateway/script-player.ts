@@ -8,11 +8,11 @@ import { findUnresolvedRef } from '../actions/line.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { describeActualState, mayHoldAfter } from '../simulation/evaluate-condition.ts';
+import { describeActualState, mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
 import { findAppWithoutSession } from '../simulation/parse-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Done } from './library-types.d.ts';
-import type { LiveScript } from './live-script.ts';
+import type { LiveScript } from '../simulation/live-script.ts';
 
 interface PlayScriptOptions {
   readonly lines: readonly ScriptLine[];

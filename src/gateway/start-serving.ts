@@ -17,7 +17,7 @@ import { Gateway, type GatewayOptions } from './gateway.ts';
 import { watchResourceLimits } from './limits.ts';
 import { makeRateLimitedLog } from './log.ts';
 import type { Done } from './library-types.d.ts';
-import { LiveScript } from './live-script.ts';
+import { LiveScript } from '../simulation/live-script.ts';
 import { makeMetricsHandler } from './metrics-endpoint.ts';
 import { openRecording } from './recording.ts';
 import type { SaslLogins } from './secure/logins.ts';

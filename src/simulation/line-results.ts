@@ -7,7 +7,7 @@ import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { describeResult } from '../text/narration/operations.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
 import { scriptStateOf } from './driver.ts';
-import { conditionHolds } from './evaluate-condition.ts';
+import { conditionHolds } from './conditions/evaluate-condition.ts';
 import { buildRunResult } from './result.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';

@@ -1,6 +1,6 @@
 /** Finds a scenario's outline: the events where it begins and ends, and the key moments that the reader should watch for. */
-import { parseBeatConditions, substituteNamesInText } from '../scenario/beats.ts';
-import { allConditionsHold, type LessonStepContext } from './evaluate-beat.ts';
+import { parseBeatConditions, substituteNamesInText } from '../scenario/lesson/beats.ts';
+import { allConditionsHold, type LessonStepContext } from './lesson/evaluate-beat.ts';
 import { scriptStateOf } from './driver.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';

@@ -10,7 +10,7 @@ import { PROPERTY_IDS } from '../properties/catalog.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { clientView, isServer, serverView } from '../ensemble/views.ts';
 import { CONDITION_SEPARATOR, parseCondition, type Condition } from '../scenario/condition.ts';
-import { conditionHolds, mayHoldAfter } from './evaluate-condition.ts';
+import { conditionHolds, mayHoldAfter } from './conditions/evaluate-condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScriptLine } from './parse-line.ts';
 import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { listLessonAnswers } from '../../src/scenario/beats.ts';
+import { listLessonAnswers } from '../../src/scenario/lesson/beats.ts';
 import { CONDITION_FORMS, parseCondition } from '../../src/scenario/condition.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';

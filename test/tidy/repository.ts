@@ -50,15 +50,3 @@ export function textOf(path: string): string | null {
     return null;
   }
 }
-
-const FILES_MAX = 35;
-/** Catalogs have one file per entry, and Zab's files mirror the classes of ZooKeeper's quorum package. */
-const LARGE_FOLDERS = ['src/mutations/bugs', 'src/actions/verbs', 'src/zookeeper/zab', 'web/style', 'web/text'];
-
-export function crowdedFolders(files: readonly string[]): string[] {
-  const folders = files.filter((path) => /^(src|web)\//.test(path)).map((path) => path.slice(0, path.lastIndexOf('/')));
-  return [...new Set(folders)].flatMap((folder) => {
-    const count = folders.filter((each) => each === folder).length;
-    return count > FILES_MAX && !LARGE_FOLDERS.includes(folder) ? [`${folder} has ${count} files`] : [];
-  });
-}

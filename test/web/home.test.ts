@@ -6,7 +6,7 @@ import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import { clientView } from '../../src/ensemble/views.ts';
 import { parseCondition } from '../../src/scenario/condition.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
-import { conditionHolds } from '../../src/simulation/evaluate-condition.ts';
+import { conditionHolds } from '../../src/simulation/conditions/evaluate-condition.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from '../../src/simulation/simulation.ts';
 import { toSimulatorActions, applyOptimistically, type HomeAction } from '../../src/view/home/actions.ts';

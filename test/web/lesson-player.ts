@@ -1,6 +1,6 @@
 // Plays a lesson in a worker's session, the way the page does.
 
-import { bugsOfStep, listLessonAnswers, toScriptLineList } from '../../src/scenario/beats.ts';
+import { bugsOfStep, listLessonAnswers, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../src/scenario/document.ts';
 import { currentPropertyReports } from '../../src/properties/checker.ts';
 import { lessonViewModel, type LessonViewModel } from '../../src/view/lesson/view-model.ts';

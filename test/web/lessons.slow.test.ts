@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { parseDocument } from 'yaml';
-import { conclusionOf, listLessonAnswers, toScriptLineList, FALLBACK_ANSWER_CONDITION } from '../../src/scenario/beats.ts';
+import { conclusionOf, listLessonAnswers, toScriptLineList, FALLBACK_ANSWER_CONDITION } from '../../src/scenario/lesson/beats.ts';
 import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
 import { zablab } from '../support/command-line.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';

@@ -1,5 +1,5 @@
 /** Decides which parts of a lesson's view model the current step shows. */
-import type { StageDetail } from '../../src/scenario/beats.ts';
+import type { StageDetail } from '../../src/scenario/lesson/beats.ts';
 import type { ClientUpdate, LessonClient } from '../../src/view/lesson/client-activity.ts';
 import type { MessageGroup } from '../../src/view/lesson/messages.ts';
 import type { LessonViewModel, LessonServer } from '../../src/view/lesson/view-model.ts';

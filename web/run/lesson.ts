@@ -1,7 +1,7 @@
 /** Controls a lesson on the page: shows a beat and runs until the beat ends. The reader may leave the lesson, or change the run, at any time. */
 import { currentStep } from '../store/current-step.ts';
 import { EMBEDDED } from '../store/embed.ts';
-import type { BoundNames } from '../../src/scenario/beats.ts';
+import type { BoundNames } from '../../src/scenario/lesson/beats.ts';
 import { setBugs, setBugsEnabled } from './bug-toggle.ts';
 import type { LessonProgress, RunPosition, State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';

@@ -1,5 +1,5 @@
 /** The step of the lesson that's on the screen. */
-import { isActionAllowed } from '../../src/scenario/beats.ts';
+import { isActionAllowed } from '../../src/scenario/lesson/beats.ts';
 import type { BeatInfo } from '../protocol/protocol.ts';
 import type { State } from './state.ts';
 

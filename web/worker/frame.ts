@@ -14,7 +14,7 @@ import {
   beatEndCondition,
   toScriptLineList,
   type StageDetail,
-} from '../../src/scenario/beats.ts';
+} from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat, ScriptLines } from '../../src/scenario/document.ts';
 import type { RecordedRun as RecordedSession } from '../../src/simulation/recording-file.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';

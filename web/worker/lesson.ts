@@ -1,8 +1,8 @@
 /** Plays a lesson's steps in the open run. */
 import type { NameBindings } from '../../src/actions/server-ref.ts';
-import { toScriptLineList } from '../../src/scenario/beats.ts';
+import { toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../src/scenario/document.ts';
-import { bindBeatNames } from '../../src/simulation/evaluate-beat.ts';
+import { bindBeatNames } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { correctAnswerIndex, playStep, setupStep, type StepHost } from '../../src/simulation/lesson/play-step.ts';
 import { beginStepHistory, observeStepEvent, type StepHistory } from '../../src/simulation/lesson/step-history.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';

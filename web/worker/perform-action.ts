@@ -1,5 +1,5 @@
 /** Opens a run from its text with earlier clicks, and performs new clicks on it. */
-import { startsWithoutBugs } from '../../src/scenario/beats.ts';
+import { startsWithoutBugs } from '../../src/scenario/lesson/beats.ts';
 import type { ManualAction } from '../../src/scenario/click.ts';
 import { advanceWithChaos } from '../../src/simulation/chaos.ts';
 import type { ChaosSettings } from '../../src/actions/chaos-faults.ts';

@@ -1,8 +1,8 @@
 /** Moves the cursor to another event: by time, by number, or by steps. */
 import { lastEventAtOrBefore, traceRowAt, type Trace } from '../../src/ensemble/trace.ts';
 import { nextEventTime, checkpointsOf } from '../../src/simulation/simulation.ts';
-import { parseBeatConditions } from '../../src/scenario/beats.ts';
-import { allConditionsHold } from '../../src/simulation/evaluate-beat.ts';
+import { parseBeatConditions } from '../../src/scenario/lesson/beats.ts';
+import { allConditionsHold } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { beatContextOf } from '../../src/simulation/outline.ts';
 import { firstIndexBeyond, countUpToEvent } from '../../src/view/record/binary-search.ts';
 import type { CursorDestination, BeatDestination } from '../protocol/protocol.ts';

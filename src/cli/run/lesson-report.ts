@@ -1,6 +1,6 @@
 /** `zablab run` on a lesson: plays its steps after the script, and reports each one. */
 import { escapeControlChars } from '../../base/text.ts';
-import { splitHeading } from '../../scenario/beats.ts';
+import { splitHeading } from '../../scenario/lesson/beats.ts';
 import { checkLesson, type StepResult } from '../../simulation/lesson/check-lesson.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';

@@ -1,5 +1,5 @@
 /** The conditions of a lesson's step. Besides the present state, they can ask what has happened since the step began. */
-import { parseBeatCondition, isMomentary, type BeatCondition } from '../beats.ts';
+import { parseBeatCondition, isMomentary, type BeatCondition } from './beats.ts';
 import { CONDITION_SEPARATOR } from '../condition.ts';
 
 /** A client receives a reply or a watch event. `from` is the start of the command or of the event's path, and may be empty. */

@@ -1,9 +1,9 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
 import type { NameBindings } from '../../actions/server-ref.ts';
-import { bugsOfStep, listLessonAnswers, parseBeatConditions, startsWithoutBugs, toScriptLineList } from '../../scenario/beats.ts';
+import { bugsOfStep, listLessonAnswers, parseBeatConditions, startsWithoutBugs, toScriptLineList } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { allConditionsHold, bindBeatNames } from '../evaluate-beat.ts';
+import { allConditionsHold, bindBeatNames } from './evaluate-beat.ts';
 import { beatContextOf } from '../outline.ts';
 import { parseLiveLine } from '../parse-line.ts';
 import { openRun, type RunOptions } from '../run-scenario.ts';

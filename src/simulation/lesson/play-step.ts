@@ -7,12 +7,12 @@ import {
   STEP_WAIT_MAX_US,
   substituteNamesInValue,
   toScriptLineList,
-} from '../../scenario/beats.ts';
+} from '../../scenario/lesson/beats.ts';
 import { CONDITION_SEPARATOR } from '../../scenario/condition.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import type { LessonStepContext } from '../evaluate-beat.ts';
-import { describeActualState } from '../evaluate-condition.ts';
+import type { LessonStepContext } from './evaluate-beat.ts';
+import { describeActualState } from '../conditions/evaluate-condition.ts';
 import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
 
 /** The run in which a step plays. It keeps the step's history up to date. */

@@ -1,12 +1,12 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { parseDuration } from '../../base/duration.ts';
-import { isMomentary, listLessonAnswers, toScriptLineList, lostConditions } from '../../scenario/beats.ts';
+import { isMomentary, listLessonAnswers, toScriptLineList, lostConditions } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseStepConditions, type PastCondition, type Receipt, type StepCondition } from '../../scenario/lesson/step-condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
-import { beatConditionHolds, type LessonStepContext } from '../evaluate-beat.ts';
+import { beatConditionHolds, type LessonStepContext } from './evaluate-beat.ts';
 
 export interface StepHistory {
   readonly beat: LessonBeat;

@@ -1,6 +1,6 @@
 /** Text in which each glossary term is a button. Its definition appears below the paragraph. */
 import type { ReactElement, ReactNode } from 'react';
-import { splitHeading } from '../../../../src/scenario/beats.ts';
+import { splitHeading } from '../../../../src/scenario/lesson/beats.ts';
 import { splitAtGlossaryTerms } from '../../../../src/text/glossary.ts';
 import { useGlossaryTerms } from './use-terms.ts';
 import './lesson.css';

@@ -4,7 +4,7 @@ import { formatAnswer } from '../../../../src/experiment/answer.ts';
 import { layOutSpread } from '../../../../src/experiment/plot/spread-plot.ts';
 import { restoreResults } from '../../../../src/experiment/stored-results.ts';
 import { mainMeasurement, type Summary } from '../../../../src/experiment/summary.ts';
-import type { StepExperiment as ExperimentChoice } from '../../../../src/scenario/beats.ts';
+import type { StepExperiment as ExperimentChoice } from '../../../../src/scenario/lesson/beats.ts';
 import { PlotImage } from '../../../browser/ui/PlotView.tsx';
 import { useSize } from '../../../browser/use-size.ts';
 import { experimentIdOf, isExperimentText } from '../../../run/open-experiment.ts';

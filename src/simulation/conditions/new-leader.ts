@@ -1,7 +1,7 @@
 /** The condition `new leader`: a leader has been established since the script's last fault. */
-import { establishedLeader } from '../actions/server-ref.ts';
-import { peek } from '../base/parts.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
+import { establishedLeader } from '../../actions/server-ref.ts';
+import { peek } from '../../base/parts.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 
 /** Returns the epoch of the established leader; 0 for none. */
 export function leaderEpoch(ensemble: Ensemble): number {

@@ -2,9 +2,9 @@
  * Beats are the steps of a lesson. Each may run the scenario further and ask a question, whose correct answer is determined by the run
  * itself.
  */
-import { parseDuration } from '../base/duration.ts';
-import { CONDITION_SEPARATOR, parseCondition, type Condition } from './condition.ts';
-import type { LessonBeat, STAGE_DETAILS, ScriptLines } from './document.ts';
+import { parseDuration } from '../../base/duration.ts';
+import { CONDITION_SEPARATOR, parseCondition, type Condition } from '../condition.ts';
+import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';
 
 /** Condition of an answer that is right if no other answer is. */
 export const FALLBACK_ANSWER_CONDITION = 'otherwise';

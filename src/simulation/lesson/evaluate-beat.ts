@@ -1,10 +1,10 @@
 /** Evaluates the names and conditions of lessons and guided scenarios against the current state of the run. */
-import type { Checker } from '../properties/checker.ts';
-import type { Ensemble } from '../ensemble/ensemble.ts';
-import type { BeatCondition } from '../scenario/beats.ts';
-import type { LessonBeat } from '../scenario/document.ts';
-import { resolveNodes, type NameBindings } from '../actions/server-ref.ts';
-import { conditionHolds } from './evaluate-condition.ts';
+import type { Checker } from '../../properties/checker.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { BeatCondition } from '../../scenario/lesson/beats.ts';
+import type { LessonBeat } from '../../scenario/document.ts';
+import { resolveNodes, type NameBindings } from '../../actions/server-ref.ts';
+import { conditionHolds } from '../conditions/evaluate-condition.ts';
 
 /** State of the run. `bound` maps the names given by beats or the script to nodes. */
 export interface LessonStepContext {

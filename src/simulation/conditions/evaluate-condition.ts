@@ -2,31 +2,31 @@
  * Evaluates a script's conditions on the world. Waits evaluate them after every event, so each reads as little state as possible. Only the
  * explanation of a failure reads more.
  */
-import { assert, unreachable } from '../base/assert.ts';
-import { utf8OfBytes } from '../base/bytes.ts';
-import { compareChildren, isChildOfRef, isLowestChildRef, lowestChild } from '../actions/lowest-child.ts';
-import { peek } from '../base/parts.ts';
-import { kindOf } from '../base/step.ts';
-import { zxidText } from '../base/zxid.ts';
-import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';
-import { notesOf, type EventNote } from '../actions/note.ts';
-import { threadNameOf } from '../ensemble/thread-names.ts';
-import { forEachZnodeChange } from '../ensemble/txn-view.ts';
-import { endpointOfApp } from '../ensemble/applications.ts';
-import { isSideOf, linkOf, otherSide } from '../kernel/link-index.ts';
-import { isServer, logView, serverAt, serverContextOf, serverView } from '../ensemble/views.ts';
-import { describe, effectLabel } from '../kernel/enabled-events.ts';
-import { packetsInFlight } from '../kernel/network-faults.ts';
-import type { EventRecord } from '../kernel/world.ts';
-import { nodeAt } from '../zookeeper/server/tree/data-tree.ts';
-import { monitorNumber } from '../zookeeper/server/admin/four-letter-mntr.ts';
-import { servingChain } from '../zookeeper/server/admin/server-view.ts';
-import { hasSession } from '../zookeeper/server/session-table.ts';
-import type { Condition, ServerRefList } from '../scenario/condition.ts';
-import { clientFacts, countReceived, describeClientState, describeReceivedEvents, isClientInState } from './conditions/client-state.ts';
+import { assert, unreachable } from '../../base/assert.ts';
+import { utf8OfBytes } from '../../base/bytes.ts';
+import { compareChildren, isChildOfRef, isLowestChildRef, lowestChild } from '../../actions/lowest-child.ts';
+import { peek } from '../../base/parts.ts';
+import { kindOf } from '../../base/step.ts';
+import { zxidText } from '../../base/zxid.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import { notesOf, type EventNote } from '../../actions/note.ts';
+import { threadNameOf } from '../../ensemble/thread-names.ts';
+import { forEachZnodeChange } from '../../ensemble/txn-view.ts';
+import { endpointOfApp } from '../../ensemble/applications.ts';
+import { isSideOf, linkOf, otherSide } from '../../kernel/link-index.ts';
+import { isServer, logView, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
+import { describe, effectLabel } from '../../kernel/enabled-events.ts';
+import { packetsInFlight } from '../../kernel/network-faults.ts';
+import type { EventRecord } from '../../kernel/world.ts';
+import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
+import { monitorNumber } from '../../zookeeper/server/admin/four-letter-mntr.ts';
+import { servingChain } from '../../zookeeper/server/admin/server-view.ts';
+import { hasSession } from '../../zookeeper/server/session-table.ts';
+import type { Condition, ServerRefList } from '../../scenario/condition.ts';
+import { clientFacts, countReceived, describeClientState, describeReceivedEvents, isClientInState } from './client-state.ts';
 import { hasNewLeader } from './new-leader.ts';
-import { matchesNote } from './note-match.ts';
-import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../actions/server-ref.ts';
+import { matchesNote } from '../note-match.ts';
+import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
 
 /**
  * Whether the condition holds now. A condition on several servers must hold on all of them. If the reference matches no server, the condition is

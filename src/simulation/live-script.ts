@@ -11,12 +11,12 @@ import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import type { Condition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { nodesInCondition } from '../simulation/driver.ts';
-import { conditionHolds } from '../simulation/evaluate-condition.ts';
-import { leaderEpoch } from '../simulation/new-leader.ts';
-import { noTargetError, parseScriptLine } from '../simulation/parse-line.ts';
+import { nodesInCondition } from './driver.ts';
+import { conditionHolds } from './conditions/evaluate-condition.ts';
+import { leaderEpoch } from './conditions/new-leader.ts';
+import { noTargetError, parseScriptLine } from './parse-line.ts';
 import { describeActionNote } from '../text/narration/ensemble.ts';
-import type { Done } from './library-types.d.ts';
+import type { Done } from '../gateway/library-types.d.ts';
 
 export class LiveScript {
   bindings: NameBindings = [];
