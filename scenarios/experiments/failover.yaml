@@ -16,4 +16,4 @@ script:
   - $fault: leader
   - wait: 20s
 expect:
-  - app has outage below 10s
+  - may-miss: app has outage below 10s

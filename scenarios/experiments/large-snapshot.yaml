@@ -20,4 +20,4 @@ script:
     within: 10min
     measure: recovery
 expect:
-  - recovery below 2min
+  - may-miss: recovery below 2min

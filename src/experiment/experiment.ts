@@ -15,6 +15,7 @@ import {
 } from '../scenario/variables.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
+import { expectedCondition } from '../scenario/document.ts';
 
 /** An expectation about a measurement, with its text. */
 export interface ExpectedLimit extends Threshold {
@@ -162,7 +163,7 @@ function listSeeds(seeds: SeedRange | string): string[] {
 function parseSetting(text: string, file: string, values: readonly string[], open: (scenario: Scenario) => unknown): Setting {
   const scenario = parseScenario(text, file);
   open(scenario);
-  const expectations = (scenario.document.expect ?? []).flatMap((each) => ('state' in each && !('before' in each) ? [each.state] : []));
+  const expectations = (scenario.document.expect ?? []).flatMap((each) => ('before' in each ? [] : (expectedCondition(each) ?? [])));
   const units = measurementUnits(scenario);
   const thresholds = expectations.flatMap((each) => {
     const threshold = parseThreshold(each);

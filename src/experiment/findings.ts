@@ -14,7 +14,7 @@ export interface Occurrence {
 }
 
 export interface Finding {
-  readonly status: 'passed' | 'failed' | 'inconclusive';
+  readonly status: 'passed' | 'failed' | 'excused' | 'inconclusive';
   /** Such as `Not met: app has outage below 10s`, or `Invariants held in all 120 runs.` */
   readonly text: string;
   /** The runs that have this finding, grouped by setting. Empty for an expectation or invariant that held. */
@@ -23,15 +23,18 @@ export interface Finding {
 
 /** Lists expectations first, then invariants. */
 export function listFindings(summary: Summary): Finding[] {
-  const unmet = groupRuns(summary, 'failed', (run) => run.unmet.map((text) => `Not met: ${text}`));
+  const unmet = groupRuns(summary, 'failed', (run) =>
+    run.unmet.filter((text) => !run.excused.includes(text)).map((text) => `Not met: ${text}`),
+  );
   const checked = summary.runs.filter(({ crash }) => crash === null);
   const settings = [...new Set(checked.map(({ setting }) => setting))];
   const met = [...new Set(settings.flatMap((setting) => settingAt(summary.experiment, setting).expectations))]
-    .filter((text) => !unmet.some((finding) => finding.text === `Not met: ${text}`))
+    .filter((text) => !checked.some((run) => run.unmet.includes(text)))
     .map((text): Finding => ({ status: 'passed', text: `${summary.isComplete ? 'Met' : 'Met so far'}: ${text}`, occurrences: [] }));
   return [
     ...met,
     ...unmet,
+    ...groupRuns(summary, 'excused', ({ excused }) => excused.map((text) => `Not met, which the experiment allows: ${text}`)),
     ...groupRuns(summary, 'failed', ({ crash }) => (crash === null ? [] : [`Ended with an error: ${crash}`])),
     ...groupRuns(summary, 'failed', ({ violated }) => violated.map((id) => `Violated: ${id}`)),
     ...groupRuns(summary, 'passed', ({ reproduced }) => reproduced.map((id) => `Violated as expected: ${id}`)),

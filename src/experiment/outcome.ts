@@ -2,11 +2,14 @@
 import type { Measurement } from '../measurements/measure.ts';
 import { runToEnd, type Run } from '../simulation/run-scenario.ts';
 import type { RunKey } from './experiment.ts';
+import { failsRun } from '../simulation/outcome.ts';
 
 export interface RunOutcome extends RunKey {
   readonly measurements: readonly Measurement[];
   /** Expectations that weren't met, and script lines that failed. */
   readonly unmet: readonly string[];
+  /** The entries of `unmet` that don't fail the run, because the scenario lists them only under `may-miss`. */
+  readonly excused: readonly string[];
   /** IDs of violated invariants, apart from those that the scenario expects. */
   readonly violated: readonly string[];
   /** IDs of invariants that were violated as the scenario expects. */
@@ -23,11 +26,14 @@ export interface RunOutcome extends RunKey {
 export function measureRun(setting: number, run: Run, onEvent?: () => void): RunOutcome {
   const { seed, measurements, expectations, properties, unexpected, events, traceHash } = runToEnd(run, onEvent);
   const violated = unexpected.map(({ id }) => id);
+  const unmet = [...new Set(expectations.flatMap(({ ok, text }) => (ok ? [] : [text])))];
+  const failing = new Set(expectations.filter(failsRun).map(({ text }) => text));
   return {
     setting,
     seed,
     measurements,
-    unmet: [...new Set(expectations.flatMap(({ ok, text }) => (ok ? [] : [text])))],
+    unmet,
+    excused: unmet.filter((text) => !failing.has(text)),
     violated,
     reproduced: properties.flatMap(({ id, status }) => (status === 'violated' && !violated.includes(id) ? [id] : [])),
     inconclusive: properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : [])),
@@ -39,11 +45,23 @@ export function measureRun(setting: number, run: Run, onEvent?: () => void): Run
 
 export function crashedOutcome({ setting, seed }: RunKey, error: unknown): RunOutcome {
   const crash = error instanceof Error ? error.message : String(error);
-  return { setting, seed, measurements: [], unmet: [], violated: [], reproduced: [], inconclusive: [], crash, events: 0, traceHash: '' };
+  return {
+    setting,
+    seed,
+    measurements: [],
+    unmet: [],
+    excused: [],
+    violated: [],
+    reproduced: [],
+    inconclusive: [],
+    crash,
+    events: 0,
+    traceHash: '',
+  };
 }
 
-export function hasPassed({ unmet, violated, crash }: RunOutcome): boolean {
-  return unmet.length === 0 && violated.length === 0 && crash === null;
+export function hasPassed({ unmet, excused, violated, crash }: RunOutcome): boolean {
+  return unmet.length === excused.length && violated.length === 0 && crash === null;
 }
 
 /** Returns a measurement's value. "Never" is Infinity, so that it sorts last; undefined means that the run has no such measurement. */

@@ -21,7 +21,7 @@ export function restoreResults({ measurement: name, unit, variables, rows }: Sto
   const settings = rows.map(({ values }) => ({ values, text: '', units, expectations: [], thresholds: [] }));
   const seeds = (rows[0]?.figures ?? []).map((_, i) => String(i + 1));
   const experiment: Experiment = { file: '', name: '', about: '', variables, settings, seeds, units, shown: [name] };
-  const blank = { unmet: [], violated: [], reproduced: [], inconclusive: [], crash: null, events: 0, traceHash: '' };
+  const blank = { unmet: [], excused: [], violated: [], reproduced: [], inconclusive: [], crash: null, events: 0, traceHash: '' };
   const outcomes = rows.flatMap(({ figures }, setting) =>
     figures.map((value, i): RunOutcome => ({ ...blank, setting, seed: String(i + 1), measurements: [{ name, unit, value }] })),
   );

@@ -7,7 +7,7 @@ import { isRemoved, serverView } from '../ensemble/views.ts';
 import { currentMeasurements, REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
 import type { MeasurementState } from '../measurements/state.ts';
 import { findMutation } from '../mutations/catalog.ts';
-import { unperformedLineResult, type ExpectationResult } from './outcome.ts';
+import { failsRun, unperformedLineResult, type ExpectationResult } from './outcome.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { hasPendingWork, nextEventTime } from './simulation.ts';
@@ -83,7 +83,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     preset: run.preset,
     mutations: run.mutations.map(({ id }) => id),
     mode: run.mode,
-    ok: expectations.every(({ ok }) => ok) && unexpected.length === 0,
+    ok: !expectations.some(failsRun) && unexpected.length === 0,
     events: world.events,
     virtualUs: world.now,
     traceHash: hashText(world.hash),

@@ -2,7 +2,7 @@
 import type { PropertyReport } from '../properties/checker.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesCountRange } from '../scenario/count-range.ts';
-import type { Expectation } from '../scenario/document.ts';
+import { expectedCondition, type Expectation } from '../scenario/document.ts';
 import { scriptStateOf } from './driver.ts';
 import { formatDuration } from '../base/duration.ts';
 import type { SourceLocation } from '../scenario/input-error.ts';
@@ -42,13 +42,13 @@ export function finalExpectationResults(
   }
   (document.expect ?? []).forEach((expectation, i) => {
     const place = placeOf(['expect', i]);
-    const text = 'state' in expectation ? expectation.state : '';
+    const text = expectedCondition(expectation) ?? '';
     const threshold = parseThreshold(text);
-    results.push(
+    const result =
       threshold === null
         ? decide(expectation, i, outcome, ensemble, properties, isMutated, place)
-        : evaluateThreshold(measurements, threshold, text, place),
-    );
+        : evaluateThreshold(measurements, threshold, text, place);
+    results.push('may-miss' in expectation ? { ...result, mayMiss: true } : result);
   });
   if (!outcome.scriptDone) {
     const line = lines[Math.max(0, scriptStateOf(ensemble.world).line)];
@@ -107,8 +107,9 @@ function decide(
     );
   }
   const condition = outcome.wanted.states[i] ?? null;
-  if (condition === null) return made(expectation.state, false, "this isn't a valid condition");
-  const now = evaluateStateExpectation(ensemble, condition, expectation.state, place);
+  const text = expectedCondition(expectation) ?? '';
+  if (condition === null) return made(text, false, "this isn't a valid condition");
+  const now = evaluateStateExpectation(ensemble, condition, text, place);
   if (!('before' in expectation)) return now;
   return made(
     `${expectation.state} before ${formatDuration(expectation.before)}`,

@@ -51,7 +51,7 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
   const name = mainMeasurement(summary);
   const findings = listFindings(summary);
   const example = findings.some(({ occurrences }) => occurrences.length > 0) ? null : pickExampleRun(summary, name);
-  const paints = { passed: String, failed: colors.red, inconclusive: colors.yellow };
+  const paints = { passed: String, failed: colors.red, excused: colors.yellow, inconclusive: colors.yellow };
   const lines = [
     '',
     `${escapeControlChars(describeSize(summary))}${experiment.seeds.length > 1 ? ': median (lowest to highest)' : ''}`,

@@ -13,6 +13,7 @@ import type { ExecutedRun } from './execute.ts';
 import type { ReleaseBugs } from './release-bugs.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -69,10 +70,11 @@ const FAILURES_SHOWN = 3;
 export function formatRunAnswer(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
   const violations = violationsInEventOrder(result).map((violation) => violatedText(run, violation));
-  const met = result.expectations.length === 0 ? '' : 'every expectation was met, and ';
+  const missed = result.expectations.filter(({ ok }) => !ok).map((each) => `  ${unmetExpectationText(each)}\n`);
+  const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
   const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : []));
   const doubt = unknown.length === 0 ? '' : ` (inconclusive: ${unknown.join(', ')})`;
-  if (result.ok && violations.length === 0) return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n`;
+  if (result.ok && violations.length === 0) return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
   const details = result.ok ? violations : describeFailures(run, result);
   const more = details.length > FAILURES_SHOWN ? [`and ${details.length - FAILURES_SHOWN} more`] : [];
   const lines = [...details.slice(0, FAILURES_SHOWN), ...more].map((line) => `  ${line}\n`);
@@ -133,8 +135,9 @@ function expectationsText({ expectations }: RunResult, bad: Paint): string {
   return [`Expectations: ${expectations.length - missed.length} of ${expectations.length} met`, ...lines, ''].join('\n');
 }
 
-function unmetExpectationText({ text, place, found }: RunResult['expectations'][number]): string {
-  return escapeControlChars(`not met: ${text}${found === '' ? '' : `: ${found}`} (${place.file}:${place.line}:${place.column})`);
+function unmetExpectationText({ text, place, found, mayMiss }: ExpectationResult): string {
+  const verdict = mayMiss === true ? 'not met, which the scenario allows' : 'not met';
+  return escapeControlChars(`${verdict}: ${text}${found === '' ? '' : `: ${found}`} (${place.file}:${place.line}:${place.column})`);
 }
 
 function violatedText(run: Run, violation: Violation): string {
@@ -144,7 +147,7 @@ function violatedText(run: Run, violation: Violation): string {
 /** Returns all deviations from the scenario's expectations; empty if the run is ok. */
 export function describeFailures(run: Run, { expectations, unexpected }: RunResult): string[] {
   return [
-    ...expectations.filter(({ ok }) => !ok).map(unmetExpectationText),
+    ...expectations.filter(failsRun).map(unmetExpectationText),
     ...violationsInEventOrder({ properties: unexpected }).map((violation) => violatedText(run, violation)),
   ];
 }
