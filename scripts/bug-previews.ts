@@ -9,6 +9,7 @@ import type { Mutation } from '../src/mutations/mutation.ts';
 import { readHeaderField } from '../src/scenario/header.ts';
 import { bugScenarioId, makeBugCatalogEntry } from '../src/text/bugs/entry.ts';
 import { addressOf, bugPreviewPath } from '../web/store/route.ts';
+import { escapeXml } from '../src/base/xml.ts';
 
 export const bugPreviews: Plugin = {
   name: 'zablab-bug-previews',
@@ -20,17 +21,13 @@ export const bugPreviews: Plugin = {
   },
 };
 
-function escapeHtml(text: string): string {
-  return text.replaceAll(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
-}
-
 function previewPage(mutation: Mutation): string {
   const file = `scenarios/${bugScenarioId(mutation)}.yaml`;
   const text = existsSync(file) ? readFileSync(file, 'utf8') : null;
   const summary = text === null ? null : { name: readHeaderField(text, 'name'), about: readHeaderField(text, 'about') };
   const entry = makeBugCatalogEntry(mutation, summary);
-  const title = escapeHtml(entry.title);
-  const target = escapeHtml(`../index.html${addressOf('bug', mutation.id)}`);
+  const title = escapeXml(entry.title);
+  const target = escapeXml(`../index.html${addressOf('bug', mutation.id)}`);
   return `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
@@ -38,7 +35,7 @@ function previewPage(mutation: Mutation): string {
 <meta property="og:type" content="article">
 <meta property="og:site_name" content="Zablab">
 <meta property="og:title" content="${title}">
-<meta property="og:description" content="${escapeHtml(entry.symptom.replaceAll('`', ''))}">
+<meta property="og:description" content="${escapeXml(entry.symptom.replaceAll('`', ''))}">
 <meta name="twitter:card" content="summary">
 <meta http-equiv="refresh" content="0; url=${target}">
 <a href="${target}">${title}</a>

@@ -1,7 +1,7 @@
 /** An experiment's results as a table for people, and as CSV with one row per run. */
 import { formatCount, pluralize } from '../base/english.ts';
 import type { MeasurementUnit } from '../text/measurements.ts';
-import { formatCsvRows } from './csv.ts';
+import { formatCsvRows } from '../base/csv.ts';
 import { countRuns, settingAt, type Experiment } from './experiment.ts';
 import { hasPassed, measuredValue, type RunOutcome } from './outcome.ts';
 import { computeSpread, findUnit, formatRange, formatValue, type Summary } from './summary.ts';

@@ -22,6 +22,8 @@ export interface ConfigFile {
   readonly text: string;
   /** Reads a file next to this one in the same way; null if there is none. */
   readonly readFile: (name: string) => string | null;
+  /** Whether a path, relative to this file, is a directory on this machine. Omitted if there's no way to look, as in a browser. */
+  readonly hasDirectory?: (path: string) => boolean;
 }
 
 const POD_ADVICE = "Copy the pod's zoo.cfg out, and check that. For example: kubectl exec POD -- cat /conf/zoo.cfg > zoo.cfg";
@@ -69,7 +71,7 @@ function refusedResult(name: string, reason: string): ConfigCheck {
 const ANY_MEMBERS = 'server.1=localhost:2888:3888';
 
 function checkZooCfg(
-  { name, text, readFile }: ConfigFile,
+  { name, text, readFile, hasDirectory }: ConfigFile,
   settings: readonly RawSetting[],
   preset: string | null,
   target: ZooCfgTarget,
@@ -78,9 +80,14 @@ function checkZooCfg(
   const values = new Map(settings.map(({ key, value }) => [key, value]));
   const dynamic = values.get('dynamicConfigFile');
   const lacksMembers = dynamic !== undefined && (readFile(dynamic) ?? readFile(dynamic.replace(/^.*[\\/]/, ''))) === null;
-  const refusal = findStartupError(text, lacksMembers ? () => ANY_MEMBERS : readFile, preset);
+  // If even its directory is missing, the path is meant for another machine.
+  const isElsewhere = lacksMembers && hasDirectory?.(dynamic.replace(/[^\\/]*$/, '')) !== true;
+  const refusal = findStartupError(text, isElsewhere ? () => ANY_MEMBERS : readFile, preset);
   const unknownKeys = unknownSettingWarnings(settings);
-  if (refusal !== null) return { ...refusedResult(name, formatStartupError(refusal)), warnings: unknownKeys };
+  if (refusal !== null) {
+    const advice = lacksMembers && !isElsewhere ? [`${name}: if ${dynamic} exists on the server, put a copy next to the zoo.cfg.`] : [];
+    return { ...refusedResult(name, formatStartupError(refusal)), warnings: [...unknownKeys, ...advice] };
+  }
   const problems = findZooCfgWarnings(text, readFile, target).filter((each) => !lacksMembers || !each.startsWith(NO_CLIENT_PORT_WARNING));
   const warnings = [...unknownKeys, ...problems.map((problem) => `${name}: warning: ${problem}`)];
   const members = lacksMembers ? [`the members (${dynamic} isn't here, so put a copy next to the zoo.cfg)`] : [];
@@ -144,8 +151,8 @@ function checkService(service: ComposeService, name: string, earlier: readonly C
       ),
     ),
     ...refusals,
-    ...(/^[+-]?\d+$/.test(sid) ? [] : [`serverid ${sid} is not a number`]),
-    ...(isEnsemble && !ids.some((id) => Number(id) === Number(sid)) ? [`My id ${sid} not in the peer list`] : []),
+    ...(sid === null || /^[+-]?\d+$/.test(sid) ? [] : [`serverid ${sid} is not a number`]),
+    ...(sid !== null && isEnsemble && !ids.some((id) => Number(id) === Number(sid)) ? [`My id ${sid} not in the peer list`] : []),
   ];
   const result =
     refusal === undefined
@@ -174,7 +181,7 @@ function findConflicts(service: ComposeService, others: readonly ComposeService[
   const hostsOf = (each: ComposeService): string[] =>
     membersOf(each).flatMap(([, , host = '']) => (/^(?:0\.0\.0\.0|localhost)$/.test(host) ? [] : host));
   const peers = others.filter((other) => hostsOf(other).some((host) => hostsOf(service).includes(host)));
-  const namesake = peers.find((other) => sidOf(other) === sidOf(service));
+  const namesake = peers.find((other) => sidOf(other) !== null && sidOf(other) === sidOf(service));
   const stranger = peers.find((other) => idsOf(other).join() !== idsOf(service).join());
   return [
     ...(namesake === undefined ? [] : [`${namesake.name} also has the ID ${sidOf(service)}. Each server needs its own.`]),

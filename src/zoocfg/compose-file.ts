@@ -1,6 +1,6 @@
 /** Derives the zoo.cfg that each ZooKeeper service in a Compose file would generate, and accounts for each of its variables. */
 import { readYaml } from '../scenario/yaml-text.ts';
-import { findImage, type ImageStart } from './images.ts';
+import { findImage, guessRepository, type ImageStart } from './images.ts';
 
 export interface ComposeService {
   readonly name: string;
@@ -49,19 +49,23 @@ const KNOWN_KEYS = new Set(
     'profiles extra_hosts stop_grace_period stop_signal tty stdin_open init pull_policy',
   ].flatMap((line) => line.split(' ')),
 );
+/** Variables that take a setting from a file in the container. */
+const FROM_FILE = /^ZOO_\w+(?<!STORE)_FILE$/;
 const WITH_DEFAULT = /(?<!\$)\$\{(\w+):?-([^}]*)\}/g;
 const RESOLVE_ADVICE = 'Check the output of `docker compose config` instead';
 
 function parseService(name: string, service: Entries): ComposeService | null {
   const reference = textOf(service.get('image')).replace(WITH_DEFAULT, '$2');
   const [, repository = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(reference) ?? [];
-  const image = findImage(repository);
   const written = environmentOf(service.get('environment'));
   const unknown = (why: string): ComposeService => ({ name, release: null, start: { unknown: why }, ignored: [], published: [] });
+  const isHidden = /^(?:zookeeper|zoo|zk)[-_]?\d*$/.test(name) && (reference === '' || reference.includes('$'));
+  const hasServerVariables = [...written.keys()].some((key) => SERVER_ID_VARIABLES.includes(key) || (isHidden && key.startsWith('ZOO')));
+  const isServer = repository.endsWith('zookeeper') || hasServerVariables;
+  const guess = isServer && findImage(repository) === null ? guessRepository([...written.keys()]) : null;
+  const image = findImage(guess ?? repository);
   if (image === null) {
-    const isServer = repository.endsWith('zookeeper') || SERVER_ID_VARIABLES.some((each) => written.has(each));
-    const isHidden = /^(?:zookeeper|zoo|zk)[-_]?\d*$/.test(name) && (reference === '' || reference.includes('$'));
-    return isServer || isHidden
+    return isHidden
       ? unknown("it doesn't name the official, Bitnami, or Confluent image. Copy its zoo.cfg out of the container, and check that")
       : null;
   }
@@ -72,12 +76,14 @@ function parseService(name: string, service: Entries): ComposeService | null {
     read.add(key);
     return values.get(key) || undefined;
   };
-  const start = image.start({ names: [...values.keys()], get }, release);
+  const start = allowForChanges(image.start({ names: [...values.keys()], get }, release), service, guess);
   const used = [...values].filter(([key]) => read.has(key));
   const others = [...values.keys()].filter((key) => !read.has(key) && !HARMLESS.test(key));
-  const why = findUnknownPart(service, used, others);
+  const why = findUnknownPart(service, used);
   if (why !== null) return unknown(why);
-  const ignored = others.filter((key) => /^(?:ZOO|ZOOKEEPER|ALLOW)_/.test(key) && !OUTSIDE_CONFIG.test(key));
+  const ignored = others.filter(
+    (key) => /^(?:ZOO|ZOOKEEPER|ALLOW)_/.test(key) && !OUTSIDE_CONFIG.test(key) && !FROM_FILE.test(key) && guess === null,
+  );
   const unchecked = [
     ...start.unchecked,
     ...others.filter((key) => !ignored.includes(key)),
@@ -87,6 +93,22 @@ function parseService(name: string, service: Entries): ComposeService | null {
     ...[...service.keys()].flatMap((key) => (KNOWN_KEYS.has(key) || key.startsWith('x-') ? [] : `its "${key}"`)),
   ];
   return { name, release, start: { ...start, unchecked }, ignored, published: publishedPortsOf(service) };
+}
+
+/** The image's own checks count only if its script surely runs, and sees these variables. `guess` is the image that was assumed. */
+function allowForChanges(start: ImageStart, service: Entries, guess: string | null): ImageStart {
+  const fromFiles = [...environmentOf(service.get('environment')).keys()].filter((key) => FROM_FILE.test(key));
+  const mayDiffer = guess !== null || fromFiles.length > 0 || ['build', 'entrypoint', 'command'].some((key) => service.has(key));
+  const hasOwnId = /\/myid\b/.test(mountsOf(service)) || fromFiles.includes('ZOO_SERVER_ID_FILE');
+  const unchecked = [...start.unchecked];
+  if (guess !== null) unchecked.push(`whether its image starts like "${guess}"`);
+  if (hasOwnId) unchecked.push("the file with the server's ID");
+  if (mayDiffer) unchecked.push(...start.refusals.map((refusal) => `whether the usual startup script stops it (${refusal})`));
+  return { sid: hasOwnId ? null : start.sid, lines: start.lines, refusals: mayDiffer ? [] : start.refusals, unchecked };
+}
+
+function mountsOf(service: Entries): string {
+  return JSON.stringify([service.get('volumes') ?? '', service.get('configs') ?? '']);
 }
 
 function publishedPortsOf(service: Entries): string[] {
@@ -100,18 +122,13 @@ function publishedPortsOf(service: Entries): string[] {
   });
 }
 
-function findUnknownPart(service: Entries, used: readonly (readonly [string, string])[], others: readonly string[]): string | null {
+function findUnknownPart(service: Entries, used: readonly (readonly [string, string])[]): string | null {
   const settings = used.flatMap(([key, value]) => (key.includes('PASSWORD') ? [] : value.replaceAll('$$', '')));
   const variable = /\$\{?\w+\}?/.exec(settings.join(' '))?.[0];
   if (variable !== undefined) return `it depends on ${variable}. ${RESOLVE_ADVICE}`;
   if (service.has('env_file') || service.has('extends')) return `it takes settings from another file. ${RESOLVE_ADVICE}`;
-  const fromFile = others.find((key) => /^ZOO_\w+_FILE$/.test(key) && !key.includes('STORE_FILE'));
-  if (fromFile !== undefined) return `${fromFile} takes a setting from a file in the container`;
-  const own = ['build', 'entrypoint', 'command'].find((key) => service.has(key));
-  if (own !== undefined) return `its "${own}" may change how the image starts. Copy its zoo.cfg out of the container, and check that`;
-  const mounts = JSON.stringify([service.get('volumes') ?? '', service.get('configs') ?? '']);
-  if (/zoo\.cfg|zookeeper\.properties|(?:[:"]|zookeeper)\/conf\b/.test(mounts)) return 'it mounts its own zoo.cfg. Check that file instead';
-  return /\/myid\b/.test(mounts) ? 'it mounts its own myid file' : null;
+  const hasOwnConfig = /zoo\.cfg|zookeeper\.properties|(?:[:"]|zookeeper)\/conf\b/.test(mountsOf(service));
+  return hasOwnConfig ? 'it mounts its own zoo.cfg. Check that file instead' : null;
 }
 
 /** Compose takes the environment as a mapping or as a list of NAME=value. A name alone takes its value from the shell. */

@@ -8,8 +8,8 @@ interface Environment {
 }
 
 export interface ImageStart {
-  /** Content of the myid file. */
-  readonly sid: string;
+  /** Content of the myid file; null if the variables don't determine it. */
+  readonly sid: string | null;
   /** Lines of the generated zoo.cfg. */
   readonly lines: readonly string[];
   /** Reasons for which the script exits before it starts the server. */
@@ -33,6 +33,14 @@ const IMAGES: readonly Image[] = [
 /** Only the name decides, because Compose files often carry variables that were meant for another image. */
 export function findImage(repository: string): Image | null {
   return IMAGES.find((image) => image.repository.test(repository)) ?? null;
+}
+
+/** For a mirror, a fork, or a local build: the known image that its variables seem to be meant for. */
+export function guessRepository(variables: readonly string[]): string {
+  const hasAny = (...names: string[]): boolean => names.some((name) => variables.includes(name));
+  if (hasAny('ZOO_MY_ID')) return 'zookeeper';
+  if (hasAny('ZOO_SERVER_ID', 'ALLOW_ANONYMOUS_LOGIN')) return 'bitnami/zookeeper';
+  return hasAny('ZOOKEEPER_SERVER_ID', 'ZOOKEEPER_CLIENT_PORT') ? 'confluentinc/cp-zookeeper' : 'zookeeper';
 }
 
 /** A key of zoo.cfg, the variable that sets it, and its default. */

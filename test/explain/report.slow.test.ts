@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { markdownInlineCode, escapeMarkdown } from '../../src/explain/report/markdown.ts';
 import { formatJUnitXml } from '../../src/explain/report/junit.ts';
-import { escapeXml } from '../../src/explain/report/xml.ts';
+import { escapeXml } from '../../src/base/xml.ts';
 import { startReportCollector, type RunReportData } from '../../src/explain/report/collect.ts';
 import { formatShiVizLog } from '../../src/explain/report/shiviz.ts';
 import { spaceTimeSvg } from '../../src/explain/report/space-time.ts';
@@ -112,7 +112,7 @@ test("a scenario's name and seed can't inject Markdown into the report", () => {
 });
 
 test("the JUnit report escapes client data and replaces characters that XML can't hold", () => {
-  expect(escapeXml('<a b="c">&\u0000\uD800')).toBe(String.raw`&#60;a b=&#34;c&#34;&#62;&#38;\x00` + '\uFFFD');
+  expect(escapeXml('<a b="c">&\u0000\uD800')).toBe(String.raw`&lt;a b=&quot;c&quot;&gt;&amp;\x00` + '\uFFFD');
   const xml = formatJUnitXml([
     { name: 'a "<b>"', property: 'I-LOSS', message: '1 & 2', seconds: 1.5, repro: 'name: x\n]]>' },
     { name: 'canary', property: 'I-LEAD', message: null, seconds: 0.25, repro: '' },
@@ -122,8 +122,8 @@ test("the JUnit report escapes client data and replaces characters that XML can'
       '<?xml version="1.0" encoding="UTF-8"?>',
       '<testsuites name="zablab" tests="2" failures="1" time="1.750">',
       '  <testsuite name="zablab" tests="2" failures="1" errors="0" skipped="0" time="1.750">',
-      '    <testcase classname="I-LOSS" name="a &#34;&#60;b&#62;&#34;" time="1.500">',
-      '      <failure type="I-LOSS" message="1 &#38; 2">name: x\n]]&#62;</failure>',
+      '    <testcase classname="I-LOSS" name="a &quot;&lt;b&gt;&quot;" time="1.500">',
+      '      <failure type="I-LOSS" message="1 &amp; 2">name: x\n]]&gt;</failure>',
       '    </testcase>',
       '    <testcase classname="I-LEAD" name="canary" time="0.250"/>',
       '  </testsuite>',

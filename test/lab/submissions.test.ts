@@ -57,7 +57,7 @@ const GRADED: Readonly<Record<string, Kind>> = {
 
 const REPORTED: Readonly<Record<string, Kind>> = {
   misnamed: (at, name) => put(at, { [`${name}_voting.ts`]: name }),
-  document: (at, name) => put(at, { [`${name}.pdf`]: name }),
+  document: (at, name) => put(at, { [`${name}_vote.pdf`]: name }),
   tarball: (at, name) => put(at, { [`${name}.tar.gz`]: name }),
   hidden: (at, name) => put(at, { [`.${name}`]: name }),
   empty: (at, name) => mkdirSync(join(at, name)),
@@ -144,9 +144,20 @@ test("Moodle's download is graded as it is, with one row per participant and com
   const firstCells = (file: string) => readFileSync(join(at, file), 'utf8').match(/^[^,\n]+/gm);
   expect([code, firstCells('g.csv'), firstCells('m.csv')]).toEqual([
     1,
-    ['\ufeffstudent', "Zoë O'B", 'Ben'],
+    ['student', "Zoë O'B", 'Ben'],
     ['Identifier', 'Participant 12', 'Participant 13'],
   ]);
   const [, quoted] = /zablab run (.*)/.exec(out) ?? [];
   expect(execFileSync('sh', ['-c', `cat ${quoted}`], { encoding: 'utf8' })).toContain('voteBeats');
+});
+
+test.for(['README.md', 'roster.csv', 'syllabus.pdf', 'grade.sh', 'Makefile'])('%s beside the students is skipped by name', (name) => {
+  const folder = put(newFolder(), { 'ann/vote.ts': '', [name]: '' });
+  expect(collect(folder)).toMatchObject({ submitted: [{ student: 'ann' }], missing: [], skipped: [{ file: join(folder, name) }] });
+});
+
+test('--excel starts the CSV with a byte order mark', async () => {
+  const at = put(newFolder(), { 'ann/vote.ts': '' });
+  await zablab(['lab', 'grade', at, '--runs', '1', '--jobs', '1', '--csv', join(at, 'g.csv'), '--excel']);
+  expect(readFileSync(join(at, 'g.csv'), 'utf8')).toMatch(/^\ufeffstudent,/);
 });

@@ -33,7 +33,7 @@ test.for<[string, Variables, RegExp]>([
   [OFFICIAL, { ZOO_SERVER_ID: '5' }, /^starts\n.*ZOO_SERVER_ID has no effect/],
   [OFFICIAL, { ZOO_MY_ID: 'one' }, /^refused: serverid one/],
   [OFFICIAL, { JVMFLAGS: '-Xmx1x' }, /^no errors found, but .*JVMFLAGS$/],
-  ['example/zookeeper', {}, /^Zablab can't check/],
+  ['example/zookeeper', {}, /^no errors found, but .* starts like/],
 ])('%s with %j', ([image, variables, verdict]) => {
   expect(said(check('compose.yml', composeOf(image, { ...WORKING[image], ...variables })))).toMatch(verdict);
 });
@@ -90,12 +90,9 @@ test('an application that names its ZooKeeper servers is skipped', () => {
   expect(said(check('compose.yml', composeOf(OFFICIAL, {}, more)))).toMatch(/^starts\nskipped shop,/);
 });
 
-test.for(['command: sh start.sh', 'env_file: a.env', 'volumes: ["./id:/data/myid"]', 'volumes: [{ source: ./c, target: /conf }]'])(
-  'a service with %s gets no verdict',
-  (line) => {
-    expect(check('compose.yml', composeOf(OFFICIAL, {}, `    ${line}\n`))).toMatchObject([{ outcome: 'unchecked' }]);
-  },
-);
+test.for(['env_file: a.env', 'volumes: [{ source: ./c, target: /conf }]'])('a service with %s gets no verdict', (line) => {
+  expect(check('compose.yml', composeOf(OFFICIAL, {}, `    ${line}\n`))).toMatchObject([{ outcome: 'unchecked' }]);
+});
 
 test('without its dynamic file, the rest of a zoo.cfg is checked', () => {
   const text = 'dataDir=/d\ninitLimit=5\nsyncLimit=2\nstandaloneEnabled=false\ndynamicConfigFile=/etc/zk/members\n';
@@ -110,4 +107,17 @@ test.for([
   ['values.yaml', 'zookeeper:\n  image: zookeeper:3.9\n'],
 ])('Helm values in %s get no verdict', ([name = '', text = '']) => {
   expect(check(name, text)).toMatchObject([{ outcome: 'unchecked', verdict: expect.stringMatching(/Helm values.*kubectl exec/) }]);
+});
+
+test.for([
+  [OFFICIAL, 'command: sh start.sh', 'its "command"'],
+  [OFFICIAL, 'build: .', 'its "build"'],
+  ['""', 'build: .', 'starts like "zookeeper"'],
+  [BITNAMI, 'entrypoint: /own.sh', 'ALLOW_ANONYMOUS_LOGIN'],
+  [OFFICIAL, 'volumes: ["./id:/data/myid"]', "the server's ID"],
+  ['registry.example.com:5000/mirror/zookeeper:3.9', '', 'starts like "zookeeper"'],
+] as const)('the variables of the image %s with "%s" are still checked', ([image, line, doubt]) => {
+  const withTick = (tick: string) => check('compose.yml', composeOf(image, { ZOO_MY_ID: '1', ZOO_TICK_TIME: tick }, `    ${line}\n`));
+  expect(withTick('2000')).toMatchObject([{ outcome: 'partial', verdict: expect.stringContaining(doubt) }]);
+  expect(withTick('soon')).toMatchObject([{ outcome: 'refused' }]);
 });

@@ -1,5 +1,6 @@
 /** Embedding in other pages: `?embed=ensemble,timeline` shows only these panes. */
 import { PANE_NAMES, type PaneName } from './panes.ts';
+import { escapeXml } from '../../src/base/xml.ts';
 
 /** Released names of views that are now panes, or parts of panes. `branches` and `compare` open outside the panes. */
 const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
@@ -54,6 +55,5 @@ export function embedAddress(address: string, panels: readonly string[]): string
 }
 
 export function iframeSnippet(address: string, title: string, height = 520): string {
-  const quoted = address.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
-  return `<iframe src="${quoted}" title="${title}" width="100%" height="${height}" loading="lazy"></iframe>`;
+  return `<iframe src="${escapeXml(address)}" title="${escapeXml(title)}" width="100%" height="${height}" loading="lazy"></iframe>`;
 }

@@ -52,6 +52,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--with', 'otherwise it runs with your permissions'))
     .addOption(outOption('<dir>', 'grades and failed runs to this directory, and resume from it if it exists'))
     .addOption(sharedOption('--csv'))
+    .option('--excel', 'start the CSV with a byte order mark, so that Excel reads accented names')
     .addOption(sharedOption('--junit'))
     .option('--gradescope <file>', 'write results.json for a Gradescope autograder')
     .option('--moodle <file>', 'write a grading worksheet for a Moodle assignment')

@@ -24,6 +24,7 @@ import { readReproductionScript } from '../io/scenario-input.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { explainViolationSteps, type ViolationSteps } from './steps.ts';
 import { openTraceFile } from '../run/trace-file.ts';
+import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
 
 export interface ReportFlags extends OutputFlags {
   readonly out: string;
@@ -53,6 +54,7 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
   const runs = parseOnsetRuns(flags.onset);
   const opened = await readRunInput(named, {}, terminal);
   ensureWritableDirectory('--out', flags.out);
+  assertNotInput('--out', join(flags.out, 'trace.ndjson'), [named]);
   const progress = makeProgressLine(terminal);
   let worked: ReportContents;
   try {
@@ -61,7 +63,7 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
     progress.clear();
   }
   const { report, isComplete } = worked;
-  const names = writeFiles(worked, flags.out);
+  const names = writeFiles(worked, flags.out, named, terminal);
   const { violation, explanation } = report;
   const summary = violation === null ? 'No invariant is violated.' : `${violation.property}: ${explanation}`;
   const files = names.map((name) => join(flags.out, name));
@@ -148,7 +150,12 @@ async function runInterruptibly(steps: Generator<void>, terminal: Terminal, prog
 }
 
 /** Writes the report and returns the names of its files. */
-function writeFiles({ text, report, steps, client, onset, isComplete, seconds }: ReportContents, out: string): string[] {
+function writeFiles(
+  { text, report, steps, client, onset, isComplete, seconds }: ReportContents,
+  out: string,
+  input: string,
+  terminal: Terminal,
+): string[] {
   const { violation, explanation, run } = report;
   const result = {
     name: run.scenario.document.name,
@@ -180,7 +187,10 @@ function writeFiles({ text, report, steps, client, onset, isComplete, seconds }:
     'result.json': `${JSON.stringify(json, null, 2)}\n`,
   };
   const all = { ...files, ...maintainersFiles(report, text, steps) };
-  for (const [name, content] of Object.entries(all)) writeOutputFile('--out', join(out, name), content);
+  for (const [name, content] of Object.entries(all)) {
+    if (content !== text) keepOriginal(join(out, name), input, terminal);
+    writeOutputFile('--out', join(out, name), content);
+  }
   return [...Object.keys(all), 'trace.ndjson'];
 }
 

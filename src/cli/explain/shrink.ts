@@ -17,6 +17,7 @@ import { violationSentence, formatRunSettings } from '../run/run-report.ts';
 import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { keepOriginal } from '../io/overwrite.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;
@@ -43,7 +44,10 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   const isComplete = await runShrinkPasses(open, terminal);
   const shrunk = currentShrinkResult(open);
   const worked: ShrinkOutcome = { open, shrunk, isComplete, wallMs: performance.now() - start };
-  if (flags.out !== undefined) writeOutputFile('--out', flags.out, shrunk.text);
+  if (flags.out !== undefined) {
+    keepOriginal(flags.out, named, terminal);
+    writeOutputFile('--out', flags.out, shrunk.text);
+  }
   const json = buildShrinkJson(worked);
   const result = formatShrinkResult(worked, json, flags.out ?? null);
   if (flags.json === true || flags.out !== undefined) printResult(terminal, flags, result);

@@ -4,9 +4,10 @@ import { maxPoints } from '../../lab/grade.ts';
 import { acceptedFileNames, type Lab } from '../../lab/lab.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { GradeJson, GradingReportJson } from './json.ts';
-import { describeFoundFiles, formatCsvRow } from './report.ts';
+import { describeFoundFiles, formatGradeRows } from './report.ts';
 import { parseMoodleName } from './student-names.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
+import { escapeXml } from '../../base/xml.ts';
 
 /** Tells a student which file is missing. `labs` are the labs that the assignment accepts. */
 export function missingFileText(found: readonly string[], labs: readonly Lab[]): string {
@@ -52,9 +53,6 @@ export function githubNotices({ submissions, notJudged: notGraded, complete }: G
   ].join('');
 }
 
-/** Moodle stores feedback comments as HTML. */
-const escapeHtml = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-
 /** Returns a Moodle grading worksheet for one lab. Moodle compares `now`, the time of the grades, with its own last modification. */
 export function formatMoodleWorksheet(
   { submissions, notJudged: notGraded, missing }: GradingReportJson,
@@ -63,7 +61,8 @@ export function formatMoodleWorksheet(
 ): string {
   const rowOf = (student: string, grade: string, comment: string): string[] => {
     const { name = student, number: id } = parseMoodleName(student) ?? {};
-    return [id === undefined ? student : `Participant ${id}`, name, grade, now.toISOString(), escapeHtml(comment)];
+    // Moodle shows the comment as HTML.
+    return [id === undefined ? student : `Participant ${id}`, name, grade, now.toISOString(), escapeXml(comment)];
   };
   const rows = [
     ...submissions.map(({ student, points, marks }) => {
@@ -77,5 +76,5 @@ export function formatMoodleWorksheet(
     ...notGraded.map(({ student, why }) => rowOf(student, '', `Not graded: ${why}`)),
     ...missing.map(({ student, found }) => rowOf(student, '', missingFileText(found, labs))),
   ];
-  return [['Identifier', 'Full name', 'Grade', 'Last modified (grade)', 'Feedback comments'], ...rows].map(formatCsvRow).join('');
+  return formatGradeRows([['Identifier', 'Full name', 'Grade', 'Last modified (grade)', 'Feedback comments'], ...rows]);
 }

@@ -53,6 +53,7 @@ export interface LabGradeFlags extends OutputFlags {
   readonly out?: string;
   readonly junit?: string;
   readonly csv?: string;
+  readonly excel?: boolean;
   readonly bugs?: string;
   readonly words?: string;
   readonly gradescope?: string;
@@ -148,6 +149,8 @@ function assertStepsExist(labs: readonly Lab[], steps: readonly number[]): void 
 }
 
 export async function labGradeCommand(folder: string, flags: LabGradeFlags, terminal: Terminal): Promise<ExitCode> {
+  if (flags.excel === true && flags.csv === undefined)
+    throw new InputError(wholeFileLocation('--excel'), 'this option only applies to a CSV file. Add --csv grades.csv');
   const settings = parseGradeSettings(flags, terminal);
   const { labs, submitted, missing, skipped } = selectSubmissions(folder, flags);
   assertStepsExist(labs, settings.steps ?? []);
@@ -168,7 +171,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     complete: isComplete,
   };
   if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatGradesJunit(json));
-  if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatGradesCsv(json));
+  if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatGradesCsv(json, flags.excel === true));
   if (flags.gradescope !== undefined) writeOutputFile('--gradescope', flags.gradescope, formatGradescopeResults(json, labs));
   if (flags.moodle !== undefined) writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));

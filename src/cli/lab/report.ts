@@ -8,6 +8,7 @@ import type { GradeJson, GradingReportJson } from './json.ts';
 import { displayName } from './student-names.ts';
 import { shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { formatCsvRows } from '../../base/csv.ts';
 
 const INDENT = ' '.repeat(11);
 
@@ -98,7 +99,7 @@ function groupSimilarSubmissions(alike: GradingReportJson['alike']): SimilarityG
   return groups.map((group) => ({ ...group, students: group.students.sort(compareText) }));
 }
 
-export function formatGradesCsv({ submissions, notJudged: notGraded, missing }: GradingReportJson): string {
+export function formatGradesCsv({ submissions, notJudged: notGraded, missing }: GradingReportJson, isForExcel: boolean): string {
   const absent = [
     ...notGraded.map(({ student, lab, why }) => [student, lab, '', '', `not graded: ${why}`, '']),
     ...missing.map(({ student, found }) => [student, '', '', '', describeFoundFiles(found), '']),
@@ -113,18 +114,15 @@ export function formatGradesCsv({ submissions, notJudged: notGraded, missing }: 
   ]);
   const students = [...rows, ...absent].map(([student = '']) => student);
   const named = [...rows, ...absent].map(([student = '', ...rest]) => [displayName(student, students), ...rest]);
-  // Without the byte order mark, Excel reads the file in the system's legacy encoding.
-  return `\ufeff${[['student', 'lab', 'points', 'of', 'first mistake', 'run in the page'], ...named].map(formatCsvRow).join('')}`;
+  const table = formatGradeRows([['student', 'lab', 'points', 'of', 'first mistake', 'run in the page'], ...named]);
+  // Excel needs the byte order mark to recognize UTF-8, but other programs take it for a part of the first column's name.
+  return isForExcel ? `\ufeff${table}` : table;
 }
 
-export function formatCsvRow(cells: readonly string[]): string {
-  return `${cells.map(formatCsvCell).join(',')}\r\n`;
-}
-
-/** Formats a CSV cell. A leading `=`, `+`, `-` or `@` is quoted, because a spreadsheet would evaluate the text as a formula. */
-function formatCsvCell(text: string): string {
-  const plain = escapeControlChars(/^[=+\-@]/.test(text) ? `'${text}` : text);
-  return /[",]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
+/** Each row stays on one line, whatever a student's code printed. */
+export function formatGradeRows(rows: readonly (readonly string[])[]): string {
+  const visible = rows.map((row) => row.map((cell) => escapeControlChars(cell)));
+  return formatCsvRows(visible, '\r\n');
 }
 
 export function formatGradesJunit({ submissions, notJudged: notGraded, missing }: GradingReportJson): string {

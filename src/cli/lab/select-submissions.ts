@@ -1,6 +1,6 @@
 /** Decides which submissions `zablab lab grade` grades, so that each one counts once and only for the assignment's lab. */
 import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { MANIFEST } from '../../lab/directory/define.ts';
 import type { LoadedLab } from '../../lab/directory/load.ts';
 import { acceptedFileNames, isProgramLab } from '../../lab/lab.ts';
@@ -10,7 +10,8 @@ import { wholeFileLocation } from '../io/scenario-input.ts';
 import type { LabGradeFlags } from './grade.ts';
 import { builtInLabs, LAB_COPY, requireLab } from './lab-directory.ts';
 import { describeFoundFiles } from './report.ts';
-import { collectSubmissions, type CollectedSubmissions } from './submissions.ts';
+import { collectSubmissions, type CollectedSubmissions, type StudentFile } from './submissions.ts';
+import { assertInputsSurvive } from '../io/overwrite.ts';
 
 export interface SubmissionSelection extends CollectedSubmissions {
   /** Labs that the assignment accepts. */
@@ -36,14 +37,20 @@ export function selectSubmissions(path: string, flags: LabGradeFlags): Submissio
   // Gradescope and GitHub grade one student at a time, so any subfolder is that student's.
   const isOneStudent = flags.gradescope !== undefined || flags.github === true;
   const ownLabs = labs.flatMap(({ name }) => (findLab(name) === null ? [name] : []));
-  const except = [...ownLabs, ...[...EXPORT_FLAGS, 'out' as const, 'bugs' as const].flatMap((flag) => flags[flag] ?? [])];
+  const directories = [...ownLabs, ...[flags.out, flags.bugs].filter((each) => each !== undefined)];
+  const exports = EXPORT_FLAGS.flatMap((flag) => flags[flag] ?? []);
+  // An earlier export may lie among the submissions, but it mustn't be one of them.
+  if (exports.some(existsSync))
+    assertInputsSurvive(flags, collectSubmissions(path, { labs, except: directories, isOneStudent }).submitted.flatMap(listSourcePaths));
+  const except = [...directories, ...exports];
   const { submitted, missing, skipped } = collectSubmissions(path, { labs, except, isOneStudent });
   if (submitted.length === 0) {
     if (isOneStudent) return { labs, submitted, missing, skipped };
-    const found =
-      missing.length === 0
-        ? ''
-        : ` (${describeFoundFiles(missing.flatMap((each) => (each.found.length === 0 ? [each.student] : each.found)))})`;
+    const names = [
+      ...missing.flatMap((each) => (each.found.length === 0 ? [each.student] : each.found)),
+      ...skipped.map(({ file }) => basename(file)),
+    ];
+    const found = names.length === 0 ? '' : ` (${describeFoundFiles(names)})`;
     throw new InputError(wholeFileLocation(path), `no submissions found${found}. ${advice}`);
   }
   const present = labs.filter((lab) => submitted.some((each) => each.lab === lab));
@@ -60,4 +67,11 @@ export function selectSubmissions(path: string, flags: LabGradeFlags): Submissio
       'this option is only for the "log" lab (--lab log).',
     );
   return { labs: present, submitted, missing, skipped };
+}
+
+/** Lists a submission's files, and the directories and archives that hold them. */
+function listSourcePaths({ file, helpers = {} }: StudentFile): string[] {
+  const paths = Object.keys(helpers).map((name) => join(dirname(file), name));
+  for (let path = file; path !== dirname(path); path = dirname(path)) paths.push(path);
+  return paths;
 }

@@ -34,6 +34,8 @@ const SYSTEM_ENTRY =
 /** Entries that `lab start` and `npm test` create. */
 const HANDED_OUT = /^(README\.md|protocol\.md|package(-lock)?\.json|tsconfig\.json|sandbox\.d\.ts|public-.*\.yaml|zablab-.*\.tgz)$/;
 const HANDED_OUT_DIRECTORY = /^(hints|lab|runs)$/;
+/** Canvas puts the student's name and two IDs before the name of a file. */
+const CANVAS_NAME = /^\D+_\d{3,}_\d{3,}_/;
 const DEPTH_MAX = 12;
 const ENTRIES_MAX = 20_000;
 
@@ -70,8 +72,8 @@ export function collectSubmissions(path: string, options: CollectOptions): Colle
     return options.isOneStudent ? chosen : withUnusedEntries(chosen, owners, own);
   }
   const beside = owners.filter(({ entry }) => entry.list === null).map(({ entry }) => entry);
-  const hidden = owners.filter((owner) => owner.entry.name.startsWith('.') && !isSubmitted(owner));
-  const parts = groupByStudent(owners.filter((owner) => !hidden.includes(owner))).map(({ student, files }) =>
+  const unowned = owners.filter((owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)));
+  const parts = groupByStudent(owners.filter((owner) => !unowned.includes(owner))).map(({ student, files }) =>
     chooseFiles(student, files, options.labs),
   );
   if (direct.length > 0) parts.unshift(chooseFiles(uniqueName(own, owners), direct, options.labs, beside));
@@ -80,7 +82,7 @@ export function collectSubmissions(path: string, options: CollectOptions): Colle
     missing: parts.flatMap(({ missing }) => missing),
     skipped: [
       ...parts.flatMap(({ skipped }) => skipped),
-      ...hidden.map(({ entry }) => ({ student: own, file: entry.path, why: "it's hidden" })),
+      ...unowned.map(({ entry }) => ({ student: own, file: entry.path, why: isHidden(entry) ? "it's hidden" : "it isn't a lab's file" })),
     ],
   };
 }
@@ -93,6 +95,17 @@ interface Owner {
 }
 
 const isHandedOut = ({ name, list }: TreeEntry): boolean => (list === null ? HANDED_OUT : HANDED_OUT_DIRECTORY).test(name);
+
+const isHidden = ({ name }: TreeEntry): boolean => name.startsWith('.');
+
+/** A loose file such as a README or a roster is nobody's, unless it resembles a lab's file or a course system named it after a student. */
+function mayBeStudent({ entry, files }: Owner, labs: readonly Lab[]): boolean {
+  if (entry.list !== null || parseMoodleName(entry.name) !== null || CANVAS_NAME.test(entry.name)) return true;
+  if (isHandedOut(entry)) return false;
+  const name = entry.name.toLowerCase();
+  const endsWithLab = labs.some(({ id }) => name.includes(`_${id}.`) || name.includes(`-${id}.`));
+  return endsWithLab || name.endsWith('.tgz') || files.some((file) => mayBeWork(file, labs));
+}
 
 function isRelevant({ name, path }: TreeEntry, { except }: CollectOptions): boolean {
   return !SYSTEM_ENTRY.test(name) && !except.some((each) => resolve(each) === resolve(path));

@@ -1,4 +1,6 @@
 /** `zablab inspect`: checks real servers' data directories and predicts their next start. */
+import { existsSync } from 'node:fs';
+import { basename } from 'node:path';
 import { pluralize } from '../../base/english.ts';
 import { zxidHex } from '../../base/zxid.ts';
 import { compareDirectories, type ZxidRangeWithHolders } from '../../datadir/compare.ts';
@@ -25,6 +27,8 @@ import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
 import { makeProgressLine, formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import { isDataFile } from '../../datadir/server-directories.ts';
+import { overwriteError } from '../io/overwrite.ts';
 
 export interface InspectFlags extends OutputFlags {
   readonly preset?: string;
@@ -41,6 +45,7 @@ export function inspectCommand(paths: readonly string[], flags: InspectFlags, te
       'this option only applies to a saved scenario. Add --out, for example: --out incident.yaml --without-data',
     );
   if (flags.save !== undefined) assertWritableFile('--out', flags.save);
+  if (flags.save !== undefined && existsSync(flags.save) && isServerFile(basename(flags.save))) throw overwriteError('--out', flags.save);
   const preset = flags.preset === undefined ? undefined : parseChoice(flags.preset, RELEASE_PRESETS, '--preset', 'preset');
   const servers = readDataDirectories(paths, flags, terminal);
   const next = predictStart(servers, preset);
@@ -191,4 +196,8 @@ function spanJson({ count, first, last }: ZxidRange): { count: number; first: st
 
 function hexOrNone(zxid: number | null): string | null {
   return zxid === null ? null : zxidHex(zxid);
+}
+
+function isServerFile(name: string): boolean {
+  return name === 'myid' || isDataFile(name);
 }

@@ -1,4 +1,6 @@
 /** `zablab serve --check`: reports whether a real server would start with these configuration files. Starts no server. */
+import { existsSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import { checkConfigFile, type ConfigCheck } from '../../zoocfg/check.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -28,8 +30,9 @@ export function checkConfigFiles({ check: files = [], preset: named, quiet }: Co
 }
 
 function checkFile(name: string, preset: string | null): ConfigCheck[] {
+  const hasDirectory = (path: string): boolean => existsSync(resolve(dirname(name), path));
   try {
-    return checkConfigFile({ name, text: decodeLatin1(readFileWithLimit(name)), readFile: relativeFileReader(name) }, preset);
+    return checkConfigFile({ name, text: decodeLatin1(readFileWithLimit(name)), readFile: relativeFileReader(name), hasDirectory }, preset);
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;
     const verdict = `refused: it cannot be read (${'code' in error ? String(error.code) : error.message})`;

@@ -1,5 +1,6 @@
 /** Writes plots as one SVG file that needs no fonts, scripts, or other files. It follows the viewer's light or dark scheme. */
 import { FONT_PX, textWidth, type Plot, type Point, type Shape } from './shapes.ts';
+import { escapeXml } from '../../base/xml.ts';
 
 export interface SvgPanel {
   readonly title: string;
@@ -114,11 +115,4 @@ function wrap(text: string, width: number): string[] {
     else lines.push(word);
   }
   return lines;
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;' };
-
-/** Escapes text for XML, and replaces the characters that XML forbids. */
-function escapeXml(text: string): string {
-  return text.replaceAll(/[&<>\p{Cc}\p{Cs}\ufffe\uffff]/gu, (found) => ENTITIES[found] ?? (/\s/.test(found) ? ' ' : '\ufffd'));
 }

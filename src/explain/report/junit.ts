@@ -1,5 +1,5 @@
 /** Formats results as JUnit XML for continuous integration servers. */
-import { escapeXml } from './xml.ts';
+import { escapeXml } from '../../base/xml.ts';
 
 export interface JUnitTestCase {
   readonly name: string;

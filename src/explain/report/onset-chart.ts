@@ -8,7 +8,7 @@ import { needsSubject, isNarrated, describeNote } from '../../text/narration/nar
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { steepestRise, type OnsetAnalysisProgress, type OnsetPoint, type FailureRateRise } from '../onset.ts';
 import type { RunReportData } from './collect.ts';
-import { escapeXml, svgText } from './xml.ts';
+import { escapeXml, svgText } from '../../base/xml.ts';
 
 const WIDTH = 860;
 const LEFT = 76;

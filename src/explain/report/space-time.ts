@@ -10,7 +10,7 @@ import { shortTimeText } from '../../text/time.ts';
 import { REPORT_TEXT as WORDS } from '../../text/report.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { ReportMessage, RunReportData } from './collect.ts';
-import { escapeXml, svgText } from './xml.ts';
+import { escapeXml, svgText } from '../../base/xml.ts';
 
 const MESSAGES_MAX = 260;
 const COLUMN_WIDTH = 118;

@@ -1,5 +1,6 @@
 /** A renderer that writes a self-contained SVG file. */
 import type { ColorResolver, LineStyle, DiagramRenderer, ShapeStyle, TextStyle } from './renderer.ts';
+import { escapeXml } from '../../../src/base/xml.ts';
 
 export interface SvgRenderer extends DiagramRenderer {
   /** Returns the text of the file: everything drawn so far, with the nodes' names on the left. */
@@ -67,8 +68,4 @@ function roundCoordinate(n: number): number {
 
 function opacityAttribute(opacity: number): string {
   return opacity === 1 ? '' : ` opacity="${opacity}"`;
-}
-
-function escapeXml(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

@@ -5,7 +5,7 @@ import type { LatencyData, PlottedRequest } from '../../../src/experiment/plot/l
 import { layOutLatencies, type RequestMark } from '../../../src/experiment/plot/latency-plot.ts';
 import type { Plot } from '../../../src/experiment/plot/shapes.ts';
 import { formatSvg } from '../../../src/experiment/plot/svg.ts';
-import { formatCsvRows } from '../../../src/experiment/csv.ts';
+import { formatCsvRows } from '../../../src/base/csv.ts';
 import { operationText } from '../../../src/text/narration/operations.ts';
 import { computeRates, reportRequests, statusOf, type RequestReport } from '../../../src/view/live/request-totals.ts';
 import type { RequestRecord } from '../../../src/view/live/requests.ts';

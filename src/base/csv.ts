@@ -1,7 +1,7 @@
 /** Writes rows of text as CSV that's safe to open in a spreadsheet. */
 
-export function formatCsvRows(rows: readonly (readonly string[])[]): string {
-  return rows.map((row) => `${row.map((cell) => quote(defuseFormula(cell))).join(',')}\n`).join('');
+export function formatCsvRows(rows: readonly (readonly string[])[], lineEnd = '\n'): string {
+  return rows.map((row) => `${row.map((cell) => quote(defuseFormula(cell))).join(',')}${lineEnd}`).join('');
 }
 
 /** Spreadsheets evaluate a cell that starts like a formula, unless it follows an apostrophe. */
