@@ -4,7 +4,7 @@ import { describeLeftRole } from '../../src/text/narration/zab.ts';
 import { timeSpanText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
-import type { Absence } from '../../src/view/live/health.ts';
+import type { Absence } from '../../src/ensemble/health.ts';
 import type { Condition } from '../../src/view/live/status.ts';
 import type { Step, StepFacts, VoteSwitch } from '../../src/view/live/steps.ts';
 import type { LiveViewModel } from '../../src/view/live/view-model.ts';

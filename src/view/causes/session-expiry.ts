@@ -18,7 +18,7 @@ import { SESSION_EXPIRY_TEXT as WORDS } from '../../text/session-expiry.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { lastHeard, type SessionContact } from '../record/session-contacts.ts';
 import { negotiatedTimeoutMs } from '../stage/real-client.ts';
-import { findWorkingQuorum } from '../live/health.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { causalStep, faultSteps, lastNoteAt, type CausalStep, type CauseEvidence, type EvidenceEntry } from './evidence.ts';
 import { endpointOfApp } from '../../ensemble/applications.ts';

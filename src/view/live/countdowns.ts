@@ -11,7 +11,7 @@ import { timesOutAt } from '../../zookeeper/client/client-cnxn.ts';
 import type { LeaderState, LearnerHandlerState } from '../../zookeeper/zab/leader-state.ts';
 import { isWithinLimit } from '../../zookeeper/zab/sync-limit-check.ts';
 import { LEARNER_HANDLER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
-import { isQuorum, isRunning, type WorkingQuorum } from './health.ts';
+import { isQuorum, isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
 import type { RequestRecord } from './requests.ts';
 
 /**

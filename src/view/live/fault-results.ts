@@ -14,7 +14,7 @@ import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { runningCountdowns, sessionDeadline } from './countdowns.ts';
-import { absentServers, findWorkingQuorum, isQuorumPossible, isRunning } from './health.ts';
+import { absentServers, findWorkingQuorum, isQuorumPossible, isRunning } from '../../ensemble/health.ts';
 import { outageParts, type OutagePart } from './outage-parts.ts';
 import { longestWaitSince } from './request-totals.ts';
 import { medianLatency, stallsSince, STUCK_US, tallyAt, type OutcomeCounts, type RequestRecord, type Stall } from './requests.ts';

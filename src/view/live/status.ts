@@ -5,7 +5,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { Countdown } from './countdowns.ts';
-import { absentServers, isQuorum, isQuorumPossible, isRunning, type Absence, type WorkingQuorum } from './health.ts';
+import { absentServers, isQuorum, isQuorumPossible, isRunning, type Absence, type WorkingQuorum } from '../../ensemble/health.ts';
 
 export type Condition =
   /** `names` are those whose countdowns of this kind end together. */

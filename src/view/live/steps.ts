@@ -15,7 +15,7 @@ import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason, VoteOperands } from '../../zookeeper/zab/note.ts';
 import { isParticipant } from '../../zookeeper/zab/quorum-config.ts';
-import { findWorkingQuorum, isQuorum, isRunning } from './health.ts';
+import { findWorkingQuorum, isQuorum, isRunning } from '../../ensemble/health.ts';
 import { outcomeOf, type RequestEnd } from './requests.ts';
 
 export interface VoteSwitch {

@@ -8,7 +8,7 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { runningCountdowns, type Countdown } from './countdowns.ts';
 import type { FaultAction, FaultResult } from './fault-results.ts';
-import { findWorkingQuorum } from './health.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { medianLatency, stallsSince, STUCK_US, tallyAt, waitingRequests, type OutcomeCounts, type RequestRecord } from './requests.ts';
 import { findCondition, type Condition } from './status.ts';
 import { describeVoteSwitch, type Step, type VoteSwitch } from './steps.ts';

@@ -1,11 +1,11 @@
 /** Determines whether the ensemble can commit writes right now. This is the simulator's view, which the servers themselves may not have yet. */
-import { peek } from '../../base/parts.ts';
-import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
-import { currentServers, processStatus, serverContextOf } from '../../ensemble/views.ts';
-import { canRoundTrip } from '../../kernel/link-path.ts';
-import { nodeOf } from '../../kernel/node-index.ts';
-import type { World } from '../../kernel/world.ts';
-import { containsAllQuorums } from '../../zookeeper/zab/quorum-config.ts';
+import { peek } from '../base/parts.ts';
+import type { Ensemble, ServerHandle } from './ensemble.ts';
+import { currentServers, processStatus, serverContextOf } from './views.ts';
+import { canRoundTrip } from '../kernel/link-path.ts';
+import { nodeOf } from '../kernel/node-index.ts';
+import type { World } from '../kernel/world.ts';
+import { containsAllQuorums } from '../zookeeper/zab/quorum-config.ts';
 
 /**
  * Why a server isn't working with the leader.
