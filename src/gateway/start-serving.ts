@@ -257,13 +257,16 @@ function scriptControls(
   onChaos: ServingOptions['onChaos'] = () => undefined,
 ): Pick<ServedEnsemble, 'live' | 'chaos' | 'act' | 'play'> {
   const { ensemble } = gateway;
-  const live = new LiveScript(ensemble, (action) => gateway.act(action));
+  const live = new LiveScript({ ensemble: () => ensemble, act: (action) => [gateway.act(action)] });
   const chaos = new ChaosScript(ensemble, onChaos);
   gateway.watch(() => chaos.observe());
   return {
     live,
     chaos,
-    act: (line) => live.run(line, 'control'),
+    act: (line) => {
+      const { did, applied, already } = live.run(line, 'control');
+      return { did, applied, bit: applied, already, missed: [] };
+    },
     play: (text, { file = 'control', signal, onDid } = {}) =>
       playScript(gateway, live, {
         lines: parseScriptLines(ensemble, text, file, live.bindings),

@@ -321,7 +321,8 @@ export class ProgramRuntime {
     const { record } = ensemble.world;
     const notes = notesOf(record);
     for (const note of notes) {
-      if (RECEIVED.includes(note.type) && !isServer(ensemble, record.node)) this.#heard.push({ node: record.node, note });
+      if (RECEIVED.includes(note.type) && !isServer(ensemble, record.node) && record.node !== ensemble.outside?.node)
+        this.#heard.push({ node: record.node, note });
       const listeners = this.#listeners.get(note.type);
       if (listeners === undefined) continue;
       this.#isStirred = true;

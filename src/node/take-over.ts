@@ -1,11 +1,8 @@
 /** Implements the entry point `zablab/node`: applications of this process in virtual time. take-over-types.d.ts documents its interface. */
 import { drawBelow, makeKey, streamOf } from '../base/random.ts';
-import { assert } from '../base/assert.ts';
 import { peek } from '../base/parts.ts';
-import { resolveNodes } from '../actions/server-ref.ts';
 import { addApplication, applicationsOf, endpointOfApp } from '../ensemble/applications.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { LiveScript } from '../simulation/live-script.ts';
 import { isBlocked } from '../kernel/link-path.ts';
 import { guestDirection } from '../kernel/network-state.ts';
 import type { ByteSocket } from '../gateway/tcp-connection.ts';
@@ -16,9 +13,6 @@ import { searchSeeds } from '../library/for-seeds.ts';
 import { createRunLink } from '../library/export-run.ts';
 import { ProgramSimulation } from '../library/simulate.ts';
 import type { Done } from '../library/simulate-types.d.ts';
-import { parseCondition } from '../scenario/condition.ts';
-import { conditionHolds } from '../simulation/conditions/evaluate-condition.ts';
-import { parseScriptLine } from '../simulation/parse-line.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../simulation/recording-run.ts';
 import { AppProcess, currentAppProcess } from './app-process.ts';
@@ -88,7 +82,6 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
   readonly #clock: VirtualClock;
   readonly #restore: () => void;
   readonly #programs = new Map<string, Program>();
-  readonly #live: LiveScript;
 
   constructor({ head, run, settings, addresses }: AppSession, page: string | undefined) {
     const runtime = new AppRuntime(run, settings);
@@ -98,12 +91,6 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
     this.#head = head;
     this.#page = page;
     this.#clock = this.#clockOf(new AppProcess('127.0.0.1'));
-    this.#live = new LiveScript(run.ensemble, (action) => {
-      const [acted] = runtime.enter(action);
-      assert(acted !== undefined, 'an action enters as one event');
-      if (action.type === 'calm') runtime.setFaultSource(null);
-      return acted;
-    });
     runtime.onProcessChange = () => this.#followProcesses();
     const accept = (server: number, socket: ByteSocket): void => {
       const name = socket.remoteAddress ?? '';
@@ -187,21 +174,12 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
 
   protected override nodesNamed(name: string): readonly number[] {
     const { ensemble } = this.stage;
-    return this.#programs.has(name) ? [endpointOfApp(ensemble, name)] : resolveNodes(ensemble, name, this.#live.bindings);
-  }
-
-  protected override testOf(text: string): () => boolean {
-    const { ensemble } = this.stage;
-    const { bindings } = this.#live;
-    parseScriptLine(ensemble, JSON.stringify({ until: text }), 'until', bindings);
-    const condition = parseCondition(text);
-    return () => condition !== null && conditionHolds(ensemble, condition, bindings);
+    return this.#programs.has(name) ? [endpointOfApp(ensemble, name)] : super.nodesNamed(name);
   }
 
   override fault(line: string): Done {
     this.stage.traffic.takeInputs(); // a connection that a program has just opened is a target too
-    const { did, applied, already } = this.#live.run(line, 'fault');
-    return { did, applied, already };
+    return this.live.run(line, 'fault');
   }
 
   override toScenario(): string {

@@ -81,7 +81,7 @@ function statusOnEntry(ensemble: Ensemble, line: ScriptLine): LineStatus {
   if (line.verb === 'operation') return 'waiting';
   if (line.verb !== 'until') return isControlVerb(line.verb) ? 'done' : 'no-effect';
   const condition = parseCondition(line.value);
-  return condition !== null && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world).bindings) ? 'already-true' : 'waiting';
+  return condition !== null && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world)) ? 'already-true' : 'waiting';
 }
 
 function replyStatus(note: Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }>): LineStatus {

@@ -1,9 +1,8 @@
 /**
- * Performs script lines one at a time on an ensemble with real clients. A test asserts between its faults, so what one line leaves for the next,
+ * Performs script lines one at a time from outside the run, for the libraries and the control API. A test asserts between its faults, so what one line leaves for the next,
  * such as a name from `as`, lasts as long as the ensemble.
  */
 import type { Action } from '../actions/action.ts';
-import { faultEffectOf } from '../actions/action-effect.ts';
 import { actionsForLine, affectedNodes, findUnresolvedRef } from '../actions/line.ts';
 import type { ActionNote } from '../actions/note.ts';
 import { resolveAllRefs, type NameBindings } from '../actions/server-ref.ts';
@@ -11,54 +10,75 @@ import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import type { Condition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { nodesInCondition } from './driver.ts';
-import { conditionHolds } from './conditions/evaluate-condition.ts';
-import { leaderEpoch } from './conditions/new-leader.ts';
+import { nodesInCondition, scriptStateOf } from './driver.ts';
+import { conditionHolds, type ConditionScope } from './conditions/evaluate-condition.ts';
+import { leaderEpoch, oldEpochAfter } from './conditions/new-leader.ts';
 import { noTargetError, parseScriptLine } from './parse-line.ts';
 import { describeActionNote } from '../text/narration/ensemble.ts';
-import type { Done } from '../gateway/library-types.d.ts';
+import { peek } from '../base/parts.ts';
+import { isControlVerb } from '../actions/catalog.ts';
 
-export class LiveScript {
-  bindings: NameBindings = [];
-  readonly #ensemble: Ensemble;
-  readonly #act: (action: Action) => ActionNote;
-  /** The epoch that a `new leader` must exceed, as in a scenario's script. */
-  #oldEpoch: number | null = null;
+export interface LiveScriptHost {
+  readonly ensemble: () => Ensemble;
+  readonly act: (action: Action) => readonly ActionNote[];
+}
 
-  constructor(ensemble: Ensemble, act: (action: Action) => ActionNote) {
-    this.#ensemble = ensemble;
-    this.#act = act;
+export interface LineEffect {
+  readonly did: readonly string[];
+  readonly applied: boolean;
+  readonly already: boolean;
+}
+
+/** Enters a whole line instead of its actions, so that a saved run shows it as it was written. */
+type EnterLine = (line: ScriptLine) => readonly ActionNote[];
+
+export class LiveScript implements ConditionScope {
+  bindings: NameBindings;
+  oldEpoch: number | null;
+  readonly #host: LiveScriptHost;
+
+  constructor(host: LiveScriptHost, earlier?: ConditionScope) {
+    this.#host = host;
+    this.bindings = earlier?.bindings ?? [];
+    this.oldEpoch = earlier?.oldEpoch ?? null;
   }
 
-  act(action: Action): ActionNote {
-    if (faultEffectOf(action) === 'fault') this.#oldEpoch = Math.max(this.#oldEpoch ?? 0, leaderEpoch(this.#ensemble));
-    return this.#act(action);
+  get #ensemble(): Ensemble {
+    return this.#host.ensemble();
+  }
+
+  act(action: Action): readonly ActionNote[] {
+    this.oldEpoch = oldEpochAfter(this.#ensemble, action, this.oldEpoch);
+    return this.#host.act(action);
   }
 
   /** Parses and performs a line that doesn't wait. Throws InputError if it's invalid or has no target. */
-  run(text: string, file: string): Done {
+  run(text: string, file: string, enterLine?: EnterLine): LineEffect {
     const line = parseScriptLine(this.#ensemble, text, file, this.bindings);
-    const done = line === null ? null : this.perform(line);
+    const done = line === null ? null : this.perform(line, enterLine);
     if (done === null) throw noTargetError(this.#ensemble, { line, text, file }, this.bindings);
     return done;
   }
 
-  /** Performs a line that doesn't wait. Returns null if it has no target. */
-  perform(line: ScriptLine): Done | null {
+  /** Performs a line that doesn't wait. Returns null if it has no target. A whole line acts on whichever of its targets exist, as a click does. */
+  perform(line: ScriptLine, enterLine?: EnterLine): LineEffect | null {
     const ensemble = this.#ensemble;
     const names = makeNameLookup(ensemble);
-    if (findUnresolvedRef(ensemble, line, this.bindings) !== null) return null;
-    if (line.verb === 'say') return doneOf([line.value], []);
+    // A saved run doesn't have the names from `as`.
+    const isWhole = enterLine !== undefined && !isControlVerb(line.verb) && !this.#usesBoundName(line);
+    if (!isWhole && findUnresolvedRef(ensemble, line, this.bindings) !== null) return null;
+    if (line.verb === 'say') return effectOf([line.value], []);
     if (line.verb === 'pick') {
       const picked = resolveAllRefs(ensemble, line.value, this.bindings);
       this.#bind(line, picked);
-      return doneOf([`${line.as} is ${picked.map(names.node).join(', ')}`], []);
+      return effectOf([`${line.as} is ${picked.map(names.node).join(', ')}`], []);
     }
     const actions = actionsForLine(ensemble, line, this.bindings, ensemble.world.events + 1);
     if (actions.length === 0) return null;
-    const acted = actions.map((action) => this.act(action));
+    for (const action of actions) this.oldEpoch = oldEpochAfter(ensemble, action, this.oldEpoch);
+    const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action));
     this.#bind(line, affectedNodes(actions));
-    return doneOf(
+    return effectOf(
       acted.map((each) => describeActionNote(each, names)),
       acted,
     );
@@ -66,10 +86,9 @@ export class LiveScript {
 
   /** Returns a function that tells whether the condition holds. */
   testOf(condition: Condition): () => boolean {
-    const ensemble = this.#ensemble;
-    if (condition.is !== 'new-leader') return () => conditionHolds(ensemble, condition, this.bindings);
-    const oldEpoch = (this.#oldEpoch ??= leaderEpoch(ensemble));
-    return () => leaderEpoch(ensemble) > oldEpoch;
+    if (condition.is === 'new-leader') this.oldEpoch = this.#epochToExceed();
+    const { oldEpoch } = this;
+    return () => conditionHolds(this.#ensemble, condition, { bindings: this.bindings, oldEpoch });
   }
 
   /** Gives the name in the line's `as` to the servers that its condition is about. */
@@ -77,12 +96,24 @@ export class LiveScript {
     this.#bind(line, nodesInCondition(this.#ensemble, condition, this.bindings));
   }
 
+  /** The scenario's own script may have caused the fault, or may still be waiting for its first leader. */
+  #epochToExceed(): number {
+    const { world } = this.#ensemble;
+    const isScriptRunning = peek(world.parts, world.driver).dueAt !== Infinity;
+    const known = [this.oldEpoch, scriptStateOf(world).oldEpoch].filter((epoch) => epoch !== null);
+    return known.length > 0 ? Math.max(...known) : Math.max(leaderEpoch(this.#ensemble), isScriptRunning ? 1 : 0);
+  }
+
+  #usesBoundName({ text }: ScriptLine): boolean {
+    return this.bindings.some(([name]) => new RegExp(`\\b${name}(?!\\w)`).test(text));
+  }
+
   #bind({ as }: ScriptLine, nodes: readonly number[]): void {
     if (as !== undefined) this.bindings = [...this.bindings.filter(([name]) => name !== as), [as, nodes]];
   }
 }
 
-function doneOf(did: readonly string[], acted: readonly ActionNote[]): Done {
+function effectOf(did: readonly string[], acted: readonly ActionNote[]): LineEffect {
   const applied = acted.some((each) => each.applied);
-  return { did, applied, bit: applied, already: acted.every(({ upshot }) => upshot === 'already'), missed: [] };
+  return { did, applied, already: acted.every(({ upshot }) => upshot === 'already') };
 }

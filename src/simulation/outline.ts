@@ -1,10 +1,10 @@
 /** Finds a scenario's outline: the events where it begins and ends, and the key moments that the reader should watch for. */
-import { parseBeatConditions, substituteNamesInText } from '../scenario/lesson/beats.ts';
-import { allConditionsHold, type LessonStepContext } from './lesson/evaluate-beat.ts';
-import { scriptStateOf } from './driver.ts';
+import { substituteNamesInText } from '../scenario/lesson/beats.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { advanceSimulation, hasPendingWork, openSimulation } from './simulation.ts';
+import { parseConditions } from '../scenario/run-condition.ts';
+import { allConditionsHold, runContextOf } from './conditions/run-conditions.ts';
 
 export interface ObservedKeyMoment {
   /** First event at which the key moment's condition holds; null if it never does. */
@@ -24,8 +24,8 @@ export interface Outline {
 /** Runs the scenario until its script is done, and returns its outline. */
 export function outlineOfRun(run: Run): Outline {
   const { begin, watch = [] } = run.scenario.document;
-  const wanted = watch.map(({ when }) => parseBeatConditions(when));
-  const beginning = begin === undefined ? [] : parseBeatConditions(begin);
+  const wanted = watch.map(({ when }) => parseConditions(when));
+  const beginning = begin === undefined ? [] : parseConditions(begin);
   const found: (number | null)[] = watch.map(() => null);
   let begun: number | null = begin === undefined ? 0 : null;
   const simulation: ScenarioSimulation = openSimulation(run);
@@ -33,7 +33,7 @@ export function outlineOfRun(run: Run): Outline {
   run.ensemble.world.traced = true;
   advanceSimulation(simulation, {
     stops: ({ world }) => {
-      const context = beatContextOf(simulation);
+      const context = runContextOf(simulation);
       if (begun === null) {
         if (allConditionsHold(context, beginning)) begun = world.events;
       } else
@@ -44,7 +44,7 @@ export function outlineOfRun(run: Run): Outline {
     },
   });
   const { world } = simulation.ensemble;
-  const { bound } = beatContextOf(simulation);
+  const { bound } = runContextOf(simulation);
   const names = Object.fromEntries(bound.map(([name, nodes]) => [name, nodes.map((node) => world.nodes[node]?.name ?? '')]));
   const points = watch.map(({ saw, why = '' }, i) => ({
     event: found[i] ?? null,
@@ -52,9 +52,4 @@ export function outlineOfRun(run: Run): Outline {
     why: substituteNamesInText(why, names).trim(),
   }));
   return { begin: begun ?? 0, end: world.events, endsAt: world.now, points };
-}
-
-/** Returns the current state with the names that the script has defined so far. */
-export function beatContextOf({ ensemble, monitor }: Pick<ScenarioSimulation, 'ensemble' | 'monitor'>): LessonStepContext {
-  return { ensemble, monitor, bound: scriptStateOf(ensemble.world).bindings };
 }

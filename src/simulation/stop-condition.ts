@@ -5,15 +5,16 @@
  */
 import { unreachable } from '../base/assert.ts';
 import { closestMatch } from '../base/text.ts';
-import type { Checker } from '../properties/checker.ts';
 import { PROPERTY_IDS } from '../properties/catalog.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { clientView, isServer, serverView } from '../ensemble/views.ts';
-import { CONDITION_SEPARATOR, parseCondition, type Condition } from '../scenario/condition.ts';
-import { conditionHolds, mayHoldAfter } from './conditions/evaluate-condition.ts';
+import { mayHoldAfter } from './conditions/evaluate-condition.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScriptLine } from './parse-line.ts';
 import { formatServerRefs, parseServerRefs, resolveServerRefs, type ServerRef } from '../actions/server-ref.ts';
+import { isMomentary, parseConditions, parseRunCondition, splitConditions, type RunCondition } from '../scenario/run-condition.ts';
+import { allConditionsHold, countViolations, type RunContext } from './conditions/run-conditions.ts';
+import { scriptStateOf } from './driver.ts';
 
 export const SERVER_FIELDS = [
   'state',
@@ -33,7 +34,7 @@ export const CLIENT_FIELDS = ['state', 'session', 'server', 'lastZxid', 'pending
 
 export type StopCondition =
   /** All conditions must hold together. */
-  | { readonly on: 'conditions'; readonly conditions: readonly Condition[] }
+  | { readonly on: 'conditions'; readonly conditions: readonly RunCondition[] }
   | { readonly on: 'field'; readonly refs: readonly ServerRef[]; readonly field: string }
   /** Change of the servers to which a role refers. */
   | { readonly on: 'role'; readonly refs: readonly ServerRef[] }
@@ -46,21 +47,23 @@ export function parseStopCondition(ensemble: Ensemble, text: string): StopCondit
   if (trimmed === '') throw inputError('enter a condition to stop at, such as "leader elected"');
   const changed = /^(.*\S)\s+changed$/.exec(trimmed)?.[1];
   if (changed !== undefined) return parseChanged(ensemble, changed);
-  const violated = /^(.*\S)\s+violated$/.exec(trimmed)?.[1];
-  if (violated !== undefined) return parseViolated(violated);
-  return { on: 'conditions', conditions: trimmed.split(CONDITION_SEPARATOR).map((part) => checkedCondition(ensemble, part.trim())) };
+  for (const part of splitConditions(trimmed)) checkCondition(ensemble, part);
+  const conditions = parseConditions(trimmed) ?? [];
+  const [first] = conditions;
+  return conditions.length === 1 && first?.is === 'violated'
+    ? { on: 'violation', property: first.property }
+    : { on: 'conditions', conditions };
 }
 
 function inputError(message: string): InputError {
   return new InputError({ file: 'click', line: 0, column: 0 }, message);
 }
 
-function checkedCondition(ensemble: Ensemble, text: string): Condition {
+function checkCondition(ensemble: Ensemble, text: string): void {
+  const condition = parseRunCondition(text);
+  if (condition?.is === 'violated') return checkInvariant(condition.property);
   // Parsing the text as a script line applies the script's own checks of names.
-  parseScriptLine(ensemble, JSON.stringify({ until: text }), 'click');
-  const condition = parseCondition(text);
-  if (condition === null) throw inputError(`"${text}" isn't a valid condition. For example: leader elected`);
-  return condition;
+  parseScriptLine(ensemble, JSON.stringify({ until: text }), 'click', scriptStateOf(ensemble.world).bindings);
 }
 
 function parseChanged(ensemble: Ensemble, text: string): StopCondition {
@@ -69,16 +72,15 @@ function parseChanged(ensemble: Ensemble, text: string): StopCondition {
   if (refs === null) throw inputError(`"${names}" isn't a server, a client, or a role`);
   // Builds a condition with these names, so that the same checks apply.
   const isClient = ensemble.clients.some(({ name }) => name === names);
-  checkedCondition(ensemble, isClient ? `${names} is connected` : `${formatServerRefs(refs)} is LOOKING`);
+  checkCondition(ensemble, isClient ? `${names} is connected` : `${formatServerRefs(refs)} is LOOKING`);
   if (field === undefined) return { on: 'role', refs };
   const fields: readonly string[] = isClient ? CLIENT_FIELDS : SERVER_FIELDS;
   if (fields.includes(field)) return { on: 'field', refs, field };
   throw inputError(`unknown field "${field}"${didYouMean(closestMatch(field, fields))}. The fields are ${fields.join(', ')}`);
 }
 
-function parseViolated(text: string): StopCondition {
-  if (text === 'any invariant' || text === 'any property') return { on: 'violation', property: null };
-  if (PROPERTY_IDS.some((id) => id === text)) return { on: 'violation', property: text };
+function checkInvariant(text: string | null): void {
+  if (text === null || PROPERTY_IDS.some((id) => id === text)) return;
   throw inputError(
     `unknown invariant "${text}"${didYouMean(closestMatch(text, PROPERTY_IDS))}. Use an ID such as I-LOSS, or "any invariant violated"`,
   );
@@ -90,32 +92,26 @@ function didYouMean(near: string | null): string {
 
 /** Decides for each event whether the search stops there. The checker starts from the state before the first event. */
 export interface StopConditionChecker {
-  readonly sees: (ensemble: Ensemble, checker: Checker) => boolean;
+  readonly sees: (now: RunContext) => boolean;
 }
 
-export function makeStopConditionChecker(watch: StopCondition, ensemble: Ensemble, checker: Checker): StopConditionChecker {
+export function makeStopConditionChecker(watch: StopCondition, start: RunContext): StopConditionChecker {
   switch (watch.on) {
     case 'conditions':
-      return watchConditions(watch.conditions, ensemble);
+      return watchConditions(watch.conditions, start);
     case 'violation':
-      return watchValue(ensemble, checker, (_, { violations }) =>
-        String(violations.filter((each) => matchesProperty(each, watch.property)).length),
-      );
+      return watchValue(start, (now) => String(countViolations(now, watch.property)));
     case 'role':
-      return watchValue(ensemble, checker, (now) => resolveServerRefs(now, watch.refs, []).join());
+      return watchValue(start, ({ ensemble, bound }) => resolveServerRefs(ensemble, watch.refs, bound).join());
     case 'field':
-      return watchValue(ensemble, checker, (now) =>
-        resolveServerRefs(now, watch.refs, [])
-          .map((node) => fieldOf(now, node, watch.field))
+      return watchValue(start, ({ ensemble, bound }) =>
+        resolveServerRefs(ensemble, watch.refs, bound)
+          .map((node) => fieldOf(ensemble, node, watch.field))
           .join(),
       );
     default:
       return unreachable(watch);
   }
-}
-
-function matchesProperty({ property }: { readonly property: string }, wanted: string | null): boolean {
-  return wanted === null || property === wanted;
 }
 
 function fieldOf(ensemble: Ensemble, node: number, field: string): string {
@@ -124,13 +120,11 @@ function fieldOf(ensemble: Ensemble, node: number, field: string): string {
   return `${node}=${String(found?.[1])}`;
 }
 
-type ValueOf = (ensemble: Ensemble, checker: Checker) => string;
-
-function watchValue(ensemble: Ensemble, checker: Checker, valueOf: ValueOf): StopConditionChecker {
-  let before = valueOf(ensemble, checker);
+function watchValue(start: RunContext, valueOf: (now: RunContext) => string): StopConditionChecker {
+  let before = valueOf(start);
   return {
-    sees: (now, checked) => {
-      const value = valueOf(now, checked);
+    sees: (now) => {
+      const value = valueOf(now);
       const isOther = value !== before;
       before = value;
       return isOther;
@@ -139,13 +133,13 @@ function watchValue(ensemble: Ensemble, checker: Checker, valueOf: ValueOf): Sto
 }
 
 /** Conditions on events stop at every occurrence. Conditions on states stop only when they become true. */
-function watchConditions(conditions: readonly Condition[], ensemble: Ensemble): StopConditionChecker {
-  const isOfEvents = conditions.some(({ is }) => is === 'noted' || is === 'did' || is === 'new-owner');
-  let held = !isOfEvents && conditions.every((condition) => conditionHolds(ensemble, condition, []));
+function watchConditions(conditions: readonly RunCondition[], start: RunContext): StopConditionChecker {
+  const isOfEvents = conditions.some(isMomentary);
+  let held = !isOfEvents && allConditionsHold(start, conditions);
   return {
     sees: (now) => {
-      if (!held && !conditions.every((condition) => mayHoldAfter(now.world.record, condition))) return false;
-      const holdsNow = conditions.every((condition) => conditionHolds(now, condition, []));
+      if (!held && !conditions.some((each) => each.is === 'violated' || mayHoldAfter(now.ensemble.world.record, each))) return false;
+      const holdsNow = allConditionsHold(now, conditions);
       const isStop = holdsNow && !held;
       held = holdsNow && !isOfEvents;
       return isStop;

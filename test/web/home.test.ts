@@ -32,7 +32,7 @@ const CABLES = [
 
 /** Evaluates a scenario condition, which is independent of the page's view model. */
 function is(run: HomeRun, condition: string): boolean {
-  return conditionHolds(run.simulation.ensemble, parseCondition(condition)!, []);
+  return conditionHolds(run.simulation.ensemble, parseCondition(condition)!, { bindings: [], oldEpoch: null });
 }
 
 /** Returns the run after further actions, without changing the original. */

@@ -14,6 +14,7 @@ import {
 import { completeStopCondition } from '../../src/simulation/stop-condition-completion.ts';
 import { stripPosition } from './strip-position.ts';
 import { activeBranch, goTo, cursorEvent, eventCount, extendBranch, forkBranchAt, type Cursor, type Session } from './session.ts';
+import { runContextOf } from '../../src/simulation/conditions/run-conditions.ts';
 
 /** One chunk of a search takes a few milliseconds. */
 const CHUNK_EVENTS = 1000;
@@ -54,7 +55,7 @@ function* searchAhead(session: Session, watcher: StopConditionChecker, looked: n
   try {
     for (let ran = 0; ran < AHEAD_MAX && found === null; ran++) {
       if (extendBranch(session, Infinity, 1) === 0) break;
-      if (watcher.sees(simulation.ensemble, simulation.monitor.checker)) found = eventCount(session);
+      if (watcher.sees(runContextOf(simulation))) found = eventCount(session);
       else if (ran % CHUNK_EVENTS === CHUNK_EVENTS - 1) {
         if (isQuiet(session)) found = 'quiet';
         yield looked + ran + 1;
@@ -100,8 +101,8 @@ function* searchBackward(session: Session, watch: StopCondition): ConditionSearc
   return null;
 }
 
-function watcherAt(watch: StopCondition, { ensemble, monitor }: Cursor): StopConditionChecker {
-  return makeStopConditionChecker(watch, ensemble, monitor.checker);
+function watcherAt(watch: StopCondition, state: Cursor): StopConditionChecker {
+  return makeStopConditionChecker(watch, runContextOf(state));
 }
 
 /** Replays `state` up to event `to`. Returns the first or last event that meets the condition, or null. */
@@ -109,7 +110,7 @@ function searchChunk(session: Session, state: Cursor, watcher: StopConditionChec
   let found: number | null = null;
   state.ensemble.world.traced = true;
   replayTo(checkpointsOf(activeBranch(session).simulation), state, to, (ensemble) => {
-    if ((found === null || which === 'last') && watcher.sees(ensemble, state.monitor.checker)) found = ensemble.world.events;
+    if ((found === null || which === 'last') && watcher.sees(runContextOf(state))) found = ensemble.world.events;
   });
   return found;
 }

@@ -1,14 +1,13 @@
 /** Moves the cursor to another event: by time, by number, or by steps. */
 import { lastEventAtOrBefore, traceRowAt, type Trace } from '../../src/ensemble/trace.ts';
 import { nextEventTime, checkpointsOf } from '../../src/simulation/simulation.ts';
-import { parseBeatConditions } from '../../src/scenario/lesson/beats.ts';
-import { allConditionsHold } from '../../src/simulation/lesson/evaluate-beat.ts';
-import { beatContextOf } from '../../src/simulation/outline.ts';
 import { firstIndexBeyond, countUpToEvent } from '../../src/view/record/binary-search.ts';
 import type { CursorDestination, BeatDestination } from '../protocol/protocol.ts';
 import { activeBranch, EVENTS_PER_REQUEST, goTo, cursorEvent, isAtHead, eventCount, extendBranch, type Session } from './session.ts';
 import { findShownStep } from './live/steps.ts';
 import { moveToViolation } from './violation.ts';
+import { parseConditions } from '../../src/scenario/run-condition.ts';
+import { allConditionsHold, runContextOf } from '../../src/simulation/conditions/run-conditions.ts';
 
 /** Maximum number of events that one step examines to find a server's next event, or the next narrated one. */
 const SEARCH_MAX = 200_000;
@@ -34,8 +33,8 @@ export function setInitialCursor(
   goTo(session, Math.min(event ?? 0, eventCount(session)));
   const { begin } = activeBranch(session).run.scenario.document;
   if (event !== null || begin === undefined) return;
-  const states = parseBeatConditions(begin);
-  if (!stepUntil(session, () => allConditionsHold(beatContextOf(session.cursor), states))) goTo(session, 0);
+  const states = parseConditions(begin);
+  if (!stepUntil(session, () => allConditionsHold(runContextOf(session.cursor), states))) goTo(session, 0);
 }
 
 /** Steps forward event by event until the condition holds. Returns false if it never did. */

@@ -3,7 +3,6 @@
  * itself.
  */
 import { parseDuration } from '../../base/duration.ts';
-import { CONDITION_SEPARATOR, parseCondition, type Condition } from '../condition.ts';
 import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';
 
 /** Condition of an answer that is right if no other answer is. */
@@ -31,9 +30,6 @@ export function visibleDetails(beats: readonly LessonBeat[], index: number): rea
   return [...drawn, ...stress, ...(show.includes('logs') ? (['log'] as const) : [])];
 }
 
-/** A condition on the ensemble, or the violation of an invariant. */
-export type BeatCondition = Condition | { readonly is: 'violated'; readonly property: string };
-
 export interface LessonAnswer {
   readonly text: string;
   readonly when: string;
@@ -47,22 +43,6 @@ export function listLessonAnswers({ answers = {} }: LessonBeat): LessonAnswer[] 
     const { when, why = null, click = null } = typeof answer === 'string' ? { when: answer } : answer;
     return { text, when, why, click };
   });
-}
-
-/** Parses conditions joined by `&&`; null if one of them is invalid. */
-export function parseBeatConditions(text: string): readonly BeatCondition[] | null {
-  const parts = text.split(CONDITION_SEPARATOR).map(parseBeatCondition);
-  return parts.includes(null) ? null : parts.flatMap((each) => each ?? []);
-}
-
-/** Whether the condition holds only during a single event. */
-export function isMomentary({ is }: BeatCondition): boolean {
-  return is === 'noted' || is === 'did' || is === 'new-owner';
-}
-
-export function parseBeatCondition(text: string): BeatCondition | null {
-  const [, property] = /^\s*([A-Z]+-[A-Z]+) violated\s*$/.exec(text) ?? [];
-  return property === undefined ? parseCondition(text) : { is: 'violated', property };
 }
 
 /** The condition or duration that ends the lesson step; undefined if the step doesn't advance the run. */

@@ -22,22 +22,29 @@ import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { monitorNumber } from '../../zookeeper/server/admin/four-letter-mntr.ts';
 import { servingChain } from '../../zookeeper/server/admin/server-view.ts';
 import { hasSession } from '../../zookeeper/server/session-table.ts';
-import type { Condition, ServerRefList } from '../../scenario/condition.ts';
+import { SEPARATOR_ADVICE, type Condition, type ServerRefList } from '../../scenario/condition.ts';
 import { clientFacts, countReceived, describeClientState, describeReceivedEvents, isClientInState } from './client-state.ts';
-import { hasNewLeader } from './new-leader.ts';
+import { leaderEpoch } from './new-leader.ts';
 import { matchesNote } from '../note-match.ts';
 import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
+
+/** What earlier lines have left for a condition. */
+export interface ConditionScope {
+  readonly bindings: NameBindings;
+  /** The epoch that a `new leader` must exceed: the leader's at the last fault, or else when the wait began. With null, every leader but the first is new. */
+  readonly oldEpoch: number | null;
+}
 
 /**
  * Whether the condition holds now. A condition on several servers must hold on all of them. If the reference matches no server, the condition is
  * false.
  */
-export function conditionHolds(ensemble: Ensemble, condition: Condition, bindings: NameBindings): boolean {
+export function conditionHolds(ensemble: Ensemble, condition: Condition, { bindings, oldEpoch }: ConditionScope): boolean {
   switch (condition.is) {
     case 'leader-elected':
       return (establishedLeader(ensemble) === null) === condition.not;
     case 'new-leader':
-      return hasNewLeader(ensemble);
+      return leaderEpoch(ensemble) > (oldEpoch ?? 1);
     case 'client':
       return isClientInState(clientFacts(ensemble, condition.client), condition.state);
     case 'received':
@@ -250,8 +257,14 @@ export function describeActualState(ensemble: Ensemble, condition: Condition, bi
       return `${formatServerRefs(condition.servers)} is ${names(serversOf(ensemble, condition.servers, bindings))}`;
     }
     default:
-      return each(ensemble, condition.servers, bindings, (server) => serverText(ensemble, condition, server));
+      return each(ensemble, condition.servers, bindings, (server) => serverText(ensemble, condition, server)) + separatorHint(condition);
   }
+}
+
+/** Data may contain `&&`, so such a condition can't be refused before the run. */
+function separatorHint(condition: Condition): string {
+  if (condition.is !== 'node' || condition.data?.includes('&&') !== true) return '';
+  return `, but the expected data is "${condition.data}". ${SEPARATOR_ADVICE}`;
 }
 
 function each(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings, report: (server: ServerHandle) => string): string {

@@ -1,7 +1,9 @@
-/** The condition `new leader`: a leader has been established since the script's last fault. */
+/** The condition `new leader`: a leader has been established since the last fault. */
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Action } from '../../actions/action.ts';
+import { faultEffectOf } from '../../actions/action-effect.ts';
 
 /** Returns the epoch of the established leader; 0 for none. */
 export function leaderEpoch(ensemble: Ensemble): number {
@@ -9,8 +11,7 @@ export function leaderEpoch(ensemble: Ensemble): number {
   return leader === null ? 0 : peek(ensemble.world.parts, leader.refs.peer).currentEpoch;
 }
 
-/** The script's state holds the epoch to compare with. Without any, every leader but the first is new. */
-export function hasNewLeader(ensemble: Ensemble): boolean {
-  const { state } = peek(ensemble.world.parts, ensemble.world.driver);
-  return leaderEpoch(ensemble) > ('oldEpoch' in state && typeof state.oldEpoch === 'number' ? state.oldEpoch : 1);
+/** Returns the epoch that a new leader must exceed once the action has happened. Call it before the action. */
+export function oldEpochAfter(ensemble: Ensemble, action: Action, oldEpoch: number | null): number | null {
+  return faultEffectOf(action) === 'fault' ? Math.max(oldEpoch ?? 0, leaderEpoch(ensemble)) : oldEpoch;
 }

@@ -1,16 +1,17 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
 import type { NameBindings } from '../../actions/server-ref.ts';
-import { bugsOfStep, listLessonAnswers, parseBeatConditions, startsWithoutBugs, toScriptLineList } from '../../scenario/lesson/beats.ts';
+import { bugsOfStep, listLessonAnswers, startsWithoutBugs, toScriptLineList } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { allConditionsHold, bindBeatNames } from './evaluate-beat.ts';
-import { beatContextOf } from '../outline.ts';
+import { bindBeatNames } from './evaluate-beat.ts';
 import { parseLiveLine } from '../parse-line.ts';
 import { openRun, type RunOptions } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { advanceSimulation, applyInput, openSimulation, type AdvanceLimits } from '../simulation.ts';
 import { correctAnswerIndex, describeWait, playStep, setupStep, type StepHost } from './play-step.ts';
 import { beginStepHistory, observeStepEvent } from './step-history.ts';
+import { parseConditions } from '../../scenario/run-condition.ts';
+import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts';
 
 export interface StepResult {
   /** Text of the correct answer; null if the step asks nothing. */
@@ -40,8 +41,8 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
   // A condition may depend on notes that only a traced run records.
   const options = { ...given, traced: true, ...(startsWithoutBugs(beats) && { mutations: [] }) };
   const run: LessonRun = { scenario, options, simulation: openSimulation(openRun(scenario, options)), time: 0, bound: [], begun: [] };
-  const conditions = begin === undefined ? [] : parseBeatConditions(begin);
-  const hasBegun = (): boolean => allConditionsHold(beatContextOf(run.simulation), conditions);
+  const conditions = begin === undefined ? [] : parseConditions(begin);
+  const hasBegun = (): boolean => allConditionsHold(runContextOf(run.simulation), conditions);
   if (!hasBegun()) advanceSimulation(run.simulation, { until: Infinity, events: BEGIN_EVENTS_MAX, stops: hasBegun });
   if (!hasBegun()) {
     yield { answer: null, problem: `the lesson never begins, because "${begin}" never holds` };

@@ -8,17 +8,17 @@ import {
   substituteNamesInValue,
   toScriptLineList,
 } from '../../scenario/lesson/beats.ts';
-import { CONDITION_SEPARATOR } from '../../scenario/condition.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import type { LessonStepContext } from './evaluate-beat.ts';
 import { describeActualState } from '../conditions/evaluate-condition.ts';
 import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
+import { splitConditions } from '../../scenario/run-condition.ts';
+import { type RunContext } from '../conditions/run-conditions.ts';
 
 /** The run in which a step plays. It keeps the step's history up to date. */
 export interface StepHost {
   readonly history: StepHistory;
-  readonly context: () => LessonStepContext;
+  readonly context: () => RunContext;
   /** Virtual time in microseconds. It may lie between two events. */
   readonly now: () => number;
   /** Runs the next event and returns true. If there's none by `until`, it only moves the clock there. */
@@ -123,12 +123,12 @@ export function describeWait({ history, context }: StepHost, { todo }: StepPosit
   if (lostBy !== null) return `"${lostBy}" held, so the goal was lost`;
   const lines = toScriptLineList(beat.do);
   const text = [lines[lines.length - todo]?.['until'], beat.goal, beat.until].find((each) => typeof each === 'string') ?? '';
-  const texts = text.split(CONDITION_SEPARATOR);
+  const texts = splitConditions(text);
   const state = context();
   const unmet = (conditions.get(text) ?? []).flatMap((part, i) => {
     if (partHolds(history, state, part)) return [];
     const actual = part.is === 'past' || part.is === 'violated' ? '' : ` (${describeActualState(state.ensemble, part, state.bound)})`;
-    return [`"${texts[i]?.trim()}" is false${actual}`];
+    return [`"${texts[i]}" is false${actual}`];
   });
   return unmet.length === 0 ? `"${text}" didn't last long enough` : unmet.join(', and ');
 }

@@ -1,12 +1,13 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { parseDuration } from '../../base/duration.ts';
-import { isMomentary, listLessonAnswers, toScriptLineList, lostConditions } from '../../scenario/lesson/beats.ts';
+import { listLessonAnswers, toScriptLineList, lostConditions } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseStepConditions, type PastCondition, type Receipt, type StepCondition } from '../../scenario/lesson/step-condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
-import { beatConditionHolds, type LessonStepContext } from './evaluate-beat.ts';
+import { isMomentary } from '../../scenario/run-condition.ts';
+import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
 
 export interface StepHistory {
   readonly beat: LessonBeat;
@@ -23,7 +24,7 @@ export interface StepHistory {
   lostBy: string | null;
 }
 
-export function beginStepHistory(beat: LessonBeat, context: LessonStepContext): StepHistory {
+export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHistory {
   const texts = [
     beat.goal,
     beat.until,
@@ -43,16 +44,16 @@ export function beginStepHistory(beat: LessonBeat, context: LessonStepContext): 
 }
 
 /** Call this after each event of the step. */
-export function observeStepEvent(history: StepHistory, context: LessonStepContext): void {
+export function observeStepEvent(history: StepHistory, context: RunContext): void {
   observeState(history, context, true);
 }
 
 /** The event before the step's start isn't part of it, so only the state that it left counts. */
-function observeState(history: StepHistory, context: LessonStepContext, isOwnEvent: boolean): StepHistory {
+function observeState(history: StepHistory, context: RunContext, isOwnEvent: boolean): StepHistory {
   const { beat, watched, seen } = history;
   for (const { key, what } of watched) {
     if (seen.has(key) || (!isOwnEvent && (what.is === 'got' || isMomentary(what)))) continue;
-    if (what.is === 'got' ? hasReceived(context, what) : beatConditionHolds(context, what)) seen.add(key);
+    if (what.is === 'got' ? hasReceived(context, what) : runConditionHolds(context, what)) seen.add(key);
   }
   if (beat.goal === undefined) return history;
   history.lostBy ??= lostConditions(beat).find((text) => stepConditionHolds(history, context, text)) ?? null;
@@ -62,15 +63,15 @@ function observeState(history: StepHistory, context: LessonStepContext, isOwnEve
 }
 
 /** `text` must be one of the step's own conditions. */
-export function stepConditionHolds(history: StepHistory, context: LessonStepContext, text: string): boolean {
+export function stepConditionHolds(history: StepHistory, context: RunContext, text: string): boolean {
   return history.conditions.get(text)?.every((part) => partHolds(history, context, part)) === true;
 }
 
-export function partHolds({ seen }: StepHistory, context: LessonStepContext, part: StepCondition): boolean {
-  return part.is === 'past' ? seen.has(part.key) !== part.not : beatConditionHolds(context, part);
+export function partHolds({ seen }: StepHistory, context: RunContext, part: StepCondition): boolean {
+  return part.is === 'past' ? seen.has(part.key) !== part.not : runConditionHolds(context, part);
 }
 
-function hasReceived({ ensemble: { world } }: LessonStepContext, receipt: Receipt): boolean {
+function hasReceived({ ensemble: { world } }: RunContext, receipt: Receipt): boolean {
   return world.nodes[world.record.node]?.name === receipt.client && notesOf(world.record).some((note) => isReceipt(note, receipt));
 }
 
