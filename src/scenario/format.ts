@@ -1,6 +1,6 @@
 /** Formats the data of a scenario as a readable YAML file. Each entry has its own line, and short values stay on one line. */
 import { escapeControlChars } from '../base/text.ts';
-import { Document, isCollection, isMap, isScalar, isSeq, visit } from 'yaml';
+import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 
 /** Longest map or list that stays on one line, in characters of JSON. */
 const FLOW_MAX = 120;
@@ -25,15 +25,17 @@ export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): st
       const parent = path.at(-1);
       if (isSeq(parent) || isMap(parent)) seq.flow = isShort(seq);
     },
-    Map: (key, map) => {
-      // Writes a client with options on one line.
-      if (typeof key === 'number' && map.items.length > 1 && map.has('name')) map.flow = true;
+    Map: (key, map, path) => {
+      // Writes a client with options, or a click, on one line.
+      const list = path.at(-2);
+      const isClick = isPair(list) && isScalar(list.key) && list.key.value === 'clicks';
+      if (typeof key === 'number' && map.items.length > 1 && (isClick || map.has('name'))) map.flow = true;
     },
   });
   return escapeControlChars(document.toString({ lineWidth: 140, flowCollectionPadding: true, doubleQuotedAsJSON: true }), '\n\t');
 }
 
-const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'expect'] as const;
+const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'clicks', 'expect'] as const;
 
 function isShort(node: { readonly toJSON: () => unknown }): boolean {
   return JSON.stringify(node.toJSON()).length <= FLOW_MAX;

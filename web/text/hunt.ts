@@ -2,6 +2,8 @@
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { abortedGroupTitle, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
+import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
+import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   full: 'Full: every kind of run',
@@ -45,6 +47,7 @@ export const HUNT_TEXT = {
   ensemble: 'Ensemble',
   drawn: 'Random for each run',
   open: (name: string): string => `Same as "${name}"`,
+  script: (name: string): string => `Continue "${name}"`,
   strategy: 'Strategy',
   property: 'Invariant',
   allProperties: 'Any invariant',
@@ -102,11 +105,23 @@ export const causeText = (mutations: readonly string[], preset: string): string 
 export const foundAfterText = (seed: number, runs: number, ms: number): string =>
   `Seed ${seed} found it after ${pluralize(runs, 'run')} (${secondsText(ms)}).`;
 
-/** `runs` is the number of minimization runs so far: 'waits' before they start, and null when they're done. */
-export function shrinkingText(from: number, to: number, runs: number | 'waits' | null): string {
-  if (runs === 'waits') return `Its ${pluralize(from, 'action')} will be minimized next.`;
-  if (runs !== null) return `Minimizing: ${to} of ${pluralize(from, 'action')} left after ${pluralize(runs, 'run')}…`;
-  return from === to ? `It has ${pluralize(to, 'action')}.` : `Minimized from ${from} to ${pluralize(to, 'action')}.`;
+/** `progress` is 'waits' before the work starts, and null when it's done. */
+export function refinementText(
+  found: HuntCounterexample,
+  refined: HuntCounterexample,
+  progress: RefinementProgress | 'waits' | null,
+): string {
+  if (progress === 'waits') return `It violates ${found.property}, and will be minimized next.`;
+  if (progress?.stage === 'extending')
+    return `It breaks a rule (${found.property}). Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
+  if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
+  const { brokenRule, harmlessRuns, deviations } = refined;
+  const actions = pluralize(deviations, 'action');
+  if (brokenRule !== null) return `The hunt extended a broken rule (${brokenRule}) into this harm. Minimized to ${actions}.`;
+  const size = found.deviations === deviations ? `It has ${actions}.` : `Minimized from ${found.deviations} to ${actions}.`;
+  return harmlessRuns === 0
+    ? size
+    : `${size} This is only a broken rule: ${pluralize(harmlessRuns, 'more run')} showed no harm to a client.`;
 }
 
 export const FAULT_SEARCH_TEXT = {

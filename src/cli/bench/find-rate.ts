@@ -39,7 +39,7 @@ export function* measureFindRate({ id, beside = [] }: Mutation, size: FindRateLi
   let finds = 0;
   for (const { result, find } of runSeedRange(settings, 1, Number.MAX_SAFE_INTEGER)) {
     const isFound = find?.mutations.includes(id) === true;
-    const drawn = (strategies[result.plan.strategy] ??= { runs: 0, finds: 0 });
+    const drawn = (strategies[result.strategy] ??= { runs: 0, finds: 0 });
     drawn.runs += 1;
     runs += 1;
     if (isFound) {

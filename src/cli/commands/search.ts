@@ -14,6 +14,8 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .command('hunt')
     .description('search for bugs with random faults, and minimize each counterexample')
     .argument('[scenario]', 'take the ensemble, network, clients, preset, and bugs from this scenario (default: random ensembles)')
+    .option('--from-script', 'play the scenario or link first, and continue it at random')
+    .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))

@@ -5,11 +5,9 @@
  * hunt can find the next one.
  */
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
-import { extractHuntBase } from '../../search/strategies/base-scenario.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt } from '../../search/hunt/hunt-state.ts';
 import { findStrategy } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
@@ -20,7 +18,7 @@ import { describeCounterexamples, minimizeCounterexamples } from './minimize.ts'
 import { resumeHunt } from './resume.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
 import { assertWritableFile } from '../io/output.ts';
-import { readScenarioInput } from '../io/scenario-input.ts';
+import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
 
 export async function huntCommand(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<ExitCode> {
@@ -30,9 +28,8 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
       `can't be combined with a scenario (${named}). Pass only the directories of earlier hunts.`,
     );
   if (flags.merge !== undefined) return mergeHunts(flags.merge, flags, terminal);
-  const input = named === undefined ? null : await readScenarioInput(named, terminal);
-  const scenario = input === null ? null : parseScenario(input.text, input.file);
-  const options = parseHuntOptions(flags, scenario === null ? null : extractHuntBase(scenario));
+  const target = await readHuntTarget(named, flags, terminal);
+  const options = parseHuntOptions(flags, target.base);
   if (flags.resume === true && flags.out === undefined)
     throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out, flags.resume);
@@ -42,7 +39,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   const { json, isInterrupted, unwritten } = await runWholeHunt(
     { ...options, settings: { ...options.settings, strategy: saved ?? options.settings.strategy, skipsSpecification } },
-    scenario?.document.code === undefined ? null : scenario.source,
+    target.code,
     folder,
     terminal,
   );

@@ -70,6 +70,8 @@ export const huntJson = z.strictObject({
   checksSpecification: z.boolean().default(false),
   /** Ensemble, network and clients of the scenario under test; null when they were random. */
   given: z.record(z.string(), z.unknown()).nullable(),
+  /** Text of the scenario that each run played first. Only in a hunt from a script. */
+  script: z.string().optional(),
   /** Requested seeds; null when only the time budget was to end the hunt. */
   seeds: z.strictObject({ first: count, last: count }).nullable(),
   found: z.array(found),

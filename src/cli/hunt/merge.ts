@@ -12,6 +12,7 @@ import type { HuntFlags } from './options.ts';
 import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts';
 import { flagName } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { hashString } from '../../base/hash.ts';
 
 /** Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError if the hunts do not match. */
 export function mergeHunts(folders: readonly string[], flags: HuntFlags, terminal: Terminal): ExitCode {
@@ -58,8 +59,9 @@ function rejectHuntOptions({
 const COMPATIBLE_VERSIONS: readonly string[] = ['0.2.0', '0.3.0'];
 
 /** Describes the settings of a hunt. Hunts can be merged if these texts are equal. */
-export function describeHuntSettings({ version, preset, mutations, strategy, properties, given }: HuntJson): string {
-  const ensemble = given === null ? 'random ensembles' : `the ensemble ${JSON.stringify(given)}`;
+export function describeHuntSettings({ version, preset, mutations, strategy, properties, given, script }: HuntJson): string {
+  const start = script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(script) >>> 0}`;
+  const ensemble = given === null ? start : `the ensemble ${JSON.stringify(given)}`;
   return `version ${COMPATIBLE_VERSIONS.includes(version) ? VERSION : version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }
 

@@ -12,6 +12,8 @@ import type { OutputFlags } from '../io/printer.ts';
 import { parseMutations, parseChoice } from '../io/run-options.ts';
 
 export interface HuntFlags extends OutputFlags {
+  readonly fromScript?: boolean;
+  readonly set?: readonly string[];
   readonly preset?: string;
   readonly mutate?: readonly string[];
   readonly property?: readonly string[];
@@ -65,6 +67,7 @@ export function parseHuntOptions(flags: HuntFlags, base: HuntBaseScenario | null
       strategy,
       properties,
       ensemble: base?.ensemble ?? null,
+      ...(base?.script === undefined ? {} : { script: base.script }),
       situations: flags.coverage === true,
     },
     first,

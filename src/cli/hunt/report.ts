@@ -40,6 +40,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     properties: [...settings.properties],
     checksSpecification: checkedProperties(settings).includes('I-SPEC'),
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
+    ...(settings.script === undefined ? {} : { script: settings.script }),
     seeds,
     found: hunt.found.map(counterexampleToJson),
     runs,
@@ -213,7 +214,7 @@ function formatHuntTotals(json: HuntJson, flags: HuntFlags, { colors, columns }:
   const lines = [
     ...violated.map((id) => colors.dim(hangingIndent(`${id} requires that ${PROPERTIES_BY_ID[id].statement}.`, columns))),
     ...(found.some((each) => harmLine(worstCase(each)).length > 0) ? [colors.dim(hangingIndent(WORST_CASE_NOTE, columns))] : []),
-    `Hunt: ${what}, strategy ${escapeControlChars(strategy)}`,
+    `Hunt: ${what}, strategy ${escapeControlChars(strategy)}${json.script === undefined ? '' : ', from the script'}`,
     `${runsText(json.runs)}, ${formatCount(json.events)} events in ${seconds(json.wallMs)}`,
     ...seedRangeLines(json).map((text) => hangingIndent(text, columns)),
     ...(isDetailed(flags) ? statisticsLines(json).map((text) => hangingIndent(text, columns)) : []),

@@ -26,7 +26,13 @@ export interface RunFlags {
 }
 
 /** The flags whose field is named after an older spelling. */
-const FLAG_NAMES: Readonly<Record<string, string>> = { check: 'invariant', property: 'invariant', mutate: 'bug', all: 'keep-going' };
+const FLAG_NAMES: Readonly<Record<string, string>> = {
+  check: 'invariant',
+  property: 'invariant',
+  mutate: 'bug',
+  all: 'keep-going',
+  fromScript: 'from-script',
+};
 
 /** Returns the flag that sets a field, as the help spells it. */
 export function flagName(field: string): string {

@@ -1,5 +1,5 @@
 /** Names the bugs of a run's release that made it fail. Someone who picks a preset usually asks about something else. */
-import { findResponsibleBugs } from '../../explain/responsible-bugs.ts';
+import { findResponsibleBugs } from '../../search/hunt/responsible-bugs.ts';
 import { earliestViolation } from '../../explain/run-in-slices.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
@@ -24,10 +24,10 @@ export async function findReleaseBugs(
   const violation = earliestViolation({ properties: result.unexpected });
   const known = (presetMutations(run.preset) ?? []).map(({ id }) => id);
   if (!isComplete || violation === null || known.length === 0) return null;
-  const work = findResponsibleBugs(run, options, violation);
+  const work = findResponsibleBugs(run.scenario, options, violation);
   let step = work.next();
   for (; step.done !== true; step = work.next()) if (await terminal.breathe()) return null;
-  const ids = step.value;
+  const ids = step.value ?? [];
   if (ids.length === 0 || !ids.every((id) => known.includes(id))) return null;
   return { property: violation.property, bugs: ids.map((id) => ({ id, title: mutationTitle(id) })) };
 }

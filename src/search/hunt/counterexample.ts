@@ -26,7 +26,7 @@ export function writeCounterexample(
   const head = {
     ...scenarioHeader(hunted.plan, selection, mutations),
     name: `${id} violation (${selection.preset === 'fixed' ? mutations.join(', ') || 'fixed' : selection.preset}, seed ${hunted.plan.seed})`,
-    until: formatDuration((violation?.at ?? hunted.virtualUs) + (id === 'I-LIVE' || id === 'I-WORK' ? LIVENESS_SLACK_US : 1000)),
+    until: formatDuration(counterexampleEndUs(id, violation?.at ?? hunted.virtualUs)),
     script: actionsToScriptLines(hunted),
     expect: [{ violates: id }],
   };
@@ -58,6 +58,10 @@ function runDocument(document: Readonly<Record<string, unknown>>, onEvent: HuntR
  * run that event may have been one of the generated actions.
  */
 const LIVENESS_SLACK_US = 1_000_000;
+
+export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number): number {
+  return violatedAt + (id === 'I-LIVE' || id === 'I-WORK' ? LIVENESS_SLACK_US : 1000);
+}
 
 /** Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead of the preset. */
 function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {

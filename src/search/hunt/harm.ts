@@ -11,7 +11,7 @@ import { finalCheckMoves, makeEpisodePlan } from '../strategies/episodes.ts';
 import { makeRandomInt, pickFrom, type HuntPlan, type RandomInt } from '../strategies/plan.ts';
 import { makeHuntPlan } from '../strategies/strategy.ts';
 import { drawWriteMoves, faultMove, FINISH_PENDING_CALLS, WAIT_FOR_LEADER, waitMove } from '../strategies/theme-moves.ts';
-import { toCounterexample, type Counterexample, type HuntSettings } from './campaign.ts';
+import { runSeedRange, toCounterexample, type Counterexample, type HuntSettings } from './campaign.ts';
 import { runHuntPlan, type HuntRunOptions } from './hunt-run.ts';
 import { decisionsForBugs } from './required-mutations.ts';
 
@@ -54,6 +54,7 @@ interface Attempt extends Pick<HuntRunOptions, 'onEvent'> {
 
 /** Yields after each run: a counterexample that shows harm, or null. The sequence depends only on the arguments. */
 export function* searchForHarm(find: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
+  if (settings.script !== undefined) return yield* searchFromScript(find, settings);
   const { mutations } = find;
   const decisions = decisionsForBugs({ preset: 'fixed', mutations, without: [] });
   for (const { seed, plan, ...redirect } of attempts(find, settings)) {
@@ -62,6 +63,13 @@ export function* searchForHarm(find: Counterexample, settings: HuntSettings): Ge
     const isHarm = harm !== undefined && !PARTIAL_OUTAGES.includes(harm.violation?.kind ?? '');
     yield isHarm ? { seed, ...toCounterexample(result, mutations, harm) } : null;
   }
+}
+
+/** Lets the run that broke the rule continue, and then tries other seeds. */
+function* searchFromScript({ seed, mutations }: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
+  const harmful = { ...settings, preset: 'fixed', mutations, without: [], properties: HARM_PROPERTIES };
+  for (const { find } of runSeedRange(harmful, seed, seed + (mutations.length > 0 ? OTHER_SEEDS : 0)))
+    yield find === null || PARTIAL_OUTAGES.includes(find.kind) ? null : find;
 }
 
 function* attempts({ seed, eventsInRun, mutations }: Counterexample, { strategy, ensemble }: HuntSettings): Generator<Attempt> {

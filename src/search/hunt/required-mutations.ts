@@ -47,16 +47,17 @@ export function findMinimalMutations(plan: HuntPlan, selection: BugSelection, pr
   return needed.map(({ id }) => id);
 }
 
-/**
- * Whether the plan violates the property with these mutations. False if they cannot be applied together, because one may edit what another inserts.
- */
 function violates(plan: HuntPlan, mutations: readonly Mutation[], property: PropertyId, options: HuntRunOptions): boolean {
-  let decisions: Decisions;
+  const decisions = combineBugs(mutations);
+  return decisions !== null && runHuntPlan(plan, decisions, options).violations.some(({ id }) => id === property);
+}
+
+/** Returns null if the mutations can't be applied together, because one may edit what another inserts. */
+export function combineBugs(mutations: readonly Mutation[]): Decisions | null {
   try {
-    decisions = applyMutations(BUG_FREE_DECISIONS, mutations);
+    return applyMutations(BUG_FREE_DECISIONS, mutations);
   } catch (error) {
-    if (error instanceof MutationConflict) return false;
+    if (error instanceof MutationConflict) return null;
     throw error;
   }
-  return runHuntPlan(plan, decisions, options).violations.some(({ id }) => id === property);
 }

@@ -2,13 +2,14 @@
  * Minimizes a counterexample. Some stay long because they depend on exact timing. Other runs may show the same bug in fewer steps, so the
  * search also minimizes a few of those and keeps the smallest.
  */
-import { makeSeedRunner, type Counterexample } from './campaign.ts';
+import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
-import type { FixedEnsemble } from '../strategies/plan.ts';
 import { DEFAULT_STRATEGY, findStrategy } from '../strategies/strategy.ts';
 import { countSteps } from '../shrink/document.ts';
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
+
+type HuntSetup = Pick<HuntSettings, 'ensemble' | 'script'>;
 
 /** Current state of the search. */
 export interface SmallestCounterexample {
@@ -34,23 +35,19 @@ const MEDIUM_LINES_MAX = 20;
  * Returns null if there is no file to shrink, or if the file does not violate the property. The search ends early at a counterexample of at most
  * `few` lines.
  */
-export function startCounterexampleShrinker(
-  find: Counterexample,
-  ensemble: FixedEnsemble | null,
-  few = SHORT_LINES_MAX,
-): CounterexampleShrinker | null {
+export function startCounterexampleShrinker(find: Counterexample, setup: HuntSetup, few = SHORT_LINES_MAX): CounterexampleShrinker | null {
   const open = prepareOne(find);
   if (open === null) return null;
   const smallest: SmallestCounterexample = { find, open, runs: 0 };
-  return { smallest, passes: runCountedPasses(smallest, ensemble, few) };
+  return { smallest, passes: runCountedPasses(smallest, setup, few) };
 }
 
 function prepareOne({ repro, property }: Counterexample): ShrinkJob | null {
   return repro === null ? null : prepareShrinkJob(repro, `${property}.yaml`);
 }
 
-function* runCountedPasses(smallest: SmallestCounterexample, ensemble: FixedEnsemble | null, few: number): Generator<void> {
-  for (const _ of allPasses(smallest, ensemble, few)) {
+function* runCountedPasses(smallest: SmallestCounterexample, setup: HuntSetup, few: number): Generator<void> {
+  for (const _ of allPasses(smallest, setup, few)) {
     smallest.runs += 1;
     yield;
   }
@@ -60,14 +57,22 @@ function* runCountedPasses(smallest: SmallestCounterexample, ensemble: FixedEnse
 const OTHER_RUNS = { many: 2000, few: 500 };
 const OTHER_COUNTEREXAMPLES = 4;
 
-function* allPasses(smallest: SmallestCounterexample, ensemble: FixedEnsemble | null, few: number): Generator<void> {
+function* allPasses(smallest: SmallestCounterexample, setup: HuntSetup, few: number): Generator<void> {
   yield* smallest.open.passes;
   const { mutations, property, seed, strategy: foundBy } = smallest.find;
   // If no injected bug caused the violation, don't try other seeds, because they might find a different bug.
   if (mutations.length === 0) return;
   // The strategy that found the bug is the only one known to reach it. Only the default one adds the acceptance phase.
   const strategy = (property === 'I-WORK' ? null : findStrategy(foundBy)) ?? DEFAULT_STRATEGY;
-  const runSeed = makeSeedRunner({ preset: 'fixed', mutations, without: [], strategy, properties: [property], ensemble });
+  const runSeed = makeSeedRunner({
+    ...setup,
+    preset: 'fixed',
+    mutations,
+    without: [],
+    strategy,
+    properties: [property],
+    situations: false,
+  });
   const isWorthMore = (runs: number): boolean =>
     runs < OTHER_RUNS.many && sizeOf(smallest.open) > (runs < OTHER_RUNS.few ? few : MEDIUM_LINES_MAX);
   for (let counterexamples = 0, runs = 0; counterexamples < OTHER_COUNTEREXAMPLES && isWorthMore(runs); runs++) {

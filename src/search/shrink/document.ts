@@ -2,8 +2,34 @@
 import { actorKey } from '../../scenario/modifiers.ts';
 import { expandBareVerbs } from '../../scenario/verb-schema.ts';
 import { resolveVerbAlias, isControlVerb } from '../../actions/catalog.ts';
+import type { ScenarioDocument } from '../../scenario/document.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { readScenarioYaml } from '../../scenario/variables.ts';
 
 export type PlainMapping = Readonly<Record<string, unknown>>;
+
+/** Keys that describe or judge a run, but don't change it or the verdicts of its invariants. */
+const COMMENTARY_KEYS: readonly string[] = [
+  'about',
+  'mark',
+  'traceHash',
+  'traceVersion',
+  'beats',
+  'begin',
+  'ask',
+  'answer',
+  'watch',
+  'try',
+  'next',
+  'explore',
+  'expect',
+] satisfies (keyof ScenarioDocument)[];
+
+/** Returns what a counterexample keeps of a scenario's file. */
+export function readRunKeys({ source, file }: Scenario): PlainMapping {
+  const plain = normalizeVerbAliases(readScenarioYaml(source, file).plain);
+  return Object.fromEntries(Object.entries(isPlainMapping(plain) ? plain : {}).filter(([key]) => !COMMENTARY_KEYS.includes(key)));
+}
 
 export function isPlainMapping(value: unknown): value is PlainMapping {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -25,6 +51,10 @@ export function parseNameList(value: unknown): string[] {
 
 export function scriptLinesOf(document: PlainMapping): readonly PlainMapping[] {
   return asList(document['script']).filter(isPlainMapping);
+}
+
+export function clicksOf(document: PlainMapping): readonly PlainMapping[] {
+  return asList(document['clicks']).filter(isPlainMapping);
 }
 
 export function scheduleOf(document: PlainMapping): readonly unknown[] {
@@ -55,9 +85,9 @@ export function isActionLine(line: PlainMapping): boolean {
   return !isControlVerb(lineVerb(line));
 }
 
-/** Returns the number of action lines and scheduled events. This is the size that shrinking minimizes. */
+/** Returns the number of action lines, clicks, and scheduled events. This is the size that shrinking minimizes. */
 export function countSteps(document: PlainMapping): number {
-  return scriptLinesOf(document).filter(isActionLine).length + scheduleOf(document).length;
+  return scriptLinesOf(document).filter(isActionLine).length + clicksOf(document).length + scheduleOf(document).length;
 }
 
 /** Says what `countSteps` counted. It's less than the number of lines in the script, because waits don't count. */

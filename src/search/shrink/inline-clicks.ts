@@ -4,20 +4,20 @@
  */
 import { parseDuration } from '../../base/duration.ts';
 import { isVerb } from '../../actions/catalog.ts';
-import { isPlainMapping, scriptLinesOf, asList, asText, lineVerb, withKey, withScriptLines, type PlainMapping } from './document.ts';
+import { clicksOf, scriptLinesOf, asText, lineVerb, withKey, withScriptLines, type PlainMapping } from './document.ts';
+import { modifiersOf } from '../../scenario/modifiers.ts';
 
 export function convertClicksToScript(document: PlainMapping): PlainMapping {
-  const clicks = asList(document['clicks'])
-    .filter(isPlainMapping)
-    .filter((click) => asText(click['off']) !== 'true');
+  const clicks = clicksOf(document).filter((click) => asText(click['off']) !== 'true');
   const lines = clicks.map(clickToLine).reduce(insertByTime, scriptLinesOf(document));
   return withKey(clicks.length === 0 ? document : withScriptLines(document, lines), 'clicks', null);
 }
 
-/** Converts a click to a script line. Operations become asynchronous, because a click does not wait for the reply. */
+/** Converts a click to a script line. It's asynchronous, because a click doesn't wait for its client. */
 function clickToLine(click: PlainMapping): PlainMapping {
   const line = withKey(withKey(click, 'after', null), 'off', null);
-  return isVerb(lineVerb(line)) ? line : { ...line, async: 'true' };
+  const verb = lineVerb(line);
+  return isVerb(verb) && !modifiersOf(verb).includes('async') ? line : { ...line, async: 'true' };
 }
 
 /** Inserts the line before the first one with a later time. */
@@ -27,6 +27,6 @@ function insertByTime(lines: readonly PlainMapping[], line: PlainMapping): reado
   return index === -1 ? [...lines, line] : lines.toSpliced(index, 0, line);
 }
 
-function timeOf(line: PlainMapping): number {
+export function timeOf(line: PlainMapping): number {
   return parseDuration(asText(line['at']) ?? '') ?? 0;
 }

@@ -18,6 +18,6 @@ export function activeMutationIds(document: PlainMapping): string[] {
   return sortMutations([...ofPreset, ...added]).map(({ id }) => id);
 }
 
-function withMutations(document: PlainMapping, ids: readonly string[]): PlainMapping {
+export function withMutations(document: PlainMapping, ids: readonly string[]): PlainMapping {
   return withKey(withoutMutations(document), 'mutations', ids.length === 0 ? null : ids.length === 1 ? (ids[0] ?? null) : ids);
 }

@@ -12,19 +12,9 @@ import { parseScenario, scenarioFromPlainData, type Scenario } from '../../scena
 import type { RunResult } from '../../simulation/result.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
-import { readScenarioYaml } from '../../scenario/variables.ts';
+import { shrinkClicks } from './clicks.ts';
 import { convertClicksToScript } from './inline-clicks.ts';
-import {
-  countedStepsText,
-  countSteps,
-  isPlainMapping,
-  scriptLinesOf,
-  parseNameList,
-  asText,
-  withKey,
-  type PlainMapping,
-  normalizeVerbAliases,
-} from './document.ts';
+import { countedStepsText, countSteps, scriptLinesOf, parseNameList, asText, withKey, type PlainMapping, readRunKeys } from './document.ts';
 import { shrinkClients, shrinkObservers, shrinkServers, shrinkSettings } from './ensemble.ts';
 import { shrinkMutations } from './mutations.ts';
 import { runShrinkCandidate, type WantedViolation } from './oracle.ts';
@@ -47,6 +37,7 @@ import { violationCost, withoutMutations, withExtendedEndTime, type ShrinkPass, 
 const REDUCING_PASSES: readonly ShrinkPass[] = [
   removeLinesAfterViolation,
   shrinkMutations,
+  shrinkClicks,
   removeScheduleEntries,
   inlineSchedule,
   endFaultsEarlier,
@@ -98,15 +89,13 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
     );
   const result = runToEnd(openRun(scenario));
   const wanted = wantedOf(result, expected);
-  const plain = normalizeVerbAliases(readScenarioYaml(text, file).plain);
-  if (wanted === null || !isPlainMapping(plain)) return null;
-  const whole = stripInessentials(convertClicksToScript(plain), wanted);
-  const { checked } = runShrinkCandidate(whole, wanted, Infinity);
-  if (checked === null && scenario.clicks.length > 0)
-    throw new InputError(
-      scenario.keyPlaceOf(['clicks']),
-      'these clicks depend on their exact timing, so they can\'t be minimized. Rewrite them as steps in "script".',
-    );
+  if (wanted === null) return null;
+  const plain = readRunKeys(scenario);
+  const inlined = stripInessentials(convertClicksToScript(plain), wanted);
+  const asScript = runShrinkCandidate(inlined, wanted, Infinity).checked;
+  // Clicks that depend on their exact timing stay clicks.
+  const whole = asScript === null ? { ...plain, expect: inlined['expect'] } : inlined;
+  const checked = asScript ?? runShrinkCandidate(whole, wanted, Infinity).checked;
   if (checked === null) return null;
   const isFixedToo = runShrinkCandidate(withoutMutations(whole), wanted, Infinity).checked !== null;
   const best = withKey(whole, 'until', null); // each candidate gets its own end time (`until`)
@@ -135,7 +124,7 @@ function wantedOf({ properties }: RunResult, expected: readonly string[]): Wante
 
 /** Removes explanatory texts and intermediate checks, which do not affect the run. */
 function stripInessentials(plain: PlainMapping, { property }: WantedViolation): PlainMapping {
-  const { name, seed, preset, mutations, code, mode, until, ensemble, network, clients, start, schedule } = plain;
+  const { name, seed, preset, mutations, code, mode, until, ensemble, network, clients, start, schedule, check: _, ...rest } = plain;
   const named = parseNameList(mutations);
   const script = scriptLinesOf(plain).filter((line) => !('say' in line) && !('check' in line) && asText(line['off']) !== 'true');
   const essence = {
@@ -148,6 +137,7 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
     until,
     ensemble,
     network,
+    ...rest,
     clients,
     start,
     script,
@@ -199,8 +189,8 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
 }
 
 /** Writes the file with its settings first, then clients, script, schedule and expectations. */
-function formatScenarioFile({ clients, script, schedule, expect, ...head }: PlainMapping): string {
-  const said = Object.entries({ ...head, clients, script, schedule, expect }).filter(([, value]) => value !== undefined);
+function formatScenarioFile({ clients, script, schedule, clicks, expect, ...head }: PlainMapping): string {
+  const said = Object.entries({ ...head, clients, script, schedule, clicks, expect }).filter(([, value]) => value !== undefined);
   return formatScenarioYaml(Object.fromEntries(said));
 }
 

@@ -86,7 +86,11 @@ function minCost(one: ViolationCost, other: ViolationCost): ViolationCost {
 
 /** Sets the end of a candidate's run later than the known violation, because its elections may take longer. */
 export function withExtendedEndTime(candidate: PlainMapping, at: number): PlainMapping {
-  return withKey(candidate, 'until', formatDuration(at + Math.floor(at / 4) + SLACK_US));
+  return withKey(candidate, 'until', formatDuration(extendedEndUs(at)));
+}
+
+export function extendedEndUs(at: number): number {
+  return at + Math.floor(at / 4) + SLACK_US;
 }
 
 const SLACK_US = 2_000_000;

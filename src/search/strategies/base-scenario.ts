@@ -4,19 +4,24 @@ import { readRawSetup, type Scenario } from '../../scenario/parse-scenario.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';
 import { validateSites } from '../../simulation/scenario-sites.ts';
 import type { FixedEnsemble } from './plan.ts';
+import type { HuntSettings } from '../hunt/campaign.ts';
 
-export interface HuntBaseScenario {
-  readonly preset: string;
-  readonly mutations: readonly string[];
-  readonly ensemble: FixedEnsemble;
-}
+export type HuntBaseScenario = Pick<HuntSettings, 'preset' | 'mutations' | 'ensemble' | 'script'>;
 
-export function extractHuntBase(scenario: Scenario): HuntBaseScenario {
+export function extractHuntBase(scenario: Scenario): HuntBaseScenario & { readonly ensemble: FixedEnsemble } {
   const { document } = scenario;
   for (const key of ['sites', 'hardware'] as const)
     if (document[key] !== undefined)
-      throw new InputError(scenario.keyPlaceOf([key]), `a hunt can't use "${key}". Remove it, or run the scenario with many seeds instead`);
+      throw new InputError(
+        scenario.keyPlaceOf([key]),
+        `a hunt can't use "${key}" without the script. Add --from-script, or remove "${key}"`,
+      );
   validateSites(scenario, [], []);
+  return { preset: document.preset ?? 'fixed', mutations: document.mutations ?? [], ensemble: fixedEnsembleOf(scenario) };
+}
+
+export function fixedEnsembleOf(scenario: Scenario): FixedEnsemble {
+  const { document } = scenario;
   const servers = scenarioServers(document);
   const { ensemble, network, clients } = readRawSetup(scenario);
   const members = (document.clients ?? []).map(({ name, entry }) => {
@@ -24,12 +29,8 @@ export function extractHuntBase(scenario: Scenario): HuntBaseScenario {
     return { ...settings, name };
   });
   return {
-    preset: document.preset ?? 'fixed',
-    mutations: document.mutations ?? [],
-    ensemble: {
-      voters: servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length,
-      observers: servers.filter(({ learnerType }) => learnerType === 'OBSERVER').length,
-      head: { ensemble, network, clients: clients.length === 0 ? [{ name: 'c1' }] : members },
-    },
+    voters: servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length,
+    observers: servers.filter(({ learnerType }) => learnerType === 'OBSERVER').length,
+    head: { ensemble, network, clients: clients.length === 0 ? [{ name: 'c1' }] : members },
   };
 }

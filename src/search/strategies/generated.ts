@@ -46,7 +46,7 @@ export function drawGeneratedConfig(seed: string, fixed: FixedEnsemble | null = 
 /** Turns the network's packet loss from a setting into a fault, so that it ends with the other faults. */
 export function withLossAsFault(config: EpisodeConfig): EpisodeConfig {
   const { loss = '0%', ...network } = config.head.network;
-  const perMillion = Math.round(10_000 * Number.parseFloat(loss));
+  const perMillion = Math.round(10_000 * Number.parseFloat(String(loss)));
   const moves = perMillion === 0 ? config.moves : config.moves.toSpliced(1, 0, { type: 'packet-loss', perMillion });
   return { ...config, head: { ...config.head, network }, moves };
 }

@@ -22,10 +22,11 @@ test('the default hunt reaches every rare state, and its runs end with a working
   const totals = makeHuntTotals();
   const unfinished: number[] = [];
   for (const run of runSeedRange(FIXED, 1, 300)) {
-    expect(run.result.violations, `seed ${run.seed}`).toEqual([]);
+    expect(run.find, `seed ${run.seed}`).toBeNull();
     addRunToTotals(totals, run);
     // A leader that runs out of zxids steps down by design, which ends the phase.
-    if (!run.result.rareStates.has(ACCEPTED) && !('maxCounter' in run.result.plan.head.ensemble)) unfinished.push(run.seed);
+    if (!run.result.rareStates.has(ACCEPTED) && !('maxCounter' in makeHuntPlan(DEFAULT_STRATEGY, String(run.seed)).head.ensemble))
+      unfinished.push(run.seed);
     if (run.seed >= 20 && totals.rareStates.size === RARE_STATE_NAMES.length) break;
   }
   expect(unfinished).toEqual([]);
@@ -56,7 +57,7 @@ test('a lock that hangs is a counterexample that replays and shrinks', () => {
   const find = firstFind({ mutations: [id] }, 20);
   expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
   expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
-  const shrinker = startCounterexampleShrinker(find, null);
+  const shrinker = startCounterexampleShrinker(find, { ensemble: null });
   if (shrinker === null) throw new Error('the counterexample violates nothing');
   while (shrinker.passes.next().done !== true);
   expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { notesOf } from '../../../src/actions/note.ts';
 import type { World } from '../../../src/kernel/world.ts';
-import { incrementTally, type Tally } from '../../../src/search/hunt/hunt-run.ts';
+import { incrementTally, type Tally } from '../../../src/search/hunt/observations.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { expectSwarmHolds, SYNCS } from './swarm.ts';
 

@@ -5,13 +5,13 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { showViolation } from '../../run/violation.ts';
-import { causeText, foundAfterText, HUNT_TEXT, shrinkingText } from '../../text/hunt.ts';
+import { causeText, foundAfterText, HUNT_TEXT, refinementText } from '../../text/hunt.ts';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import { endShrinking, type CounterexampleCard } from './run-hunt.ts';
 
 export function Counterexample({ card, preset }: { readonly card: CounterexampleCard; readonly preset: string }): ReactElement {
-  const { found, text, deviations, shrinking, explanation } = card;
-  const { property, mutations, mutation, seed, runsToFind, wallMsToFind } = found;
+  const { found, refined, progress, explanation } = card;
+  const { property, mutations, mutation, seed, runsToFind, wallMsToFind, repro: text } = refined;
   const open = async (): Promise<void> => {
     if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: false })) === 'open') await showViolation();
   };
@@ -26,25 +26,24 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
           </p>
         )}
         <p className="muted">
-          {causeText(mutations, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)}{' '}
-          {shrinkingText(found.deviations, deviations, shrinking)}
+          {causeText(mutations, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)} {refinementText(found, refined, progress)}
         </p>
         <div className="actions">
           <Button variant="primary" onPress={() => void open()}>
             {HUNT_TEXT.openFound}
           </Button>
           <Button onPress={save}>{HUNT_TEXT.save}</Button>
-          {typeof shrinking === 'number' && <Button onPress={endShrinking}>{HUNT_TEXT.enough}</Button>}
+          {progress !== null && progress !== 'waits' && <Button onPress={endShrinking}>{HUNT_TEXT.enough}</Button>}
         </div>
       </div>
       <ol>
-        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast }) => (
+        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel }) => (
           <li key={number}>
             <StepBadge step={number} isBad={kind === 'violation'} />
             <p>
               <b>{title}</b> <br />{' '}
               <span className="muted">
-                {detail} {contrast !== null && HUNT_TEXT.contrast(contrast.bug.join(', '), contrast.fix.join(', '))}
+                {detail} {contrast !== null && HUNT_TEXT.contrast(contrast.bug.join(', '), contrast.fix.join(', '))} {sequel}
               </span>
             </p>
             <time className="small">{shortTimeText(at)}</time>

@@ -4,12 +4,12 @@ import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { PROPERTY_IDS, propertyTitle } from '../../../src/properties/catalog.ts';
 import { useStore } from '../../store/store.ts';
 import { HUNT_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
-import { submitHuntForm, huntFormStore, isStrategy } from './form-values.ts';
+import { submitHuntForm, huntFormStore, isStrategy, HUNT_STARTS } from './form-values.ts';
 import { endHunt, huntStore } from './run-hunt.ts';
 import { MutationPicker } from './MutationPicker.tsx';
 
 export function HuntForm(): ReactElement {
-  const { preset, mutations, property, isOpenOne, strategy } = huntFormStore.use();
+  const { preset, mutations, property, start, strategy } = huntFormStore.use();
   const isRunning = huntStore.use().phase === 'running';
   const openName = useStore((state) => state.run?.name);
   const [problem, setProblem] = useState('');
@@ -36,9 +36,14 @@ export function HuntForm(): ReactElement {
         />
         <SelectField
           label={HUNT_TEXT.ensemble}
-          value={isOpenOne ? 'open' : ''}
-          options={[['', HUNT_TEXT.drawn], ...(openName === undefined ? [] : [['open', HUNT_TEXT.open(openName)] as const])]}
-          onChange={(value) => huntFormStore.set({ isOpenOne: value === 'open' })}
+          value={start}
+          options={[
+            ['', HUNT_TEXT.drawn],
+            ...(openName === undefined
+              ? []
+              : [['open', HUNT_TEXT.open(openName)] as const, ['script', HUNT_TEXT.script(openName)] as const]),
+          ]}
+          onChange={(value) => huntFormStore.set({ start: HUNT_STARTS.find((each) => each === value) ?? '' })}
         />
         <SelectField
           label={HUNT_TEXT.strategy}

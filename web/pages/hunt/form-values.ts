@@ -5,16 +5,21 @@ import type { StrategyName } from '../../../src/search/strategies/strategy.ts';
 import { isAnyMutationDetectable } from '../../../src/mutations/catalog.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
+import { runJobInput } from '../../run/job-input.ts';
 import { getState } from '../../store/store.ts';
 import { undetectableBugsError, emptySeedRangeError, STRATEGY_TEXT } from '../../text/hunt.ts';
 import { startHunt } from './run-hunt.ts';
+
+export const HUNT_STARTS = ['', 'open', 'script'] as const;
+
+type HuntSetup = Pick<HuntBaseScenario, 'ensemble' | 'script'>;
 
 interface HuntFormValues {
   readonly preset: string;
   /** Ids of the mutations. */
   readonly mutations: readonly string[];
-  /** Whether to use the open scenario's ensemble instead of random ones. */
-  readonly isOpenOne: boolean;
+  /** What each run starts from: a random ensemble, the open scenario's ensemble, or the end of its script. */
+  readonly start: (typeof HUNT_STARTS)[number];
   readonly strategy: StrategyName;
   /** The invariant to find a violation of; null for any. */
   readonly property: PropertyId | null;
@@ -27,7 +32,7 @@ interface HuntFormValues {
 export const huntFormStore = createStore<HuntFormValues>({
   preset: 'fixed',
   mutations: ['ZOOKEEPER-2845'],
-  isOpenOne: false,
+  start: '',
   strategy: 'full',
   property: null,
   first: '1',
@@ -59,12 +64,12 @@ function firstSeed(written: string): number {
 
 /** Starts a hunt. Resolves to an error message if its settings are invalid, or else to ''. */
 export async function submitHuntForm(): Promise<string> {
-  const { preset, mutations, isOpenOne, strategy, property, first, last } = huntFormStore.get();
+  const { preset, mutations, start, strategy, property, first, last } = huntFormStore.get();
   const problem = validateHuntForm(huntFormStore.get());
   if (problem !== '') return problem;
-  let base: HuntBaseScenario | null = null;
+  let setup: HuntSetup = { ensemble: null };
   try {
-    base = isOpenOne ? await openScenarioEnsemble() : null;
+    if (start !== '') setup = await openScenarioSetup(start);
   } catch (error) {
     return jobFailureMessage(error);
   }
@@ -75,7 +80,7 @@ export async function submitHuntForm(): Promise<string> {
       without: [],
       strategy,
       properties: property === null ? [] : [property],
-      ensemble: base?.ensemble ?? null,
+      ...setup,
     },
     first: firstSeed(first),
     last: last === '' ? SEEDS_MAX : Number(last),
@@ -87,10 +92,11 @@ export async function submitHuntForm(): Promise<string> {
   return '';
 }
 
-async function openScenarioEnsemble(): Promise<HuntBaseScenario> {
+async function openScenarioSetup(start: 'open' | 'script'): Promise<HuntSetup> {
   const helper = startJobClient();
   try {
-    return await helper.run('ensemble', { text: getState().scenario.text });
+    if (start === 'script') return { ensemble: null, script: await helper.run('script', runJobInput(getState())) };
+    return { ensemble: (await helper.run('ensemble', { text: getState().scenario.text })).ensemble };
   } finally {
     helper.end();
   }

@@ -15,6 +15,8 @@ import {
   type Hunt,
   type HuntParameters,
 } from '../../../src/search/hunt/hunt-state.ts';
+import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, searchWorkerCount, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
@@ -25,13 +27,10 @@ import { JOB_FAILURES } from '../../text/jobs.ts';
 /** Violation found by the hunt, and the progress of its shrinking. */
 export interface CounterexampleCard {
   readonly found: HuntCounterexample;
-  /** Current text of the scenario file. */
-  readonly text: string;
-  readonly deviations: number;
-  /**
-   * Number of minimization runs so far: 'waits' before they start, and null when they're done. Counterexamples are minimized one at a time.
-   */
-  readonly shrinking: number | 'waits' | null;
+  /** The extended and minimized counterexample, or `found` until that's ready. */
+  readonly refined: HuntCounterexample;
+  /** Counterexamples are refined one at a time. Null when this one is done. */
+  readonly progress: RefinementProgress | 'waits' | null;
   /** Null until the file is minimized and has been run. */
   readonly explanation: Explanation | null;
 }
@@ -185,13 +184,12 @@ async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Pr
   const known = hunt.found.length;
   addChunkReport(hunt, report, task, performance.now() - start);
   for (const found of hunt.found.slice(known)) {
-    const { repro, deviations } = found;
     huntStore.set({
-      cards: [...huntStore.get().cards, { found, text: repro, deviations, shrinking: 'waits', explanation: null }],
+      cards: [...huntStore.get().cards, { found, refined: found, progress: 'waits', explanation: null }],
     });
     shrinkQueue.push(found);
   }
-  if (shrinker === null) void shrinkAll();
+  if (shrinker === null) void shrinkAll(hunt.order.settings);
 }
 
 function publishProgress(): void {
@@ -210,30 +208,29 @@ function publishProgress(): void {
   });
 }
 
-async function shrinkAll(): Promise<void> {
+async function shrinkAll(settings: HuntSettings): Promise<void> {
   const mine = startJobClient();
   shrinker = mine;
-  for (let found = shrinkQueue.shift(); found !== undefined; found = shrinkQueue.shift()) await shrink(mine, found);
+  for (let found = shrinkQueue.shift(); found !== undefined; found = shrinkQueue.shift()) await shrink(mine, found, settings);
   mine.end();
   shrinker = null;
 }
 
-async function shrink(helper: JobClient, found: HuntCounterexample): Promise<void> {
+async function shrink(helper: JobClient, found: HuntCounterexample, settings: HuntSettings): Promise<void> {
   const change = (changed: Partial<CounterexampleCard>): void =>
     huntStore.set({ cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)) });
-  change({ shrinking: 0 });
+  // The card is still useful without an explanation, because its file can be opened.
+  const explain = async ({ repro }: HuntCounterexample): Promise<Explanation | null> =>
+    (await helper.run('explain', { text: repro }).catch(() => null))?.explanation ?? null;
+  change({ progress: { stage: 'minimizing', runs: 0, deviations: found.deviations } });
+  let refined = found;
   try {
-    const requested = { find: found, ensemble: huntStore.get().order?.settings.ensemble ?? null };
-    const shrunk = await helper.run('shrink', requested, ({ runs, deviations }) => change({ shrinking: runs, deviations }));
-    if (shrunk !== null) change({ text: shrunk.text, deviations: shrunk.deviations });
+    refined = await helper.run('refine', { found, settings }, (progress) => change({ progress }));
   } catch (error) {
     huntStore.set({ problem: jobFailureMessage(error) });
   }
-  change({ shrinking: null });
-  const { text = found.repro } = huntStore.get().cards.find((card) => card.found === found) ?? {};
-  // The card is still useful without an explanation, because its file can be opened.
-  const explained = await helper.run('explain', { text }).catch(() => null);
-  change({ explanation: explained?.explanation ?? null });
+  change({ refined, progress: null });
+  change({ explanation: await explain(refined) });
 }
 
 /** Stops minimizing the current counterexample, and keeps the smallest file so far. */

@@ -6,27 +6,18 @@ import { extractHuntBase } from '../../../src/search/strategies/base-scenario.ts
 import { startOnsetSearch, type OnsetSearch } from '../../../src/explain/onset.ts';
 import { summarizeOnset } from '../../../src/explain/report/onset-chart.ts';
 import { startReportCollector } from '../../../src/explain/report/collect.ts';
-import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
-import { currentShrinkResult } from '../../../src/search/shrink/shrink.ts';
-import { countSteps } from '../../../src/search/shrink/document.ts';
+import { writeHuntedScript } from '../../../src/search/from-script/hunted-script.ts';
+import { startRefinement } from '../../../src/search/hunt/refine.ts';
 import { startFaultSearch, type FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
 import type { Grade } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
 import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
+import { JOB_FAILURES } from '../../text/jobs.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
 import { readRun } from '../read-run.ts';
-import type {
-  FaultSearchInput,
-  RunJobInput,
-  FromJobWorker,
-  JobKind,
-  Jobs,
-  OnsetAnalysisProgress,
-  MinimizedCounterexample,
-  ToJobWorker,
-} from './jobs.ts';
+import type { FaultSearchInput, RunJobInput, FromJobWorker, JobKind, Jobs, OnsetAnalysisProgress, ToJobWorker } from './jobs.ts';
 
 type JobHandlers = {
   readonly [K in JobKind]: (
@@ -44,6 +35,11 @@ const seen = makeStateCoverage();
 
 const JOB_HANDLERS: JobHandlers = {
   ensemble: ({ text }) => extractHuntBase(parseScenarioOrRecording(text, 'scenario').scenario),
+  script: (requested) => {
+    const { scenario, options, session } = readRun(requested, 'scenario');
+    if (session !== null) throw new InputError(scenario.placeOf([]), JOB_FAILURES.recording);
+    return writeHuntedScript(scenario, options, requested.clicks);
+  },
   chunk: (task, sign) =>
     runChunk(task, {
       now: () => performance.now(),
@@ -54,7 +50,7 @@ const JOB_HANDLERS: JobHandlers = {
         sign({ events: result.events, newStates, box: find !== null ? 'found' : isNew ? 'new' : 'old' });
       },
     }),
-  shrink,
+  refine,
   onset,
   faultSearch,
   grade,
@@ -70,16 +66,13 @@ const JOB_HANDLERS: JobHandlers = {
   },
 };
 
-async function shrink(
-  { find, ensemble }: Jobs['shrink']['requested'],
-  sign: (sign: Jobs['shrink']['sign']) => void,
-): Promise<MinimizedCounterexample | null> {
-  const open = startCounterexampleShrinker(find, ensemble);
-  if (open === null) return null;
-  const { smallest, passes } = open;
-  const isComplete = await runSteps(passes, () => sign({ runs: smallest.runs, deviations: countSteps(smallest.open.shrinking.best) }));
-  const { text, deviations } = currentShrinkResult(smallest.open);
-  return { text, deviations, isComplete };
+async function refine(
+  { found, settings }: Jobs['refine']['requested'],
+  sign: (sign: Jobs['refine']['sign']) => void,
+): Promise<Jobs['refine']['result']> {
+  const { refinement, steps } = startRefinement(found, settings);
+  await runSteps(steps, () => sign(refinement.progress));
+  return refinement.result();
 }
 
 async function grade(task: LabTask, sign: (sign: Jobs['grade']['sign']) => void): Promise<Grade> {
@@ -143,6 +136,7 @@ async function doJob<K extends JobKind>(kind: K, requested: Jobs[K]['requested']
   isCanceled = false;
   try {
     if ('text' in requested) await loadSandboxIfNeeded(requested.text);
+    if ('settings' in requested) await loadSandboxIfNeeded(requested.settings.script ?? '');
     const result = await JOB_HANDLERS[kind](requested, (sign) => post({ type: 'sign', sign }));
     post({ type: 'done', result });
   } catch (error) {

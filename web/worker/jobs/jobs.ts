@@ -3,11 +3,12 @@ import type { Experiment, RunKey } from '../../../src/experiment/experiment.ts';
 import type { RunOutcome as MeasuredRun } from '../../../src/experiment/outcome.ts';
 import type { LatencyData } from '../../../src/experiment/plot/latency-data.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
-import type { Counterexample } from '../../../src/search/hunt/campaign.ts';
+import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
+import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
 import type { HuntBaseScenario } from '../../../src/search/strategies/base-scenario.ts';
 import type { OnsetPoint } from '../../../src/explain/onset.ts';
 import type { OnsetSummary } from '../../../src/explain/report/onset-chart.ts';
-import type { FixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import type { FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
 import type { ExplainedRun } from './explain-file.ts';
 import type { Grade } from '../../../src/lab/grade.ts';
@@ -39,14 +40,6 @@ export interface FaultSearchInput extends RunJobInput {
   readonly every: number;
 }
 
-export interface MinimizedCounterexample {
-  /** Text of the scenario file. */
-  readonly text: string;
-  readonly deviations: number;
-  /** Whether nothing more can be removed; false if the job was canceled. */
-  readonly isComplete: boolean;
-}
-
 export interface OnsetAnalysisProgress {
   readonly property: string;
   /** Event of the violation. */
@@ -59,6 +52,8 @@ export interface OnsetAnalysisProgress {
 export interface Jobs {
   /** Ensemble of a scenario, for a hunt. */
   readonly ensemble: Job<{ readonly text: string }, never, HuntBaseScenario>;
+  /** The open run as the text for `HuntSettings.script`. */
+  readonly script: Job<RunJobInput, never, string>;
   /**
    * Runs a batch of seeds. The seed `hangsAt` is reported as a hang without being run. Each progress message has a finished run or the
    * current seed.
@@ -68,12 +63,8 @@ export interface Jobs {
     { readonly events: number; readonly box: RunOutcome; readonly newStates: readonly number[] } | number,
     ChunkReport
   >;
-  /** Minimizes a counterexample from a hunt in `ensemble`. The result is null if the run no longer violates the invariant. */
-  readonly shrink: Job<
-    { readonly find: Counterexample; readonly ensemble: FixedEnsemble | null },
-    { readonly runs: number; readonly deviations: number },
-    MinimizedCounterexample | null
-  >;
+  /** Extends a hunt's counterexample into harm and minimizes it. If the job is canceled, the result is the best one so far. */
+  readonly refine: Job<{ readonly found: HuntCounterexample; readonly settings: HuntSettings }, RefinementProgress, HuntCounterexample>;
   /** Explains a scenario's first violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */

@@ -1,0 +1,38 @@
+/** Reads the scenario or link that `zablab hunt` was given. */
+import { InputError } from '../../scenario/input-error.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
+import { extractHuntBase, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
+import { openRun } from '../../simulation/run-scenario.ts';
+import { parseRunOptions } from '../io/run-options.ts';
+import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { selectSetting } from '../io/variables.ts';
+import type { HuntFlags } from './options.ts';
+
+export interface HuntTarget {
+  readonly base: HuntBaseScenario | null;
+  /** Text of the scenario, if workers must load code from it. */
+  readonly code: string | null;
+}
+
+export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
+  const { fromScript = false, set = [] } = flags;
+  if (named === undefined) {
+    if (!fromScript && set.length === 0) return { base: null, code: null };
+    const example = 'For example: zablab hunt failures/leader-crash --from-script';
+    throw new InputError(wholeFileLocation(fromScript ? '--from-script' : '--set'), `needs a scenario or a link. ${example}`);
+  }
+  const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
+  const scenario = parseScenario(text, file);
+  const { document } = scenario;
+  const code = document.code === undefined ? null : text;
+  if (!fromScript) return { base: extractHuntBase(scenario), code };
+  if (flags.coverage === true)
+    throw new InputError(wholeFileLocation('--coverage'), "lists what random ensembles left untested, so it doesn't work from a script.");
+  const overrides = parseRunOptions({}, link);
+  // Reports a mistake once, with its place in the user's file, instead of once per seed.
+  const { preset } = openRun(scenario, overrides);
+  const script = writeHuntedScript(scenario, overrides, link?.clicks ?? []);
+  return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code };
+}

@@ -1,0 +1,27 @@
+/** Continues a run with the requests and faults of one of the hunts' strategies. */
+import type { Action } from '../../actions/action.ts';
+import type { DriverPart } from '../../kernel/driver.ts';
+import { FAULT_PHASE_EVENTS_MAX, incrementTally, runEndTime } from '../hunt/observations.ts';
+import { isGeneratorState, type HuntPlan } from '../strategies/plan.ts';
+import { isOver, performAction, runThrough, type Continuation } from './continuation.ts';
+
+export function followStrategy(run: Continuation, { hunter, watchUs }: HuntPlan): void {
+  const { world, observations, simulation } = run;
+  const hand: DriverPart = { dueAt: world.now, watching: false, state: { type: 'fresh' } };
+  const isTooLong = (): boolean => world.events - run.firstEvent >= FAULT_PHASE_EVENTS_MAX;
+  const wakes = (): boolean => isTooLong() || (hand.watching && hunter.wakes(world, hand.state));
+  while (hand.dueAt < Infinity && !isOver(run) && !isTooLong()) {
+    if (hand.dueAt > world.now && runThrough(run, hand.dueAt, wakes)) hand.watching = false;
+    const action = hunter.next(world, hand);
+    if (action === null || !performAction(run, withOwnCallId(run, action))) continue;
+    if (isGeneratorState(hand.state) && hand.state.last !== null) incrementTally(observations.faults, hand.state.last);
+  }
+  if (hand.dueAt < Infinity || observations.calmAt === -1) performAction(run, { type: 'calm' });
+  const endsAt = (): number => runEndTime(watchUs, simulation.monitor.checker, observations);
+  runThrough(run, Infinity, () => world.now >= endsAt());
+}
+
+/** A strategy names a call after the driver's event, but here it has no events of its own. */
+function withOwnCallId({ world }: Continuation, action: Action): Action {
+  return action.type === 'invoke' ? { ...action, call: world.events + 1 } : action;
+}

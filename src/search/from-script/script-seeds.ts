@@ -1,0 +1,71 @@
+/** Runs the seeds of a hunt from a script. A counterexample is the scenario itself, with the hunt's actions added as clicks. */
+import { formatDuration } from '../../base/duration.ts';
+import { VERSION } from '../../base/version.ts';
+import type { World } from '../../kernel/world.ts';
+import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
+import type { Violation } from '../../properties/catalog.ts';
+import { formatScenarioYaml } from '../../scenario/format.ts';
+import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
+import type { Counterexample, HuntSettings, SeedRunner } from '../hunt/campaign.ts';
+import { counterexampleEndUs } from '../hunt/counterexample.ts';
+import { reportProgress } from '../hunt/observations.ts';
+import { selectedMutations } from '../hunt/required-mutations.ts';
+import { findResponsibleBugs } from '../hunt/responsible-bugs.ts';
+import { clicksOf, countSteps, readRunKeys, type PlainMapping } from '../shrink/document.ts';
+import { withMutations } from '../shrink/mutations.ts';
+import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
+import { playScript, scriptHuntProperties, type StartingPoint } from './starting-point.ts';
+
+export function makeScriptSeedRunner(text: string, settings: HuntSettings): SeedRunner {
+  const { strategy, properties } = settings;
+  const scenario = parseScenario(text, 'scenario');
+  const bugs = selectedMutations(settings).map(({ id }) => id);
+  const options = { preset: 'fixed', mutations: bugs, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
+  let start: StartingPoint | null = null;
+  return (seed, onProgress = () => undefined) => {
+    const onEvent = reportProgress(onProgress);
+    start ??= playScript(scenario, options, ({ world }) => onEvent(world));
+    const result = continueAtRandom(start, seed, { strategy, properties, onEvent });
+    const { violation } = result;
+    if (violation === null) return { seed, result, find: null };
+    const whole = withMutations(counterexampleDocument(scenario, result, violation), bugs);
+    const blaming = findResponsibleBugs(toScenario(whole), {}, violation);
+    let step = blaming.next();
+    for (; step.done !== true; step = blaming.next()) onProgress();
+    const mutations = step.value ?? bugs;
+    const find: Counterexample = {
+      property: violation.property,
+      kind: violation.kind,
+      mutations,
+      strategy: result.strategy,
+      seed,
+      eventsInRun: violation.event,
+      deviations: countSteps(whole),
+      repro: writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation, onEvent),
+    };
+    return { seed, result, find };
+  };
+}
+
+function counterexampleDocument(scenario: Scenario, { clicks }: ContinuedRun, { property, at }: Violation): PlainMapping {
+  const own = readRunKeys(scenario);
+  return {
+    ...own,
+    until: formatDuration(counterexampleEndUs(property, at)),
+    clicks: [...clicksOf(own), ...clicks],
+    expect: [{ violates: property }],
+  };
+}
+
+function toScenario(document: PlainMapping): Scenario {
+  return parseScenario(formatScenarioYaml(document), 'found');
+}
+
+function writeIfReproduced(document: PlainMapping, { property }: Violation, onEvent: (world: World) => void): string | null {
+  const { properties, traceHash } = runToEnd(openRun(toScenario(document)), ({ world }) => onEvent(world));
+  const violated = properties.flatMap(({ violation }) => violation?.property ?? []);
+  if (!violated.includes(property)) return null;
+  const expect = [...new Set([property, ...violated])].map((violates) => ({ violates }));
+  return formatScenarioYaml({ ...document, expect, traceHash, traceVersion: VERSION });
+}

@@ -1,0 +1,34 @@
+/** The moment of a scenario's run from which a hunt continues at random. Each seed forks it, so the script is played only once. */
+import { FAULT_SEARCH_PROPERTIES, type PropertyId } from '../../properties/catalog.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
+import { advanceSimulation, hasPendingWork, openSimulation } from '../../simulation/simulation.ts';
+
+export interface StartingPoint {
+  readonly scenario: Scenario;
+  readonly simulation: ScenarioSimulation;
+}
+
+/** Plays the script and the clicks to their end. */
+export function playScript(scenario: Scenario, options: RunOptions, onEvent: ScenarioSimulation['onEvent'] = null): StartingPoint {
+  const simulation = openSimulation(openRun(scenario, options), onEvent);
+  advanceSimulation(simulation, { stops: () => simulation.monitor.outcome.quietSince !== null && !hasPendingWork(simulation) });
+  return { scenario, simulation };
+}
+
+/** Plays the run through an event, which may come after the scenario's end. The rest of the script then runs beside the random faults. */
+export function playToEvent(scenario: Scenario, options: RunOptions, event: number): StartingPoint {
+  const simulation = openSimulation(openRun(scenario, options));
+  advanceSimulation(simulation, { until: Infinity, events: event });
+  return { scenario, simulation };
+}
+
+/** Invariants that excuse a delay only after a fault. An overloaded machine needs none. */
+const DEADLINE_PROPERTIES: readonly PropertyId[] = ['I-CAUSE', 'I-RULE'];
+
+/** Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase. */
+export function scriptHuntProperties({ document }: Scenario): readonly string[] {
+  const skipped = ['I-WORK', ...(document.hardware === undefined ? [] : DEADLINE_PROPERTIES)];
+  return [...FAULT_SEARCH_PROPERTIES.filter((id) => !skipped.includes(id)), ...(document.check ?? [])];
+}
