@@ -1,7 +1,7 @@
 // Enforces the rules of the repository: layers, purity, code structure and tests. Each rule is data and a function in test/tidy. Each is also tested
 // on samples that it must reject.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, wrongRows } from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
@@ -12,16 +12,16 @@ import { noRetiredWords } from './tidy/retired-words.ts';
 import { casts, noBarrels, noMarks, refusedTypeScript, shortFiles, shortFunctions } from './tidy/shape.ts';
 import { parseSource, type Rule, type Sample, type Source } from './tidy/source.ts';
 import { strayStyles } from './tidy/styles.ts';
-import { noneLeftOut, orphans, uniqueNames } from './tidy/tests.ts';
+import { noneLeftOut, onlyNode, orphans, uniqueNames } from './tidy/tests.ts';
 import { webLayers } from './tidy/web-layers.ts';
 import { textInWebText } from './tidy/words.ts';
 
 const layerRules = [knownFolders, allowedLayers, extensions, allowedPackages, noCycles, webLayers, textInWebText];
 const pureRules = [noBannedNames, noAsync, exactMathOnly, noLocale, sortWithComparator];
 const shapeRules = [shortFiles, shortFunctions, refusedTypeScript, casts, noBarrels, noMarks, noRetiredWords];
-const testRules = [uniqueNames, noneLeftOut];
+const testRules = [uniqueNames, noneLeftOut, onlyNode];
 
-const files = repositoryFiles().filter((path) => existsSync(path));
+const files = repositoryFiles();
 const code = sourcesIn(/^(src|web)\/.*(?<!\.d)\.(ts|tsx|mjs)$/);
 const tests = sourcesIn(/^test\/.*\.tsx?$/);
 

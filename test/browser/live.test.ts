@@ -1,4 +1,4 @@
-// The workbench under traffic: faults that play out, the result card, and requests by mouse. test/web/playback.test.ts checks the pacing itself.
+// The workbench under traffic: faults that play out, the result card, and requests by mouse. test/web/playback.slow.test.ts checks the pacing itself.
 
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';

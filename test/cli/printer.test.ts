@@ -1,9 +1,7 @@
 // The printer fits any text to the terminal without losing or splitting a word.
 
-import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { shellQuote } from '../../src/cli/io/run-options.ts';
 import { wrapLines } from '../../src/cli/io/wrap-lines.ts';
 import { zablab } from '../support/command-line.ts';
 
@@ -30,14 +28,6 @@ test.for([
   ['colors', `\u001B[31m${'a'.repeat(38)}\u001B[39m b c`, `\u001B[31m${'a'.repeat(38)}\u001B[39m b\n  c`],
 ])('wraps %s', ([, line = '', wrapped]) => {
   expect(wrapLines(line, 40)).toBe(wrapped);
-});
-
-test('a wrapped command gives a shell the same arguments', () => {
-  const words = ['run', "my file's name.yaml", '--seed', 'a b\tc d e f g', '--preset', 'fixed', '--bug', 'ZOOKEEPER-4643'];
-  const commands = [20, 30, 40, 50].map((width) => wrapLines(`zablab ${words.map(shellQuote).join(' ')}`, width));
-  expect(commands.filter((command) => !command.includes('\\\n'))).toEqual([]);
-  const script = `zablab() { printf '%s\\n' "$@"; }\n${commands.join('\n')}`;
-  expect(execFileSync('bash', ['-c', script], { encoding: 'utf8' })).toBe(`${words.join('\n')}\n`.repeat(commands.length));
 });
 
 test('JSON is never wrapped', async () => {

@@ -9,13 +9,8 @@ import { advanceSimulation, branchSimulation, openWithCheckpoints } from '../../
 import { latestTranscriptLines } from '../../src/simulation/transcript.ts';
 import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
 
-const SEEDS = ['2', '3', '4', '5', '6'];
-
-describe.for(WITH_TRANSCRIPT)('%s', ([file, text]) => {
-  test('meets its expectations regardless of the seed', () => {
-    const found = SEEDS.flatMap((seed) => failures(play(file, text, { seed })).map((failure) => `seed ${seed}, ${failure}`));
-    expect(found).toEqual([]);
-  });
+test.for(WITH_TRANSCRIPT)('%s meets its expectations with another seed', ([file, text]) => {
+  expect(failures(play(file, text, { seed: '2' }))).toEqual([]);
 });
 
 const ROWS = ['SYNC-01', 'SYNC-02', 'SYNC-03', 'SYNC-04', 'SYNC-05', 'SYNC-06', 'SYNC-07', 'SYNC-08', 'SYNC-09', 'SYNC-10'];

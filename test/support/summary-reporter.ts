@@ -2,7 +2,7 @@
 
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 import { notRun } from './suites.ts';
-import { leftOutLines, type Tier } from './tiers.ts';
+import { leftOutLines, overBudgetLines, type Tier } from './tiers.ts';
 
 /** Number of test files from which a run counts as a full run. */
 const WHOLE_RUN = 100;
@@ -36,9 +36,9 @@ export class SummaryReporter implements Reporter {
 /** Returns the slowest files of a full run, with the seconds that their tests took. */
 function slowest(modules: readonly TestModule[]): string[] {
   if (modules.length < WHOLE_RUN) return [];
-  const timed = modules.map((module) => ({ path: module.relativeModuleId, seconds: Math.round(module.diagnostic().duration / 1000) }));
-  const longest = timed.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_SHOWN);
-  return [`slowest files: ${longest.map(({ path, seconds }) => `${path} ${seconds} s`).join(', ')}`];
+  const timed = modules.map((module) => ({ path: module.relativeModuleId, ms: module.diagnostic().duration }));
+  const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN);
+  return [`slowest files: ${longest.map(({ path, ms }) => `${path} ${Math.round(ms / 1000)} s`).join(', ')}`, ...overBudgetLines(timed)];
 }
 
 function suitesNotRun(modules: readonly TestModule[]): string[] {

@@ -1,7 +1,7 @@
 // The test tiers. A file's path decides its tier, so every test belongs to exactly one.
 
 export const TIERS = {
-  quick: 'everything else, with a smoke test each for a hunt, a lab, zablab/node, and the web UI',
+  quick: 'everything else, with a smoke test each for a hunt, a lab, and zablab/node',
   slow: 'hunts, labs, long random runs, and most commands',
   browser: 'the web UI in Chromium',
   real: 'real ZooKeeper servers and clients, Patroni, and Redis',
@@ -28,4 +28,15 @@ export function leftOutLines(ran: readonly Tier[]): string[] {
   const left = tiersOfMode('all').filter((tier) => !ran.includes(tier));
   if (left.length === 0) return [];
   return ['Left out of this run (`npm run test:all` runs everything):', ...left.map((tier) => `  ${tier}: ${TIERS[tier]}`)];
+}
+
+/** A budget in seconds would depend on the machine. */
+const QUICK_FILE_PERCENT_MAX = 8;
+
+/** Names the files that take too large a share of the quick tier's time. */
+export function overBudgetLines(files: readonly { readonly path: string; readonly ms: number }[]): string[] {
+  const quick = files.filter(({ path }) => tierOf(path) === 'quick');
+  const budgetMs = (quick.reduce((sum, { ms }) => sum + ms, 0) * QUICK_FILE_PERCENT_MAX) / 100;
+  const advice = `takes over ${QUICK_FILE_PERCENT_MAX}% of the quick tier. Move its long tests to the slow tier`;
+  return quick.filter(({ ms }) => ms > budgetMs).map(({ path }) => `${path} ${advice}`);
 }

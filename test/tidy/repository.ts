@@ -1,16 +1,25 @@
 // No file of the repository contains paths or addresses of a particular machine, or the host name of a registry.
 
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Finding } from './source.ts';
 
 // The brackets prevent this file from matching its own pattern.
 const forbidden = /npm[j]s\.(org|com)|yarn[p]kg\.com|deb\.[d]ebian\.org|[p]ypi\.org|(?<![\w.\-/*])\/(work|farm)\/[\w.]/;
 
-/** Returns committed files, and new files that are not ignored. */
+const FOLDERS = ['.ci', '.github', 'docs', 'fixtures', 'public', 'scenarios', 'scripts', 'src', 'test', 'web'];
+
+/** Lists the project's files without Git, which a ZIP download lacks. Each line of .gitignore is a name, or `*` and an ending. */
 export function repositoryFiles(): string[] {
-  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' });
-  return listed.split('\0').filter((path) => path !== '');
+  const ignored = ['.git', ...readFileSync('.gitignore', 'utf8').split(/\/?\r?\n/)];
+  const isIgnored = (name: string): boolean =>
+    ignored.some((each) => (each.startsWith('*') ? name.endsWith(each.slice(1)) : name === each));
+  const list = (folder: string): string[] =>
+    readdirSync(`./${folder}`, { withFileTypes: true }).flatMap((entry) => {
+      if (isIgnored(entry.name)) return [];
+      if (!entry.isDirectory()) return folder + entry.name;
+      return folder !== '' || FOLDERS.includes(entry.name) ? list(`${folder}${entry.name}/`) : [];
+    });
+  return list('');
 }
 
 export function addressesIn(path: string, text: string): Finding[] {

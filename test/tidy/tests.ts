@@ -13,6 +13,7 @@ import {
   type Rule,
   type Source,
 } from './source.ts';
+import { tierOf } from '../support/tiers.ts';
 
 const grouping = new Set(['describe', 'suite']);
 const testing = new Set(['test', 'it']);
@@ -97,6 +98,20 @@ export const noneLeftOut: Rule = {
     "test('x', (context) => context.skip());",
   ].map((text) => ({ 'test/a.test.ts': text })),
   good: [{ 'test/a.test.ts': "test.for(rows)('x', f); kind.skip.has('x');" }],
+};
+
+const NEEDS_MORE = /\b(?:exec|execFile|spawn)Sync\((?!\s*process\.execPath)|\b(?:symlinkSync|findChromium|skipPacking)\(/g;
+
+export const onlyNode: Rule = {
+  name: 'the quick tier needs only Node',
+  check: (sources) =>
+    sources
+      .filter(({ path }) => path.endsWith('.test.ts') && tierOf(path) === 'quick')
+      .flatMap((source) =>
+        [...source.text.matchAll(NEEDS_MORE)].map(({ index }) => finding(source, index, 'move this test to another tier')),
+      ),
+  bad: [{ 'test/a.test.ts': "execFileSync('git');" }, { 'test/a.test.ts': 'symlinkSync(a, b);' }],
+  good: [{ 'test/a.slow.test.ts': "execFileSync('git');" }, { 'test/a.test.ts': 'spawnSync(process.execPath);' }],
 };
 
 /** Returns golden files that no test compares. `goldens` are paths below test/golden. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { findChromium } from '../browser/chromium.ts';
-import { eventOf, play, workbench } from '../browser/workbench.ts';
+import { findChromium } from './chromium.ts';
+import { eventOf, play, workbench } from './workbench.ts';
 import { suite } from '../support/suites.ts';
 
 suite('browser', findChromium(), (chromium) => {
