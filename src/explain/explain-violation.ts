@@ -1,5 +1,6 @@
 /** Explains a violation by running its scenario again: to find the decision that causes it, and to collect what happened before it. */
 import { traceEventOf } from '../actions/trace-event.ts';
+import { joinWithAnd } from '../base/english.ts';
 import type { DecisionTable } from '../mutations/mutation.ts';
 import { observeDecisionResults, type EvaluatedDecision, type DecisionTableWrapper } from '../mutations/observe-decisions.ts';
 import type { Violation } from '../properties/catalog.ts';
@@ -9,10 +10,11 @@ import { openSimulation } from '../simulation/simulation.ts';
 import { openRefinement, refineEvent } from '../spec/refinement.ts';
 import type { DecisiveEvent } from './steps/bug-step.ts';
 import { buildExplanation } from './steps/select-steps.ts';
-import type { Explanation } from './steps/explanation.ts';
+import type { BrokenRule, Explanation } from './steps/explanation.ts';
 import { makeRunHistory, recordLatestEvent } from './steps/history.ts';
-import { decisionsWithoutBugs, searchDecisiveEvent } from './divergence/decisive-difference.ts';
+import { searchDecisiveEvent } from './divergence/decisive-difference.ts';
 import { filterDifferingDecisions } from './divergence/differing-decisions.ts';
+import { findCauses, fixBugs, type Fix } from './divergence/fix.ts';
 import { replayToEvent, runInSlices } from './run-in-slices.ts';
 
 /** Only this many events before the violation are collected, which bounds the memory. */
@@ -22,7 +24,9 @@ const EVENTS_AFTER_VIOLATION = 500;
 
 /** `violation` must come from a run of the same scenario with the same options. Yields every few thousand events. */
 export function* explainViolation(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, Explanation> {
-  const decisive = yield* searchDecisiveEvent(scenario, options, violation);
+  const causes = yield* findCauses(scenario, options, violation);
+  const fix = fixBugs(scenario, options, causes.flat());
+  const decisive = yield* searchDecisiveEvent(scenario, options, violation, fix);
   const decided: EvaluatedDecision[] = [];
   const tables: DecisionTable[] = [];
   const wrapDecisions: DecisionTableWrapper = (table, eventNow) => {
@@ -41,11 +45,30 @@ export function* explainViolation(scenario: Scenario, options: RunOptions, viola
     if (record.id > violation.event - EVENTS_MAX) recordLatestEvent(history, ensemble);
     const [own] = tables;
     if (record.id !== decisive || own === undefined) return;
-    deciding = { event: traceEventOf(record), decisions: filterDifferingDecisions(decided, own, decisionsWithoutBugs(scenario, options)) };
+    deciding = { event: traceEventOf(record), decisions: filterDifferingDecisions(decided, own, fix.decisions) };
   });
   yield* replayToEvent(simulation, violation.event);
   const explanation = buildExplanation({ violation, history, ensemble: run.ensemble, ghost: run.monitor.checker.state.ghost }, deciding);
   if (refinement.end === null) yield* runInSlices(simulation, violation.event + EVENTS_AFTER_VIOLATION, {});
   const { end } = refinement;
-  return { ...explanation, brokenRule: end?.type === 'broken' ? { event: end.event, at: checkedAt, firing: end.firing } : null };
+  const broken = end?.type === 'broken' ? { event: end.event, at: checkedAt, firing: end.firing } : null;
+  const brokenRule =
+    broken !== null && (yield* isBrokenByOtherBug(scenario, fixBugs(scenario, options, causes[0] ?? []), broken)) ? null : broken;
+  return { ...explanation, brokenRule, causes, blame: blameSentence(causes, run.mutations.length) };
+}
+
+/** Whether the run breaks the same rule without the responsible bugs. */
+function* isBrokenByOtherBug(scenario: Scenario, fix: Fix, { event, firing }: BrokenRule): Generator<void, boolean> {
+  if (!fix.hasOtherBugs) return false;
+  const run = openRun(scenario, { ...fix.options, traced: true });
+  const refinement = openRefinement(run.ensemble);
+  const simulation = openSimulation(run, ({ world }) => refineEvent(refinement, world));
+  yield* replayToEvent(simulation, event + EVENTS_AFTER_VIOLATION);
+  return refinement.end?.type === 'broken' && refinement.end.firing.rule === firing.rule;
+}
+
+function blameSentence([bugs = [], ...others]: Explanation['causes'], enabled: number): string {
+  if (bugs.length === 0 || bugs.length === enabled) return '';
+  const also = others.map((each) => ` So ${each.length === 1 ? 'is' : 'are'} ${joinWithAnd(each)}, independently.`);
+  return `Of this run's ${enabled} bugs, ${joinWithAnd(bugs)} ${bugs.length === 1 ? 'is' : 'together are'} responsible.${also.join('')}`;
 }

@@ -22,14 +22,21 @@ function wrapText(text: string, width: number): string[] {
 }
 
 /** Returns the text with a line break at its end. `bold` styles the headline and the titles. */
-export function explanationText({ headline, invariant, steps }: Explanation, bold: (text: string) => string, width = 100): string {
+export function explanationText({ headline, invariant, blame, steps }: Explanation, bold: (text: string) => string, width = 100): string {
   const timeWidth = shortTimeText(steps.at(-1)?.at ?? 0).length;
   const indent = ' '.repeat(timeWidth + 7);
   const lines = steps.flatMap((step) => [
     `  ${step.number}. ${shortTimeText(step.at).padStart(timeWidth)}  ${bold(step.title)}`,
     ...stepParagraphs(step).flatMap((detail) => wrapText(detail, width - indent.length).map((line) => `${indent}${line}`)),
   ]);
-  return [bold(headline), `${invariant.id}: ${invariant.statement}`, '', ...lines, ''].join('\n');
+  return [
+    bold(headline),
+    `${invariant.id}: ${invariant.statement}`,
+    ...(blame === '' ? [] : wrapText(blame, width)),
+    '',
+    ...lines,
+    '',
+  ].join('\n');
 }
 
 /** Returns the broken rule followed by an empty line, or nothing if there is none. */
@@ -42,11 +49,18 @@ export function brokenRuleText({ brokenRule }: Explanation, bold: (text: string)
   return `${title}\n${RULES[firing.rule].title} only if:\n  ${condition}\n\n`;
 }
 
-export function explanationMarkdown({ headline, invariant, steps }: Explanation): string[] {
+export function explanationMarkdown({ headline, invariant, blame, steps }: Explanation): string[] {
   const items = steps.flatMap((step) => [
     `${step.number}. **${escapeMarkdown(step.title)}** (${shortTimeText(step.at)})`,
     ...stepParagraphs(step).flatMap((detail) => ['', `   ${escapeMarkdown(detail)}`]),
     '',
   ]);
-  return [`## ${headline}`, '', `**${invariant.id}**: ${escapeMarkdown(invariant.statement)}`, '', ...items];
+  return [
+    `## ${headline}`,
+    '',
+    `**${invariant.id}**: ${escapeMarkdown(invariant.statement)}`,
+    '',
+    ...(blame === '' ? [] : [escapeMarkdown(blame), '']),
+    ...items,
+  ];
 }

@@ -53,6 +53,7 @@ import { retryCreatesDuplicateZnode } from './bugs/retry-duplicates.ts';
 import { rolledLogNotFsynced } from './bugs/rolled-log-not-fsynced.ts';
 import { rootTrackedUnderTwoPaths } from './bugs/root-under-two-names.ts';
 import { sessionMovedUnchecked } from './bugs/session-moved-unchecked.ts';
+import { sequenceNumberSticks } from './bugs/sequence-number-sticks.ts';
 import { sessionOwnedByServer } from './bugs/session-owned-by-server.ts';
 import { snapshotNamedAfterFinalZxid } from './bugs/snapshot-named-at-end.ts';
 import { snapshotOverwritesSameZxid } from './bugs/snapshot-overwrites-its-like.ts';
@@ -249,6 +250,7 @@ export const MUTATIONS: readonly Mutation[] = [
   bestVoteNeverRepeated,
   purgeBeforeSnapshotSynced,
   rootTrackedUnderTwoPaths,
+  sequenceNumberSticks,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -7,6 +7,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import { differenceAtDecisiveEvent } from '../../explain/divergence/decisive-difference.ts';
 import { differenceReport, differenceText, type DifferenceReport } from '../../explain/divergence/report.ts';
 import { findFirstDifference, type FirstDifference } from '../../explain/divergence/first-difference.ts';
+import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
 import { brokenRuleText } from '../../explain/explanation-text.ts';
 import { findPreventingChanges, type PreventingChanges } from '../../explain/prevention.ts';
 import { InputError } from '../../scenario/input-error.ts';
@@ -54,7 +55,8 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const { found, text, isUseful } = await terminal.atOnce(async () => {
     if (other !== null)
       return analyzeAgainstBuild(compareBuilds(other, await loadBuilds(other.folder, input, terminal), scenario, options));
-    return run.mutations.length === 0 ? analyzeWithoutBug(scenario, options) : analyzeAgainstFix(scenario, options, isDetailed(flags));
+    if (run.mutations.length === 0) return analyzeWithoutBug(scenario, options);
+    return analyzeAgainstFix(scenario, options, fixBugs(scenario, options, steps?.explanation.causes.flat() ?? []), isDetailed(flags));
   });
   const whole: ExplainJson = { formatVersion: 1, difference: null, decisive: null, ...found, explanation: steps?.json ?? null };
   const brief = steps?.summary ?? `${text.split('\n')[0]}\n`;
@@ -106,10 +108,10 @@ function formatPrevention({ faults, message }: PreventingChanges): string {
     .join('\n');
 }
 
-function analyzeAgainstFix(scenario: Scenario, options: RunOptions, showsState: boolean): Analysis {
-  const difference = reportOf(findFirstDifference(scenario, options));
+function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, showsState: boolean): Analysis {
+  const difference = reportOf(findFirstDifference(scenario, options, fix.options));
   if (difference === null) return { found: {}, text: `${DIFFERENCE_TEXT.none}\n`, isUseful: false };
-  const decisive = reportOf(differenceAtDecisiveEvent(scenario, options));
+  const decisive = reportOf(differenceAtDecisiveEvent(scenario, options, fix));
   const text = `${differenceText(difference, decisive, showsState)}${showsState ? '' : `${DIFFERENCE_TEXT.more}\n`}`;
   return { found: { difference, decisive }, text, isUseful: true };
 }

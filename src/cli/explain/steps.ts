@@ -14,6 +14,8 @@ const texts = z.array(z.string()).readonly();
 export const violationStepsJson = z.strictObject({
   property: z.string(),
   headline: z.string(),
+  /** IDs of the bugs that are responsible. Empty if the violation needs none, or if the run is too long to find out. */
+  bugs: texts,
   /** The first step that Zab's specification doesn't allow, with all the conditions of its rule; null if there is none. */
   brokenRule: z
     .strictObject({
@@ -85,11 +87,12 @@ function summaryOf({ headline, invariant, steps }: Explanation): string {
   return `${headline} (${invariant.id}): ${steps.at(-1)?.title}\n`;
 }
 
-function jsonOf({ headline, invariant, brokenRule, steps }: Explanation, { ensemble }: Run): ViolationSteps['json'] {
+function jsonOf({ headline, invariant, causes: [bugs = []], brokenRule, steps }: Explanation, { ensemble }: Run): ViolationSteps['json'] {
   const names = makeNameLookup(ensemble);
   return {
     property: invariant.id,
     headline,
+    bugs,
     brokenRule: brokenRule && {
       event: brokenRule.event,
       atUs: brokenRule.at,

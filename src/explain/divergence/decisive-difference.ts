@@ -20,41 +20,46 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { forkSimulation, openSimulation } from '../../simulation/simulation.ts';
-import { compareRuns, optionsWithoutBugs, type FirstDifference } from './first-difference.ts';
+import { compareRuns, type FirstDifference } from './first-difference.ts';
+import { findCauses, fixBugs, type Fix } from './fix.ts';
 import { earliestViolation, runToCompletion, replayToEvent, runInSlices } from '../run-in-slices.ts';
 
 /** Compares the buggy and fixed runs at the event whose decision causes the violation. Null if there's no such event. */
-export function differenceAtDecisiveEvent(scenario: Scenario, options: RunOptions = {}): FirstDifference | null {
-  const event = findDecisiveEvent(scenario, options);
-  if (event === null) return null;
-  return compareRuns(
-    scenario,
-    options,
-    { ...options, wrapDecisions: switchDecisionsAtEvent(event, decisionsWithoutBugs(scenario, options)) },
-    event - 1,
-  );
+export function differenceAtDecisiveEvent(scenario: Scenario, options: RunOptions = {}, known?: Fix): FirstDifference | null {
+  const found = findDecision(scenario, options, known);
+  if (found === null) return null;
+  const { event, fix } = found;
+  return compareRuns(scenario, options, { ...options, wrapDecisions: switchDecisionsAtEvent(event, fix.decisions) }, event - 1);
 }
 
 /**
- * Returns the number of the event whose buggy decision causes the violation. Null if nothing is violated, if the run without bugs violates
- * an invariant too, or if the invariant is I-LIVE, because fixing a bug restores liveness at any time.
+ * Returns the number of the event whose buggy decision causes the violation. Null if nothing is violated, if the fixed run violates an
+ * invariant too, or if the invariant is I-LIVE, because fixing a bug restores liveness at any time.
  */
 export function findDecisiveEvent(scenario: Scenario, options: RunOptions = {}): number | null {
-  const violation = earliestViolation(runToEnd(openRun(scenario, options)));
-  return violation === null || violation.property === 'I-LIVE' ? null : runToCompletion(searchDecisiveEvent(scenario, options, violation));
+  return findDecision(scenario, options)?.event ?? null;
 }
 
-/** Returns the rules of the run without its bugs. */
-export function decisionsWithoutBugs(scenario: Scenario, options: RunOptions): DecisionTable {
-  return openRun(scenario, { ...options, ...optionsWithoutBugs(scenario, options) }).ensemble.spec.decisions;
+function findDecision(scenario: Scenario, options: RunOptions, known?: Fix): { readonly event: number; readonly fix: Fix } | null {
+  const violation = earliestViolation(runToEnd(openRun(scenario, options)));
+  if (violation === null || violation.property === 'I-LIVE') return null;
+  const fix = known ?? fixBugs(scenario, options, runToCompletion(findCauses(scenario, options, violation)).flat());
+  const event = runToCompletion(searchDecisiveEvent(scenario, options, violation, fix));
+  return event === null ? null : { event, fix };
 }
 
 /**
  * Finds the last decision at which the fix still prevents the violation. Each attempt forks the run at its decision, so the search costs a few runs
  * if the cause is close to the violation.
  */
-export function* searchDecisiveEvent(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, number | null> {
-  const right = decisionsWithoutBugs(scenario, options);
+export function* searchDecisiveEvent(
+  scenario: Scenario,
+  options: RunOptions,
+  violation: Violation,
+  fix: Fix,
+): Generator<void, number | null> {
+  if (fix.bugs.length === 0) return null;
+  const right = fix.decisions;
   const requested = yield* differingDecisionEvents(scenario, options, right, violation);
   // Switches the running fork from the buggy rules to the fixed ones. All forks share one table of rules.
   let isFixed = false;
@@ -69,7 +74,7 @@ export function* searchDecisiveEvent(scenario: Scenario, options: RunOptions, vi
     isFixed = false;
     yield* replayToEvent(before, (requested[middle] ?? 0) - 1);
     isFixed = true;
-    if (yield* avoidsViolation(forkSimulation(before), violation)) [inTime, base] = [middle, before];
+    if (yield* avoidsViolation(forkSimulation(before), violation, fix)) [inTime, base] = [middle, before];
     else late = middle;
   }
   return requested[inTime] ?? null;
@@ -78,13 +83,14 @@ export function* searchDecisiveEvent(scenario: Scenario, options: RunOptions, vi
 /** Events that a corrected run may take beyond the original violation before it counts as correct. */
 const EXTRA_EVENTS_MAX = 50_000;
 
-function* avoidsViolation(simulation: ScenarioSimulation, { event, at }: Violation): Generator<void, boolean> {
+function* avoidsViolation(simulation: ScenarioSimulation, { event, at, property }: Violation, fix: Fix): Generator<void, boolean> {
   const { checker } = simulation.monitor;
-  const stops = (): boolean => checker.violations.length > 0;
+  const counts = (violation: Violation): boolean => !fix.hasOtherBugs || violation.property === property;
+  const stops = (): boolean => checker.violations.some(counts);
   yield* runInSlices(simulation, event + EXTRA_EVENTS_MAX, { stops });
   // In the browser workbench, a run can continue after its scenario has ended.
   if (!stops() && simulation.monitor.endsAt(false) < at) yield* runInSlices(simulation, event + EXTRA_EVENTS_MAX, { stops, until: 2 * at });
-  return finalPropertyReports(checker, simulation.ensemble).every(({ status }) => status !== 'violated');
+  return finalPropertyReports(checker, simulation.ensemble).every(({ violation }) => violation === null || !counts(violation));
 }
 
 /** Returns the numbers of the events, up to the violation, that evaluated a rule that differs from the correct table (`right`). */

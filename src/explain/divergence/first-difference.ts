@@ -57,8 +57,12 @@ export function optionsWithoutBugs({ document }: Scenario, { mutations }: RunOpt
 }
 
 /** Returns null if both runs are identical to the end. */
-export function findFirstDifference(scenario: Scenario, options: RunOptions = {}): FirstDifference | null {
-  return compareRuns(scenario, options, { ...options, ...optionsWithoutBugs(scenario, options) });
+export function findFirstDifference(
+  scenario: Scenario,
+  options: RunOptions = {},
+  fixed = optionsWithoutBugs(scenario, options),
+): FirstDifference | null {
+  return compareRuns(scenario, options, { ...options, ...fixed });
 }
 
 /** Compares two runs of a scenario. `shared` is the number of initial events known to be equal. */

@@ -59,10 +59,14 @@ export interface BrokenRule {
 
 export interface Explanation {
   /**
-   * The first rule of Zab's specification that the run breaks, up to the violation or soon after. Null if none, or if the run first does
-   * something that the specification doesn't cover.
+   * The first rule of Zab's specification that the run breaks, up to the violation or soon after. Null if none, if an unrelated bug breaks it,
+   * or if the run first does something that the specification doesn't cover.
    */
   readonly brokenRule: BrokenRule | null;
+  /** Sets of bugs that each cause the violation, the responsible one first. Empty if it needs no bug, or if the run is too long to tell. */
+  readonly causes: readonly (readonly string[])[];
+  /** A sentence that says who is at fault. Empty if that's obvious or unknown. */
+  readonly blame: string;
   /** For example "A committed write was lost". */
   readonly headline: string;
   readonly invariant: { readonly id: PropertyId; readonly statement: string };

@@ -21,7 +21,10 @@ import { transactionSteps } from './write-steps.ts';
 const STEP_COUNT = { min: 2, max: 4 } as const;
 
 /** `deciding` is null if the run has no injected bug, or if no single decision causes the violation. */
-export function buildExplanation(replayed: ReplayedRun, deciding: DecisiveEvent | null): Omit<Explanation, 'brokenRule'> {
+export function buildExplanation(
+  replayed: ReplayedRun,
+  deciding: DecisiveEvent | null,
+): Omit<Explanation, 'brokenRule' | 'causes' | 'blame'> {
   const evidence = gatherEvidence(replayed);
   const { violation, harm } = evidence;
   const buggy = deciding?.event.node ?? -1;

@@ -1,11 +1,12 @@
 /** Continues a run with the requests and faults of one of the hunts' strategies. */
 import type { Action } from '../../actions/action.ts';
 import type { DriverPart } from '../../kernel/driver.ts';
+import { findServingLeader } from '../../properties/causes/settling.ts';
 import { FAULT_PHASE_EVENTS_MAX, incrementTally, runEndTime } from '../hunt/observations.ts';
 import { isGeneratorState, type HuntPlan } from '../strategies/plan.ts';
 import { isOver, performAction, runThrough, type Continuation } from './continuation.ts';
 
-export function followStrategy(run: Continuation, { hunter, watchUs }: HuntPlan): void {
+export function followStrategy(run: Continuation, { hunter, watchUs }: HuntPlan, hasWorkload: boolean): void {
   const { world, observations, simulation } = run;
   const hand: DriverPart = { dueAt: world.now, watching: false, state: { type: 'fresh' } };
   const isTooLong = (): boolean => world.events - run.firstEvent >= FAULT_PHASE_EVENTS_MAX;
@@ -17,8 +18,12 @@ export function followStrategy(run: Continuation, { hunter, watchUs }: HuntPlan)
     if (isGeneratorState(hand.state) && hand.state.last !== null) incrementTally(observations.faults, hand.state.last);
   }
   if (hand.dueAt < Infinity || observations.calmAt === -1) performAction(run, { type: 'calm' });
-  const endsAt = (): number => runEndTime(watchUs, simulation.monitor.checker, observations);
-  runThrough(run, Infinity, () => world.now >= endsAt());
+  const { checker } = simulation.monitor;
+  const hasEnded = (): boolean => world.now >= runEndTime(watchUs, checker, observations);
+  const isServing = (): boolean => findServingLeader(checker.state.ghost, simulation.ensemble.spec) !== null;
+  // Under a workload, some request is nearly always unanswered, so the ensemble never counts as healthy for long.
+  runThrough(run, Infinity, () => hasEnded() || (hasWorkload && isServing()));
+  if (!hasEnded()) runThrough(run, world.now + watchUs, hasEnded);
 }
 
 /** A strategy names a call after the driver's event, but here it has no events of its own. */

@@ -21,7 +21,12 @@ export interface RandomContinuationOptions extends ContinuationOptions {
 export function continueAtRandom(start: StartingPoint, seed: number, options: RandomContinuationOptions): ContinuedRun {
   const run = openContinuation(start, options);
   const plan = makeHuntPlan(options.strategy, String(seed), fixedEnsembleOf(start.scenario));
-  followStrategy(run, plan);
+  const lines = [...start.scenario.lines, ...start.scenario.clicks.map(({ line }) => line)];
+  followStrategy(
+    run,
+    plan,
+    lines.some(({ verb }) => verb === 'workload'),
+  );
   const { strategy } = plan;
   const { monitor, ensemble } = run.simulation;
   const properties = isOver(run) ? currentPropertyReports(monitor.checker) : finalPropertyReports(monitor.checker, ensemble);

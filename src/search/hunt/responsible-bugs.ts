@@ -43,7 +43,7 @@ export function* findResponsibleBugs(
   return hasGivenUp ? null : needed.map(({ id }) => id);
 }
 
-function* repeatsViolation(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, boolean> {
+export function* repeatsViolation(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, boolean> {
   const simulation = openSimulation(openRun(scenario, options));
   const { ensemble, monitor } = simulation;
   const stops = (): boolean => monitor.checker.violations.some(({ property }) => property === violation.property);

@@ -95,6 +95,7 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     on: ['3.6.3', '3.9.4'],
     note: 'The server counts the mismatch in zk_digest_mismatches_count.',
   },
+  'sequence-number-sticks': { isInSource: true, note: 'It takes 2,147,483,647 creates under one znode.' },
   'session-owned-by-server': { confirmedAs: 's3', on: ['3.6.3', '3.9.4', 'master'] },
   'snapshot-overwrites-its-like': {
     on: ['3.8.0', 'master'],

@@ -18,6 +18,7 @@ export const SERVER_DECISION_TEXT: DecisionTextTable<ServerDecisions> = {
     ask: ({ who }) => `${who} replays a create of a znode that already exists. Does it add the znode to its parent's children?`,
     answer: yesIf,
   },
+  sequenceWraps: { ask: ({ who }) => `${who} uses a znode's last sequence number. Does the counter wrap around?`, answer: yesIf },
   ephemeralsDeletedOnClose: { ask: () => 'A session ends. Are its ephemeral znodes deleted?', answer: yesIf },
   closeSessionNames: {
     ask: () => 'A session ends. Which of its ephemeral znodes does the leader list in the transaction?',

@@ -19,7 +19,7 @@ export function ViolationPane(): ReactElement {
   const reached = useStore(({ cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number ?? 0);
   const hasFix = useStore(hasBugsEnabled);
   if (explanation === null) return <output className="empty">{VIOLATION_TEXT.working}</output>;
-  const { headline, invariant, brokenRule, steps } = explanation;
+  const { headline, invariant, blame, brokenRule, steps } = explanation;
   return (
     <div className="violation-tab">
       <div className="violation-scroll">
@@ -28,6 +28,7 @@ export function ViolationPane(): ReactElement {
           <p className="muted">
             <span className="tag bad">{invariant.id}</span> {invariant.statement}
           </p>
+          {blame !== '' && <p>{blame}</p>}
           {brokenRule !== null && <BrokenRuleCard brokenRule={brokenRule} target={() => goTo(brokenRule.event)} />}
           {reached === steps.length && <Anomalies />}
         </header>

@@ -54,14 +54,6 @@ export function hasOperation(config: Config, op: Operation['op']): boolean {
   return !config.matchesRelease || isAtLeast(config, OPERATIONS[op] ?? '3.0.0');
 }
 
-/**
- * Whether a sequence counter continues at -2147483648, as ZooKeeper's manual says. Since 3.6.0, DataTree.createNode only ever raises it, so it
- * sticks at 2147483647.
- */
-export function wrapsSequence({ preset }: Config): boolean {
-  return preset.startsWith('3.') ? rankOf(preset) < rankOf('3.6.0') : preset !== 'master';
-}
-
 function isAtLeast(config: Config, first: string): boolean {
   const release = releaseOf(config);
   return release === null || rankOf(release) >= rankOf(first);

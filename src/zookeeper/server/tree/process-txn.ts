@@ -11,7 +11,6 @@ import { sortedKeys } from '../../../base/table.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import type { ZabContext } from '../../zab/context.ts';
 import type { Txn } from '../../zab/txn.ts';
-import { wrapsSequence } from '../config/features.ts';
 import { serverContext, type ServerContext } from '../context.ts';
 import { createNode, deleteNode, ephemeralsOf, nodeAt, setNodeAcl, setNodeData } from './data-tree.ts';
 import { digestText } from './digest.ts';
@@ -165,7 +164,7 @@ function applyCreate(ctx: ServerContext, txn: Txn, sub: AnyCreateTxn, events: Wa
     refs,
     made,
     ctx.decide.server.existingChildRejoinsParent,
-    parentCVersion >= 0 || wrapsSequence(ctx.config),
+    parentCVersion >= 0 || ctx.decide.server.sequenceWraps,
   );
   if (error !== 'OK') return { error, result: null };
   quotaAtCreate(parts, refs, path, data);
