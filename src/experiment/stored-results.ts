@@ -23,7 +23,12 @@ export function restoreResults({ measurement: name, unit, variables, rows }: Sto
   const experiment: Experiment = { file: '', name: '', about: '', variables, settings, seeds, units, shown: [name] };
   const blank = { unmet: [], excused: [], violated: [], reproduced: [], inconclusive: [], crash: null, events: 0, traceHash: '' };
   const outcomes = rows.flatMap(({ figures }, setting) =>
-    figures.map((value, i): RunOutcome => ({ ...blank, setting, seed: String(i + 1), measurements: [{ name, unit, value }] })),
+    figures.map((value, i): RunOutcome => ({
+      ...blank,
+      setting,
+      seed: String(i + 1),
+      measurements: [{ name, unit, kind: 'wait', value }],
+    })),
   );
   return summarize(experiment, outcomes);
 }

@@ -1,6 +1,6 @@
 /** Groups the finished runs of an experiment by setting. The result doesn't depend on the order in which they finished. */
 import { ELECTIONS } from '../measurements/measure.ts';
-import { formatMeasurement, type MeasurementUnit } from '../text/measurements.ts';
+import { formatAmount, type MeasurementUnit } from '../text/measurements.ts';
 import { countRuns, type Experiment } from './experiment.ts';
 import { measuredValue, type RunOutcome } from './outcome.ts';
 
@@ -54,7 +54,7 @@ export function findUnit({ experiment }: Summary, name: string): MeasurementUnit
 }
 
 export function formatValue(unit: MeasurementUnit, value: number): string {
-  return formatMeasurement({ unit, value: value === Infinity ? null : value });
+  return value === Infinity ? 'never' : formatAmount(unit, value);
 }
 
 /** Formats the lowest and highest value, such as `434 ms to 2.5 s`; '' if they read the same. */

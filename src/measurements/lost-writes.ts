@@ -1,34 +1,47 @@
-/** Finds the confirmed writes of workloads that the newest leader doesn't have. */
-import type { Zxid } from '../base/zxid.ts';
+/** Finds the confirmed writes that the newest leader doesn't have. */
+import { epochOf, type Zxid } from '../base/zxid.ts';
 import type { Checker } from '../properties/checker.ts';
 import { itemAt, makeChunkedList, pushItem } from '../properties/ghost/chunked-list.ts';
-import { listSamples, sampleListOf } from './samples.ts';
-import type { MeasurementState } from './state.ts';
+import { listSamples, sampleListOf, type RequestSample } from './samples.ts';
+import type { EstablishedLeader, MeasurementState } from './state.ts';
 
-/** Returns the zxids in a new leader's history. Returns null if no invariant was violated, because then no write can have been lost. */
-export function suspectHistory({ violations, state: { ghost } }: Checker, leader: number): ReadonlySet<Zxid> | null {
-  const history = ghost.servers[leader]?.line;
-  if (violations.length === 0 || history === undefined) return null;
-  const known = new Set(history.tail.map(({ zxid }) => zxid));
-  for (let i = 0; i < history.agree; i++) known.add(itemAt(ghost.committed, i)?.zxid ?? 0);
-  return known;
+export function addConfirmedWrite(state: MeasurementState, { workload, zxid }: RequestSample): void {
+  const zxids = state.confirmedWrites.get(workload) ?? makeChunkedList();
+  if (zxids.length === 0) state.confirmedWrites.set(workload, zxids);
+  pushItem(zxids, zxid);
+  // A deposed leader can confirm a write after its successor was established.
+  if (epochOf(zxid) < (state.newestLeader?.epoch ?? 0)) state.mayHaveLostWrites = true;
 }
 
-/** Marks the confirmed writes that the new leader doesn't have as lost. */
-export function findLostWrites(state: MeasurementState, checker: Checker, leader: number): void {
-  const known = state.workloads.size === 0 ? null : suspectHistory(checker, leader);
-  if (known === null) return;
+/** A slow leader can be established after its successor. A lower epoch doesn't prove that, because wiped servers count from 1 again. */
+export function adoptLeader(state: MeasurementState, { state: { ghost } }: Checker, leader: EstablishedLeader): void {
+  const voters = ghost.servers.flatMap((server) => (server?.isVoter === true ? server : []));
+  if (2 * voters.filter(({ currentEpoch }) => currentEpoch > leader.epoch).length > voters.length) return;
+  state.newestLeader = leader;
+  state.mayHaveLostWrites = true;
+}
+
+/** Marks the confirmed writes that the newest leader doesn't have as lost. None can be lost unless an invariant was violated. */
+export function findLostWrites(state: MeasurementState, { violations, state: { ghost } }: Checker): void {
+  state.mayHaveLostWrites = false;
+  const history = ghost.servers[state.newestLeader?.node ?? -1]?.line;
+  if (violations.length === 0 || state.confirmedWrites.size === 0 || history === undefined) return;
+  const known = new Set(history.tail.map(({ zxid }) => zxid));
+  for (let i = 0; i < history.agree; i++) known.add(itemAt(ghost.committed, i)?.zxid ?? 0);
   const lost = new Set<Zxid>();
-  for (const tally of state.workloads.values()) {
+  for (const [workload, zxids] of state.confirmedWrites) {
     const kept = makeChunkedList<Zxid>();
-    for (const zxid of tally.zxids.chunks.flat()) {
+    for (const zxid of zxids.chunks.flat()) {
       if (known.has(zxid)) pushItem(kept, zxid);
       else lost.add(zxid);
     }
-    tally.outcomes.confirmed -= tally.zxids.length - kept.length;
-    tally.outcomes.lost += tally.zxids.length - kept.length;
-    tally.zxids = kept;
+    state.confirmedWrites.set(workload, kept);
+    const outcomes = state.workloads.get(workload)?.outcomes;
+    if (outcomes === undefined) continue;
+    outcomes.confirmed -= zxids.length - kept.length;
+    outcomes.lost += zxids.length - kept.length;
   }
-  if (lost.size > 0)
-    state.samples = sampleListOf(listSamples(state.samples).map((each) => (lost.has(each.zxid) ? { ...each, outcome: 'lost' } : each)));
+  if (lost.size === 0) return;
+  state.samples = sampleListOf(listSamples(state.samples).map((each) => (lost.has(each.zxid) ? { ...each, outcome: 'lost' } : each)));
+  state.changes?.push({ type: 'lost', zxids: lost });
 }

@@ -1,14 +1,14 @@
-/** The named measurements of a run. */
-import type { MeasurementUnit } from '../text/measurements.ts';
+/** The named measurements of a run, each with what it's based on. */
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import type { MeasuredValue, MeasurementKind, MeasurementUnit, RequestBasis } from '../text/measurements.ts';
+import { percentile } from './latencies.ts';
+import { openWaits, STUCK_US } from './outages.ts';
 import type { MeasurementState } from './state.ts';
-import { currentWait, measuredTime, type WorkloadTally } from './tally.ts';
+import { measuredTime, type RequestTally, type WorkloadTally } from './tally.ts';
 
-export interface Measurement {
+export interface Measurement extends MeasuredValue {
   /** `elections`, the name in a `measure`, or a workload's name and what was measured, such as `app p99`. */
   readonly name: string;
-  readonly unit: MeasurementUnit;
-  /** The measured value. Null for a wait that never ended, or for the latency of a workload with no successful request. */
-  readonly value: number | null;
 }
 
 /** Most requests that the workloads of a scenario can send. The servers' logs keep every write in memory. */
@@ -16,40 +16,76 @@ export const REQUESTS_MAX = 1_000_000;
 
 export const ELECTIONS = 'elections';
 
-type Measure = readonly [unit: MeasurementUnit, value: (tally: WorkloadTally, now: number) => number | null];
+/** The totals of a workload, or of one of its commands. */
+interface Totals extends RequestTally, Pick<WorkloadTally, 'expired' | 'outageUs' | 'measuredUs'> {}
+
+type Measure = readonly [unit: MeasurementUnit, kind: MeasurementKind, value: (totals: Totals) => number | null];
 
 export const WORKLOAD_MEASURES: Readonly<Record<string, Measure>> = {
-  throughput: ['per-second', (tally, now) => (tally.completed * 1_000_000) / Math.max(1, measuredTime(tally, now))],
-  p50: ['us', (tally) => percentile(tally, 50)],
-  p99: ['us', (tally) => percentile(tally, 99)],
-  outage: ['us', ({ outageUs, clients }, now) => Math.max(outageUs, ...[...clients.values()].map((client) => currentWait(client, now)))],
-  errors: ['count', ({ outcomes }) => outcomes.failed + outcomes.unknown],
-  expired: ['count', ({ expired }) => expired],
-  confirmed: ['count', ({ outcomes }) => outcomes.confirmed],
-  failed: ['count', ({ outcomes }) => outcomes.failed],
-  unknown: ['count', ({ outcomes }) => outcomes.unknown],
-  lost: ['count', ({ outcomes }) => outcomes.lost],
+  throughput: ['per-second', 'throughput', ({ completed, measuredUs }) => (completed * 1_000_000) / Math.max(1, measuredUs)],
+  p50: ['us', 'latency', ({ latencies }) => percentile(latencies, 50)],
+  p99: ['us', 'latency', ({ latencies }) => percentile(latencies, 99)],
+  outage: ['us', 'outage', ({ outageUs }) => outageUs],
+  errors: ['count', 'errors', ({ outcomes }) => outcomes.failed + outcomes.unknown],
+  expired: ['count', 'count', ({ expired }) => expired],
+  confirmed: ['count', 'count', ({ outcomes }) => outcomes.confirmed],
+  failed: ['count', 'count', ({ outcomes }) => outcomes.failed],
+  unknown: ['count', 'count', ({ outcomes }) => outcomes.unknown],
+  lost: ['count', 'lost', ({ outcomes }) => outcomes.lost],
 };
 
+/** What is also measured for each command of a list. */
+export const COMMAND_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(([, [, kind]]) =>
+  ['throughput', 'latency', 'errors'].includes(kind),
+);
+
 /** Returns every measurement as if the run ended at `now`. */
-export function currentMeasurements({ workloads, waits, openWait, leaders }: MeasurementState, now: number): Measurement[] {
+export function currentMeasurements(state: MeasurementState, ensemble: Ensemble, now: number): Measurement[] {
+  const { workloads, waits, openWait, leaders } = state;
   return [
-    ...[...waits].map(([name, us]): Measurement => ({ name, unit: 'us', value: us === Infinity || name === openWait?.name ? null : us })),
-    ...[...workloads].flatMap(([workload, tally]) =>
-      Object.entries(WORKLOAD_MEASURES).map(([name, [unit, value]]) => ({ name: `${workload} ${name}`, unit, value: value(tally, now) })),
-    ),
+    ...[...waits].map(([name, { longestUs, hasTimedOut }]): Measurement => {
+      const isOpen = name === openWait?.name;
+      if (!isOpen && !hasTimedOut) return { name, unit: 'us', kind: 'wait', value: longestUs };
+      return { name, unit: 'us', kind: 'wait', value: null, atLeast: Math.max(longestUs, isOpen ? now - openWait.since : 0) };
+    }),
+    ...[...workloads.values()].flatMap((tally) => measureWorkload(state, tally, ensemble, now)),
     // Electing the first leader is part of startup, so it isn't counted.
-    { name: ELECTIONS, unit: 'count', value: Math.max(0, leaders.length - 1) },
+    { name: ELECTIONS, unit: 'count', kind: 'count', value: Math.max(0, leaders.length - 1) },
   ];
 }
 
-/** Returns this percentile of the successful requests' latencies. */
-function percentile({ latencies }: WorkloadTally, percent: number): number | null {
-  const sorted = [...latencies].sort(([a], [b]) => a - b);
-  let left = Math.ceil((sorted.reduce((sum, [, count]) => sum + count, 0) * percent) / 100);
-  for (const [latency, count] of sorted) {
-    left -= count;
-    if (left <= 0) return latency;
-  }
-  return null;
+function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble: Ensemble, now: number): Measurement[] {
+  const waits = openWaits(state, tally, ensemble, now);
+  const unfinished = waits.flatMap(({ node, from, isUnfinished }) =>
+    isUnfinished ? { from, sendsUntil: tally.clients.get(node)?.to ?? 0 } : [],
+  );
+  // A fault that only catches a workload's last request leaves its other figures valid.
+  const isStopped = unfinished.some(({ from, sendsUntil }) => sendsUntil > now || sendsUntil - from >= STUCK_US);
+  const isLowerBound: Partial<Record<MeasurementKind, boolean>> = {
+    outage: tally.hasUnfinishedWait || unfinished.length > 0,
+    errors: unfinished.some(({ sendsUntil }) => sendsUntil > now),
+  };
+  const outageUs = Math.max(tally.outageUs, ...waits.map(({ from, to }) => to - from));
+  const shared = { expired: tally.expired, outageUs, measuredUs: measuredTime(tally, now) };
+  const measure = (subject: string, own: RequestTally, measures: readonly (readonly [string, Measure])[]): Measurement[] => {
+    const requests = basisOf(own, isStopped);
+    return measures.map(([name, [unit, kind, compute]]) => {
+      const value = compute({ ...own, ...shared });
+      return { name: `${subject} ${name}`, unit, kind, value, requests, ...(isLowerBound[kind] === true && { atLeast: value ?? 0 }) };
+    });
+  };
+  return [
+    ...measure(tally.name, tally, Object.entries(WORKLOAD_MEASURES)),
+    ...[...tally.commands].flatMap(([name, own]) => measure(name, own, COMMAND_MEASURES)),
+  ];
+}
+
+function basisOf({ outcomes, rejected, errors }: RequestTally, isStopped: boolean): RequestBasis {
+  return {
+    succeeded: outcomes.confirmed + outcomes.lost,
+    failed: outcomes.failed + outcomes.unknown,
+    rejected,
+    errors: Object.fromEntries([...errors].sort(([, a], [, b]) => b - a)),
+    isStopped,
+  };
 }

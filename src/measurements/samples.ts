@@ -1,7 +1,6 @@
 /** A record of each request of a workload, for plots and timelines. Old ones are thinned out, so a long run needs no more memory. */
 import type { Zxid } from '../base/zxid.ts';
 import { itemAt, makeChunkedList, pushItem, type ChunkedList } from '../properties/ghost/chunked-list.ts';
-import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 
 /**
  * confirmed: the client got a success reply.
@@ -14,21 +13,26 @@ export type RequestOutcome = 'confirmed' | 'failed' | 'unknown' | 'lost';
 /** Times are virtual microseconds. A request's latency is `endedAt - dueAt`. */
 export interface RequestSample {
   readonly workload: string;
+  /** The command's own name in measurements; null unless the workload has several. */
+  readonly command: string | null;
   /** Node index of the client. */
   readonly client: number;
   readonly call: number;
   readonly isWrite: boolean;
   /** Whether the command consists of several requests, as `lock` does. */
   readonly isSequence: boolean;
+  /** Whether its latency counts. It doesn't during a warmup, or if the request had to wait for its client's first connection. */
+  readonly isTimed: boolean;
   readonly dueAt: number;
-  readonly sentAt: number | null;
+  /** Together, these identify the request at the servers. `xid` is 0 if it was never sent. */
+  readonly session: string;
+  readonly xid: number;
   readonly endedAt: number | null;
   /** ID of the event in which the client submitted the request. */
   readonly event: number;
-  readonly endEvent: number | null;
   readonly outcome: RequestOutcome | 'waiting';
   /** Null while the request waits, and if the client's process died first. */
-  readonly error: ErrorCode | null;
+  readonly error: string | null;
   /** Transaction of a confirmed write; otherwise -1. */
   readonly zxid: Zxid;
 }

@@ -1,17 +1,19 @@
 /** Follows a run's notes to measure its workloads, its timed waits, and its elections. The state is copied when the run forks. */
+import { faultEffectOf } from '../actions/action-effect.ts';
 import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
 import { workloadAt } from '../actions/verbs/workload.ts';
-import { epochOf, noZxid } from '../base/zxid.ts';
+import type { Zxid } from '../base/zxid.ts';
 import type { EventRecord, World } from '../kernel/world.ts';
 import type { Checker } from '../properties/checker.ts';
 import { copyChunkedList, makeChunkedList, type ChunkedList } from '../properties/ghost/chunked-list.ts';
-import { errorOf } from '../zookeeper/client/sequence.ts';
-import { isWorkloadCall } from '../zookeeper/client/workload.ts';
-import { isWrite, type ErrorCode } from '../zookeeper/server/protocol.ts';
 import { copyBackgroundTraffic, makeBackgroundTraffic, recordBackgroundTraffic, type BackgroundTraffic } from './background.ts';
-import { findLostWrites } from './lost-writes.ts';
-import { addSample, listSamples, type RequestOutcome, type RequestSample } from './samples.ts';
-import { copyWorkloadTally, countEnded, countSubmitted, endWait, makeWorkloadTally, setPeriod, type WorkloadTally } from './tally.ts';
+import { nameCommands } from './command-names.ts';
+import { adoptLeader, findLostWrites } from './lost-writes.ts';
+import { abandonWait } from './outages.ts';
+import { followRequests, NO_WORKLOAD, type RequestChange } from './requests.ts';
+import { listSamples, type RequestSample } from './samples.ts';
+import { followExpiry, onFirstConnection } from './sessions.ts';
+import { copyWorkloadTally, joinWorkload, makeRequestTally, measuredTime, openWorkload, type WorkloadTally } from './tally.ts';
 
 export interface EstablishedLeader {
   readonly node: number;
@@ -23,16 +25,27 @@ export interface EstablishedLeader {
 export interface MeasurementState {
   /** Running totals by workload name, in the order in which the workloads started. */
   readonly workloads: Map<string, WorkloadTally>;
-  /** Pending requests, by call ID. */
-  readonly waiting: Map<number, RequestSample>;
+  /** Pending requests, by `requestKey`. */
+  readonly waiting: Map<number | string, RequestSample>;
+  /** What the latest event with notes did to the requests; null unless `followEveryCall` has asked for it. */
+  changes: RequestChange[] | null;
+  /** Transactions of the confirmed writes that aren't lost, by workload. */
+  readonly confirmedWrites: Map<string, ChunkedList<Zxid>>;
+  /** The leader whose history decides what's lost, and whether the current event calls for a look at it. */
+  newestLeader: EstablishedLeader | null;
+  mayHaveLostWrites: boolean;
+  /** The clients whose current process has had a session. */
+  readonly connected: Set<number>;
+  readonly expiries: Map<string, 'proposed' | 'counted'>;
+  hasFaults: boolean;
   /** Number of requests so far. */
   submitted: number;
   samples: ChunkedList<RequestSample>;
   readonly background: BackgroundTraffic;
   /** The leaders established so far. The array is replaced, never modified. */
   leaders: readonly EstablishedLeader[];
-  /** For each `measure` name, the longest wait of any script line with that name; Infinity if one timed out. */
-  readonly waits: Map<string, number>;
+  /** For each `measure` name, the longest wait of any script line with that name, and whether one timed out. */
+  readonly waits: Map<string, { readonly longestUs: number; readonly hasTimedOut: boolean }>;
   /** The wait that is being measured now. */
   openWait: { readonly name: string; readonly since: number } | null;
   /** For each script line, the name that its `measure` gives to its waiting time; null if it has none. */
@@ -44,6 +57,13 @@ export function makeMeasurementState(measuredLines: readonly (string | null)[]):
   return {
     workloads: new Map(),
     waiting: new Map(),
+    changes: null,
+    confirmedWrites: new Map(),
+    newestLeader: null,
+    mayHaveLostWrites: false,
+    connected: new Set(),
+    expiries: new Map(),
+    hasFaults: false,
     submitted: 0,
     samples: makeChunkedList(),
     background,
@@ -60,135 +80,87 @@ export function copyMeasurementState(state: MeasurementState): MeasurementState 
     ...state,
     workloads: new Map([...workloads].map(([name, tally]) => [name, copyWorkloadTally(tally)])),
     waiting: new Map(waiting),
+    confirmedWrites: new Map([...state.confirmedWrites].map(([name, zxids]) => [name, copyChunkedList(zxids)])),
+    connected: new Set(state.connected),
+    expiries: new Map(state.expiries),
     samples: copyChunkedList(samples),
     background: copyBackgroundTraffic(background),
     waits: new Map(waits),
   };
 }
 
-/** Returns the finished requests in the order in which they ended, followed by those that still wait. */
+/** Also follows the calls outside workloads, and reports each change. Only the workbench needs that, so other runs don't pay for it. */
+export function followEveryCall(state: MeasurementState): void {
+  state.changes = [];
+}
+
+/** Returns the workloads' finished requests in the order in which they ended, followed by those that still wait. */
 export function requestSamples({ samples, waiting }: MeasurementState): RequestSample[] {
-  return [...listSamples(samples), ...waiting.values()];
+  return [...listSamples(samples), ...waiting.values()].filter(({ workload }) => workload !== NO_WORKLOAD);
 }
 
 /** Updates the state with the latest event, which the checker has already seen. */
 export function recordMeasurements(state: MeasurementState, world: World, checker: Checker): void {
   const { record } = world;
+  if (state.changes !== null) state.changes = [];
   for (const note of notesOf(record)) {
+    if (state.workloads.size > 0 || state.changes !== null) {
+      recordBackgroundTraffic(state.background, note);
+      followRequests(state, world, note);
+      followExpiry(state, record, note, checker);
+    }
     if (note.type === 'acted') onAction(state, world, note);
     else if (note.type === 'script') onScript(state, record, note);
     else if (note.type === 'established') onLeader(state, record, note.epoch, checker);
-    else if (state.workloads.size > 0) onTraffic(state, record, note, checker);
+    else if (note.type === 'node-down') onProcessEnd(state, record);
+    else if (note.type === 'client-session' && !state.connected.has(record.node)) onFirstConnection(state, record);
   }
+  if (state.mayHaveLostWrites) findLostWrites(state, checker);
 }
 
-function onAction({ workloads }: MeasurementState, world: World, { action, applied }: ActionNote): void {
-  if (action.type !== 'workload' || !applied) return;
+function onAction(state: MeasurementState, world: World, { action, applied }: ActionNote): void {
+  if (!applied) return;
+  state.hasFaults ||= (faultEffectOf(action) ?? 'heal') !== 'heal';
+  if (action.type !== 'workload') return;
   const { now } = world;
   const { name, rate, warmupUs, forUs } = action;
-  const tally = workloads.get(name) ?? makeWorkloadTally();
-  workloads.set(name, tally);
-  const nodes = action.nodes.filter((node) => workloadAt(world, node, name) !== undefined);
-  if (rate === 0) setPeriod(tally, nodes, now, now, now);
-  else setPeriod(tally, nodes, now, now + warmupUs, now + (forUs ?? Infinity));
+  const tally = openWorkload(state.workloads, name);
+  tally.measuredUs = measuredTime(tally, now);
+  tally.accountedUntil = now;
+  for (const node of action.nodes) {
+    const workload = workloadAt(world, node, name);
+    if (workload === undefined) continue;
+    const client = joinWorkload(state.workloads, name, node, now);
+    if (client.waiting === 0 && client.to <= now) abandonWait(state, tally, client, now);
+    [client.from, client.to] = rate === 0 ? [now, now] : [now + warmupUs, now + (forUs ?? Infinity)];
+    client.hasRate = rate !== null;
+    client.commands = nameCommands(name, workload.commands);
+    for (const command of client.commands) if (!tally.commands.has(command)) tally.commands.set(command, makeRequestTally());
+  }
 }
 
 function onScript(state: MeasurementState, { at }: EventRecord, { line, what }: Extract<EventNote, { type: 'script' }>): void {
   const name = state.measuredLines[line] ?? null;
   if (name === null) return;
-  const waitedUs = what === 'reached' ? at - (state.openWait?.since ?? at) : what === 'entered' ? 0 : Infinity;
-  state.waits.set(name, Math.max(state.waits.get(name) ?? 0, waitedUs));
+  const { longestUs = 0, hasTimedOut = false } = state.waits.get(name) ?? {};
+  const waitedUs = what === 'entered' ? 0 : at - (state.openWait?.since ?? at);
+  state.waits.set(name, {
+    longestUs: Math.max(longestUs, waitedUs),
+    hasTimedOut: hasTimedOut || (what !== 'entered' && what !== 'reached'),
+  });
   state.openWait = what === 'entered' ? { name, since: at } : null;
 }
 
 function onLeader(state: MeasurementState, { node, at, id }: EventRecord, epoch: number, checker: Checker): void {
-  state.leaders = [...state.leaders, { node, epoch, at, event: id }];
-  if (epoch >= checker.state.ghost.maxEstablished) findLostWrites(state, checker, node);
+  const leader = { node, epoch, at, event: id };
+  state.leaders = [...state.leaders, leader];
+  adoptLeader(state, checker, leader);
 }
 
-function onTraffic(state: MeasurementState, record: EventRecord, note: EventNote, checker: Checker): void {
-  recordBackgroundTraffic(state.background, note);
-  if (note.type === 'workload-request') onSubmitted(state, record, note);
-  else if (note.type === 'client-expired') onExpired(state, record);
-  else if (note.type === 'node-down') onProcessEnd(state, record);
-  else if ('call' in note && isWorkloadCall(note.call)) {
-    const request = state.waiting.get(note.call);
-    if (request !== undefined) onProgress(state, record, request, note);
-    // A deposed leader can confirm a write after its successor was established.
-    const leader = state.leaders.at(-1);
-    if (note.type === 'client-returned' && note.zxid > 0 && leader !== undefined && epochOf(note.zxid) < leader.epoch && request?.isWrite)
-      findLostWrites(state, checker, leader.node);
-  }
-}
-
-function onSubmitted(state: MeasurementState, record: EventRecord, note: Extract<EventNote, { type: 'workload-request' }>): void {
-  const { workload, call, isWrite, lateUs } = note;
-  const client = state.workloads.get(workload)?.clients.get(record.node);
-  if (client === undefined) return;
-  const dueAt = record.at - lateUs;
-  state.submitted += 1;
-  countSubmitted(client, dueAt);
-  state.waiting.set(call, {
-    workload,
-    client: record.node,
-    call,
-    isWrite,
-    isSequence: false,
-    dueAt,
-    sentAt: null,
-    endedAt: null,
-    event: record.id,
-    endEvent: null,
-    outcome: 'waiting',
-    error: null,
-    zxid: noZxid,
-  });
-}
-
-/** Errors that the client library reports by itself when no reply can come anymore. */
-const UNANSWERED: readonly ErrorCode[] = ['CONNECTIONLOSS', 'SESSIONEXPIRED', 'AUTHFAILED'];
-
-function onProgress(state: MeasurementState, record: EventRecord, request: RequestSample, note: EventNote): void {
-  const { call } = request;
-  if (note.type === 'client-sequence') state.waiting.set(call, { ...request, isSequence: true });
-  else if (note.type === 'workload-sent') state.waiting.set(call, { ...request, sentAt: request.sentAt ?? record.at });
-  else if (note.type === 'client-sequence-done') endRequest(state, record, request, note.error, UNANSWERED.includes(note.error));
-  else if (note.type === 'client-returned') {
-    const error = errorOf(note);
-    const known = error === 'OK' && isWrite(note.operation) ? { ...request, zxid: note.zxid } : request;
-    if (request.isSequence) state.waiting.set(call, known);
-    else endRequest(state, record, known, error, note.zxid === noZxid && UNANSWERED.includes(error));
-  }
-}
-
-function endRequest(
-  state: MeasurementState,
-  { at, id }: EventRecord,
-  request: RequestSample,
-  error: ErrorCode | null,
-  isUnanswered: boolean,
-): void {
-  const outcome: RequestOutcome = error === 'OK' ? 'confirmed' : isUnanswered && request.sentAt !== null ? 'unknown' : 'failed';
-  const sample = { ...request, endedAt: at, endEvent: id, outcome, error, zxid: error === 'OK' ? request.zxid : noZxid };
-  const tally = state.workloads.get(request.workload);
-  const client = tally?.clients.get(request.client);
-  if (tally !== undefined && client !== undefined) countEnded(tally, client, sample, outcome, at);
-  state.waiting.delete(request.call);
-  state.samples = addSample(state.samples, sample);
-}
-
-function onExpired({ workloads }: MeasurementState, { node, at }: EventRecord): void {
-  for (const tally of workloads.values()) {
-    const client = tally.clients.get(node);
-    if (client !== undefined && (at < client.to || client.waiting > 0)) tally.expired += 1;
-  }
-}
-
-/** A dead client never learns the outcome of its requests, and waits for nothing. */
-function onProcessEnd(state: MeasurementState, record: EventRecord): void {
-  for (const request of state.waiting.values()) if (request.client === record.node) endRequest(state, record, request, null, true);
+function onProcessEnd(state: MeasurementState, { node, at }: EventRecord): void {
   for (const tally of state.workloads.values()) {
-    const client = tally.clients.get(record.node);
-    if (client !== undefined) endWait(tally, client, record.at);
+    const client = tally.clients.get(node);
+    if (client !== undefined) abandonWait(state, tally, client, at);
   }
+  state.connected.delete(node);
 }

@@ -1,70 +1,107 @@
 /** Running totals of one workload, over all its clients. */
-import type { Zxid } from '../base/zxid.ts';
-import { copyChunkedList, makeChunkedList, pushItem, type ChunkedList } from '../properties/ghost/chunked-list.ts';
+import { addLatency, type Latencies } from './latencies.ts';
+import type { RequestEnding } from './requests.ts';
 import type { RequestOutcome, RequestSample } from './samples.ts';
 
 export interface ClientTally {
+  readonly node: number;
   /** The client's current measuring period, from the end of its warmup until it stops sending. */
   from: number;
   to: number;
+  /** The name of each command in its list; empty if it repeats a single one. */
+  commands: readonly string[];
+  hasRate: boolean;
+  hasWritten: boolean;
   /** Number of the client's pending requests. */
   waiting: number;
-  /** Time at which the client began waiting for a successful reply; null if it isn't waiting. */
+  /** Time at which the client began waiting for an answer; null if it isn't waiting. */
   waitingSince: number | null;
+  /** Whether a request has ended without an answer during this wait. */
+  hasFailed: boolean;
+  /** Whether a read-only server has refused a write during this wait, which a read therefore doesn't end. */
+  needsWrite: boolean;
+  answeredAt: number;
   lastEndedAt: number;
+  /** The longest recent wait without a failure, and when it ended. It tells a slow service from a stuck one. */
+  usualUs: number;
+  usualAt: number;
 }
 
-export interface WorkloadTally {
-  /** Totals for each client, by node index. */
-  readonly clients: Map<number, ClientTally>;
+export interface RequestTally {
   readonly outcomes: Record<RequestOutcome, number>;
-  expired: number;
+  /** Number of failed and unknown requests by error. Those of a client that died have none. */
+  readonly errors: Map<string, number>;
+  /** Number of failed requests that a server answered. */
+  rejected: number;
   /** Number of requests that succeeded during their client's measuring period, which excludes the warmup. */
   completed: number;
+  readonly latencies: Latencies;
+}
+
+export interface WorkloadTally extends RequestTally {
+  readonly name: string;
+  /** Totals for each client, by node index. */
+  readonly clients: Map<number, ClientTally>;
+  /** Totals for each command of a list, by its name. */
+  readonly commands: Map<string, RequestTally>;
+  expired: number;
   /** Time up to `accountedUntil` in which some client was in its measuring period. */
   measuredUs: number;
   accountedUntil: number;
-  /** Number of successes by latency, rounded to three significant digits. */
-  readonly latencies: Map<number, number>;
-  /** Longest time that a client went without a successful reply, not counting waits still in progress. */
+  /** Longest time that a client went without an answer, and whether any gave up. Neither covers the waits still in progress. */
   outageUs: number;
-  /** Transactions of the confirmed writes that aren't lost. */
-  zxids: ChunkedList<Zxid>;
+  hasUnfinishedWait: boolean;
 }
 
-export function makeWorkloadTally(): WorkloadTally {
-  return {
-    clients: new Map(),
-    outcomes: { confirmed: 0, failed: 0, unknown: 0, lost: 0 },
-    expired: 0,
-    completed: 0,
-    measuredUs: 0,
-    accountedUntil: 0,
-    latencies: new Map(),
-    outageUs: 0,
-    zxids: makeChunkedList(),
+export function makeRequestTally(): RequestTally {
+  return { outcomes: { confirmed: 0, failed: 0, unknown: 0, lost: 0 }, errors: new Map(), rejected: 0, completed: 0, latencies: new Map() };
+}
+
+/** Returns the workload's tally, and adds it if it's new. */
+export function openWorkload(workloads: Map<string, WorkloadTally>, name: string): WorkloadTally {
+  const known = workloads.get(name);
+  if (known !== undefined) return known;
+  const totals = { expired: 0, measuredUs: 0, accountedUntil: 0, outageUs: 0, hasUnfinishedWait: false };
+  const tally: WorkloadTally = { ...makeRequestTally(), ...totals, name, clients: new Map(), commands: new Map() };
+  workloads.set(name, tally);
+  return tally;
+}
+
+/** Returns the client's tally in this workload. A new one is measured from now on. */
+export function joinWorkload(workloads: Map<string, WorkloadTally>, name: string, node: number, now: number): ClientTally {
+  const { clients } = openWorkload(workloads, name);
+  const known = clients.get(node);
+  if (known !== undefined) return known;
+  const client: ClientTally = {
+    node,
+    from: now,
+    to: Infinity,
+    commands: [],
+    hasRate: false,
+    hasWritten: false,
+    waiting: 0,
+    waitingSince: null,
+    hasFailed: false,
+    needsWrite: false,
+    answeredAt: 0,
+    lastEndedAt: now,
+    usualUs: 0,
+    usualAt: 0,
   };
+  clients.set(node, client);
+  return client;
 }
 
 export function copyWorkloadTally(tally: WorkloadTally): WorkloadTally {
   return {
-    ...tally,
+    ...copyRequestTally(tally),
     clients: new Map([...tally.clients].map(([node, client]) => [node, { ...client }])),
-    outcomes: { ...tally.outcomes },
-    latencies: new Map(tally.latencies),
-    zxids: copyChunkedList(tally.zxids),
+    commands: new Map([...tally.commands].map(([name, own]) => [name, copyRequestTally(own)])),
   };
 }
 
-/** Sets the period in which these clients' requests are measured. An empty period that begins now stops the measuring. */
-export function setPeriod(tally: WorkloadTally, nodes: readonly number[], now: number, from: number, to: number): void {
-  tally.measuredUs = measuredTime(tally, now);
-  tally.accountedUntil = now;
-  for (const node of nodes) {
-    const client = tally.clients.get(node) ?? { from, to, waiting: 0, waitingSince: null, lastEndedAt: now };
-    if (client.waiting === 0 && client.to <= now) endWait(tally, client, now);
-    tally.clients.set(node, { ...client, from, to });
-  }
+function copyRequestTally<T extends RequestTally>(tally: T): T {
+  return { ...tally, outcomes: { ...tally.outcomes }, errors: new Map(tally.errors), latencies: new Map(tally.latencies) };
 }
 
 /** Returns how long at least one client has been in its measuring period. */
@@ -80,38 +117,28 @@ export function measuredTime({ clients, measuredUs, accountedUntil }: WorkloadTa
   return total;
 }
 
-export function countSubmitted(client: ClientTally, dueAt: number): void {
+export function countSubmitted(client: ClientTally, { dueAt, isWrite }: RequestSample): void {
   client.waiting += 1;
-  client.waitingSince ??= dueAt;
+  client.waitingSince ??= Math.max(dueAt, client.answeredAt);
+  client.hasWritten ||= isWrite;
 }
 
-export function countEnded(tally: WorkloadTally, client: ClientTally, sample: RequestSample, outcome: RequestOutcome, now: number): void {
-  tally.outcomes[outcome] += 1;
-  if (outcome === 'confirmed') endWait(tally, client, now);
+export function countEnded(tally: WorkloadTally, client: ClientTally, request: RequestSample, ending: RequestEnding, now: number): void {
   client.waiting -= 1;
   client.lastEndedAt = now;
-  if (outcome !== 'confirmed') return;
-  if (client.waiting > 0) client.waitingSince = now;
-  if (sample.zxid > 0) pushItem(tally.zxids, sample.zxid);
-  if (now >= client.from && now <= client.to) tally.completed += 1;
-  if (sample.dueAt < client.from && now < client.from) return;
-  const latency = roundToThreeDigits(now - sample.dueAt);
-  tally.latencies.set(latency, (tally.latencies.get(latency) ?? 0) + 1);
+  countIn(tally, client, request, ending, now);
+  const own = request.command === null ? undefined : tally.commands.get(request.command);
+  if (own !== undefined) countIn(own, client, request, ending, now);
 }
 
-export function endWait(tally: WorkloadTally, client: ClientTally, now: number): void {
-  tally.outageUs = Math.max(tally.outageUs, currentWait(client, now));
-  client.waitingSince = null;
-}
-
-/** How long the client has waited for a successful reply. The wait ends once it has stopped sending and has no pending request. */
-export function currentWait({ waitingSince, waiting, to, lastEndedAt }: ClientTally, now: number): number {
-  if (waitingSince === null) return 0;
-  return (waiting > 0 ? now : Math.min(now, Math.max(to, lastEndedAt))) - waitingSince;
-}
-
-function roundToThreeDigits(n: number): number {
-  let unit = 1;
-  while (n >= 1000 * unit) unit *= 10;
-  return Math.round(n / unit) * unit;
+function countIn(tally: RequestTally, { from, to }: ClientTally, request: RequestSample, ending: RequestEnding, now: number): void {
+  const { outcome, error, isAnswered } = ending;
+  tally.outcomes[outcome] += 1;
+  if (outcome === 'confirmed') {
+    if (now >= from && now <= to) tally.completed += 1;
+    if (request.isTimed) addLatency(tally.latencies, now - request.dueAt);
+    return;
+  }
+  if (error !== null) tally.errors.set(error, (tally.errors.get(error) ?? 0) + 1);
+  if (isAnswered) tally.rejected += 1;
 }

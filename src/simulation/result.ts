@@ -68,7 +68,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
   const { world } = ensemble;
   const properties = finalPropertyReports(monitor.checker, ensemble);
   const violated = properties.filter(({ status }) => status === 'violated');
-  const measurements = currentMeasurements(monitor.measurements, timeReached(simulation));
+  const measurements = currentMeasurements(monitor.measurements, ensemble, timeReached(simulation));
   const expectations = [
     ...finalExpectationResults(monitor.outcome, run.scenario, ensemble, properties, hasOwnMutations(run), measurements),
     ...requestLimitResults(run, monitor.measurements),

@@ -40,15 +40,19 @@ export interface Transcriber {
   readonly finish: () => TranscriptLine[];
 }
 
+interface Counts extends OutcomeCounts {
+  readonly errors: ReadonlyMap<string, number>;
+}
+
 interface Fold {
   /** The counts that earlier lines have covered, and the counts now. */
-  readonly told: OutcomeCounts;
-  readonly counts: OutcomeCounts;
+  readonly told: Counts;
+  readonly counts: Counts;
   readonly event: number;
   readonly at: number;
 }
 
-const NO_OUTCOMES: OutcomeCounts = { confirmed: 0, failed: 0, unknown: 0, lost: 0 };
+const NO_OUTCOMES: Counts = { confirmed: 0, failed: 0, unknown: 0, lost: 0, errors: new Map() };
 
 /** Narrates a run. At the level `story`, the requests that a workload finishes between two narrated events share one line. */
 export function makeTranscriber(measurements: MeasurementState, level: NarrationLevel, names: NameLookup): Transcriber {
@@ -61,7 +65,12 @@ export function makeTranscriber(measurements: MeasurementState, level: Narration
       at,
       subject: '',
       note: null,
-      text: describeRequests(name, told, counts),
+      text: describeRequests(
+        name,
+        told,
+        counts,
+        [...counts.errors].flatMap(([error, count]) => (count === told.errors.get(error) ? [] : error)),
+      ),
     }));
   };
   const next = (ensemble: Ensemble): TranscriptLine[] => {
@@ -70,7 +79,7 @@ export function makeTranscriber(measurements: MeasurementState, level: Narration
     if (level === 'detail' || measurements.workloads.size === 0 || notes.length === 0) return lines;
     const own = lines.filter(({ note }) => note === null || !isBackgroundNote(measurements.background, note));
     const folded = own.length === 0 ? [] : finish();
-    for (const [name, { outcomes }] of measurements.workloads) {
+    for (const [name, { outcomes, errors }] of measurements.workloads) {
       const { told = NO_OUTCOMES, counts = NO_OUTCOMES } = folds.get(name) ?? {};
       if (
         outcomes.confirmed !== counts.confirmed ||
@@ -78,7 +87,7 @@ export function makeTranscriber(measurements: MeasurementState, level: Narration
         outcomes.unknown !== counts.unknown ||
         outcomes.lost !== counts.lost
       )
-        folds.set(name, { told, counts: { ...outcomes }, event, at });
+        folds.set(name, { told, counts: { ...outcomes, errors: new Map(errors) }, event, at });
     }
     return [...folded, ...own];
   };

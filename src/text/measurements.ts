@@ -5,8 +5,34 @@ export type MeasurementUnit = 'us' | 'per-second' | 'count';
 
 export type OutcomeCounts = Readonly<Record<'confirmed' | 'failed' | 'unknown' | 'lost', number>>;
 
+/** `wait` is the time of a `measure` line, and `metric` is a server's `mntr` value. */
+export type MeasurementKind = 'lost' | 'outage' | 'wait' | 'errors' | 'latency' | 'throughput' | 'count' | 'metric';
+
+/** The requests behind a workload's figure. */
+export interface RequestBasis {
+  readonly succeeded: number;
+  /** Requests that ended in an error, and how many of those a server answered. */
+  readonly failed: number;
+  readonly rejected: number;
+  /** Number of requests by error, most frequent first. */
+  readonly errors: Readonly<Record<string, number>>;
+  /** Whether some client's requests stopped being served, and hadn't resumed by the end. */
+  readonly isStopped: boolean;
+}
+
+/** A figure together with its basis. */
+export interface MeasuredValue {
+  readonly unit: MeasurementUnit;
+  readonly kind: MeasurementKind;
+  /** Null for a wait that didn't end, a latency without samples, or a metric that the server doesn't report. */
+  readonly value: number | null;
+  /** Set if the observation ended first, so that only this lower bound is known. */
+  readonly atLeast?: number;
+  readonly requests?: RequestBasis;
+}
+
 /** Sums up what became of a workload's requests between two counts. A lost write no longer counts as confirmed. */
-export function describeRequests(workload: string, before: OutcomeCounts, after: OutcomeCounts): string {
+export function describeRequests(workload: string, before: OutcomeCounts, after: OutcomeCounts, errors: readonly string[]): string {
   const lost = after.lost - before.lost;
   const ended = {
     confirmed: after.confirmed - before.confirmed + lost,
@@ -16,12 +42,75 @@ export function describeRequests(workload: string, before: OutcomeCounts, after:
   const parts = Object.entries(ended)
     .filter(([, count]) => count > 0)
     .map(([outcome, count], i) => `${i === 0 ? pluralize(count, 'request') : formatCount(count)} ${outcome}`);
-  return `workload ${workload}: ${[...parts, ...(lost > 0 ? [`${pluralize(lost, 'confirmed write')} lost`] : [])].join(', ')}`;
+  const sentence = [withNotes(parts.join(', '), errors), lost > 0 ? `${pluralize(lost, 'confirmed write')} lost` : ''];
+  return `workload ${workload}: ${sentence.filter((text) => text !== '').join(', ')}`;
 }
 
-/** Returns text such as `1.5 s`, `434 ms`, `5,647/s`, or `never`. */
-export function formatMeasurement({ unit, value }: { readonly unit: MeasurementUnit; readonly value: number | null }): string {
-  if (value === null) return 'never';
+/** Appends the notes that aren't empty, in parentheses. */
+export function withNotes(text: string, notes: readonly string[], separator = ', '): string {
+  const said = notes.filter((note) => note !== '');
+  return said.length === 0 ? text : `${text} (${said.join(separator)})`;
+}
+
+/** Whether there's a number to plot. An outage says nothing if the servers rejected every request. */
+export function hasAmount({ kind, value, atLeast, requests }: MeasuredValue): boolean {
+  return value !== null && !(kind === 'outage' && requests?.succeeded === 0 && (atLeast ?? 0) === 0);
+}
+
+/** Returns text such as `1.5 s`, `at least 22.0 s`, `not within 60.0 s`, or `no success`. */
+export function formatMeasurement(measured: MeasuredValue): string {
+  const { unit, kind, value, atLeast, requests } = measured;
+  if (kind === 'metric') return value === null ? 'not reported' : formatMetric(value);
+  if (value === null && atLeast !== undefined) return `not within ${formatLowerBound(unit, atLeast)}`;
+  if (value === null || !hasAmount(measured)) return requests?.succeeded === 0 ? 'no success' : 'no samples';
+  return atLeast === undefined ? formatAmount(unit, value) : `at least ${formatLowerBound(unit, atLeast)}`;
+}
+
+/** The figure with what it leaves out, such as `2.8 ms (85% failed)` or `20 (NONODE)`. */
+export function describeMeasurement(measured: MeasuredValue): string {
+  return withNotes(formatMeasurement(measured), [describeBasis([measured])]);
+}
+
+/** Says what one measurement leaves out in these runs; '' if nothing. */
+export function describeBasis(runs: readonly MeasuredValue[]): string {
+  const kind = runs[0]?.kind;
+  const bases = runs.flatMap(({ requests }) => requests ?? []);
+  const succeeded = bases.reduce((sum, each) => sum + each.succeeded, 0);
+  const failed = bases.reduce((sum, each) => sum + each.failed, 0);
+  if (kind === 'errors' || (succeeded === 0 && (kind === 'latency' || kind === 'outage'))) return listErrors(bases).join(', ');
+  if (kind !== 'latency') return '';
+  if (failed > 0) return `${formatShare(failed, failed + succeeded)} failed`;
+  return bases.some(({ isStopped }) => isStopped) ? 'until requests stopped' : '';
+}
+
+/** The names of the errors, most frequent first. */
+export function listErrors(bases: readonly Pick<RequestBasis, 'errors'>[]): string[] {
+  const totals = new Map<string, number>();
+  for (const [name, count] of bases.flatMap(({ errors }) => Object.entries(errors))) totals.set(name, (totals.get(name) ?? 0) + count);
+  const names = [...totals].sort(([, a], [, b]) => b - a).map(([name]) => name);
+  return names.length > 4 ? [...names.slice(0, 3), `${formatCount(names.length - 3)} others`] : names;
+}
+
+/** A percentage that's never rounded to none or all. */
+export function formatShare(part: number, whole: number): string {
+  const percent = Math.round((100 * part) / whole);
+  if (percent === 0 && part > 0) return 'under 1%';
+  return percent === 100 && part < whole ? 'over 99%' : `${percent}%`;
+}
+
+function formatMetric(value: number): string {
+  return Number.isInteger(value) ? formatCount(value) : String(Number(value.toFixed(3)));
+}
+
+/** Rounds down, so that the printed bound holds too. */
+function formatLowerBound(unit: MeasurementUnit, value: number): string {
+  if (unit !== 'us') return formatAmount(unit, value);
+  const step = [100_000, 1000, 100].find((each) => value >= 10 * each) ?? 10;
+  return formatAmount(unit, Math.floor(value / step) * step);
+}
+
+/** Returns text such as `1.5 s`, `434 ms`, or `5,647/s`. */
+export function formatAmount(unit: MeasurementUnit, value: number): string {
   if (unit === 'count') return formatCount(Math.round(value));
   if (unit === 'per-second') return `${value < 9.95 ? Number(value.toFixed(1)) : formatCount(Math.round(value))}/s`;
   if (value >= 999_500) return `${(value / 1e6).toFixed(1)} s`;

@@ -36,7 +36,7 @@ function outcomesOf(rows: readonly (readonly (number | null)[])[]): RunOutcome[]
     row.map((seconds, i) => ({
       ...crashedOutcome({ setting, seed: String(i + 1) }, ''),
       crash: null,
-      measurements: [{ name: 'recovery', unit: 'us' as const, value: seconds === null ? null : seconds * 1e6 }],
+      measurements: [{ name: 'recovery', kind: 'wait' as const, unit: 'us' as const, value: seconds === null ? null : seconds * 1e6 }],
       unmet: seconds === null || seconds >= 10 ? ['recovery below 10s'] : [],
     })),
   );
@@ -164,7 +164,9 @@ describe('the results', () => {
 
   test("keep users' text as text in CSV and SVG", () => {
     const experiment = parseExperiment(`name: a <b> & c\nvary: { x: ['=1+1, "<i>"'] }\nscript: [say: $x]`, 'x');
-    const summary = summarize(experiment, [{ ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', unit: 'count', value: 2 }] }]);
+    const summary = summarize(experiment, [
+      { ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }] },
+    ]);
     expect(formatCsv(summary)).toBe(`x,seed,elections,passed,problems,trace hash\n"'=1+1, ""<i>""",1,2,true,,\n`);
     const svg = formatExperimentSvg(summary, 'elections', null);
     expect(svg).toContain('a &lt;b&gt; &amp; c');

@@ -52,8 +52,8 @@ test('without a rate, each client keeps its requests in flight, and counts its p
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
   const samples = requestSamples(simulation.monitor.measurements);
   const inFlight = samples.map(
-    ({ client, event }) =>
-      samples.filter((each) => each.client === client && each.event <= event && (each.endEvent ?? Infinity) > event).length,
+    ({ client, dueAt }) =>
+      samples.filter((each) => each.client === client && each.dueAt <= dueAt && (each.endedAt ?? Infinity) > dueAt).length,
   );
   expect(Math.max(...inFlight)).toBe(4);
   expect(requestCounts(simulation.monitor.measurements)).toEqual({ confirmed: samples.length, failed: 0, unknown: 0, lost: 0, waiting: 0 });
@@ -146,7 +146,7 @@ test.for(['addauth digest a:b', 'close', 'get /none', 'unlock /k', 'lock /k'])("
   expect(result.events).toBeLessThan(20_000);
 });
 
-test('measure records the longest wait, and a timeout is "never" instead of a failure', () => {
+test('measure records the longest wait, and a timeout is a lower bound instead of a failure', () => {
   const { values, result } = measure(
     [
       'kill: leader',
@@ -158,7 +158,8 @@ test('measure records the longest wait, and a timeout is "never" instead of a fa
   );
   expect(values['all-back']).toBe(null);
   expect(result.expectations.filter(({ ok }) => !ok).map(({ text, found }) => [text, found])).toEqual([
-    ['all-back below 1h', 'all-back: never'],
+    ['all-back above 1h', 'all-back: not within 1.0 s'],
+    ['all-back below 1h', 'all-back: not within 1.0 s'],
     ['elections below 1', 'elections: 1'],
   ]);
 });

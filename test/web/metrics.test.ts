@@ -114,7 +114,11 @@ script:
   const session = openSession({ text, file: 'mine', seed });
   playUntil(session, 25);
   const { report, plot, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
-  const measured = currentMeasurements(activeBranch(session).simulation.monitor.measurements, session.time);
+  const measured = currentMeasurements(
+    activeBranch(session).simulation.monitor.measurements,
+    activeBranch(session).simulation.ensemble,
+    session.time,
+  );
   const valueOf = (name: string): number => measured.find((each) => each.name === `app ${name}`)!.value!;
   const { whole, faultless, faults } = report;
   for (const outcome of ['confirmed', 'failed', 'unknown', 'lost'] as const) {

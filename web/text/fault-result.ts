@@ -3,7 +3,7 @@ import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { timeSpanText } from '../../src/text/time.ts';
 import type { FaultAction, FaultResult } from '../../src/view/live/fault-results.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
-import type { Outcome } from '../../src/view/live/requests.ts';
+import type { RequestOutcome } from '../../src/measurements/samples.ts';
 import { conditionText, listText } from './captions.ts';
 
 export const RESULT_TEXT = {
@@ -20,7 +20,7 @@ export const RESULT_TEXT = {
 
 export const SCORE_TEXT = { title: 'Writes' } as const;
 
-export const OUTCOME_MEANINGS: Readonly<Record<Outcome, string>> = {
+export const OUTCOME_MEANINGS: Readonly<Record<RequestOutcome, string>> = {
   confirmed: 'The client got a success reply',
   failed: 'The write was rejected or never sent',
   unknown: 'The write was sent, but no answer came',
@@ -102,7 +102,9 @@ export function longestWaitText({ impact, longestWait, isSettled }: FaultResult)
   if (impact.kind === 'interrupted' && !impact.clients.includes(longestWait.client)) return null;
   const figure = timeSpanText(longestWait.durationUs);
   const isImplied = impact.kind === 'stopped' && (longestWait.durationUs < impact.durationUs || figure === timeSpanText(impact.durationUs));
-  return isImplied ? null : [`Longest outage for one client (${longestWait.client})`, figure];
+  return isImplied
+    ? null
+    : [`Longest outage for one client (${longestWait.client})`, `${longestWait.isUnfinished ? 'at least ' : ''}${figure}`];
 }
 
 export function unknownLabel({ isSettled, tookEffect }: FaultResult): string {

@@ -1,7 +1,7 @@
 /** Text of the Metrics tab. */
 import { formatCount, pluralize } from '../../src/base/english.ts';
-import { formatMeasurement } from '../../src/text/measurements.ts';
-import type { RequestReport } from '../../src/view/live/request-totals.ts';
+import { formatAmount, formatMeasurement, listErrors, withNotes } from '../../src/text/measurements.ts';
+import type { RequestReport, RequestTotals } from '../../src/view/live/request-totals.ts';
 import type { FaultSpan } from '../../src/view/record/fault-spans.ts';
 import type { MetricName } from '../../src/view/record/metrics.ts';
 import type { ServerViewModel } from '../../src/view/stage/nodes.ts';
@@ -77,7 +77,7 @@ export const REQUEST_METRICS_TEXT = {
   wholeRun: 'Whole run',
   period: (from: number, to: number): string => `${[from, to].map((us) => Number((us / 1e6).toFixed(to < 10e6 ? 2 : 1))).join('–')} s`,
   method: (kind: RequestKind): string =>
-    `An outage is the longest that one client waited for a success, even if others were served meanwhile. The timeline and the result card measure how long no client could write. Percentiles count confirmed ${kind}s only.`,
+    `An outage is the longest that one client waited for an answer, even if others were served meanwhile. The timeline and the result card measure how long no client could write. Percentiles count successful ${kind}s only, after a client first connects.`,
   earlier: (faults: number): string => `The table leaves out ${pluralize(faults, 'earlier fault')}.`,
   columns: ['client', 'request', 'made at (ms)', 'latency (ms)', 'outcome', 'error', 'event'],
   fileNote: (seed: string, client: string | null): string =>
@@ -85,22 +85,29 @@ export const REQUEST_METRICS_TEXT = {
 } as const;
 
 export function formatDuration(us: number | null): string {
-  return us === null ? METRICS_PANE_TEXT.none : formatMeasurement({ unit: 'us', value: us });
+  return us === null ? METRICS_PANE_TEXT.none : formatAmount('us', us);
 }
 
-/** Sums up the run. The middle part is its main figure. */
+export function formatOutage({ outageUs: value, isUnfinished }: RequestTotals): string {
+  if (value === null) return METRICS_PANE_TEXT.none;
+  return formatMeasurement({ unit: 'us', kind: 'outage', value, ...(isUnfinished && { atLeast: value }) });
+}
+
+/** Sums up the run, with lost writes first. The middle part is its main figure. */
 export function summarizeRequests({ whole, outageFault }: RequestReport, kind: RequestKind): [string, string, string] {
   const { confirmed, failed, unknown, lost, waiting, outageUs } = whole;
   if (outageUs === null) return [`There were no ${kind}s.`, '', ''];
   const total = pluralize(confirmed + failed + unknown + lost + waiting, kind);
   const errors = failed + unknown;
+  const names = listErrors([whole]);
+  if (confirmed + lost === 0 && errors > 0 && !whole.isUnfinished) return [`${withNotes(`None of ${total} succeeded`, names)}.`, '', ''];
+  const loss = lost > 0 ? `${pluralize(lost, 'confirmed write was', 'confirmed writes were')} lost. ` : '';
   const sentences = [
     `${outageFault === null ? '' : `, ${describeWhen(outageFault)}`}.`,
-    `${errors === 0 ? 'None' : formatCount(errors)} of ${total} ended in an error.`,
-    ...(lost > 0 ? [`${pluralize(lost, 'confirmed write')} ${lost === 1 ? 'was' : 'were'} lost.`] : []),
-    ...(lost === 0 && kind === 'write' ? ['No confirmed write was lost.'] : []),
+    `${withNotes(`${errors === 0 ? 'None' : formatCount(errors)} of ${total} ended in an error`, names)}.`,
+    ...(lost === 0 && kind === 'write' && !whole.isUnfinished ? ['No confirmed write was lost.'] : []),
   ];
-  return ['The longest outage for a client was ', formatDuration(outageUs), sentences.join(' ')];
+  return [`${loss}The longest outage for a client was `, formatOutage(whole), sentences.join(' ')];
 }
 
 const FAULT_STATES: Partial<Record<FaultSpan['kind'], string>> = { down: 'down', off: 'powered off', paused: 'paused' };

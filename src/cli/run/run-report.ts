@@ -7,7 +7,7 @@ import { presetMutations } from '../../mutations/presets.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
-import { formatMeasurement } from '../../text/measurements.ts';
+import { describeMeasurement } from '../../text/measurements.ts';
 import { formatSeconds } from '../io/format-numbers.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReleaseBugs } from './release-bugs.ts';
@@ -123,7 +123,7 @@ function measurementsText({ measurements }: RunResult): string {
   const rows = new Map<string, string[]>();
   for (const measurement of measurements) {
     const [group = '', ...rest] = measurement.name.split(' ');
-    rows.set(group, [...(rows.get(group) ?? []), [...rest, formatMeasurement(measurement)].join(' ')]);
+    rows.set(group, [...(rows.get(group) ?? []), [...rest, describeMeasurement(measurement)].join(' ')]);
   }
   return `Measurements:\n${formatTable([...rows].map(([group, cells]) => [group, cells.join(', ')]))}`;
 }

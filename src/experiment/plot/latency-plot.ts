@@ -1,7 +1,7 @@
 /**
  * Lays out the requests of one run: a mark for each at the time it was due, with its latency on a log scale. Faults are shaded.
  */
-import { formatMeasurement } from '../../text/measurements.ts';
+import { formatAmount } from '../../text/measurements.ts';
 import type { Rates } from '../../view/live/request-totals.ts';
 import { decadeTicks, linearTicks, log10, timeTicks, type Tick } from './axis.ts';
 import type { LatencyData, PlottedRequest } from './latency-data.ts';
@@ -109,13 +109,13 @@ function layOutMarks(requests: readonly PlottedRequest[], xOf: Scale, yOf: Scale
       const { outcome, client, dueAt, latencyUs, error } = request;
       const [marker, word] = OUTCOMES[outcome];
       const [x, y] = [roundPx(xOf(dueAt)), roundPx(yOf(latencyUs))];
-      const result = `${word} ${outcome === 'waiting' ? 'for' : 'after'} ${formatMeasurement({ unit: 'us', value: latencyUs })}${error === null ? '' : ` (${error})`}`;
+      const result = `${word} ${outcome === 'waiting' ? 'for' : 'after'} ${formatAmount('us', latencyUs)}${error === null ? '' : ` (${error})`}`;
       return {
         x,
         y,
         marker,
         d: markerPath(marker, x, y, radius),
-        label: `${result}: ${client}, due at ${formatMeasurement({ unit: 'us', value: dueAt })}`,
+        label: `${result}: ${client}, due at ${formatAmount('us', dueAt)}`,
         request,
       };
     });

@@ -12,12 +12,14 @@ import { itemAt } from '../../properties/ghost/chunked-list.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { EventLog } from '../record/event-log.ts';
+import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { runningCountdowns, sessionDeadline } from './countdowns.ts';
 import { absentServers, findWorkingQuorum, isQuorumPossible, isRunning } from '../../ensemble/health.ts';
 import { outageParts, type OutagePart } from './outage-parts.ts';
-import { longestWaitSince } from './request-totals.ts';
-import { medianLatency, stallsSince, STUCK_US, tallyAt, type OutcomeCounts, type RequestRecord, type Stall } from './requests.ts';
+import { listWaits, longestWaitSince } from './request-totals.ts';
+import { STUCK_US } from '../../measurements/outages.ts';
+import type { OutcomeCounts } from '../../text/measurements.ts';
+import { medianLatency, stallsSince, tallyAt, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
 import { findCondition, type Condition } from './status.ts';
 
 /** An action that began or ended a fault. */
@@ -57,8 +59,8 @@ export interface FaultResult {
   /** The winner of the last election since the first fault; null if there was none. */
   readonly elected: { readonly name: string; readonly isAgain: boolean } | null;
   readonly parts: readonly OutagePart[];
-  /** The longest that one client waited for a success, as in Metrics. That's longer than the stop if another client was back first. */
-  readonly longestWait: { readonly client: string; readonly durationUs: number } | null;
+  /** The longest that one client waited for an answer, as in Metrics. That's longer than the stop if another client was back first. */
+  readonly longestWait: { readonly client: string; readonly durationUs: number; readonly isUnfinished: boolean } | null;
   /** Outcomes of the writes that ended since the first fault. */
   readonly writes: OutcomeCounts;
   /** How many of the unknown writes were committed, and how many of the failed ones were never sent. */
@@ -93,7 +95,7 @@ export function faultHistoryUpTo({ actions, results, interruptions }: FaultHisto
 }
 
 /** Records the latest event. The lanes, requests, and steps must already include it. */
-export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checker: Checker): void {
+export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks): void {
   const { actions, results, interruptions } = eventLog.live.faults;
   const { record } = ensemble.world;
   for (const note of notesOf(record)) {
@@ -110,7 +112,7 @@ export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checker: Ch
   if (first === undefined) return;
   const isSettled = hasSettled(eventLog, ensemble);
   const isOverdue = record.at - last.at >= OVERDUE_US && (previous?.event ?? 0) < last.event;
-  if (isSettled || isOverdue) results.push(buildResult(eventLog, ensemble, checker, [first, ...rest], isSettled));
+  if (isSettled || isOverdue) results.push(buildResult(eventLog, ensemble, checks, [first, ...rest], isSettled));
 }
 
 /** Returns the actions since the last settled result, starting at the first one that injects a fault. */
@@ -152,7 +154,7 @@ function hasSettled({ lanes, live }: EventLog, ensemble: Ensemble): boolean {
   if (stallsSince(live.requests, stableSince, id, at).some(({ from, to }) => to - from >= STUCK_US)) return false;
   const quorum = findWorkingQuorum(ensemble);
   if (quorum === null || absentServers(ensemble, quorum).some(({ why }) => why === 'cut-off' || why === 'joining')) return false;
-  const { open } = live.requests;
+  const open = waitingRequests(live.requests, id);
   const isClientSettled = (handle: (typeof clients)[number]): boolean => {
     const { phase, server } = peek(world.parts, handle.client);
     const canReach = (node: number): boolean => isRunning(world, handle.node) && canRoundTrip(world, handle.node, node);
@@ -166,7 +168,7 @@ function hasSettled({ lanes, live }: EventLog, ensemble: Ensemble): boolean {
 function buildResult(
   eventLog: EventLog,
   ensemble: Ensemble,
-  checker: Checker,
+  { checker, measurements }: RunChecks,
   actions: readonly [FaultAction, ...FaultAction[]],
   isSettled: boolean,
 ): FaultResult {
@@ -186,13 +188,10 @@ function buildResult(
   const durationUs = stalls.reduce((sum, { from, to }) => sum + to - from, 0);
   const quorum = findWorkingQuorum(ensemble);
   const isStopped = !isSettled && (stalls.at(-1)?.isOver === false || quorum === null);
-  const countdowns = runningCountdowns(ensemble, quorum, history.open, at);
+  const countdowns = runningCountdowns(ensemble, quorum, waitingRequests(history, event), at);
   const names = makeNameLookup(ensemble);
-  const wait = longestWaitSince(
-    history.requests.filter(({ isWrite }) => isWrite),
-    first.at,
-    at,
-  );
+  const writes = history.requests.filter(({ isWrite }) => isWrite);
+  const wait = longestWaitSince(listWaits(writes, history, measurements, ensemble, at), first.at);
   return {
     event,
     at,
@@ -206,7 +205,7 @@ function buildResult(
         : milderImpact(eventLog, ensemble, first, ended),
     elected: hasElected ? { name: names.node(winner.node), isAgain: winner.node === former?.node } : null,
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),
-    longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from },
+    longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
     writes: {
       confirmed: count('confirmed'),
       failed: count('failed'),
@@ -242,7 +241,7 @@ function milderImpact({ live }: EventLog, ensemble: Ensemble, first: FaultAction
   const usual = requests
     .slice(Math.max(0, before - BASELINE_REQUESTS), before)
     .filter(({ end }) => end !== null && end.event < first.event);
-  const slowestUs = ended.reduce((most, { at, end }) => Math.max(most, (end?.at ?? at) - at), 0);
+  const slowestUs = ended.reduce((most, { end }) => Math.max(most, end?.latencyUs ?? 0), 0);
   return slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0)) ? { kind: 'slowed', slowestUs } : { kind: 'unnoticed' };
 }
 

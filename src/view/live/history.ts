@@ -1,8 +1,7 @@
 /** The part of the event log behind the scoreboard, the captions, and the result cards. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { Checker } from '../../properties/checker.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { EventLog } from '../record/event-log.ts';
+import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
 import { makeRequestHistory, recordRequests, requestHistoryUpTo, type RequestHistory, type RequestRecord } from './requests.ts';
 import { recordSteps, type Step } from './steps.ts';
@@ -29,10 +28,10 @@ export function liveHistoryUpTo({ requests, steps, faults }: LiveHistory, id: nu
 }
 
 /** Records the latest event, once the lanes have. Returns the requests that it ended. */
-export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checker: Checker): RequestRecord[] {
+export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks): RequestRecord[] {
   const { requests, steps, isChaosOn } = eventLog.live;
-  const ended = recordRequests(requests, ensemble, checker);
+  const ended = recordRequests(requests, ensemble.world.record, checks.measurements.changes ?? []);
   recordSteps(steps, ensemble, isChaosOn);
-  recordFaults(eventLog, ensemble, checker);
+  recordFaults(eventLog, ensemble, checks);
   return ended;
 }

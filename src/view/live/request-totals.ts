@@ -1,26 +1,31 @@
 /** Sums up a run's requests for the Metrics tab: outcomes, latencies, and outages during each fault, and the rate of successes. */
-import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { addLatency, percentile, type Latencies } from '../../measurements/latencies.ts';
+import { openWaits, STUCK_US, type Wait } from '../../measurements/outages.ts';
+import { NO_WORKLOAD } from '../../measurements/requests.ts';
+import type { MeasurementState } from '../../measurements/state.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { FaultSpan } from '../record/fault-spans.ts';
-import type { Outcome, OutcomeCounts, RequestRecord } from './requests.ts';
+import type { RequestOutcome } from '../../measurements/samples.ts';
+import type { OutcomeCounts } from '../../text/measurements.ts';
+import { latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
 
 export interface Period {
   readonly from: number;
   readonly to: number;
 }
 
-/** A period in which one client waited for a success. */
-interface Wait extends Period {
-  readonly node: number;
-}
-
 export interface RequestTotals extends OutcomeCounts {
   readonly waiting: number;
-  /** Of the confirmed requests; null if there are none. */
+  /** Of the successful requests; null if there are none. */
   readonly p50: number | null;
   readonly p99: number | null;
-  /** The longest that one client waited for a success; null without requests. */
+  /** The longest that one client waited for an answer; null without requests. */
   readonly outageUs: number | null;
+  /** Whether some wait didn't end, so that the outage is a lower bound. */
+  readonly isUnfinished: boolean;
+  /** Number of requests by error. */
+  readonly errors: Readonly<Record<string, number>>;
 }
 
 export interface RequestReport {
@@ -42,16 +47,18 @@ export interface Rates {
 const FAULTS_MAX = 12;
 const STEPS_MAX = 300;
 const SECOND_US = 1_000_000;
-/** A workload that sends nothing for this long after an error has stopped, so it no longer waits for a success. */
-const STOPPED_US = 10 * SECOND_US;
 
-export function statusOf({ end, lostBy }: RequestRecord): Outcome | 'waiting' {
+export function statusOf({ end, lostBy }: RequestRecord): RequestOutcome | 'waiting' {
   return lostBy > 0 ? 'lost' : (end?.outcome ?? 'waiting');
 }
 
-/** `requests` are in the order in which they were made. */
-export function reportRequests(requests: readonly RequestRecord[], faults: readonly FaultSpan[], now: number): RequestReport {
-  const waits = listWaits(requests, now);
+/** `requests` are in the order in which they were made, and `waits` are theirs. */
+export function reportRequests(
+  requests: readonly RequestRecord[],
+  waits: readonly Wait[],
+  faults: readonly FaultSpan[],
+  now: number,
+): RequestReport {
   const indexAt = (time: number): number => firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= time);
   // A fault that's still active also covers a request that was made just now.
   const madeIn = ({ from, to }: Period): RequestRecord[] => requests.slice(indexAt(from), to >= now ? requests.length : indexAt(to));
@@ -78,8 +85,8 @@ export function reportRequests(requests: readonly RequestRecord[], faults: reado
 }
 
 /** The longest wait that reaches past `since`. `reportRequests` calls that an outage. */
-export function longestWaitSince(requests: readonly RequestRecord[], since: number, now: number): Wait | null {
-  return findLongest(listWaits(requests, now).filter(({ to }) => to > since));
+export function longestWaitSince(waits: readonly Wait[], since: number): Wait | null {
+  return findLongest(waits.filter(({ to }) => to > since));
 }
 
 /** A step lasts at least a second. The one that's still going on is left out. */
@@ -94,40 +101,47 @@ export function computeRates(requests: readonly RequestRecord[], now: number): R
   return { stepUs, values: counts.map((count) => count / seconds) };
 }
 
-function sumUp(requests: readonly RequestRecord[], waits: readonly Period[]): RequestTotals {
+function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]): RequestTotals {
   const counts = { confirmed: 0, failed: 0, unknown: 0, lost: 0, waiting: 0 };
-  const latencies = new Float64Array(requests.length);
+  const latencies: Latencies = new Map();
+  const errors = new Map<string, number>();
   for (const request of requests) {
-    const status = statusOf(request);
-    if (status === 'confirmed') latencies[counts.confirmed] = (request.end?.at ?? request.at) - request.at;
-    counts[status] += 1;
+    const { end } = request;
+    counts[statusOf(request)] += 1;
+    if (end === null || end.error === null) continue;
+    if (end.outcome !== 'confirmed') errors.set(end.error, (errors.get(end.error) ?? 0) + 1);
+    else if (end.isTimed) addLatency(latencies, end.latencyUs);
   }
-  const sorted = latencies.subarray(0, counts.confirmed).sort((a, b) => a - b);
-  const percentile = (percent: number): number | null => sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? null;
   const longest = findLongest(waits);
-  return { ...counts, p50: percentile(50), p99: percentile(99), outageUs: longest === null ? null : longest.to - longest.from };
+  return {
+    ...counts,
+    p50: percentile(latencies, 50),
+    p99: percentile(latencies, 99),
+    outageUs: longest === null ? null : longest.to - longest.from,
+    isUnfinished: waits.some(({ isUnfinished }) => isUnfinished),
+    errors: Object.fromEntries(errors),
+  };
 }
 
-/** Lists the periods in which a client waited for a success. A workload keeps waiting after an error, while any other request is then over. */
-function listWaits(requests: readonly RequestRecord[], now: number): Wait[] {
-  const waits: Wait[] = [];
-  const clients = new Map<number, { since: number | null; lastEnd: number; lastSuccess: number }>();
-  for (const { node, at, call, end } of requests) {
-    const client = clients.get(node) ?? { since: null, lastEnd: 0, lastSuccess: 0 };
-    clients.set(node, client);
-    if (client.since !== null && at - client.lastEnd >= (isWorkloadCall(call) ? STOPPED_US : 0)) {
-      waits.push({ node, from: client.since, to: client.lastEnd });
-      client.since = null;
-    }
-    client.since ??= Math.max(at, client.lastSuccess);
-    client.lastEnd = Math.max(client.lastEnd, end?.at ?? now);
-    if (end?.outcome !== 'confirmed') continue;
-    waits.push({ node, from: client.since, to: end.at });
-    client.since = null;
-    client.lastSuccess = end.at;
+/** The waits behind these requests, at the end of the recorded run. A call outside a workload isn't repeated, so its wait ends with it. */
+export function listWaits(
+  requests: readonly RequestRecord[],
+  history: RequestHistory,
+  measurements: MeasurementState,
+  ensemble: Ensemble,
+  now: number,
+): Wait[] {
+  const single: Wait[] = [];
+  const nodes = new Map([...measurements.workloads.keys()].map((name) => [name, new Set<number>()]));
+  for (const request of requests) {
+    const { workload, node, end } = request;
+    nodes.get(workload)?.add(node);
+    if (workload !== NO_WORKLOAD) continue;
+    const [to, lengthUs] = [end?.at ?? now, latencyOf(request, now)];
+    single.push({ workload, node, from: to - lengthUs, to, isUnfinished: end === null && lengthUs > STUCK_US });
   }
-  for (const [node, { since, lastEnd }] of clients) if (since !== null) waits.push({ node, from: since, to: lastEnd });
-  return waits;
+  const open = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, now));
+  return [...single, ...[...history.waits, ...open].filter(({ workload, node }) => nodes.get(workload)?.has(node))];
 }
 
 /** The periods without any fault, in order. */

@@ -1,42 +1,28 @@
-/** Records the simulated clients' requests, how each one ended, and the stretches in which no write got through. */
-import { notesOf, type EventNote } from '../../actions/note.ts';
-import { peek } from '../../base/parts.ts';
-import { epochOf, noZxid, type Zxid } from '../../base/zxid.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { suspectHistory } from '../../measurements/lost-writes.ts';
-import type { Checker } from '../../properties/checker.ts';
-import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
-import { isWrite } from '../../zookeeper/server/protocol.ts';
+/** Keeps every request that the measurements report, in a form that can rewind, and the stretches in which no write got through. */
+import type { Zxid } from '../../base/zxid.ts';
+import type { EventRecord } from '../../kernel/world.ts';
+import type { Wait } from '../../measurements/outages.ts';
+import { NO_WORKLOAD, requestKey, type RequestChange, type RequestEnding } from '../../measurements/requests.ts';
+import type { RequestSample } from '../../measurements/samples.ts';
+import type { OutcomeCounts } from '../../text/measurements.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 
-/**
- * confirmed: the client got a success reply.
- * failed: the request was rejected or never sent.
- * unknown: it was sent, but no answer came.
- * lost: a write was confirmed, and a later leader doesn't have it.
- */
-export type Outcome = 'confirmed' | 'failed' | 'unknown' | 'lost';
-export type OutcomeCounts = Readonly<Record<Outcome, number>>;
-
-export interface RequestEnd {
+interface Moment {
   readonly event: number;
   readonly at: number;
-  readonly outcome: Exclude<Outcome, 'lost'>;
-  /** Together, these identify the request at the servers. `xid` is 0 if it was never sent. */
-  readonly session: string;
-  readonly xid: number;
-  /** From the reply's header; -1 without a reply. */
-  readonly zxid: Zxid;
 }
 
-export interface RequestRecord {
-  readonly event: number;
-  readonly at: number;
+export interface RequestEnd extends Moment, RequestEnding, Pick<RequestSample, 'session' | 'xid' | 'zxid' | 'isTimed'> {
+  readonly latencyUs: number;
+}
+
+/** Its moment is when the client submitted it, which can be after it was due. */
+export interface RequestRecord extends Moment, Pick<RequestSample, 'workload' | 'call' | 'isWrite' | 'dueAt'> {
   readonly node: number;
-  readonly call: number;
-  readonly isWrite: boolean;
+  /** When a recipe stopped waiting for a server, when it began again, and so on in turn. */
+  turns: readonly Moment[];
   end: RequestEnd | null;
-  /** Event at which a leader was established without this confirmed write; 0 for none. */
+  /** Event at which this confirmed write turned out to be lost; 0 for none. */
   lostBy: number;
 }
 
@@ -61,7 +47,10 @@ export interface Stall {
 export interface RequestHistory {
   /** In the order in which they were made. */
   readonly requests: RequestRecord[];
-  readonly open: RequestRecord[];
+  /** By `requestKey`. */
+  readonly open: Map<number | string, RequestRecord>;
+  /** The waits of workloads that have ended, each with its last event. */
+  readonly waits: (Wait & { readonly event: number })[];
   readonly tallies: Tally[];
   /** `event` ended the stall. */
   readonly stalls: (Stall & { readonly event: number })[];
@@ -81,22 +70,21 @@ const NO_REQUESTS: Tally = {
   lastWriteAt: 0,
 };
 
-/** Writes count as stuck after this long. */
-export const STUCK_US = 1_000_000;
 /** Shorter stalls are ordinary latency, and aren't recorded. */
 const STALL_MIN_US = 100_000;
 /** A stall also ends when no client has tried to write for this long. */
 const GIVEN_UP_US = 1_500_000;
 
 export function makeRequestHistory(): RequestHistory {
-  return { requests: [], open: [], tallies: [], stalls: [], trafficSince: 0 };
+  return { requests: [], open: new Map(), waits: [], tallies: [], stalls: [], trafficSince: 0 };
 }
 
-export function requestHistoryUpTo({ requests, tallies, stalls, trafficSince }: RequestHistory, id: number): RequestHistory {
+export function requestHistoryUpTo({ requests, waits, tallies, stalls, trafficSince }: RequestHistory, id: number): RequestHistory {
   const kept = requests.slice(0, countUpToEvent(requests, id)).map((request) => requestAt(request, id));
   return {
     requests: kept,
-    open: kept.filter(({ end }) => end === null),
+    open: new Map(kept.filter(({ end }) => end === null).map((request) => [requestKey(request.node, request.call), request])),
+    waits: waits.slice(0, countUpToEvent(waits, id)),
     tallies: tallies.slice(0, countUpToEvent(tallies, id)),
     stalls: stalls.slice(0, countUpToEvent(stalls, id)),
     trafficSince: trafficSince > id ? 0 : trafficSince,
@@ -106,27 +94,35 @@ export function requestHistoryUpTo({ requests, tallies, stalls, trafficSince }: 
 /** Returns a copy of the request with only what's known at event `id`. */
 export function requestAt(request: RequestRecord, id: number): RequestRecord {
   const { end, lostBy } = request;
-  return { ...request, end: end !== null && end.event <= id ? end : null, lostBy: lostBy <= id ? lostBy : 0 };
+  const turns = request.turns.length === 0 ? request.turns : request.turns.filter(({ event }) => event <= id);
+  return { ...request, turns, end: end !== null && end.event <= id ? end : null, lostBy: lostBy <= id ? lostBy : 0 };
 }
 
 export function tallyAt({ tallies }: RequestHistory, id: number): Tally {
   return tallies[countUpToEvent(tallies, id) - 1] ?? NO_REQUESTS;
 }
 
-/** The requests without an answer at event `id`, oldest first. */
+/** The requests that wait for a server at event `id`, oldest first. A recipe has the time of its latest request. */
 export function waitingRequests(history: RequestHistory, id: number): RequestRecord[] {
   const { waiting } = tallyAt(history, id);
   const found: RequestRecord[] = [];
   for (let i = countUpToEvent(history.requests, id) - 1; i >= 0 && found.length < waiting; i--) {
     const request = history.requests[i];
-    if (request !== undefined && (request.end?.event ?? Infinity) > id) found.push(request);
+    if (request === undefined || (request.end?.event ?? Infinity) <= id) continue;
+    const known = requestAt(request, id);
+    if (waitsForServer(known)) found.push({ ...known, at: known.turns.at(-1)?.at ?? known.at });
   }
   return found.reverse();
 }
 
+/** The request's latency or, if it's still pending, how long it has waited. */
+export function latencyOf({ dueAt, end }: RequestRecord, now: number): number {
+  return end?.latencyUs ?? now - dueAt;
+}
+
 /** Returns the median latency of these finished requests; null for none. */
 export function medianLatency(requests: readonly RequestRecord[]): number | null {
-  const sorted = requests.map(({ at, end }) => (end?.at ?? at) - at).sort((a, b) => a - b);
+  const sorted = requests.map(({ end }) => end?.latencyUs ?? 0).sort((a, b) => a - b);
   return sorted[(sorted.length - 1) >> 1] ?? null;
 }
 
@@ -142,31 +138,33 @@ function latestStall({ stalledSince, waitingWrites, lastWriteAt }: Tally, time: 
   return [{ from: stalledSince, to: isOver ? lastWriteAt : time, isOver }];
 }
 
-type Returned = Extract<EventNote, { readonly type: 'client-returned' }>;
-
-export function outcomeOf({ error, xid, zxid }: Pick<Returned, 'error' | 'xid' | 'zxid'>): RequestEnd['outcome'] {
-  if (error === 'OK') return 'confirmed';
-  return xid > 0 && (error === 'CONNECTIONLOSS' || (error === 'SESSIONEXPIRED' && zxid === noZxid)) ? 'unknown' : 'failed';
-}
-
-/** Records the latest event, and returns the requests that it ended. */
-export function recordRequests(history: RequestHistory, ensemble: Ensemble, checker: Checker): RequestRecord[] {
-  const { record } = ensemble.world;
-  const { id: event, at, node } = record;
+/** Records what the latest event changed, and returns the requests that it ended. */
+export function recordRequests(
+  history: RequestHistory,
+  { id: event, at }: EventRecord,
+  changes: readonly RequestChange[],
+): RequestRecord[] {
   const ended: RequestRecord[] = [];
-  for (const note of notesOf(record)) {
-    if (note.type === 'client-invoked' && note.operation.op !== 'closeSession')
-      begin(history, { event, at, node, call: note.call, isWrite: isWrite(note.operation), end: null, lostBy: 0 });
-    else if (note.type === 'client-returned') {
-      const { session, xid, zxid } = note;
-      const request = history.open.find((each) => each.node === node && each.call === note.call);
+  for (const change of changes) {
+    if (change.type === 'waited') history.waits.push({ ...change.wait, event });
+    else if (change.type === 'lost') countLost(history, event, change.zxids);
+    else if (change.type === 'began') begin(history, change.request, { event, at });
+    else {
+      const { client, call, session, xid, zxid, isTimed, dueAt } = change.request;
+      const request = history.open.get(requestKey(client, call));
       if (request === undefined) continue;
-      finish(history, request, { event, at, outcome: outcomeOf(note), session, xid, zxid });
-      ended.push(request);
-    } else if (note.type === 'node-down') ended.push(...abandon(history, ensemble));
-    else if (note.type === 'established') markLost(history, event, note.epoch, suspectHistory(checker, node));
+      if (change.type === 'step') takeTurn(history, request, { event, at }, change.reply);
+      else {
+        finish(history, request, { ...change.ending, event, at, session, xid, zxid, isTimed, latencyUs: at - dueAt });
+        ended.push(request);
+      }
+    }
   }
   return ended;
+}
+
+function waitsForServer({ turns }: RequestRecord): boolean {
+  return turns.length % 2 === 0;
 }
 
 function addTally({ tallies }: RequestHistory, tally: Tally): void {
@@ -178,12 +176,31 @@ function endStall({ stalls }: RequestHistory, event: number, from: number | null
   if (from !== null && to - from >= STALL_MIN_US) stalls.push({ event, from, to, isOver: true });
 }
 
-function begin(history: RequestHistory, request: RequestRecord): void {
-  const { event, at } = request;
-  const last = history.tallies.at(-1) ?? NO_REQUESTS;
+function begin(history: RequestHistory, { workload, client: node, call, isWrite, dueAt }: RequestSample, { event, at }: Moment): void {
+  const request: RequestRecord = { event, at, node, workload, call, isWrite, dueAt, turns: [], end: null, lostBy: 0 };
   history.requests.push(request);
-  history.open.push(request);
-  if (history.trafficSince === 0 && isWorkloadCall(request.call)) history.trafficSince = event;
+  history.open.set(requestKey(node, call), request);
+  if (history.trafficSince === 0 && workload !== NO_WORKLOAD) history.trafficSince = event;
+  startWaiting(history, request, request);
+}
+
+function takeTurn(history: RequestHistory, request: RequestRecord, moment: Moment, reply: RequestEnding | null): void {
+  if (waitsForServer(request) === (reply === null)) return;
+  request.turns = [...request.turns, moment];
+  if (reply === null) startWaiting(history, request, moment);
+  else stopWaiting(history, request, moment, reply);
+}
+
+function finish(history: RequestHistory, request: RequestRecord, end: RequestEnd): void {
+  request.end = end;
+  history.open.delete(requestKey(request.node, request.call));
+  if (waitsForServer(request)) stopWaiting(history, request, end, end);
+  const last = history.tallies.at(-1) ?? NO_REQUESTS;
+  if (request.isWrite) addTally(history, { ...last, event: end.event, [end.outcome]: last[end.outcome] + 1 });
+}
+
+function startWaiting(history: RequestHistory, request: RequestRecord, { event, at }: Moment): void {
+  const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting + 1 };
   if (!request.isWrite) return addTally(history, next);
   const [stall] = latestStall(last, at) ?? [];
@@ -192,41 +209,17 @@ function begin(history: RequestHistory, request: RequestRecord): void {
   addTally(history, { ...next, waitingWrites: last.waitingWrites + 1, stalledSince, lastWriteAt: at });
 }
 
-function finish(history: RequestHistory, request: RequestRecord, end: RequestEnd): void {
-  const { event, at, outcome } = end;
+function stopWaiting(history: RequestHistory, request: RequestRecord, { event, at }: Moment, { isAnswered }: RequestEnding): void {
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
-  request.end = end;
-  history.open.splice(history.open.indexOf(request), 1);
   const next = { ...last, event, waiting: last.waiting - 1 };
   if (!request.isWrite) return addTally(history, next);
-  const isAnswered = outcome === 'confirmed' || end.zxid > 0;
   if (isAnswered) endStall(history, event, last.stalledSince, at);
   const stalledSince = isAnswered ? null : last.stalledSince;
-  addTally(history, { ...next, [outcome]: last[outcome] + 1, waitingWrites: last.waitingWrites - 1, stalledSince, lastWriteAt: at });
+  addTally(history, { ...next, waitingWrites: last.waitingWrites - 1, stalledSince, lastWriteAt: at });
 }
 
-/** A client that goes down gets no more answers. Its memory still shows which requests it had sent. */
-function abandon(history: RequestHistory, { world, clients }: Ensemble): RequestRecord[] {
-  const { id: event, at, node } = world.record;
-  const handle = clients.find((each) => each.node === node);
-  if (handle === undefined) return [];
-  const { pending, session } = peek(world.parts, handle.client);
-  const sent = pending.items.slice(pending.head);
-  const own = history.open.filter((each) => each.node === node);
-  for (const request of own) {
-    const xid = sent.find(({ call }) => call === request.call)?.xid ?? 0;
-    finish(history, request, { event, at, outcome: xid === 0 ? 'failed' : 'unknown', session, xid, zxid: noZxid });
-  }
-  return own;
-}
-
-function markLost(history: RequestHistory, event: number, epoch: number, known: ReadonlySet<Zxid> | null): void {
-  if (known === null) return;
-  const isMissing = (zxid: Zxid): boolean => !known.has(zxid) && epochOf(zxid) < epoch;
-  const lost = history.requests.filter(
-    ({ isWrite: writes, end, lostBy }) => writes && lostBy === 0 && end?.outcome === 'confirmed' && isMissing(end.zxid),
-  );
-  if (lost.length === 0) return;
+function countLost(history: RequestHistory, event: number, zxids: ReadonlySet<Zxid>): void {
+  const lost = history.requests.filter(({ end, lostBy }) => lostBy === 0 && end !== null && zxids.has(end.zxid));
   for (const request of lost) request.lostBy = event;
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   addTally(history, { ...last, event, confirmed: last.confirmed - lost.length, lost: last.lost + lost.length });

@@ -16,7 +16,7 @@ import { isWrite } from '../../zookeeper/server/protocol.ts';
 import type { LeaveReason, VoteOperands } from '../../zookeeper/zab/note.ts';
 import { isParticipant } from '../../zookeeper/zab/quorum-config.ts';
 import { findWorkingQuorum, isQuorum, isRunning } from '../../ensemble/health.ts';
-import { outcomeOf, type RequestEnd } from './requests.ts';
+import { endingOf, type RequestEnding } from '../../measurements/requests.ts';
 
 export interface VoteSwitch {
   readonly voter: string;
@@ -44,7 +44,7 @@ export type StepFacts =
       readonly client: string;
       readonly command: string;
       readonly result: string;
-      readonly outcome: RequestEnd['outcome'];
+      readonly outcome: RequestEnding['outcome'];
       /** The server that answered a read from its own copy; otherwise null. */
       readonly readFrom: string | null;
     };
@@ -269,7 +269,7 @@ function continueRequest(
     isPlain ? describeResult(note.error, note.result) : describeOutput(note.error, note.output),
     COMMAND_LENGTH_MAX,
   );
-  const outcome = isPlain ? outcomeOf(note) : note.error === 'OK' ? 'confirmed' : 'failed';
+  const { outcome } = endingOf(note, true);
   const isLocalRead = isPlain && note.server !== null && note.result !== null && READS.includes(note.operation.op);
   const readFrom = isLocalRead ? names.node(note.server) : null;
   return { sequence, index: count, facts: { kind: 'reply', client: who, command, result, outcome, readFrom } };

@@ -132,7 +132,7 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
   };
 }
 
-interface RunChecks {
+export interface RunChecks {
   readonly measurements: MeasurementState;
   readonly checker: Checker;
 }
@@ -150,7 +150,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   if (record.notes.length === 0) return;
   recordQuorumRounds(eventLog.agreementEvents, ensemble);
   recordLaneHistory(eventLog.lanes, ensemble);
-  const ended = recordLiveHistory(eventLog, ensemble, checker);
+  const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });
   recordHighlights(eventLog.highlights, ensemble);
   const said = notesOf(record);
   for (const note of said) {

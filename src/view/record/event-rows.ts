@@ -5,7 +5,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isBackgroundNote, isBackgroundZxid, type BackgroundTraffic } from '../../measurements/background.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
-import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
+import { NO_WORKLOAD } from '../../measurements/requests.ts';
 import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from './binary-search.ts';
 import type { KeyEvent } from './event-log.ts';
@@ -76,8 +76,9 @@ export function addTrafficToRows(
     if (rows.starts.at(-1)?.sentence !== null) rows.starts.push({ event, at, node, sentence: null });
   };
   for (const request of ended) {
-    const { call, isWrite, end } = request;
-    if (end !== null && isWorkloadCall(call)) add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : 'failedReads', request);
+    const { workload, isWrite, end } = request;
+    if (end !== null && workload !== NO_WORKLOAD)
+      add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : 'failedReads', request);
   }
   for (const note of routine) if (note.type === 'packet-dropped' && note.packet !== 'PING') add('drops', null);
 }

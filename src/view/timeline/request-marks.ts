@@ -1,7 +1,8 @@
 /** The timeline's lane of client requests. */
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import { statusOf } from '../live/request-totals.ts';
-import type { Outcome, RequestRecord } from '../live/requests.ts';
+import type { RequestOutcome } from '../../measurements/samples.ts';
+import { latencyOf, type RequestRecord } from '../live/requests.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { AxisRange } from './axis.ts';
 
@@ -15,7 +16,7 @@ export interface RequestMark {
   readonly shownAt: number;
   /** For a waiting request, the time so far. */
   readonly latencyUs: number;
-  readonly outcome: Outcome | 'waiting';
+  readonly outcome: RequestOutcome | 'waiting';
   readonly isWrite: boolean;
   /** Zxid of a confirmed write; otherwise -1. */
   readonly zxid: Zxid;
@@ -26,7 +27,7 @@ const GROUPS: Readonly<Record<RequestMark['outcome'], number>> = { confirmed: 0,
 
 const PINNED_KEY = -1;
 
-const zxidOf = ({ isWrite, end }: RequestRecord): Zxid => (isWrite && end?.outcome === 'confirmed' ? end.zxid : noZxid);
+const zxidOf = ({ end }: RequestRecord): Zxid => end?.zxid ?? noZxid;
 
 /**
  * `now` is the end of the known run. Slots are aligned to time 0, so scrolling doesn't change which marks are kept. The write with the zxid `pinned`
@@ -41,12 +42,11 @@ export function requestMarks(
   pinned?: Zxid,
 ): RequestMark[] {
   const slowest = new Map<number, RequestRecord>();
-  const latencyOf = ({ at, end }: RequestRecord): number => (end?.at ?? now) - at;
   const first = firstIndexBeyond(requests.length, (i) => (requests[i]?.at ?? Infinity) >= from);
   for (let i = first, request = requests[i]; request !== undefined && request.at <= to; request = requests[++i]) {
     const key = zxidOf(request) === pinned ? PINNED_KEY : 4 * Math.floor(request.at / slotUs) + GROUPS[statusOf(request)];
     const other = slowest.get(key);
-    if (other === undefined || latencyOf(request) > latencyOf(other)) slowest.set(key, request);
+    if (other === undefined || latencyOf(request, now) > latencyOf(other, now)) slowest.set(key, request);
   }
   return [...slowest.values()].map((request) => {
     const { event, node, at, isWrite, end } = request;
@@ -56,7 +56,7 @@ export function requestMarks(
       node,
       at,
       shownAt: hasOutlastedStall ? end.at : at,
-      latencyUs: latencyOf(request),
+      latencyUs: latencyOf(request, now),
       outcome: statusOf(request),
       isWrite,
       zxid: zxidOf(request),

@@ -1,6 +1,7 @@
 /** The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of each kind per cell. */
 import type { Zxid } from '../../base/zxid.ts';
-import { stallsSince, STUCK_US } from '../live/requests.ts';
+import { STUCK_US } from '../../measurements/outages.ts';
+import { stallsSince } from '../live/requests.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { FaultEvent, LaneMark, LaneRole, OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';

@@ -3,12 +3,13 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { WRITE_LIST_TEXT } from '../../text/folded-events.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { operationText } from '../../text/narration/operations.ts';
-import type { Outcome, RequestRecord } from '../live/requests.ts';
+import type { RequestOutcome } from '../../measurements/samples.ts';
+import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { truncateRowText, type EventRow } from './event-row.ts';
 
-const OUTCOMES: readonly Outcome[] = ['confirmed', 'failed', 'unknown', 'lost'];
+const OUTCOMES: readonly RequestOutcome[] = ['confirmed', 'failed', 'unknown', 'lost'];
 
 /** Returns the first `rowsMax` writes with the outcome that `text` names, and how many there are. Null if it names none. */
 export function writesWithOutcome(
@@ -31,12 +32,12 @@ export function requestRow({ entries }: EventLog, request: RequestRecord, names:
   const { event, at } = request.end ?? request;
   const notesAt = (id: number) =>
     (entries[countUpToEvent(entries, id) - 1]?.notes ?? []).filter((note) => 'call' in note && note.call === call);
-  const reply = notesAt(event).find((note) => note.type === 'client-returned');
+  const reply = notesAt(event).findLast((note) => note.type === 'client-returned' || note.type === 'client-sequence-done');
   const operation = notesAt(request.event).find((note) => note.type === 'client-invoked')?.operation;
   const result =
     reply === undefined
       ? WRITE_LIST_TEXT.abandoned(operation === undefined ? '' : operationText(operation))
-      : reply.xid === 0
+      : reply.type === 'client-returned' && reply.xid === 0
         ? WRITE_LIST_TEXT.unsent(operationText(reply.operation), reply.error)
         : describeNote(reply, names);
   const text = lostBy === 0 ? result : WRITE_LIST_TEXT.lost(result);

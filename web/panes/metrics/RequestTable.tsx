@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import type { RequestReport, RequestTotals } from '../../../src/view/live/request-totals.ts';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
-import { formatDuration, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
+import { formatDuration, formatOutage, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
 
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
 const DURATIONS = ['p50', 'p99', 'outageUs'] as const;
@@ -64,7 +64,7 @@ function Row({ title, time, totals }: { readonly title: string; readonly time?: 
       ))}
       {DURATIONS.map((name) => (
         <td key={name} data-duration={name}>
-          {formatDuration(totals[name])}
+          {name === 'outageUs' ? formatOutage(totals) : formatDuration(totals[name])}
         </td>
       ))}
     </tr>

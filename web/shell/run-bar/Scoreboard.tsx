@@ -1,14 +1,14 @@
 /** Counts the writes up to the cursor by their outcome. Clicking a count lists those writes under Events. */
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
-import type { Outcome } from '../../../src/view/live/requests.ts';
+import type { RequestOutcome } from '../../../src/measurements/samples.ts';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
 import { showPane } from '../../run/navigate.ts';
 import { update, useStore } from '../../store/store.ts';
 import { OUTCOME_MEANINGS, SCORE_TEXT } from '../../text/fault-result.ts';
 import './scoreboard.css';
 
-const OUTCOMES: readonly Outcome[] = ['confirmed', 'failed', 'unknown', 'lost'];
+const OUTCOMES: readonly RequestOutcome[] = ['confirmed', 'failed', 'unknown', 'lost'];
 
 export function Scoreboard(): ReactElement | null {
   const hasClients = useStore(({ live }) => live.clients.length > 0);
@@ -23,7 +23,7 @@ export function Scoreboard(): ReactElement | null {
   );
 }
 
-function Count({ outcome }: { readonly outcome: Outcome }): ReactElement {
+function Count({ outcome }: { readonly outcome: RequestOutcome }): ReactElement {
   const count = useStore(({ live }) => live.score[outcome]);
   const showWrites = (): void => {
     update((draft) => void (draft.listSearch = draft.listSearch === outcome ? '' : outcome));

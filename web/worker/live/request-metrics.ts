@@ -7,8 +7,8 @@ import type { Plot } from '../../../src/experiment/plot/shapes.ts';
 import { formatSvg } from '../../../src/experiment/plot/svg.ts';
 import { formatCsvRows } from '../../../src/base/csv.ts';
 import { operationText } from '../../../src/text/narration/operations.ts';
-import { computeRates, reportRequests, statusOf, type RequestReport } from '../../../src/view/live/request-totals.ts';
-import type { RequestRecord } from '../../../src/view/live/requests.ts';
+import { computeRates, listWaits, reportRequests, statusOf, type RequestReport } from '../../../src/view/live/request-totals.ts';
+import { latencyOf, type RequestRecord } from '../../../src/view/live/requests.ts';
 import { countEntriesUpTo, type EventLog } from '../../../src/view/record/event-log.ts';
 import { listFaultSpans } from '../../../src/view/record/fault-spans.ts';
 import { REQUEST_METRICS_TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
@@ -47,7 +47,7 @@ export function formatRequestsFile(session: Session, format: 'svg' | 'csv', filt
   const { run, eventLog } = activeBranch(session);
   if (format === 'csv') {
     const rows = data.requests.map(({ client, dueAt, latencyUs, outcome, event }, i) => {
-      const { operation = '', error = null } = findDetails(eventLog, event, records[i]?.call) ?? {};
+      const { operation = '', error = null } = findDetails(eventLog, event, records[i]) ?? {};
       return [client, operation, String(dueAt / 1000), String(latencyUs / 1000), outcome, error ?? '', String(event)];
     });
     return formatCsvRows([REQUEST_METRICS_TEXT.columns, ...rows]);
@@ -64,8 +64,8 @@ export function formatRequestsFile(session: Session, format: 'svg' | 'csv', filt
 /** What a request asked for and how it ended; null if it's still waiting, or got no answer of its own. */
 export function describeRequest(session: Session, { event, dueAt }: Pick<PlottedRequest, 'event' | 'dueAt'>): RequestDetails | null {
   const { eventLog } = activeBranch(session);
-  const request = eventLog.live.requests.requests.findLast(({ at, end }) => at === dueAt && end?.event === event);
-  return findDetails(eventLog, event, request?.call);
+  const request = eventLog.live.requests.requests.findLast((each) => each.dueAt === dueAt && each.end?.event === event);
+  return findDetails(eventLog, event, request);
 }
 
 interface RequestDetails {
@@ -73,12 +73,14 @@ interface RequestDetails {
   readonly error: string | null;
 }
 
-function findDetails(eventLog: EventLog, event: number, call: number | undefined): RequestDetails | null {
+function findDetails(eventLog: EventLog, event: number, request: RequestRecord | undefined): RequestDetails | null {
   const entry = eventLog.entries[countEntriesUpTo(eventLog, event) - 1];
-  for (const note of entry?.event === event ? entry.notes : [])
-    if (note.type === 'client-returned' && note.call === call)
-      return { operation: operationText(note.operation), error: note.error === 'OK' ? null : note.error };
-  return null;
+  const reply = (entry?.event === event ? entry.notes : [])
+    .filter((note) => note.type === 'client-returned' || note.type === 'client-sequence-done')
+    .findLast(({ call }) => call === request?.call);
+  if (reply === undefined) return null;
+  const error = request?.end?.error ?? null;
+  return { operation: operationText('command' in reply ? reply.command : reply.operation), error: error === 'OK' ? null : error };
 }
 
 interface CollectedRequests {
@@ -104,8 +106,8 @@ function collect(session: Session, filter: RequestFilter): CollectedRequests {
     requests: records.map((request) => ({
       client: names.node(request.node),
       outcome: statusOf(request),
-      dueAt: request.at,
-      latencyUs: (request.end?.at ?? now) - request.at,
+      dueAt: request.dueAt,
+      latencyUs: latencyOf(request, now),
       event: request.end?.event ?? request.event,
       error: null,
     })),
@@ -113,5 +115,6 @@ function collect(session: Session, filter: RequestFilter): CollectedRequests {
     leaders: simulation.monitor.measurements.leaders.slice(1).map(({ at, node }) => ({ at, name: names.node(node) })),
     rates: computeRates(records, now),
   };
-  return { kind, records, data, report: reportRequests(records, faults, now) };
+  const waits = listWaits(records, eventLog.live.requests, simulation.monitor.measurements, simulation.ensemble, now);
+  return { kind, records, data, report: reportRequests(records, waits, faults, now) };
 }
