@@ -2,4 +2,6 @@
 export { forSeeds } from './library/for-seeds.ts';
 export { runExperiment } from './library/run-experiment.ts';
 export { simulate } from './library/simulate.ts';
-export { Violation, ZooKeeperError } from './library/errors.ts';
+export { loadScenario } from './library/load-scenario.ts';
+export { Violation } from './library/errors.ts';
+export { ZooKeeperError } from './programs/client/requests.ts';

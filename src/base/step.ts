@@ -66,8 +66,11 @@ export type Effect =
   | { readonly type: 'unlisten'; readonly port: string } // resets the connections in the port's backlog
   | { readonly type: 'send'; readonly link: LinkId; readonly packet: Item } // blocks while the receiver's buffer is full
   | { readonly type: 'close'; readonly link: LinkId } // bytes already sent still arrive, then end of stream
-  /** Sends a datagram to a thread of another process. It may get lost, arrive twice, or overtake another. */
-  | { readonly type: 'cast'; readonly to: number; readonly thread: ThreadId; readonly packet: Item }
+  /**
+   * Sends a datagram to a thread of another process. It may get lost, arrive twice, or overtake another. If the machine is on but has no such
+   * thread, it sends `refusal` back to the sender's thread with the same ID.
+   */
+  | { readonly type: 'cast'; readonly to: number; readonly thread: ThreadId; readonly packet: Item; readonly refusal?: Item }
   // disk: every operation but fsync completes at once, in the page cache
   | ({ readonly type: 'create'; readonly file: string } & Caught) // empties an existing file
   | ({ readonly type: 'append'; readonly file: string; readonly record: Item; readonly bytes: number } & Caught)

@@ -1,17 +1,4 @@
-/** The errors that users of the library catch: ZooKeeperError for a failed call, Violation for a violated property. */
-import type { ErrorCode } from '../zookeeper/server/protocol.ts';
-
-export class ZooKeeperError extends Error {
-  override readonly name = 'ZooKeeperError';
-  readonly code: ErrorCode;
-  readonly path: string;
-
-  constructor(code: ErrorCode, path: string) {
-    super(path === '' ? code : `${code}: ${path}`);
-    this.code = code;
-    this.path = path;
-  }
-}
+/** The error that users of the library catch for a violated invariant. */
 
 /** A violated property, with the event and time of the violation. */
 export interface ViolationRecord {

@@ -7,13 +7,14 @@ import { formatDuration } from '../base/duration.ts';
 import { deltaDebug } from '../search/shrink/delta-debugging.ts';
 import { describeAction } from '../text/narration/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
-import { checkFunctionArgument } from './arguments.ts';
+import { checkFunctionArgument } from '../programs/client/arguments.ts';
 import { Violation, type ViolationRecord } from './errors.ts';
 import { randomFaultSource, FAULT_KINDS, isRecoveryAction, describeLinkFault, replayFaultSource, type TimedFault } from './faults.ts';
 import { failureKey } from './failure-key.ts';
 import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts';
 import type { FaultKind, SeedsOptions, Simulation } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
+import { loadPrograms } from '../programs/sandbox/load-programs.ts';
 
 type Seeds = number | Iterable<number | string>;
 
@@ -31,7 +32,12 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
   readonly failure: { readonly error: unknown } | null;
 }
 
-export function forSeeds(seeds: Seeds, { faults, ...options }: SeedsOptions, test: (sim: Simulation) => Promise<void>): Promise<void> {
+export async function forSeeds(
+  seeds: Seeds,
+  { faults, ...options }: SeedsOptions,
+  test: (sim: Simulation) => Promise<void>,
+): Promise<void> {
+  if (typeof options.scenario === 'string') await loadPrograms(options.scenario);
   const open = (seed: number | string): SeedRun<Simulation> => {
     const runtime = createRuntime({ ...options, seed });
     const violation = (violated: ViolationRecord, cause: unknown): Promise<Violation> =>

@@ -1,5 +1,5 @@
 /** Checks the options of `simulate` and turns them into a scenario. Errors say what was expected and suggest the nearest valid name. */
-import { closestMatch } from '../base/text.ts';
+import { checkOptionKeys } from '../programs/client/arguments.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { addCustomMutation, type CustomMutation } from '../mutations/custom-mutations.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
@@ -51,17 +51,6 @@ export function normalizeClientOptions(client: string | ClientOptions): ClientOp
   if (typeof client === 'string') return { name: client };
   checkOptionKeys('a client', client, CLIENT_OPTIONS);
   return client;
-}
-
-export function checkOptionKeys(what: string, options: object, known: Readonly<Record<string, true>>): void {
-  const names = Object.keys(known);
-  for (const key of Object.keys(options)) {
-    if (names.includes(key)) continue;
-    const near = closestMatch(key, names);
-    throw new TypeError(
-      `${what} has no option "${key}". ${near === null ? `The options are ${names.join(', ')}.` : `Did you mean ${near}?`}`,
-    );
-  }
 }
 
 /** Writes the options as a scenario file, so that the run can be shared. */

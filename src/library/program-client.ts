@@ -1,33 +1,21 @@
 /** The client object that programs use: calls return promises, and watches are callbacks. */
-import { arrayOfBytes, noBytes, utf8OfBytes } from '../base/bytes.ts';
-import type { Submission } from '../zookeeper/client/items.ts';
-import type { WatchTable } from '../zookeeper/client/note.ts';
-import { isSequence } from '../zookeeper/client/sequence.ts';
-import { parseCommand } from '../zookeeper/client/zkcli.ts';
-import { formatResult } from '../zookeeper/client/zkcli-result.ts';
-import { clientView } from '../ensemble/views.ts';
 import type { EventNote } from '../actions/note.ts';
-import { OPEN_ACL_UNSAFE, type CreateMode, type ErrorCode, type Operation, type Result } from '../zookeeper/server/protocol.ts';
-import { describeOutput } from '../text/narration/operations.ts';
-import { zkCliOutputLines } from '../text/zkcli-output.ts';
-import { encodeData, checkPathArgument } from './arguments.ts';
-import { ZooKeeperError } from './errors.ts';
-import { checkOptionKeys } from './options.ts';
+import { own } from '../base/parts.ts';
+import { clientRefAt } from '../ensemble/memory.ts';
+import { clientView } from '../ensemble/views.ts';
+import { DEFAULT_CALL_TIMEOUT_MS } from '../programs/calls.ts';
+import { checkDurationArgument, checkFunctionArgument, checkWorkloadName, parseReport } from '../programs/client/arguments.ts';
+import { makeRandom } from '../programs/client/random.ts';
+import { REQUESTS, type ClientRequest } from '../programs/client/requests.ts';
+import { Watchers } from '../programs/client/watchers.ts';
+import type { ConnectionState } from '../programs/program.ts';
+import { mergeReport } from '../programs/state.ts';
+import type { CallHandler } from './client-calls.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { Client, CreateOptions, Data, MultiResult, MultiStep, Stat, Watcher } from './simulate-types.d.ts';
 
-const CREATE_OPTIONS: Readonly<Record<keyof CreateOptions, true>> = { ephemeral: true, sequential: true, container: true, ttl: true };
-
-type ConnectionState = 'connected' | 'suspended' | 'lost';
-
-interface Watch {
-  readonly path: string;
-  readonly table: WatchTable;
-  readonly watcher: Watcher;
-}
-
 /** Maps ZooKeeper's client states to the simpler connection states that kazoo, the Python client, uses. */
-const STATES: Readonly<Record<string, ConnectionState>> = {
+const STATES: Readonly<Record<Client['state'], ConnectionState>> = {
   CONNECTED: 'connected',
   CONNECTING: 'suspended',
   CLOSED: 'lost',
@@ -37,192 +25,165 @@ const STATES: Readonly<Record<string, ConnectionState>> = {
 export class ProgramClient implements Client {
   readonly name: string;
   readonly node: number;
-  readonly #stage: ProgramRuntime;
-  #watches: Watch[] = [];
+  readonly random: () => number;
+  readonly #runtime: ProgramRuntime;
+  readonly #watchers = new Watchers<Watcher>();
   #listeners: ((state: ConnectionState) => void)[] = [];
-  readonly #programs: ((client: Client) => Promise<void>)[] = [];
+  #awaitingSessionEnd: (() => void)[] = [];
+  /** Whether `open` was called, and the client's thread hasn't yet replaced the old session. */
+  #isOpening = false;
+  readonly #programs: (() => unknown)[] = [];
 
   constructor(runtime: ProgramRuntime, name: string, node: number) {
-    this.#stage = runtime;
+    this.#runtime = runtime;
     this.name = name;
     this.node = node;
+    this.random = makeRandom(`${runtime.run.seed} ${name}`);
   }
 
   get state(): Client['state'] {
-    return clientView(this.#stage.ensemble, this.node).state as Client['state'];
+    return clientView(this.#runtime.ensemble, this.node).state as Client['state'];
   }
 
   get session(): string {
-    return clientView(this.#stage.ensemble, this.node).session;
+    return clientView(this.#runtime.ensemble, this.node).session;
   }
 
-  async create(path: string, data: Data = '', options: CreateOptions = {}): Promise<string> {
-    checkPathArgument('create', path);
-    checkOptionKeys('create', options, CREATE_OPTIONS);
-    const made = { path, data: encodeData('create', data), acl: OPEN_ACL_UNSAFE };
-    const { ttl, container = false } = options;
-    const mode = modeOf(options);
-    const result = await this.#ask(
-      ttl !== undefined
-        ? { op: 'createTTL', ...made, mode, ttlMs: ttl }
-        : container
-          ? { op: 'createContainer', ...made, mode: 'CONTAINER' }
-          : { op: 'create', ...made, mode },
-      path,
-    );
-    return result !== null && 'path' in result ? (result.path ?? path) : path;
+  get now(): number {
+    return this.#runtime.now / 1000;
   }
 
-  async get(path: string, watch?: Watcher): Promise<{ readonly data: Uint8Array; readonly text: string; readonly stat: Stat }> {
-    checkPathArgument('get', path);
-    const result = await this.#ask({ op: 'getData', path, watch: watch !== undefined }, path, watchOf(path, 'data', watch));
-    if (result?.op !== 'getData') throw new TypeError('the reply to get has no data');
-    return { data: arrayOfBytes(result.data ?? noBytes), text: utf8OfBytes(result.data ?? noBytes), stat: result.stat };
+  create(path: string, data?: Data, options?: CreateOptions): Promise<string> {
+    return this.#ask(() => REQUESTS.create(path, data, options));
   }
 
-  async exists(path: string, watch?: Watcher): Promise<Stat | null> {
-    checkPathArgument('exists', path);
-    const { error, result } = await this.#stage.call(this.node, { op: 'exists', path, watch: watch !== undefined }, (code) => {
-      const made = watchOf(path, code === 'OK' ? 'data' : 'exist', watch);
-      if (made !== null && (code === 'OK' || code === 'NONODE')) this.#watches.push(made);
-    });
-    if (error === 'NONODE') return null;
-    if (error !== 'OK') throw new ZooKeeperError(error, path);
-    return result !== null && 'stat' in result ? result.stat : null;
+  get(path: string, watch?: Watcher): ReturnType<Client['get']> {
+    return this.#ask(() => REQUESTS.get(path, watch), watch);
   }
 
-  async children(path: string, watch?: Watcher): Promise<readonly string[]> {
-    checkPathArgument('children', path);
-    const result = await this.#ask({ op: 'getChildren', path, watch: watch !== undefined }, path, watchOf(path, 'child', watch));
-    return result !== null && 'children' in result ? result.children : [];
+  exists(path: string, watch?: Watcher): Promise<Stat | null> {
+    return this.#ask(() => REQUESTS.exists(path, watch), watch);
   }
 
-  async set(path: string, data: Data, version = -1): Promise<Stat> {
-    checkPathArgument('set', path);
-    const result = await this.#ask({ op: 'setData', path, data: encodeData('set', data), version }, path);
-    if (result?.op !== 'setData') throw new TypeError('the reply to set has no Stat');
-    return result.stat;
+  children(path: string, watch?: Watcher): Promise<readonly string[]> {
+    return this.#ask(() => REQUESTS.children(path, watch), watch);
   }
 
-  async delete(path: string, version = -1): Promise<void> {
-    checkPathArgument('delete', path);
-    await this.#ask({ op: 'delete', path, version }, path);
+  set(path: string, data: Data, version?: number): Promise<Stat> {
+    return this.#ask(() => REQUESTS.set(path, data, version));
   }
 
-  async sync(path: string): Promise<void> {
-    checkPathArgument('sync', path);
-    await this.#ask({ op: 'sync', path }, path);
+  delete(path: string, version?: number): Promise<void> {
+    return this.#ask(() => REQUESTS.delete(path, version));
   }
 
-  async multi(steps: readonly MultiStep[]): Promise<readonly MultiResult[]> {
-    const result = await this.#ask({ op: 'multi', ops: steps.map(operationOf) }, '');
-    if (result?.op !== 'multi') throw new TypeError('the reply to multi has no results');
-    return result.results.map(({ result: each }) =>
-      each === null ? null : 'path' in each ? each.path : 'stat' in each ? each.stat : null,
-    );
+  sync(path: string): Promise<void> {
+    return this.#ask(() => REQUESTS.sync(path));
   }
 
-  async command(line: string): Promise<string> {
-    const { operation, showsStat } = parseCommand(line);
-    const { error, result, output } = await this.#stage.call(this.node, operation);
-    const path = 'path' in operation ? operation.path : '';
-    if (error !== 'OK') throw new ZooKeeperError(error, path ?? '');
-    throwFailedStep(operation, result);
-    if (isSequence(operation)) return describeOutput(error, output);
-    return zkCliOutputLines(formatResult({ operation, showsStat }, error, result)).join('\n');
+  multi(steps: readonly MultiStep[]): Promise<readonly MultiResult[]> {
+    return this.#ask(() => REQUESTS.multi(steps));
   }
 
-  async close(): Promise<void> {
-    await this.#ask({ op: 'closeSession' }, '');
+  command(line: string): Promise<string> {
+    return this.#ask(() => REQUESTS.command(line));
+  }
+
+  close(): Promise<void> {
+    return this.#ask(REQUESTS.close);
   }
 
   open(): void {
-    this.#stage.enter({ type: 'open-client', node: this.node });
+    this.#endSession();
+    this.#isOpening = true;
+    this.#runtime.enter({ type: 'open-client', node: this.node });
   }
 
   onState(listener: (state: ConnectionState) => void): void {
     this.#listeners.push(listener);
   }
 
-  sleep(ms: number): Promise<void> {
-    return this.#stage.sleep(ms, this.node);
+  sessionEnd(): Promise<void> {
+    if (STATES[this.state] === 'lost' && !this.#isOpening) return Promise.resolve();
+    return new Promise((resolve) => void this.#awaitingSessionEnd.push(resolve));
   }
 
-  program(main: (client: Client) => Promise<void>): void {
-    this.#programs.push(main);
-    this.#stage.begin(this.name, () => main(this));
+  sleep(ms: number): Promise<void> {
+    return this.#runtime.sleep(ms, this.node);
+  }
+
+  program<Options>(main: (client: Client, options: Options) => unknown, options?: Options): void {
+    checkFunctionArgument('program', main);
+    // A second parameter with a default value isn't counted, and keeps that value.
+    const start = (): unknown => main(this, (options ?? (main.length > 1 ? {} : undefined)) as Options);
+    this.#programs.push(start);
+    this.spawn(start);
+  }
+
+  spawn(work: () => unknown): void {
+    checkFunctionArgument('spawn', work);
+    this.#runtime.begin(this.name, async () => void (await work()));
+  }
+
+  report(values: Readonly<Record<string, unknown>>): void {
+    const { world } = this.#runtime.ensemble;
+    const client = own(world.parts, clientRefAt(world, this.node));
+    client.report = mergeReport(client.report, parseReport(values));
+  }
+
+  assert(holds: unknown, message = 'assertion failed'): void {
+    if (typeof holds === 'function' || holds instanceof Promise)
+      throw new TypeError('assert: the condition must be a value, not a function or a Promise');
+    if (!holds) this.#runtime.failAssertion(this.name, message);
+  }
+
+  async call<Reply>(name: string, message?: unknown, timeoutMs = DEFAULT_CALL_TIMEOUT_MS): Promise<Reply> {
+    checkDurationArgument('call', timeoutMs);
+    return this.#runtime.calls.call(this, String(name), message, Math.max(1, Math.round(timeoutMs * 1000)));
+  }
+
+  onCall(handler: CallHandler): void {
+    checkFunctionArgument('onCall', handler);
+    this.#runtime.calls.handlers.set(this.node, handler);
+  }
+
+  /** A test has no table of measurements, so this only runs the work. */
+  async measure<T>(name: string, work: () => T | Promise<T>): Promise<T> {
+    checkWorkloadName(name);
+    checkFunctionArgument('measure', work);
+    return work();
   }
 
   /** Called when the process has restarted. Forgets watches and listeners, and starts the programs again. */
   restart(): void {
-    this.#watches = [];
+    this.#watchers.clear();
     this.#listeners = [];
-    for (const main of this.#programs) this.#stage.begin(this.name, () => main(this));
+    this.#awaitingSessionEnd = [];
+    for (const start of this.#programs) this.spawn(start);
   }
 
   onNote(note: EventNote): void {
     if (note.type === 'client-state') {
       const state = STATES[note.state];
-      if (state !== undefined) for (const listener of this.#listeners) listener(state);
+      if (note.why === 'opened') this.#isOpening = false;
+      if (state === 'lost') this.#watchers.clear();
+      if (state === 'lost' && !this.#isOpening) this.#endSession();
+      for (const listener of this.#listeners) listener(state);
     } else if (note.type === 'client-event') {
-      const isDue = ({ path, table }: Watch): boolean => path === note.path && note.consumed.includes(table);
-      const due = this.#watches.filter(isDue);
-      this.#watches = this.#watches.filter((watch) => !isDue(watch));
-      for (const { watcher } of due) watcher({ type: note.event, path: note.path });
+      for (const watcher of this.#watchers.take(note.path, note.consumed)) watcher({ type: note.event, path: note.path });
     }
   }
 
-  /** Sends a request. The watch is registered as soon as the answer arrives, before any event can trigger it. */
-  async #ask(operation: Submission, path: string, watch: Watch | null = null): Promise<Result | null> {
-    const { error, result } = await this.#stage.call(this.node, operation, (code) => {
-      if (watch !== null && code === 'OK') this.#watches.push(watch);
+  #endSession(): void {
+    for (const resolve of this.#awaitingSessionEnd.splice(0)) resolve();
+  }
+
+  /** `build` runs here, so that an invalid argument rejects the promise. */
+  async #ask<T>(build: () => ClientRequest<T>, watcher?: Watcher): Promise<T> {
+    const { operation, decode } = build();
+    const reply = await this.#runtime.call(this.node, operation, (error) => {
+      if (watcher !== undefined) this.#watchers.add(operation, error, watcher);
     });
-    if (error !== 'OK') throw new ZooKeeperError(error, path);
-    throwFailedStep(operation, result);
-    return result;
+    return decode(reply);
   }
-}
-
-/** Throws the error of the failed step, if any. ZooKeeper answers a failed `multi` with OK and puts the errors into the results of its steps. */
-function throwFailedStep(operation: Submission, result: Result | null): void {
-  if (operation.op !== 'multi' || result?.op !== 'multi') return;
-  const isCause = ({ error }: { readonly error: ErrorCode }): boolean => error !== 'OK' && error !== 'RUNTIMEINCONSISTENCY';
-  const at = result.results.findIndex(isCause);
-  const step = operation.ops[at];
-  if (at === -1 || step === undefined) return;
-  throw new ZooKeeperError(result.results[at]?.error ?? 'SYSTEMERROR', 'path' in step ? (step.path ?? '') : '');
-}
-
-const STEP_OPTIONS = {
-  create: { ...CREATE_OPTIONS, data: true },
-  set: { data: true, version: true },
-  delete: { version: true },
-  check: { version: true },
-} as const;
-
-function operationOf(step: MultiStep): Operation {
-  const verb = (['create', 'set', 'delete', 'check'] as const).find((each) => each in step);
-  if (verb === undefined)
-    throw new TypeError(
-      `multi: each operation must be { create: path }, { set: path, data }, { delete: path }, or { check: path, version }, but got ${JSON.stringify(step)}`,
-    );
-  checkOptionKeys(`${verb} in multi`, step, { [verb]: true, ...STEP_OPTIONS[verb] });
-  checkPathArgument(`${verb} in multi`, (step as Readonly<Record<string, unknown>>)[verb]);
-  if ('create' in step) {
-    const made = { path: step.create, data: encodeData('create in multi', step.data ?? ''), acl: OPEN_ACL_UNSAFE, mode: modeOf(step) };
-    if (step.ttl !== undefined) return { op: 'createTTL', ...made, ttlMs: step.ttl };
-    return step.container === true ? { op: 'createContainer', ...made, mode: 'CONTAINER' } : { op: 'create', ...made };
-  }
-  if ('set' in step) return { op: 'setData', path: step.set, data: encodeData('set in multi', step.data), version: step.version ?? -1 };
-  if ('delete' in step) return { op: 'delete', path: step.delete, version: step.version ?? -1 };
-  return { op: 'check', path: step.check, version: step.version ?? -1 };
-}
-
-function watchOf(path: string, table: WatchTable, watcher: Watcher | undefined): Watch | null {
-  return watcher === undefined ? null : { path, table, watcher };
-}
-
-function modeOf({ ephemeral = false, sequential = false, ttl }: CreateOptions): CreateMode {
-  const kind = ephemeral ? 'EPHEMERAL' : 'PERSISTENT';
-  return `${kind}${sequential ? '_SEQUENTIAL' : ''}${ttl === undefined || ephemeral ? '' : '_WITH_TTL'}` as CreateMode;
 }

@@ -11,9 +11,9 @@ import { unknownNameMessage } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/variables.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
-import { checkFunctionArgument } from './arguments.ts';
-import { checkOptionKeys } from './options.ts';
+import { checkOptionKeys, checkFunctionArgument } from '../programs/client/arguments.ts';
 import type { ExperimentOptions, ExperimentResult } from './simulate-types.d.ts';
+import { loadPrograms } from '../programs/sandbox/load-programs.ts';
 
 const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true, seeds: true, onProgress: true, signal: true };
 
@@ -22,6 +22,7 @@ export async function runExperiment(scenario: string, options: ExperimentOptions
   checkOptionKeys('runExperiment', options, OPTION_KEYS);
   const { set = {}, seeds, onProgress, signal } = options;
   if (onProgress !== undefined) checkFunctionArgument('onProgress', onProgress);
+  await loadPrograms(scenario);
   const experiment = parseExperiment(scenario, 'runExperiment', {
     variables: Object.entries(set).map(([name, values]) => parseVariable(name, values)),
     ...(seeds === undefined ? {} : { seeds: parseSeeds(String(seeds)) }),

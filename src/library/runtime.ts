@@ -5,10 +5,10 @@
  * Their calls are recorded in the run's log, so the run can be replayed without them.
  */
 import { assert } from '../base/assert.ts';
-import { peek } from '../base/parts.ts';
+import { own, peek } from '../base/parts.ts';
 import { threadId } from '../base/step.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
-import { isSequence, type OutputLine } from '../zookeeper/client/sequence.ts';
+import { isSequence } from '../zookeeper/client/sequence.ts';
 import { SEND_THREAD } from '../zookeeper/client/thread-kinds.ts';
 import type { Action } from '../actions/action.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
@@ -16,7 +16,7 @@ import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
 import { clientView, isServer } from '../ensemble/views.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import type { ErrorCode, Result } from '../zookeeper/server/protocol.ts';
+import type { ErrorCode } from '../zookeeper/server/protocol.ts';
 import { parseLiveLine } from '../simulation/parse-line.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
@@ -29,18 +29,16 @@ import type { ViolationRecord } from './errors.ts';
 import type { TimedFault, FaultSource } from './faults.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 import { VirtualTimerQueue } from './timers.ts';
-
-export interface CallResult {
-  readonly error: ErrorCode;
-  readonly result: Result | null;
-  /** Output of a command that makes several requests; empty for a single request. */
-  readonly output: readonly OutputLine[];
-}
+import { ClientCalls } from './client-calls.ts';
+import { clientRefAt } from '../ensemble/memory.ts';
+import { reportAt } from '../ensemble/with-program.ts';
+import type { ZooKeeperReply } from '../programs/program.ts';
+import { describeProgramFailure } from '../text/narration/programs.ts';
 
 interface PendingCall {
   readonly node: number;
   readonly isSequence: boolean;
-  readonly onAnswer: (answer: CallResult) => void;
+  readonly onAnswer: (answer: ZooKeeperReply) => void;
 }
 
 /** A caller that waits for a condition. Time advances as long as there is one. */
@@ -78,6 +76,7 @@ export class ProgramRuntime {
   run: Run;
   simulation: ScenarioSimulation;
   readonly timers: VirtualTimerQueue;
+  readonly calls: ClientCalls = new ClientCalls(this);
   #hooks: RuntimeHooks = { onNote: () => undefined, onRestart: () => undefined };
   readonly #calls = new Map<number, PendingCall>();
   readonly #listeners = new Map<string, Set<(node: number, note: EventNote) => void>>();
@@ -124,6 +123,9 @@ export class ProgramRuntime {
     advanceSimulation(simulation, { until: now, events });
     advanceTimeTo(simulation, now);
     assert(run.ensemble.world.events === events && run.ensemble.world.now === now, 'a run goes the same way again');
+    // The replay didn't run the test's programs, so it lacks their reports.
+    for (const { node } of this.ensemble.clients)
+      own(run.ensemble.world.parts, clientRefAt(run.ensemble.world, node)).report = reportAt(this.ensemble.world, node);
     simulation.onEvent = this.simulation.onEvent;
     this.run = run;
     this.simulation = simulation;
@@ -186,7 +188,7 @@ export class ProgramRuntime {
   }
 
   /** Sends a client's request. `onAnswer` is called before the program continues and before any later event. */
-  call(node: number, operation: Submission, onAnswer: (error: ErrorCode) => void = () => undefined): Promise<CallResult> {
+  call(node: number, operation: Submission, onAnswer: (error: ErrorCode) => void = () => undefined): Promise<ZooKeeperReply> {
     const call = this.ensemble.world.events + 1;
     return new Promise((resolve, reject) => {
       this.#calls.set(call, {
@@ -228,7 +230,16 @@ export class ProgramRuntime {
     this.#isBeginning = true;
     const running = program();
     this.#isBeginning = false;
-    running.catch((error: unknown) => this.#break('a program failed', `${client}'s program failed: ${String(error)}`, error));
+    running.catch((error: unknown) => this.failProgram(client, error));
+  }
+
+  failProgram(client: string, error: unknown): void {
+    this.#break('a program failed', `${client}'s program failed: ${String(error)}`, error);
+  }
+
+  /** The violation's cause has the stack trace. */
+  failAssertion(client: string, message: string): void {
+    this.#break('I-APP', `I-APP: ${client} ${describeProgramFailure('assertion', message, null)}`, new Error(message));
   }
 
   /** Lets programs run before time advances any further. */
@@ -376,10 +387,11 @@ export class ProgramRuntime {
   #end(node: number): void {
     this.#starting = this.#starting.filter((starting) => starting !== node);
     this.timers.end(node);
+    this.calls.handlers.delete(node);
     for (const [call, { node: caller }] of this.#calls) if (caller === node) this.#calls.delete(call);
   }
 
-  #answer(call: number, answer: CallResult): void {
+  #answer(call: number, answer: ZooKeeperReply): void {
     const requested = this.#calls.get(call);
     this.#calls.delete(call);
     this.#isStirred = true;

@@ -74,6 +74,9 @@ export type MutationEdit =
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
 export declare function simulate<Name extends string = string>(options?: SimulateOptions<Name>): Simulation<Name>;
 
+/** Reads a scenario file together with its programs, and loads their interpreter. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
+export declare function loadScenario(path: string | { readonly href: string }): Promise<string>;
+
 /**
  * Kinds of faults that `forSeeds` injects:
  *
@@ -225,7 +228,28 @@ export interface Client {
   /** Resolves after `ms` virtual milliseconds, but not while this process is paused. */
   sleep(ms: number): Promise<void>;
   /** Runs `main` now, and again after each restart of the process. When the process dies, its pending calls and sleeps never settle. */
-  program(main: (client: Client) => Promise<void>): void;
+  program<Options = never>(main: (client: Client, options: Options) => unknown, options?: Options): void;
+  /** Runs `work` in the background. An error that it throws is a violation. */
+  spawn(work: () => unknown): void;
+  /** Resolves when this process learns that its session is over. */
+  sessionEnd(): Promise<void>;
+  /**
+   * Sends JSON to another client's `onCall` handler, at most once, and resolves with its reply. The error's `code` is TIMEOUT after
+   * `timeoutMs` (default: 1000), REFUSED if the peer is down or has no handler, UNKNOWNPEER, or else that of the handler's error, or FAILED.
+   */
+  call<Reply = unknown>(name: string, message?: unknown, timeoutMs?: number): Promise<Reply>;
+  /** Sets the function that answers calls, and declares the type of their messages. If it throws, the call fails. A TypeError or ReferenceError is also a violation. */
+  onCall(handler: (message: never, from: string) => unknown): void;
+  /** Merges values into what this process shows, for conditions such as `master1 reports role active`. `role` is its badge in the workbench. */
+  report(values: Readonly<Record<string, unknown>>): void;
+  /** Reports a violation of I-APP unless `holds` is truthy. It doesn't throw, so no `catch` can hide it. */
+  assert(holds: unknown, message?: string): void;
+  /** Runs `work`, and passes on its result or error. In a scenario's program, it counts as one request of the workload `name`. */
+  measure<T>(name: string, work: () => T | Promise<T>): Promise<T>;
+  /** Virtual milliseconds since the run began. */
+  readonly now: number;
+  /** Returns a seeded random number from 0 up to, but not including, 1. */
+  random(): number;
 }
 
 /** A znode's data. Strings are encoded as UTF-8. */

@@ -26,8 +26,11 @@ export class VirtualTimerQueue {
     return timer.id;
   }
 
-  cancel(id: number): void {
+  /** Returns whether the timer was still pending. */
+  cancel(id: number): boolean {
+    const { length } = this.#timers;
     this.#timers = this.#timers.filter((timer) => timer.id !== id);
+    return this.#timers.length < length;
   }
 
   /** Removes all timers of a process. */

@@ -62,6 +62,7 @@ export function endingOf(note: Reply, wasSent: boolean): RequestEnding {
 export function followRequests(state: MeasurementState, world: World, note: EventNote): void {
   const { record } = world;
   if (note.type === 'workload-request') return beginRequest(state, record, note, latestCommand(state, world, note.workload));
+  if (note.type === 'measure-began') return beginRequest(state, record, { ...note, isWrite: true, lateUs: 0 });
   if (note.type === 'node-down') return abandonRequests(state, world);
   if (!('call' in note)) return;
   const request = pendingRequest(state, record.node, note.call);
@@ -142,6 +143,7 @@ function onProgress(state: MeasurementState, record: EventRecord, request: Reque
   else if (note.type === 'workload-sent') updateRequest(state, { ...request, session: note.session, xid: note.xid });
   else if (note.type === 'client-invoked' && request.isSequence) state.changes?.push({ type: 'step', request, reply: null });
   else if (note.type === 'client-sequence-done') endRequest(state, record, request, endingOf(note, request.xid > 0));
+  else if (note.type === 'measure-ended') endRequest(state, record, request, measuredEnding(note.error));
   else if (note.type === 'client-returned') {
     const reply = endingOf(note, request.xid > 0);
     const zxid = reply.outcome === 'confirmed' && isWrite(note.operation) ? note.zxid : request.zxid;
@@ -149,6 +151,11 @@ function onProgress(state: MeasurementState, record: EventRecord, request: Reque
     updateRequest(state, { ...request, zxid });
     state.changes?.push({ type: 'step', request, reply });
   }
+}
+
+/** Only the application knows what its errors mean, so each counts toward an outage. */
+function measuredEnding(error: string | null): RequestEnding {
+  return error === null ? { outcome: 'confirmed', error: 'OK', isAnswered: true } : { outcome: 'failed', error, isAnswered: false };
 }
 
 /** A dead client never learns the outcome of its requests. Its memory still shows which ones it had sent. */

@@ -104,7 +104,7 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
   const { record } = world;
   if (state.changes !== null) state.changes = [];
   for (const note of notesOf(record)) {
-    if (state.workloads.size > 0 || state.changes !== null) {
+    if (state.workloads.size > 0 || state.changes !== null || note.type === 'measure-began') {
       recordBackgroundTraffic(state.background, note);
       followRequests(state, world, note);
       followExpiry(state, record, note, checker);

@@ -5,6 +5,7 @@
 import { escapeControlChars } from '../base/text.ts';
 import type { NameLookup } from '../ensemble/names.ts';
 import { agreement } from './checks/agreement.ts';
+import { applicationInvariant } from './checks/application.ts';
 import { restartInvariant } from './checks/boot.ts';
 import { clientOrderInvariant } from './checks/client-order.ts';
 import { configAgreementInvariant } from './checks/config-agreement.ts';
@@ -69,6 +70,7 @@ const CATALOG = [
   protocolRulesInvariant,
   specificationInvariant,
   workingEnsembleInvariant,
+  applicationInvariant,
 ] as const;
 
 type CatalogEntry = (typeof CATALOG)[number];

@@ -8,6 +8,7 @@ import { InputError, unknownNameMessage } from './input-error.ts';
 import { commaListSchema } from './scalars.ts';
 import { describeFoundValue } from './schema-error.ts';
 import { isRecord, readYaml, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
+import { isProgramPath } from './programs/embed.ts';
 
 export interface Variable {
   readonly name: string;
@@ -138,6 +139,8 @@ function readVariables(yaml: ParsedYaml): Variable[] {
       );
     if (BUILT_IN_VARIABLES.includes(name))
       throw new InputError(place, `$${name} is built in, so "vary" can't define it. Choose another name`);
+    if (valueAt(yaml.plain, ['options', name]) !== undefined)
+      throw new InputError(place, `"${name}" is also an option. Give the variable another name, as in \`options: { ${name}: $value }\``);
     if (name === 'seed') throw new InputError(place, `to vary the seed, write \`seeds: 1..20\` outside "vary"`);
     const list: readonly unknown[] = Array.isArray(found) ? found : [found];
     if (list.length === 0 || found === '') throw new InputError(place, `"${name}" needs at least one value. For example: ${name}: [1, 2]`);
@@ -167,6 +170,8 @@ interface Substitution {
 
 /** `from` is the value's path as written, and `to` its path after substitution. */
 function substitute(substitution: Substitution, value: unknown, from: YamlPath, to: YamlPath): unknown {
+  // Source code has its own uses for `$`.
+  if (isProgramPath(from)) return value;
   if (Array.isArray(value)) return value.map((each, i) => substitute(substitution, each, [...from, i], [...to, i]));
   if (!isRecord(value)) return substituteText(substitution, String(value), from, false);
   const entries = new Map<string, unknown>();

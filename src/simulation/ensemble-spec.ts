@@ -20,6 +20,7 @@ import type { ServerConfig } from '../zookeeper/server/config/config.ts';
 import { inTextOrder } from '../zookeeper/server/config/config-text.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
 import { scenarioSites } from './scenario-sites.ts';
+import { clientProgramOf } from '../scenario/programs/client-programs.ts';
 
 /**
  * Settings for runs with real clients. Disks and network are fast unless the scenario says otherwise; `zoo` and `server` override the configuration.
@@ -124,7 +125,11 @@ export function scenarioServers(document: ScenarioDocument): ServerOptions[] {
 export function scenarioClients(document: ScenarioDocument): ClientOptions[] {
   return (document.clients ?? []).map((client) => {
     const { name, servers, timeout, shuffle, connectDelay, canBeReadOnly, start } = client;
+    const program = clientProgramOf(document, client);
     return makeClientOptions(name, {
+      ...(program === null ? {} : { program }),
+      ...(client.faults === undefined ? {} : { faults: client.faults }),
+      ...(client.spare === undefined ? {} : { spare: client.spare }),
       comesLater: start === 'none',
       ...(client.group === undefined ? {} : { group: client.group }),
       address: client.address ?? null,

@@ -29,6 +29,8 @@ const SENTENCES = [
   '1.3 in log of s1',
   '1.3 not in log of rest',
   'new leader',
+  'caller reports providers above 2',
+  '1 of master report role active',
   '/a exists on s1',
   '/a missing on all',
   '/a = hello on s1',
@@ -85,6 +87,11 @@ function formatCondition(condition: Condition): string {
       return `${condition.client} is connected to ${servers}`;
     case 'received':
       return `${condition.client} received ${condition.event} ${condition.path}${condition.times === 1 ? '' : ` ${condition.times} times`}`;
+    case 'reports': {
+      const { nodes, count, name, than, value } = condition;
+      const subject = count === null ? `${formatServerRefs(nodes)} reports` : `${count.min} of ${formatServerRefs(nodes)} report`;
+      return [subject, name, than ?? [], value].flat().join(' ');
+    }
     case 'session':
       return `session of ${condition.client} ${condition.known ? 'known' : 'unknown'} on ${servers}`;
     case 'new-owner':
@@ -116,8 +123,8 @@ describe.for(SENTENCES)('%s', (sentence) => {
 
 test('every supported condition form has an example in this file', () => {
   const kinds = new Set(SENTENCES.map((sentence) => parseCondition(sentence)!.is));
-  expect(kinds.size).toBe(20);
-  expect(CONDITION_FORMS).toHaveLength(23);
+  expect(kinds.size).toBe(21);
+  expect(CONDITION_FORMS).toHaveLength(25);
 });
 
 test.for([

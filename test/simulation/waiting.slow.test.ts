@@ -57,6 +57,8 @@ const CONDITIONS = [
   'bob is connected',
   'bob is connected to s1',
   'alice received NodeCreated /a',
+  'bob reports role active',
+  'at most 1 of alice, bob report role active',
   'session of bob known on s1',
   'PROPOSAL from s2 to s1 in flight',
   's2 noted committed',
@@ -108,7 +110,7 @@ test.for(CONDITIONS)('every wait for "%s" ends at the same time', async (conditi
   const library = await stopOfLibrary(simulate({ scenario }), condition);
   const taken = takeOver({ scenario });
   const node = await stopOfLibrary(taken, condition).finally(() => taken.release());
-  expect(script === null).toBe(condition === 'no leader');
+  expect(script === null).toBe(['no leader', 'bob reports role active'].includes(condition));
   expect({ lesson, control, search, library }).toEqual({ lesson: script, control: script, search: script, library: script });
   // takeOver schedules coarsely, so its run differs a little.
   expect(Math.abs((node ?? 0) - (script ?? 0))).toBeLessThan(500_000);

@@ -15,7 +15,7 @@ interface SharedFlag {
 const SHARED_FLAGS = {
   '--seed': { value: '<seed>', meaning: 'run this one seed', note: "default: the scenario's, or 1" },
   '--seeds': { value: '<range>', meaning: 'run each seed in this range, such as 1..1000' },
-  '--set': { value: '<name=value>', meaning: 'give a variable under `vary` this value', note: 'repeatable', parse: collectEach },
+  '--set': { value: '<name=value>', meaning: 'set a value under `vary` or `options`', note: 'repeatable', parse: collectEach },
   '--runs': { value: '<n>', meaning: 'number of runs' },
   '--preset': {
     value: '<name>',

@@ -13,7 +13,7 @@ import { loadInitialData } from '../io/run-input.ts';
 import { formatSetFlags, parseRunOptions } from '../io/run-options.ts';
 import { wholeFileLocation, type ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { parseSetFlags, readExperimentKeys } from '../io/variables.ts';
+import { parseSetFlags, readExperimentKeys, setOptions } from '../io/variables.ts';
 import type { RunCommandFlags } from '../run/run.ts';
 import type { ExperimentTask } from '../workers/experiment-worker.ts';
 
@@ -32,10 +32,11 @@ export interface ExperimentPlan {
 }
 
 /** Returns null if the command line names a single run, which is narrated instead. Throws InputError. */
-export function planExperiment(input: ScenarioInput, flags: ExperimentFlags, terminal: Terminal): ExperimentPlan | null {
+export function planExperiment(written: ScenarioInput, flags: ExperimentFlags, terminal: Terminal): ExperimentPlan | null {
   const jobs = flags.jobs === undefined ? availableParallelism() : parseIntegerFlag(flags.jobs, '--jobs', 256);
+  const { input, rest } = setOptions(written, flags.set ?? []);
   const keys = readExperimentKeys(input);
-  const given = parseSetFlags(flags.set ?? [], keys.variables);
+  const given = parseSetFlags(rest, keys.variables);
   const variables = overrideVariables(keys.variables, given, input.file);
   const hasSeeds = flags.seed === undefined && keys.seeds !== null && keys.seeds.last > keys.seeds.first;
   const isRequested = (['seeds', 'queue', 'csv', 'plot'] as const).some((flag) => flags[flag] !== undefined);

@@ -11,6 +11,7 @@ import type { RunLink } from '../../scenario/link.ts';
 import { readScenarioYaml, type Variable } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
+import { listOptions } from '../../scenario/programs/options.ts';
 
 /** Options as typed, before validation. */
 export interface RunFlags {
@@ -118,6 +119,7 @@ export function reproduceCommand(run: Run, named: string): string {
     'zablab run',
     shellQuote(named),
     ...formatSetFlags(readScenarioYaml(scenario.source, scenario.file).variables),
+    ...formatOptionFlags(scenario.source),
     `--seed ${shellQuote(seed)}`,
     `--preset ${shellQuote(preset)}`,
     ...(own.length > 0
@@ -129,6 +131,12 @@ export function reproduceCommand(run: Run, named: string): string {
     ...(check.join() === ofFile.join() ? [] : check.length === 0 ? ['--invariant none'] : check.map((id) => `--invariant ${id}`)),
     ...(untilUs === null || untilUs === scenario.document.until ? [] : [`--until ${formatDuration(untilUs)}`]),
   ].join(' ');
+}
+
+/** Returns the flags that repeat the values of a scenario's `options`, except for those that come from a variable. */
+export function formatOptionFlags(text: string): string[] {
+  const fixed = listOptions(readScenarioYaml(text, 'scenario').written.plain).filter(([, value]) => !value.includes('$'));
+  return formatSetFlags(fixed.map(([name, value]) => ({ name, values: [value] })));
 }
 
 /** Returns the options that pick each variable's first value. */

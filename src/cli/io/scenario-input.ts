@@ -1,6 +1,6 @@
 /** Reads the scenario that a command line names: a file, `-` for stdin, a built-in scenario, or a web UI link. */
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { packageFolder } from '../package-root.ts';
 import { closestMatch } from '../../base/text.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
@@ -13,6 +13,9 @@ import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { isLink, readLink } from './link.ts';
 import type { Terminal } from './terminal.ts';
 import { selectSetting } from './variables.ts';
+import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
+import { makeProgramReader } from '../../library/program-files.ts';
+import { embedPrograms } from '../../scenario/programs/embed.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -37,6 +40,7 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
 export async function readScenarioOrExperiment(named: string, terminal: Terminal): Promise<ScenarioInput> {
   const input = await readInput(named, terminal);
   if (/^code[ \t]*:/m.test(input.text)) await (await import('../../lab/sandbox/embedded-code.ts')).loadEmbeddedCode(input.text, input.file);
+  await loadPrograms(input.text);
   return input;
 }
 
@@ -64,7 +68,11 @@ export function listBuiltInScenarios(): string[] {
 }
 
 export function readBuiltInScenario(name: string): string {
-  return decode(readFileWithLimit(join(scenarioFolder, `${name}.yaml`)), name);
+  return readScenarioFile(join(scenarioFolder, `${name}.yaml`), name);
+}
+
+function readScenarioFile(path: string, file: string): string {
+  return embedPrograms(decode(readFileWithLimit(path), file), file, makeProgramReader(dirname(path)));
 }
 
 /** Returns the script that reproduces a bug on real servers, without Zablab; null if there is none. */
@@ -75,7 +83,7 @@ export function readReproductionScript(mutation: string): string | null {
 
 function readFileOrBuiltIn(path: string): { file: string; text: string } {
   try {
-    return { file: path, text: decode(readFileWithLimit(path), path) };
+    return { file: path, text: readScenarioFile(path, path) };
   } catch (error) {
     if (!isSystemError(error)) throw error;
     if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR')

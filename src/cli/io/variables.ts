@@ -1,10 +1,14 @@
-/** Reads `--set`, which picks the values of an experiment's variables. */
+/** Reads `--set`, which picks the values of an experiment's variables and of programs' options. */
 import { pluralize } from '../../base/english.ts';
-import { InputError } from '../../scenario/input-error.ts';
+import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { overrideVariables, readScenarioYaml, withValues, type ScenarioYaml, type Variable } from '../../scenario/variables.ts';
 import { isRecordingFile } from '../../simulation/recording-format.ts';
 import { formatSetFlags } from './run-options.ts';
 import type { ScenarioInput } from './scenario-input.ts';
+import { hasPrograms } from '../../scenario/programs/embed.ts';
+import { listOptions, withOption } from '../../scenario/programs/options.ts';
+
+const SET_FLAG = /^([^=]+)=(.*)$/s;
 
 export type ExperimentKeys = Pick<ScenarioYaml, 'variables' | 'seeds' | 'shown'>;
 
@@ -21,7 +25,7 @@ export function readExperimentKeys({ text, file }: ScenarioInput): ExperimentKey
 export function parseSetFlags(flags: readonly string[], own: readonly Variable[]): Variable[] {
   const given = new Map<string, string[]>();
   for (const flag of flags) {
-    const [, name, text = ''] = /^([^=]+)=(.*)$/s.exec(flag) ?? [];
+    const [, name, text = ''] = SET_FLAG.exec(flag) ?? [];
     const listed = own.find((variable) => variable.name === name)?.values ?? [];
     const isWhole = listed.some((value) => value === text || value.includes(','));
     const values = isWhole ? [text] : text.split(',').map((value) => value.trim());
@@ -34,14 +38,36 @@ export function parseSetFlags(flags: readonly string[], own: readonly Variable[]
   return [...given].map(([name, values]) => ({ name, values }));
 }
 
+/** Writes the values that `--set` gives to programs' options into the text, and returns the remaining flags. */
+export function setOptions(input: ScenarioInput, set: readonly string[]): { readonly input: ScenarioInput; readonly rest: string[] } {
+  if (set.length === 0 || !hasPrograms(input.text)) return { input, rest: [...set] };
+  const { plain, variables } = readScenarioYaml(input.text, input.file);
+  const options = listOptions(plain).map(([name]) => name);
+  const known = [...options, ...variables.map(({ name }) => name)];
+  const rest: string[] = [];
+  let { text } = input;
+  for (const flag of set) {
+    const [, name, value = ''] = SET_FLAG.exec(flag) ?? [];
+    if (name !== undefined && !known.includes(name))
+      throw new InputError(
+        { file: '--set', line: 0, column: 0 },
+        `${unknownNameMessage('option', name, known)}. A scenario lists them under "options".`,
+      );
+    if (name !== undefined && options.includes(name)) text = withOption(text, name, value);
+    else rest.push(flag);
+  }
+  return { input: { ...input, text }, rest };
+}
+
 /**
  * Narrows an experiment to the setting that `--set` picks. `set` is null for a command without that option. A link shows the first value of
  * each variable, as the workbench does. Throws InputError if several settings remain.
  */
-export function selectSetting(input: ScenarioInput, set: readonly string[] | null): ScenarioInput {
+export function selectSetting(written: ScenarioInput, set: readonly string[] | null): ScenarioInput {
+  const { input, rest } = setOptions(written, set ?? []);
   const own = readExperimentKeys(input).variables;
   const opened = input.link === null ? own : own.map(({ name, values }) => ({ name, values: values.slice(0, 1) }));
-  const given = parseSetFlags(set ?? [], own);
+  const given = parseSetFlags(rest, own);
   const variables = overrideVariables(opened, given, input.file);
   const count = variables.reduce((product, { values }) => product * values.length, 1);
   if (count === 1) return given.length === 0 ? input : { ...input, text: withValues(input.text, variables) };

@@ -7,6 +7,7 @@ import { recordLatencies, type LatencyData } from '../../experiment/plot/latency
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { loadCustomMutations } from './custom-mutations.ts';
+import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 
 export interface ExperimentTask extends RunKey {
   /** The setting's scenario. */
@@ -31,6 +32,7 @@ for (const file of mutationFiles) await loadCustomMutations(file);
 const withLoadedCode = new Set<string>();
 
 async function openTask({ text, file, seed, options }: ExperimentTask): Promise<Run> {
+  await loadPrograms(text);
   const scenario = parseScenario(text, file);
   const { code, ensemble } = scenario.document;
   if (code !== undefined && !withLoadedCode.has(text)) {

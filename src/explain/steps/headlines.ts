@@ -20,6 +20,7 @@ export const MISSING_TXN_LABEL = 'missing';
 type ViolationFor<Id extends PropertyId> = Extract<Violation, { readonly property: Id }>;
 
 const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationFor<Id>) => ViolationLabels } = {
+  'I-APP': () => ({ headline: 'The application broke its own rule' }),
   'I-LEAD': ({ kind }) => ({
     headline: kind === 'two-leaders' ? 'Two servers led the same epoch' : 'A server led the same epoch twice',
     node: kind === 'two-leaders' ? 'same epoch' : 'epoch reused',

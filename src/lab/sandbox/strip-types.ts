@@ -3,9 +3,9 @@ import { transform } from 'sucrase';
 import { InputError } from '../../scenario/input-error.ts';
 
 /** Throws an InputError for invalid syntax. */
-export function stripTypes(source: string, file: string): string {
+export function stripTypes(source: string, file: string, { keepUnusedImports = true } = {}): string {
   try {
-    return transform(source, { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true }).code;
+    return transform(source, { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports }).code;
   } catch (error) {
     const [, what = String(error), line = '0', column = '0'] = /^(?:Error: )?(.*?) \((\d+):(\d+)\)$/s.exec(messageOf(error)) ?? [];
     throw new InputError({ file, line: Number(line), column: Number(column) }, `syntax error: ${lowerFirst(what)}`);

@@ -3,6 +3,7 @@ import { parseDuration } from '../../base/duration.ts';
 import { ELECTIONS, WORKLOAD_MEASURES } from '../../measurements/measure.ts';
 import type { MeasurementUnit } from '../../text/measurements.ts';
 import type { Scenario, ScriptLine } from '../parse-scenario.ts';
+import { listMeasuredNames } from '../programs/client-programs.ts';
 
 export interface Threshold {
   /** Name of the measurement, such as `app outage`. */
@@ -29,11 +30,13 @@ export function parseThreshold(text: string): Threshold | null {
   return { name, than, unit: perSecond !== undefined || measure === 'throughput' ? 'per-second' : 'count', limit: Number(amount) };
 }
 
-type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines'>;
+type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;
 
 /** Maps each name to its unit, in the order of a run's result. */
-export function measurementUnits({ lines, clicks, beatLines }: Lines): ReadonlyMap<string, MeasurementUnit> {
-  const workloads = [...lines, ...beatLines.flat(), ...clicks.map(({ line }) => line)].flatMap(workloadNames);
+export function measurementUnits({ lines, clicks, beatLines, document }: Lines): ReadonlyMap<string, MeasurementUnit> {
+  const workloads = [...lines, ...beatLines.flat(), ...clicks.map(({ line }) => line)]
+    .flatMap(workloadNames)
+    .concat(listMeasuredNames(document));
   return new Map<string, MeasurementUnit>([
     ...lines.flatMap(({ measure }) => (measure === undefined ? [] : [[measure, 'us'] as const])),
     ...workloads.flatMap((workload) => Object.entries(WORKLOAD_MEASURES).map(([name, [unit]]) => [`${workload} ${name}`, unit] as const)),

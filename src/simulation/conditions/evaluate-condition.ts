@@ -27,6 +27,7 @@ import { clientFacts, countReceived, describeClientState, describeReceivedEvents
 import { leaderEpoch } from './new-leader.ts';
 import { matchesNote } from '../note-match.ts';
 import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
+import { describeReports, reportHolds } from './reports.ts';
 
 /** What earlier lines have left for a condition. */
 export interface ConditionScope {
@@ -49,6 +50,8 @@ export function conditionHolds(ensemble: Ensemble, condition: Condition, { bindi
       return isClientInState(clientFacts(ensemble, condition.client), condition.state);
     case 'received':
       return countReceived(clientFacts(ensemble, condition.client), condition.event, condition.path) >= condition.times;
+    case 'reports':
+      return reportHolds(ensemble, condition, bindings);
     case 'in-flight': {
       const from = resolveServerRefs(ensemble, condition.from, bindings);
       const to = resolveServerRefs(ensemble, condition.to, bindings);
@@ -239,6 +242,8 @@ export function describeActualState(ensemble: Ensemble, condition: Condition, bi
       return describeClientState(ensemble, condition.client);
     case 'received':
       return describeReceivedEvents(ensemble, condition.client);
+    case 'reports':
+      return describeReports(ensemble, condition, bindings);
     case 'in-flight':
       return 'no such packet is in flight';
     case 'new-owner':

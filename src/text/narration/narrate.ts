@@ -10,6 +10,7 @@ import { NETWORK_NARRATION, isKeyNetworkNote } from './network.ts';
 import { SERVER_NARRATION } from './server.ts';
 import { ZAB_NARRATION, type NarrationTable } from './zab.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { PROGRAM_NARRATION } from './programs.ts';
 
 const NOTE_NARRATION: NarrationTable<EventNote> = {
   ...ZAB_NARRATION,
@@ -17,6 +18,7 @@ const NOTE_NARRATION: NarrationTable<EventNote> = {
   ...CLIENT_NARRATION,
   ...ENSEMBLE_NARRATION,
   ...NETWORK_NARRATION,
+  ...PROGRAM_NARRATION,
 };
 
 /** All types of notes. */
@@ -72,6 +74,9 @@ const KEY_NOTE_TYPES: ReadonlySet<EventNote['type']> = new Set<EventNote['type']
   'client-invoked',
   'client-returned',
   'client-event',
+  'program-reported',
+  'program-logged',
+  'program-failed',
   'node-up',
   'node-down',
   'node-paused',
@@ -94,6 +99,7 @@ export function isNarrated(note: EventNote, level: NarrationLevel): boolean {
   if (note.type === 'acted') return !note.applied || !(note.action.type === 'invoke' || isCoveredByNotes(note.action));
   if (note.type === 'packet-dropped' || note.type === 'packet-retransmitted' || note.type === 'connection-reset')
     return isKeyNetworkNote(note);
+  if (note.type === 'call-ended') return 'code' in note.outcome;
   if (note.type === 'snapshot-installed') return note.bytes !== undefined;
   // A silent learner has a fault or a timeout of its own in the narration. Nothing else explains why a slow one is dropped.
   if (note.type === 'handler-closed') return note.limit?.name === 'initLimit' || note.why === 'transaction-timeout';

@@ -95,6 +95,8 @@ export interface ClientState {
   workloads: readonly Workload[];
   /** Outlasts its sessions and its process. */
   received: ReceivedEvents;
+  /** What the application's program has reported. It outlasts its sessions. The array is replaced, never modified. */
+  report: readonly (readonly [name: string, value: string])[];
 }
 
 export interface Held {
@@ -141,13 +143,14 @@ function copyClient(part: ClientState): ClientState {
     held: part.held,
     workloads: part.workloads,
     received: copyTable(part.received),
+    report: part.report,
   };
 }
 
 /** Memory of a client. The hash omits times, and also link ids and connection numbers, which serve only to distinguish connections. */
 export const CLIENT = makePartKind<ClientState>('client', {
   copy: copyClient,
-  skip: ['connection', 'link', 'searches', 'searchedAt', 'lastSentAt', 'lastHeardAt', 'dialAt', 'head', 'received'],
+  skip: ['connection', 'link', 'searches', 'searchedAt', 'lastSentAt', 'lastHeardAt', 'dialAt', 'head', 'received', 'report'],
 });
 
 /**
@@ -185,5 +188,6 @@ export function makeClientState(config: ClientConfig, servers: readonly number[]
     held: [],
     workloads: [],
     received: makeTable(),
+    report: [],
   };
 }

@@ -8,7 +8,7 @@ import { InternalError } from '../../base/assert.ts';
 import { own, replace } from '../../base/parts.ts';
 import { EVENT_THREAD_ID, openHandle, SEND_THREAD_ID } from './client-cnxn.ts';
 import type { ClientContext } from './context.ts';
-import type { ClientInput, EventThreadItem } from './items.ts';
+import type { ClientInput } from './items.ts';
 import { stepReadWriteSearch } from './read-write-search.ts';
 import { stepReadThread } from './read-thread.ts';
 import { stepSendThread } from './send-thread.ts';
@@ -22,8 +22,9 @@ export function bootClient(ctx: ClientContext): void {
   handle.workloads = restartedWorkloads(workloads, ctx.now);
   handle.received = received;
   replace(ctx.parts, ctx.refs.client, handle);
-  ctx.effects.push({ type: 'start', thread: SEND_THREAD_ID, item: { type: 'wake' } });
+  // The EventThread comes first, or it could miss the news of the first connection.
   if (ctx.app !== undefined) ctx.effects.push({ type: 'start', thread: EVENT_THREAD_ID, item: { type: 'run' } });
+  ctx.effects.push({ type: 'start', thread: SEND_THREAD_ID, item: { type: 'wake' } });
 }
 
 export function stepClient(ctx: ClientContext, input: ClientInput): void {
@@ -35,13 +36,8 @@ export function stepClient(ctx: ClientContext, input: ClientInput): void {
     case READ_WRITE_SEARCH:
       return stepReadWriteSearch(ctx, input);
     case EVENT_THREAD:
-      if (ctx.app !== undefined && isForEventThread(input)) ctx.app.step(ctx, input);
-      return undefined;
+      return ctx.app?.step(ctx, input);
     default:
       throw new InternalError(`no client thread of kind ${ctx.thread.kind}`);
   }
-}
-
-function isForEventThread(input: ClientInput): input is EventThreadItem {
-  return input.type === 'run' || input.type === 'watched' || input.type === 'finished' || input.type === 'state';
 }

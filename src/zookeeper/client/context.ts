@@ -1,10 +1,9 @@
 /** Context of a client's code: its memory, configuration and decisions, and the application that uses it, if any. */
 import type { Ref } from '../../base/parts.ts';
-import type { Context, Effect } from '../../base/step.ts';
+import type { Context, Effect, Item } from '../../base/step.ts';
 import { CLIENT_PORT } from '../server/protocol.ts';
 import type { ClientState } from './client-state.ts';
 import type { ClientDecisions } from './decisions.ts';
-import type { EventThreadItem } from './items.ts';
 import type { ClientNote } from './note.ts';
 
 /** Configuration of a client, constant during a run. */
@@ -42,7 +41,8 @@ export function connectEffect({ address }: ClientConfig, server: number): Effect
 
 /** Application code that runs on the client's EventThread. All callbacks and events of the library arrive in one queue (WATCH-32). */
 export interface ClientApplication {
-  readonly step: (ctx: ClientContext, item: EventThreadItem) => void;
+  /** Gets each EventThreadItem, and whatever else the application sends to its thread or waits for. */
+  readonly step: (ctx: ClientContext, input: Item) => void;
 }
 
 export interface ClientContext extends Context {

@@ -3,7 +3,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { HostInput } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Acl, ErrorCode, Operation, Result, WatchEventType } from '../server/protocol.ts';
-import type { ClientWhy, WatchRemovedType } from './note.ts';
+import type { ClientWhy, WatchRemovedType, WatchTable } from './note.ts';
+import type { SequenceOutcome } from './sequence.ts';
 
 /** Operations that a program cannot submit: internal requests of the library, and requests that no library sends. */
 type NotForPrograms = 'ping' | 'setWatches' | 'setWatches2' | 'sasl' | 'createSession' | 'undecodable' | 'unknown';
@@ -60,7 +61,14 @@ export type OwnItem =
 /** Items for the EventThread, in the order in which the library learned them. */
 export type EventThreadItem =
   | { readonly type: 'run' }
-  | { readonly type: 'watched'; readonly event: WatchEventType | WatchRemovedType; readonly path: string; readonly zxid: Zxid }
+  | {
+      readonly type: 'watched';
+      readonly event: WatchEventType | WatchRemovedType;
+      readonly path: string;
+      readonly zxid: Zxid;
+      readonly consumed: readonly WatchTable[];
+    }
+  | ({ readonly type: 'sequence-finished'; readonly call: number } & SequenceOutcome)
   | {
       readonly type: 'finished';
       readonly call: number;

@@ -179,7 +179,7 @@ test('an application receives results, events and states in the order in which t
     { type: 'run' },
     { type: 'state', state: 'SyncConnected', why: 'established' },
     { type: 'finished', call: 0, operation: watching, error: 'OK', result: null },
-    { type: 'watched', event: 'NodeDataChanged', path: '/a', zxid: ZXID + 1 },
+    { type: 'watched', event: 'NodeDataChanged', path: '/a', zxid: ZXID + 1, consumed: ['data'] },
     { type: 'finished', call: 1, operation: read, error: 'OK', result: null },
     { type: 'finished', call: 2, operation: read, error: 'CONNECTIONLOSS', result: null },
     { type: 'state', state: 'Disconnected', why: 'eof' },

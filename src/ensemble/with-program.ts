@@ -1,0 +1,44 @@
+/** Wraps a client so that it runs a program. Other clients skip the wrapper, so they have no extra state or events. */
+import { allocate, peek, type Ref } from '../base/parts.ts';
+import { isUp } from '../kernel/node.ts';
+import { nodeOf, threadRef } from '../kernel/node-index.ts';
+import type { Program, World } from '../kernel/world.ts';
+import { makeProgramHistory } from '../programs/history.ts';
+import type { ClientProgram, Report } from '../programs/program.ts';
+import { makeProgramState, PROGRAM, type ProgramState } from '../programs/state.ts';
+import { stepProgram } from '../programs/thread.ts';
+import { threadId } from '../base/step.ts';
+import { MAIN } from '../kernel/thread-state.ts';
+import { clientRefAt } from './memory.ts';
+import type { EnsembleSpec } from './spec.ts';
+
+/** Returns the wrapper for the clients of one ensemble. */
+export function makeProgramWrapper({ servers, clients }: EnsembleSpec): (client: Program, program: ClientProgram | undefined) => Program {
+  const owner = { processes: clients.filter(({ program }) => program !== undefined).length };
+  const peers = [...servers.map(() => null), ...clients.map(({ name }) => name)];
+  return (client, program) => {
+    if (program === undefined) return client;
+    const history = makeProgramHistory(program, owner);
+    return {
+      ...client,
+      allot: (parts, ...rest) => Object.assign({ program: allocate(parts, PROGRAM, makeProgramState(0)) }, client.allot(parts, ...rest)),
+      context: (base, refs) => Object.assign(client.context(base, refs), { app: { step: stepProgram }, history, peers }),
+    };
+  };
+}
+
+/** Returns the state of a client's program; null if it has none, or its process is down. */
+export function programStateAt(world: World, node: number): Readonly<ProgramState> | null {
+  const { program } = nodeOf(world, node).memory as { readonly program?: Ref<ProgramState> };
+  return program === undefined || !hasBooted(world, node) ? null : peek(world.parts, program);
+}
+
+/** Returns what a client's process reports. One that's down reports nothing, and a paused one keeps its report. */
+export function reportAt(world: World, node: number): Report {
+  return hasBooted(world, node) ? peek(world.parts, clientRefAt(world, node)).report : [];
+}
+
+/** Until its main thread has run, a new process still has the old one's memory. */
+function hasBooted(world: World, node: number): boolean {
+  return isUp(world, node) && threadRef(world, node, threadId(MAIN, 0)) === null;
+}

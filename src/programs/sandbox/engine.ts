@@ -1,0 +1,103 @@
+/**
+ * The QuickJS instance that runs this thread's programs. Nothing says when a run is over, so programs are never freed one by one. Instead,
+ * `reset` restores the instance's initial memory, and the programs that are still needed are rebuilt from their inputs. That also repairs it
+ * after a trap.
+ */
+import variant from '@jitl/quickjs-singlefile-mjs-release-sync';
+import { newQuickJSWASMModuleFromVariant, newVariant, type QuickJSRuntime, type QuickJSWASMModule } from 'quickjs-emscripten-core';
+import { assert } from '../../base/assert.ts';
+import { addFuel } from './fuel.ts';
+
+/** Memory for the programs' own data. QuickJS's own limit ignores the size of allocations in this build, so the instance's memory is capped instead. */
+export const MEMORY_MB = 64;
+/** Memory for one program's built-in objects and code. */
+const BYTES_PER_PROGRAM = 256 * 1024;
+const PAGE_BYTES = 65_536;
+const PAGES = { initial: 256, maximum: 32_768 } as const;
+/** About a second of computing. */
+const FUEL = 300_000_000;
+
+export class Engine {
+  /** Counts the resets. A runtime from an earlier generation must not be used. */
+  generation = 0;
+  /** Number of runtimes in this generation. */
+  runtimes = 0;
+  /** A program can catch the error, so the host has to remember it. */
+  isOutOfMemory = false;
+  readonly #quickJs: QuickJSWASMModule;
+  readonly #memory: WebAssembly.Memory;
+  readonly #fuel: WebAssembly.Global;
+  readonly #stack: WebAssembly.Global;
+  readonly #initial: { readonly memory: Uint8Array; readonly stack: number };
+
+  constructor(quickJs: QuickJSWASMModule, memory: WebAssembly.Memory, { fuel, stack }: WebAssembly.Exports) {
+    assert(fuel instanceof WebAssembly.Global && stack instanceof WebAssembly.Global, 'the interpreter was loaded with fuel');
+    this.#quickJs = quickJs;
+    this.#memory = memory;
+    this.#fuel = fuel;
+    this.#stack = stack;
+    // The static data and the stack come first. Above them, the heap is still empty.
+    this.#initial = { memory: new Uint8Array(memory.buffer).slice(0, Number(stack.value) + PAGE_BYTES), stack: Number(stack.value) };
+    const grow = memory.grow.bind(memory);
+    memory.grow = (pages: number) => {
+      const limit = this.#initial.memory.length + MEMORY_MB * 1024 * 1024 + this.runtimes * BYTES_PER_PROGRAM;
+      // Emscripten first asks for more than it needs, and then for less.
+      this.isOutOfMemory = memory.buffer.byteLength + pages * PAGE_BYTES > limit;
+      if (this.isOutOfMemory) throw new RangeError('out of memory');
+      return grow(pages);
+    };
+  }
+
+  get isOutOfFuel(): boolean {
+    return Number(this.#fuel.value) < 0;
+  }
+
+  refuel(): void {
+    this.#fuel.value = FUEL;
+  }
+
+  /** Runs the host's side of a call from the program, during which a trap would be caught in the wrong place. */
+  withoutBurningFuel<T>(work: () => T): T {
+    const left = Number(this.#fuel.value);
+    this.refuel();
+    try {
+      return work();
+    } finally {
+      this.#fuel.value = left;
+    }
+  }
+
+  newRuntime(): QuickJSRuntime {
+    this.runtimes += 1;
+    return this.#quickJs.newRuntime();
+  }
+
+  reset(): void {
+    new Uint8Array(this.#memory.buffer).set(this.#initial.memory);
+    this.#stack.value = this.#initial.stack;
+    this.generation += 1;
+    this.runtimes = 0;
+    this.isOutOfMemory = false;
+    // The wrapper keeps each runtime's callbacks until the runtime is freed.
+    for (const table of Object.values(Reflect.get(this.#quickJs, 'callbacks') as object)) if (table instanceof Map) table.clear();
+  }
+}
+
+export async function loadEngine(): Promise<Engine> {
+  const wasmMemory = new WebAssembly.Memory(PAGES);
+  const { instantiate } = WebAssembly;
+  let exports: WebAssembly.Exports = {};
+  // The package embeds its binary, and hands it only to this function. Other modules that load meanwhile pass through.
+  Reflect.set(WebAssembly, 'instantiate', async (bytes: Uint8Array<ArrayBuffer>, imports: WebAssembly.Imports = {}) => {
+    if (!Object.values(imports).some((each) => Object.values(each).includes(wasmMemory))) return instantiate(bytes, imports);
+    const made = await instantiate(addFuel(bytes), imports);
+    ({ exports } = made.instance);
+    return made;
+  });
+  try {
+    const quickJs = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
+    return new Engine(quickJs, wasmMemory, exports);
+  } finally {
+    WebAssembly.instantiate = instantiate;
+  }
+}

@@ -1,0 +1,82 @@
+/** Runs clients' programs in QuickJS. They have no access to the clock, random numbers, the network, the disk, or the page. */
+import { InputError } from '../../scenario/input-error.ts';
+import type { Interpreter, ProgramOwner, RunningProgram } from '../interpreter.ts';
+import type { ClientProgram, ProgramFiles, ProgramOutput } from '../program.ts';
+import { compileProgram, type CompiledProgram } from './compile.ts';
+import { loadEngine, type Engine } from './engine.ts';
+import { SandboxedProgram } from './sandboxed-program.ts';
+
+/** Runtimes of ended processes and earlier runs that may pile up before the engine is reset. */
+const SPARE_RUNTIMES = 100;
+const CACHED_PROGRAMS_MAX = 50;
+
+interface LoadedProgram {
+  readonly code: CompiledProgram;
+  readonly exports: readonly string[];
+}
+
+export async function loadInterpreter(): Promise<Interpreter> {
+  return new QuickJsInterpreter(await loadEngine());
+}
+
+class QuickJsInterpreter implements Interpreter {
+  readonly #engine: Engine;
+  readonly #loaded = new Map<string, LoadedProgram>();
+  /** The runs that have started programs since the last reset. */
+  readonly #owners = new Set<ProgramOwner>();
+
+  constructor(engine: Engine) {
+    this.#engine = engine;
+  }
+
+  listExports(files: ProgramFiles): readonly string[] {
+    return this.#load(files).exports;
+  }
+
+  start(program: ClientProgram, owner: ProgramOwner): RunningProgram {
+    const engine = this.#engine;
+    const { code } = this.#load(program.files);
+    if (engine.runtimes > SPARE_RUNTIMES + 2 * owner.processes) this.#reset();
+    this.#owners.add(owner);
+    const { generation } = engine;
+    const sandboxed = new SandboxedProgram(engine, code, program);
+    let failure: ProgramOutput | null = null;
+    return ({ event, ...view }) => {
+      if (generation !== engine.generation) return failure;
+      const output = sandboxed.run(view, sandboxed.host.toGuestEvent(event));
+      if (sandboxed.exceeded === null) return output;
+      // Other runs or ended processes may hold the memory, so the program gets another try without them.
+      const isCrowded = this.#owners.size > 1 || engine.runtimes > owner.processes;
+      failure = engine.isOutOfMemory && isCrowded ? null : output;
+      this.#reset();
+      return failure;
+    };
+  }
+
+  #reset(): void {
+    this.#engine.reset();
+    this.#owners.clear();
+  }
+
+  #load(files: ProgramFiles): LoadedProgram {
+    const key = JSON.stringify(files);
+    const loaded = this.#loaded.get(key) ?? this.#evaluate(files);
+    if (this.#loaded.size >= CACHED_PROGRAMS_MAX) this.#loaded.clear();
+    this.#loaded.set(key, loaded);
+    return loaded;
+  }
+
+  /** Runs the files' top-level code once, so that its errors are reported before the run. */
+  #evaluate(files: ProgramFiles): LoadedProgram {
+    const code = compileProgram(files);
+    const sandboxed = new SandboxedProgram(this.#engine, code, { files, entry: '', options: {} });
+    this.#reset();
+    const failure = sandboxed.run({}, { type: 'load', main: code.main }).commands.find((command) => command.type === 'fail');
+    this.#reset();
+    const { exports } = sandboxed.host;
+    if (failure === undefined && exports !== null) return { code, exports };
+    const place = { file: code.main, line: 0, column: 1, ...failure?.place };
+    if (failure === undefined) throw new InputError(place, 'its top-level code awaits something that never happens');
+    throw new InputError(place, failure.kind === 'limit' ? `its top-level code ${failure.message}.` : failure.message);
+  }
+}

@@ -1,0 +1,85 @@
+/**
+ * Puts programs' source code into a scenario's text. Whoever reads a scenario from a file does this at once, so links, counterexamples, and
+ * queued jobs carry their code, and nothing else ever reads a file.
+ */
+import { escapeControlChars } from '../../base/text.ts';
+import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
+import type { ProgramFiles } from '../../programs/program.ts';
+import { InputError, type SourceLocation } from '../input-error.ts';
+import { isRecord, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
+import { replaceEntry } from './replace-entry.ts';
+
+/** Reads a script file by its name relative to the scenario; null if there's none. */
+export type ProgramReader = (name: string) => string | null;
+
+/** Whether a `program` key belongs at this path: at the top, or on a client. */
+export function isProgramPath(path: YamlPath): boolean {
+  return path.at(-1) === 'program' && (path.length === 1 || (path.length === 3 && path[0] === 'clients'));
+}
+
+/** Returns the paths of the text's `program` keys. There are none if it isn't valid YAML, which its parser will report. */
+function findProgramPaths(text: string): YamlPath[] {
+  if (!/\bprogram["']?\s*:/.test(text)) return [];
+  const plain = tryReading(text);
+  const clients = valueAt(plain, ['clients']);
+  const paths = [...(Array.isArray(clients) ? clients.map((_, i) => ['clients', i, 'program']) : []), ['program']];
+  return paths.filter((path) => valueAt(plain, path) !== undefined);
+}
+
+export function hasPrograms(text: string): boolean {
+  return findProgramPaths(text).length > 0;
+}
+
+/** Replaces each program's path with its files. Throws InputError if one can't be read. */
+export function embedPrograms(text: string, file: string, read: ProgramReader): string {
+  return findProgramPaths(text).reduce((embedded, path) => {
+    const { plain, placeOf } = readYaml(text, file);
+    const written = valueAt(plain, path);
+    return typeof written === 'string' ? withProgram(embedded, path, readProgram(written, placeOf(path), read)) : embedded;
+  }, text);
+}
+
+export function readProgram(path: string, place: SourceLocation, read: ProgramReader): ProgramFiles {
+  const name = normalizeFileName(path);
+  if (!SCRIPT_FILE.test(path))
+    throw new InputError(
+      place,
+      `"program" must be a .ts, .js, .mts, or .mjs file, or a mapping from file names to source, but got "${path.slice(0, 60)}".`,
+    );
+  if (name === null)
+    throw new InputError(place, `a program must be under the scenario's directory, with a relative path, but got "${path}".`);
+  const source = read(name);
+  if (source === null) throw new InputError(place, `can't find the program "${path}". Its path is relative to the scenario.`);
+  return collectFiles(name, source, read);
+}
+
+/** Replaces the source of these files in every embedded program that has them. */
+export function withEditedFiles(text: string, edited: ProgramFiles): string {
+  return findProgramPaths(text).reduce((changed, path) => {
+    const files = valueAt(tryReading(text), path);
+    if (!isRecord(files)) return changed;
+    return withProgram(
+      changed,
+      path,
+      Object.fromEntries(Object.entries(files).map(([name, source]) => [name, edited[name] ?? String(source)])),
+    );
+  }, text);
+}
+
+/** Sets the `program` at a path. Every other line keeps its number, so the code goes to the end of the text, or else on a single line. */
+export function withProgram(text: string, path: YamlPath, files: ProgramFiles): string {
+  const json = JSON.stringify(files);
+  const blocks = Object.entries(files).map(([name, source]) => `  ${name}: |\n${source.replace(/^(?=.)/gm, '    ')}`);
+  const readable = `${replaceEntry(text, path, '').trimEnd()}\nprogram:\n${blocks.join('')}`;
+  const isExact = JSON.stringify(valueAt(tryReading(readable), path)) === json;
+  return isExact ? readable : replaceEntry(text, path, `program: ${escapeControlChars(json)}`);
+}
+
+function tryReading(text: string): unknown {
+  try {
+    return readYaml(text, 'scenario').plain;
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,39 @@
+/** A scenario's `options`: the second argument of every program. */
+import { InputError } from '../input-error.ts';
+import { isRecord, readYaml, valueAt } from '../yaml-text.ts';
+import { replaceEntry } from './replace-entry.ts';
+
+const BOOLEANS = new Map(Object.entries({ true: true, false: false }));
+const NUMBER = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
+
+/** Gives booleans and numbers their types. The rest of a scenario is read as strings. */
+export function typeOptions(options: Readonly<Record<string, unknown>>): Record<string, unknown> {
+  return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, typeValue(value)]));
+}
+
+function typeValue(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(typeValue);
+  if (isRecord(value)) return typeOptions(value);
+  const text = String(value);
+  return BOOLEANS.get(text.toLowerCase()) ?? (NUMBER.test(text) ? Number(text) : text);
+}
+
+/** Returns the options that have a single value, as written. */
+export function listOptions(plain: unknown): (readonly [name: string, value: string])[] {
+  const options = valueAt(plain, ['options']);
+  return Object.entries(isRecord(options) ? options : {}).flatMap(([name, value]) =>
+    typeof value === 'string' ? [[name, value] as const] : [],
+  );
+}
+
+/** Returns the text with another value for one of its options. Throws InputError if that would change its type, because "no" is truthy. */
+export function withOption(text: string, name: string, value: string): string {
+  const type = typeof typeValue(valueAt(readYaml(text, 'scenario').plain, ['options', name]));
+  if (type !== 'string' && type !== typeof typeValue(value)) {
+    const expected = type === 'boolean' ? 'true or false' : 'a number';
+    const advice = value.includes(',') ? ` To try several values, write \`options: { ${name}: $value }\` and list them under "vary".` : '';
+    throw new InputError({ file: '', line: 0, column: 0 }, `the option "${name}" must be ${expected}, but got "${value}".${advice}`);
+  }
+  const quote = (word: string): string => (/^\w[\w.]*$/.test(word) ? word : JSON.stringify(word));
+  return replaceEntry(text, ['options', name], `${quote(name)}: ${quote(value)}`);
+}

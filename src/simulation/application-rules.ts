@@ -1,0 +1,22 @@
+/** Prepares a scenario's `always` and `eventually` conditions for the invariant that checks them. */
+import { assert } from '../base/assert.ts';
+import type { ApplicationRule } from '../properties/checks/application.ts';
+import { parseCondition } from '../scenario/condition.ts';
+import type { ScenarioDocument } from '../scenario/document.ts';
+import { conditionHolds, describeActualState } from './conditions/evaluate-condition.ts';
+import { scriptStateOf } from './driver.ts';
+
+export function listApplicationRules({ always = [], eventually = [] }: ScenarioDocument): ApplicationRule[] {
+  return [...always.map((text) => makeRule('always', text)), ...eventually.map((text) => makeRule('eventually', text))];
+}
+
+function makeRule(kind: ApplicationRule['kind'], text: string): ApplicationRule {
+  const condition = parseCondition(text);
+  assert(condition !== null, 'the conditions were validated');
+  return {
+    kind,
+    text,
+    holds: (ensemble) => conditionHolds(ensemble, condition, scriptStateOf(ensemble.world)),
+    describeActual: (ensemble) => describeActualState(ensemble, condition, scriptStateOf(ensemble.world).bindings),
+  };
+}
