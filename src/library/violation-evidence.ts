@@ -8,11 +8,10 @@ import type { Ensemble } from '../ensemble/ensemble.ts';
 import { differenceAtDecisiveEvent } from '../explain/divergence/decisive-difference.ts';
 import type { EventNote } from '../actions/note.ts';
 import { traceEventOf, type TraceEvent } from '../actions/trace-event.ts';
-import { appendTraceRow, makeTrace } from '../ensemble/trace.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../simulation/simulation.ts';
-import { makeCauseEvidence, recordCauseEvidence, type CausalStep } from '../view/causes/evidence.ts';
+import { type CausalStep } from '../view/causes/evidence.ts';
 import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../view/client/activity-log.ts';
 import { clientHistory } from '../view/client/history.ts';
 import { walkCauses } from '../view/causes/causal-chain.ts';
@@ -37,13 +36,10 @@ export function traceCauses({ scenario, options = {} }: ReplayInput, event: numb
   const run = openRun(scenario, { ...options, traced: true });
   const { ensemble } = run;
   const past: TraceEvent[] = [];
-  const trace = makeTrace();
-  const evidence = makeCauseEvidence();
   const clients = makeClientActivityLog();
+  const { trace, memory: evidence } = clients;
   const onEvent = (): void => {
     past.push(traceEventOf(ensemble.world.record));
-    appendTraceRow(trace, ensemble.world.record);
-    recordCauseEvidence(evidence, ensemble);
     recordClientActivity(clients, ensemble);
   };
   advanceSimulation(openSimulation(run, onEvent), { events: event });

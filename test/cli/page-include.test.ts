@@ -23,13 +23,19 @@ function directoryWith(files: Readonly<Record<string, string>>): string {
 }
 
 test('the page carries the lessons as they are, and labs without their hidden scenarios', async () => {
-  const directory = directoryWith({ 'week-1/mine.yaml': LESSON, 'my-vote/lab.yaml': 'extends: vote\n' });
+  const directory = directoryWith({
+    'week-1/mine.yaml': LESSON,
+    'my-vote/lab.yaml': 'extends: vote\n',
+    'my-vote/hidden-start.yaml': 'name: Unseen\nscript: [{ until: all serving }]\n',
+    'my-vote/solution.ts': '// Unseen',
+  });
   const html = addToPage(readFileSync('index.html', 'utf8'), await readIncluded(directory, terminal));
   const carried = (id: string): Record<string, object> => JSON.parse(new RegExp(`id="${id}">(.*?)</script>`).exec(html)![1]!);
   expect(carried('zablab-scenarios')).toEqual({ mine: LESSON });
   const files = Object.keys(carried('zablab-labs')['my-vote']!);
   expect(files).toContain('handout.md');
   expect(files.filter((name) => /hidden|solution/.test(name))).toEqual([]);
+  expect(html).not.toContain('Unseen');
 });
 
 test.for([

@@ -136,14 +136,16 @@ test("the user's own write plays in four steps among the traffic, and a read in 
   const steps = (line: object): string[] => {
     act(session, line);
     const until = session.time + 200_000;
-    return watch(session, ({ cursor }) => cursor.time > until).texts.slice(0, -1);
+    return watch(session, ({ cursor }) => cursor.time > until).texts;
   };
   expect([...steps({ bob: 'set /bob hello' }), ...steps({ bob: 'get /alice' })]).toMatchInlineSnapshot(`
     [
       "bob sends “set /bob hello” to s2.",
       "The leader, s3, proposes it as transaction 1.8.",
       "s2 and s3 acked 1.8. That’s a quorum, so s3 commits it.",
+      "bob’s “set /bob hello” is confirmed: ok (version 2).",
       "bob sends “get /alice” to s2.",
+      "s2 answers bob’s “get /alice” from its own copy: "2" (version 2).",
     ]
   `);
 });

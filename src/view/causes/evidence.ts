@@ -5,7 +5,7 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { describeNote, narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { recordSessionContacts, type SessionContact } from '../record/session-contacts.ts';
-import { recordObstacles, type ObstacleChange } from './obstacles.ts';
+import { recordFaultSnapshot, type FaultSnapshot } from '../record/fault-spans.ts';
 
 export interface CausalStep {
   readonly event: number;
@@ -29,13 +29,13 @@ export interface CauseEvidence {
   readonly entries: EvidenceEntry[];
   /** Servers' contacts with sessions. */
   readonly hearings: SessionContact[];
-  readonly obstacles: ObstacleChange[];
+  readonly faultSnapshots: FaultSnapshot[];
   /** The events after which a client was without a connection. */
   readonly disconnects: { readonly event: number; readonly node: number }[];
 }
 
 export function makeCauseEvidence(): CauseEvidence {
-  return { entries: [], hearings: [], obstacles: [], disconnects: [] };
+  return { entries: [], hearings: [], faultSnapshots: [], disconnects: [] };
 }
 
 /** Records the latest event, for callers that don't keep an `EventLog`. */
@@ -47,11 +47,10 @@ export function recordCauseEvidence(evidence: CauseEvidence, ensemble: Ensemble)
 }
 
 /** Records who could reach whom in the latest event. */
-export function recordConnectivity({ hearings, obstacles, disconnects }: Omit<CauseEvidence, 'entries'>, ensemble: Ensemble): void {
+export function recordConnectivity({ hearings, faultSnapshots, disconnects }: Omit<CauseEvidence, 'entries'>, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   recordSessionContacts(hearings, ensemble);
-  if (record.notes.length === 0) return;
-  recordObstacles(obstacles, ensemble);
+  recordFaultSnapshot(faultSnapshots, ensemble);
   if (notesOf(record).some(isDisconnect)) disconnects.push({ event: record.id, node: record.node });
 }
 

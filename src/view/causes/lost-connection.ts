@@ -1,24 +1,28 @@
 /** Finds out why a client lost its connection, from the server's own reason, the state of the ensemble, and the faults before it. */
 import type { Action } from '../../actions/action.ts';
-import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { ClientName } from '../../actions/fields.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { bytesLength, bytesOfUtf8 } from '../../base/bytes.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
-import { isServer, findServer, serverView } from '../../ensemble/views.ts';
+import { findServer, serverView } from '../../ensemble/views.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { describeFault, CONNECTION_LOSS_TEXT as WORDS } from '../../text/client-history.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { hasSession } from '../../zookeeper/server/session-table.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
+import { faultActionAt } from '../record/fault-spans.ts';
+import { findFaultBehind, isServerParting } from './lost-role.ts';
+import type { RecordedRun } from './timeouts.ts';
 
 /** What the run has shown so far. The maps hold event numbers. */
 export interface ConnectionFaults {
-  readonly faults: { readonly event: number; readonly action: Action }[];
+  /** The events in which a server gave up on another one, with their notes. */
+  readonly partings: Map<number, readonly EventNote[]>;
+  /** When each server first left its role since it last served. */
+  readonly left: Map<number, number>;
   /** When each server's process last started. */
   readonly started: Map<number, number>;
   /** When each server last began to serve clients, if it has since it started. */
@@ -38,11 +42,19 @@ interface ServerClose {
 }
 
 export function makeConnectionFaults(): ConnectionFaults {
-  return { faults: [], started: new Map(), serving: new Map(), expired: new Map(), closed: new Map(), rejected: new Map() };
+  return {
+    partings: new Map(),
+    left: new Map(),
+    started: new Map(),
+    serving: new Map(),
+    expired: new Map(),
+    closed: new Map(),
+    rejected: new Map(),
+  };
 }
 
 export function recordConnectionFault(
-  { faults, started, serving, expired, closed, rejected }: ConnectionFaults,
+  { partings, left, started, serving, expired, closed, rejected }: ConnectionFaults,
   note: EventNote,
   record: EventRecord,
 ): void {
@@ -54,9 +66,10 @@ export function recordConnectionFault(
   if (note.type === 'packet-dropped' && note.why === 'reset' && effect?.type === 'send')
     closed.set(effect.link, { event, why: note.packet === 'OP' ? 'lose-request' : 'lose-reply', notes: [] });
   if (note.type === 'session-invalid' || note.type === 'session-moved') rejected.set(note.session, { event, note });
-  if (note.type === 'acted' && note.applied && faultEffectOf(note.action) === 'fault') faults.push({ event, action: note.action });
+  if (isServerParting(note)) partings.set(event, [...(partings.get(event) ?? []), note]);
+  if (note.type === 'left-role' && (left.get(node) ?? 0) < (serving.get(node) ?? 0)) left.set(node, event);
   if (note.type === 'node-up') started.set(node, event);
-  if (note.type === 'node-down') serving.delete(node);
+  if (note.type === 'node-up') serving.delete(node);
   if (note.type === 'serving' && note.serving) serving.set(node, event);
   if (note.type === 'session-expired') expired.set(note.session, event);
 }
@@ -90,12 +103,12 @@ const SET_WATCHES_BYTES = 28;
 const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss'];
 
 /** Returns the cause as a clause, such as `s3 was killed`; null if there is no evidence for any. */
-export function explainLostConnection(ensemble: Ensemble, loss: LostConnection, faults: ConnectionFaults): string | null {
+export function explainLostConnection(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): string | null {
   const close = faults.closed.get(loss.link);
-  if (close === undefined || close.event < loss.since) return explainByState(ensemble, loss, faults);
-  const server = makeNameLookup(ensemble).node(loss.server);
+  if (close === undefined || close.event < loss.since) return explainByState(run, loss, faults);
+  const server = makeNameLookup(run.ensemble).node(loss.server);
   if (close.why === 'server-closed') return explainHangUp(server, loss, faults);
-  if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(ensemble, loss, faults) ?? WORDS.closedBy(server, close.why);
+  if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(run, loss, faults) ?? WORDS.closedBy(server, close.why);
   return explainRefusal(server, loss, close);
 }
 
@@ -128,13 +141,18 @@ function explainRefusal(server: string, loss: LostConnection, { why, notes }: Se
   return WORDS.tooLong(bytes, limit, Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0);
 }
 
-function explainByState(ensemble: Ensemble, loss: LostConnection, faults: ConnectionFaults): string | null {
+function explainByState(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): string | null {
+  const { ensemble } = run;
+  const { faultSnapshots } = run.evidence;
   const { world, outside } = ensemble;
   const { client, server, session, since } = loss;
   const { name, refs } = findServer(ensemble, server) ?? {};
   if (name === undefined || refs === undefined) return null;
   const lastFault = (after: number, isIt: (fault: Action) => boolean): Action | undefined =>
-    faults.faults.slice(countUpToEvent(faults.faults, after)).findLast(({ action }) => isIt(action))?.action;
+    faultSnapshots
+      .slice(countUpToEvent(faultSnapshots, after))
+      .flatMap(({ event }) => faultActionAt(faultSnapshots, event) ?? [])
+      .findLast(isIt);
   if (loss.isCutOff) return WORDS.cutOff;
   const own = lastFault(since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
   // A partition between the programs of `zablab/node` cuts single connections.
@@ -156,8 +174,10 @@ function explainByState(ensemble: Ensemble, loss: LostConnection, faults: Connec
   if (peek(world.parts, refs.connections).published === -1) {
     const serving = faults.serving.get(server);
     if (serving === undefined) return WORDS.starting(name);
-    const fault = lastFault(serving, (each) => affectsOnlyServers(ensemble, each));
-    return WORDS.noQuorum(name, fault === undefined ? null : describeFault(fault, makeNameLookup(ensemble)));
+    const left = faults.left.get(server) ?? 0;
+    const cause = left > serving ? findFaultBehind(run, faults.partings, left) : null;
+    const fault = cause === null ? null : faultActionAt(faultSnapshots, cause);
+    return WORDS.noQuorum(name, fault === null ? null : describeFault(fault, makeNameLookup(ensemble)));
   }
   // An isolated leader also expires sessions, but can't commit that.
   const isExpired = (faults.expired.get(session) ?? -1) > since && !hasSession(world.parts, refs.sessions, session);
@@ -167,11 +187,4 @@ function explainByState(ensemble: Ensemble, loss: LostConnection, faults: Connec
 function namesAffectedClient(name: ClientName, { client, session, connection }: LostConnection): boolean {
   if ('node' in name) return name.node === client;
   return 'session' in name ? name.session === session : 'connection' in name && name.connection === connection;
-}
-
-function affectsOnlyServers(ensemble: Ensemble, fault: Action): boolean {
-  if (fault.type === 'app-process' || fault.type === 'move-session') return false;
-  if ('node' in fault) return isServer(ensemble, fault.node);
-  if ('from' in fault) return isServer(ensemble, fault.from) && isServer(ensemble, fault.to);
-  return !('client' in fault);
 }

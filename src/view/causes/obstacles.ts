@@ -1,14 +1,10 @@
-/**
- * Records what keeps messages from arriving, and the event that put it there. Obstacles are read from the world's state after each fault,
- * so a new verb is covered without being listed here.
- */
-import { faultEffectOf } from '../../actions/action-effect.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
+/** Finds what keeps messages from arriving. Obstacles are read from the world's state, so a new verb is covered without being listed here. */
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { activeFaults } from '../stage/faults.ts';
+import type { FaultSnapshot } from '../record/fault-spans.ts';
+import type { ActiveFault } from '../stage/faults.ts';
 import { withGuests } from '../../kernel/node-index.ts';
 import { blockedAppDirections, blockedDirections } from '../stage/network.ts';
 
@@ -34,15 +30,13 @@ const SEVERITY_OF: Readonly<Record<FaultKind, Severity | null>> = {
   clock: 'slow',
 };
 
-interface Obstacle {
+export interface Obstacle {
   readonly key: string;
   readonly severity: Severity;
   /** It affects the messages between two nodes, all messages of one node, or, if this is empty, all messages. */
   readonly nodes: readonly number[];
   /** The event that caused it. */
   readonly event: number;
-  /** Virtual time at which it ends by itself; Infinity for never. */
-  readonly endsAt: number;
 }
 
 interface ObstacleSpan extends Obstacle {
@@ -50,47 +44,23 @@ interface ObstacleSpan extends Obstacle {
   readonly end: number;
 }
 
-/** The obstacles that exist from this event on. */
-export interface ObstacleChange {
-  readonly event: number;
-  readonly obstacles: readonly Obstacle[];
-}
-
 /** A time in which `listener` received nothing from `peer`. */
 export interface Silence {
   readonly listener: number;
   readonly peer: number;
-  /** The event that sent the last message that arrived, and its time. */
+  /** The event that sent the last message that arrived. */
   readonly since: number;
-  readonly sinceAt: number;
   readonly until: number;
 }
 
-/** Records the latest event. */
-export function recordObstacles(changes: ObstacleChange[], ensemble: Ensemble): void {
-  const { record } = ensemble.world;
-  const notes = notesOf(record);
-  if (!notes.some(changesObstacles)) return;
-  const known = new Map(changes.at(-1)?.obstacles.flatMap((each) => (each.endsAt > record.at ? [[each.key, each] as const] : [])));
-  const [endsAt = Infinity] = notes.flatMap((note) =>
-    note.type === 'acted' && 'forUs' in note.action && note.action.forUs !== null ? record.at + note.action.forUs : [],
-  );
-  const obstacles = currentObstacles(ensemble).map((each) => known.get(each.key) ?? { ...each, event: record.id, endsAt });
-  changes.push({ event: record.id, obstacles });
-}
-
-function changesObstacles(note: EventNote): boolean {
-  return note.type === 'acted' ? note.applied && faultEffectOf(note.action) !== null : note.type === 'node-up' || note.type === 'node-down';
-}
-
-function currentObstacles(ensemble: Ensemble): Pick<Obstacle, 'key' | 'severity' | 'nodes'>[] {
+export function currentObstacles(ensemble: Ensemble, faults: readonly ActiveFault[]): Omit<Obstacle, 'event'>[] {
   const { world, outside } = ensemble;
   const { rules } = peek(world.parts, world.network);
   const cuts = [...blockedDirections(ensemble), ...blockedAppDirections(ensemble)];
   const others = [
-    ...activeFaults(ensemble).flatMap(({ key, kind, nodes }) => {
+    ...faults.flatMap(({ key, kind, nodes, isSlight }) => {
       const severity = SEVERITY_OF[kind];
-      return severity === null ? [] : [{ key, severity, nodes }];
+      return severity === null || isSlight ? [] : [{ key, severity, nodes }];
     }),
     ...rules.flatMap(({ id, action, match: { from, to } }) => {
       const nodes = [from, to].filter((node) => node !== undefined);
@@ -113,7 +83,7 @@ function currentObstacles(ensemble: Ensemble): Pick<Obstacle, 'key' | 'severity'
  * that took over when it ended. Lesser faults may add up, so all of the most severe kind count. For a route with several legs, it explains the
  * first leg that has a fault of that kind.
  */
-export function blockingFaults(changes: readonly ObstacleChange[], legs: readonly Silence[]): number[] {
+export function blockingFaults(changes: readonly FaultSnapshot[], legs: readonly Silence[]): number[] {
   const found = legs.map((silence) => ({ silence, spans: obstaclesDuring(changes, silence) }));
   for (const severity of SEVERITIES) {
     for (const { silence, spans } of found) {
@@ -122,6 +92,11 @@ export function blockingFaults(changes: readonly ObstacleChange[], legs: readonl
     }
   }
   return [];
+}
+
+/** Returns the event of the latest message rule between the two nodes, even if it was used up before the silence. */
+export function findLastRule(changes: readonly FaultSnapshot[], silence: Silence): number | undefined {
+  return obstaclesDuring(changes, { ...silence, since: 0 }).findLast(({ key }) => key.startsWith('rule '))?.event;
 }
 
 function coverSilence(all: readonly ObstacleSpan[], silence: Silence): number[] {
@@ -141,12 +116,12 @@ function coverSilence(all: readonly ObstacleSpan[], silence: Silence): number[] 
 }
 
 /** Returns the obstacles between the two nodes during the silence, oldest first. */
-function obstaclesDuring(changes: readonly ObstacleChange[], silence: Silence): ObstacleSpan[] {
-  const { listener, peer, since, sinceAt, until } = silence;
+function obstaclesDuring(changes: readonly FaultSnapshot[], silence: Silence): ObstacleSpan[] {
+  const { listener, peer, since, until } = silence;
   const ends = new Map<Obstacle, number>();
   for (let i = Math.max(0, countUpToEvent(changes, since) - 1); i < countUpToEvent(changes, until - 1); i++) {
     for (const obstacle of changes[i]?.obstacles ?? []) {
-      if (obstacle.endsAt > sinceAt && obstacle.nodes.every((node) => node === listener || node === peer))
+      if (obstacle.nodes.every((node) => node === listener || node === peer))
         ends.set(obstacle, Math.min(until, changes[i + 1]?.event ?? until));
     }
   }

@@ -146,11 +146,11 @@ function routeBlockingFaults(
   relayed: SessionContact | null,
 ): number[] {
   const leg = (listener: number, peer: number, last: SessionContact | null): Silence[] =>
-    listener === peer ? [] : [{ listener, peer, since: last?.event ?? 0, sinceAt: last?.at ?? 0, until }];
+    listener === peer ? [] : [{ listener, peer, since: last?.event ?? 0, until }];
   // A client that has sent nothing since it connected has no last message.
   const via = word === null ? (lastNoteAt(evidence, client, until, 'client-state')?.server ?? leader) : server;
   const isRelayed = word === null || (relayed !== null && relayed.event >= word.event);
-  return blockingFaults(evidence.obstacles, [...(isRelayed ? [] : leg(leader, via, relayed)), ...leg(via, client, word ?? relayed)]);
+  return blockingFaults(evidence.faultSnapshots, [...(isRelayed ? [] : leg(leader, via, relayed)), ...leg(via, client, word ?? relayed)]);
 }
 
 /** Returns the last packet that the client itself sent to any server; null for none. */

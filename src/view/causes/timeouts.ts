@@ -10,17 +10,22 @@ import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
 import { RECV_WORKER } from '../../zookeeper/zab/thread-kinds.ts';
 import { configsKnownToServer } from '../stage/membership.ts';
 import { lastNoteAt, type CauseEvidence } from './evidence.ts';
-import { blockingFaults, type Silence } from './obstacles.ts';
+import { blockingFaults, findLastRule, type Silence } from './obstacles.ts';
 
 /** A run's past. */
-export interface RunHistory {
+export interface RecordedRun {
   readonly trace: Trace;
   readonly evidence: CauseEvidence;
   /** The state just before the event that's being explained, or a later one. */
   readonly ensemble: Ensemble;
+}
+
+export interface RunHistory extends RecordedRun {
   /** Returns an event with all of its notes. */
   readonly eventAt: (id: number) => TraceEvent | undefined;
 }
+
+type NotedEvent = Pick<TraceEvent, 'id' | 'node' | 'notes'>;
 
 /** Whom a server waited for before it left its role; null if it didn't leave because of a timeout. */
 const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
@@ -45,7 +50,7 @@ const AWAITED: Readonly<Record<LeaveReason, 'leader' | 'quorum' | null>> = {
 };
 
 /** If this event is a timeout, returns the events of the faults that caused it (empty if none fits). Otherwise returns null. */
-export function explainTimeout(history: RunHistory, event: TraceEvent): number[] | null {
+export function explainTimeout(history: RecordedRun, event: NotedEvent): number[] | null {
   for (const note of event.notes) {
     const faults = faultsBehind(history, event, note);
     if (faults !== null) return faults;
@@ -53,11 +58,11 @@ export function explainTimeout(history: RunHistory, event: TraceEvent): number[]
   return null;
 }
 
-function faultsBehind(history: RunHistory, event: TraceEvent, note: EventNote): number[] | null {
+function faultsBehind(history: RecordedRun, event: NotedEvent, note: EventNote): number[] | null {
   const leg = (listener: number, peer: number | undefined): Silence[] =>
     peer === undefined || peer === listener ? [] : [silenceBefore(history, event.id, listener, peer)];
   const from = (peer: number | undefined, ...further: Silence[]): number[] =>
-    blockingFaults(history.evidence.obstacles, [...leg(event.node, peer), ...further]);
+    blockingFaults(history.evidence.faultSnapshots, [...leg(event.node, peer), ...further]);
   const nodeOf = (sid: number | undefined): number | undefined => history.ensemble.servers.findLast((each) => each.sid === sid)?.node;
   const leaderOf = (node: number): number | undefined => nodeOf(lastNoteAt(history.evidence, node, event.id, 'elected')?.leader);
   switch (note.type) {
@@ -65,6 +70,7 @@ function faultsBehind(history: RunHistory, event: TraceEvent, note: EventNote): 
       if (AWAITED[note.why] === 'quorum') return quorumBreakingFaults(history, event, note.why === 'no-quorum' ? note.operands : []);
       return AWAITED[note.why] === null ? null : from(leaderOf(event.node));
     case 'handler-closed':
+      if (note.why === 'transaction-timeout') return ackBlockingFaults(history, leg(event.node, nodeOf(note.sid)));
       return note.why.endsWith('timeout') ? from(nodeOf(note.sid)) : null;
     case 'connection-reset':
       return note.why === 'timeout' ? from(note.other) : null;
@@ -81,15 +87,21 @@ function faultsBehind(history: RunHistory, event: TraceEvent, note: EventNote): 
   }
 }
 
+/** Pings may still have arrived after the ack went missing, so without a fault since the last packet, it's the latest message rule. */
+function ackBlockingFaults({ evidence: { faultSnapshots } }: RecordedRun, legs: readonly Silence[]): number[] {
+  const recent = blockingFaults(faultSnapshots, legs);
+  return recent.length > 0 ? recent : legs.flatMap((leg) => findLastRule(faultSnapshots, leg) ?? []);
+}
+
 /** Returns the earliest faults that were enough to leave a leader without a quorum. `synced` are the servers that it still heard from. */
-function quorumBreakingFaults(history: RunHistory, { id, node }: Pick<TraceEvent, 'id' | 'node'>, synced: readonly number[]): number[] {
+function quorumBreakingFaults(history: RecordedRun, { id, node }: Pick<TraceEvent, 'id' | 'node'>, synced: readonly number[]): number[] {
   const { ensemble, evidence } = history;
   if (findServer(ensemble, node) === undefined) return [];
   const verifier =
     lastNoteAt(evidence, node, id, 'config-activated')?.verifier ?? configsKnownToServer(ensemble, { node }).current.verifier;
   const silent = ensemble.servers
     .filter((peer) => peer.node !== node && verifier.voters.includes(peer.sid) && !synced.includes(peer.sid))
-    .map((peer) => ({ sid: peer.sid, faults: blockingFaults(evidence.obstacles, [silenceBefore(history, id, node, peer.node)]) }))
+    .map((peer) => ({ sid: peer.sid, faults: blockingFaults(evidence.faultSnapshots, [silenceBefore(history, id, node, peer.node)]) }))
     .filter(({ faults }) => faults.length > 0);
   const isEnough = (chosen: readonly number[]): boolean => {
     const isSilenced = (voter: number): boolean =>
@@ -110,16 +122,16 @@ function quorumBreakingFaults(history: RunHistory, { id, node }: Pick<TraceEvent
 }
 
 /** Returns the time since `listener` last heard from `peer`. */
-function silenceBefore({ trace, evidence }: RunHistory, until: number, listener: number, peer: number): Silence {
-  const always = { listener, peer, since: 0, sinceAt: 0, until };
+function silenceBefore({ trace, evidence }: RecordedRun, until: number, listener: number, peer: number): Silence {
+  const always = { listener, peer, since: 0, until };
   // Skip the slow scan for the last packet if no fault ever blocked these two nodes.
-  if (blockingFaults(evidence.obstacles, [always]).length === 0) return always;
+  if (blockingFaults(evidence.faultSnapshots, [always]).length === 0) return always;
   for (let id = until - 1; id >= trace.first; id--) {
     const row = traceRowAt(trace, id);
     // Votes have their own connection, and reset no timeout.
     if (row?.node !== listener || !row.kind.startsWith('packet') || kindOf(row.thread) === RECV_WORKER) continue;
     const sent = traceRowAt(trace, row.cause);
-    if (sent?.node === peer) return { ...always, since: sent.id, sinceAt: sent.at };
+    if (sent?.node === peer) return { ...always, since: sent.id };
   }
   return always;
 }

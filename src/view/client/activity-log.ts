@@ -9,6 +9,7 @@ import { applicationsOf, endpointOfApp } from '../../ensemble/applications.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isExternalClientCutOff } from '../../ensemble/external-clients-state.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
+import { appendTraceRow, makeTrace, type Trace } from '../../ensemble/trace.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
 import { describeHandshake } from '../../text/narration/authentication.ts';
@@ -80,6 +81,7 @@ export interface ClientActivityLog {
   readonly assignedNames: Map<string, string>;
   readonly faults: ConnectionFaults;
   readonly memory: CauseEvidence;
+  readonly trace: Trace;
   /** The latest event. */
   now: Moment;
 }
@@ -99,6 +101,7 @@ export function makeClientActivityLog(): ClientActivityLog {
     assignedNames: new Map(),
     faults: makeConnectionFaults(),
     memory: makeCauseEvidence(),
+    trace: makeTrace(),
     now: { event: 0, at: 0 },
   };
 }
@@ -107,6 +110,7 @@ export function makeClientActivityLog(): ClientActivityLog {
 export function recordClientActivity(ledger: ClientActivityLog, ensemble: Ensemble): void {
   recordCauseEvidence(ledger.memory, ensemble);
   const { record } = ensemble.world;
+  appendTraceRow(ledger.trace, record);
   ledger.now = { event: record.id, at: record.at };
   for (const app of applicationsOf(ensemble).keys()) sourceFor(ledger, appKey(app), app, app);
   const closed = closedLink(ensemble);
@@ -290,7 +294,8 @@ function causeOfLoss(
 ): string | null {
   const session = ledger.sessions.get(who.session);
   const watchesToRestore = (): string[] => (session === undefined || source.connection.hasRequests ? [] : pendingWatches(session));
-  return explainLostConnection(ensemble, { ...source.connection, ...who, watchesToRestore }, ledger.faults);
+  const run = { ensemble, trace: ledger.trace, evidence: ledger.memory };
+  return explainLostConnection(run, { ...source.connection, ...who, watchesToRestore }, ledger.faults);
 }
 
 /** Records the end of a connection with its cause. If the server never answered, one line replaces the one that opened the connection. */

@@ -13,6 +13,7 @@ import { describeNote } from '../../text/narration/narrate.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
+import type { FaultSnapshot } from '../record/fault-spans.ts';
 import { runningCountdowns, sessionDeadline } from './countdowns.ts';
 import { absentServers, findWorkingQuorum, isQuorumPossible, isRunning } from '../../ensemble/health.ts';
 import { outageParts, type OutagePart } from './outage-parts.ts';
@@ -35,6 +36,8 @@ export interface FaultAction {
   readonly text: string;
   /** Whether enough servers could still reach each other afterward. */
   readonly isQuorumPossible: boolean;
+  /** Whether it's too slight to hold up the servers, or affects only clients. */
+  readonly sparesServers: boolean;
 }
 
 /** What the clients saw, from the most to the least severe. */
@@ -122,12 +125,12 @@ function unsettledActions({ actions, results }: FaultHistory): readonly FaultAct
   return first === -1 ? [] : since.slice(first);
 }
 
-function describeAction({ lanes, live }: EventLog, ensemble: Ensemble, note: ActionNote): FaultAction {
+function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ensemble, note: ActionNote): FaultAction {
   const { id: event, at, node, actor } = ensemble.world.record;
   const { action } = note;
   const names = makeNameLookup(ensemble);
   // Setting a link, a disk, or a clock back to normal uses the same verb as breaking it.
-  const isRestored = (lanes.faults.at(-1)?.active.length ?? 0) < (lanes.faults.at(-2)?.active.length ?? 0);
+  const isRestored = (faultSnapshots.at(-1)?.active.length ?? 0) < (faultSnapshots.at(-2)?.active.length ?? 0);
   const isRepair = faultEffectOf(action) === 'heal' || (isRestored && RESTORING_VERBS.includes(action.type));
   const [group, ...others] = action.type === 'partition' ? action.groups : [];
   const isolated = others.length === 0 ? group : undefined;
@@ -140,7 +143,14 @@ function describeAction({ lanes, live }: EventLog, ensemble: Ensemble, note: Act
     targets: (isolated ?? (node === -1 ? [] : [node])).map(names.node),
     text: describeNote(note, names),
     isQuorumPossible: isQuorumPossible(ensemble),
+    sparesServers: sparesServers(faultSnapshots.at(-1), ensemble),
   };
+}
+
+/** A fault that leaves nothing lasting behind, such as a reset, may well affect the servers. */
+function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble): boolean {
+  if (snapshot === undefined || !snapshot.active.some(({ event }) => event === snapshot.event)) return false;
+  return !snapshot.obstacles.some(({ event, nodes }) => event === snapshot.event && nodes.every((node) => isServer(ensemble, node)));
 }
 
 const RESTORING_VERBS: readonly Action['type'][] = ['link', 'network', 'disk', 'clock'];

@@ -38,6 +38,7 @@ function phaseChanges(actions: readonly FaultAction[], steps: readonly Step[]): 
     const last = changes.at(-1);
     let phase: OutagePhase;
     if ('verb' in each) {
+      if (each.sparesServers && last !== undefined) continue;
       isPossible = each.isQuorumPossible;
       // Ending a fault starts no new phase, unless the ensemble lacked a possible quorum before or still does.
       if (each.isRepair && isPossible && last?.phase !== 'no-quorum') continue;

@@ -17,7 +17,6 @@ import type { MeasurementState } from '../../measurements/state.ts';
 import type { Checker } from '../../properties/checker.ts';
 import { isFaultNote } from '../timeline/event-row.ts';
 import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type EventRows } from './event-rows.ts';
-import { recordFaultSnapshot, type FaultSnapshot } from './fault-spans.ts';
 import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { countUpToEvent } from './binary-search.ts';
 
@@ -50,7 +49,6 @@ export interface EventLog extends CauseEvidence {
   readonly diagram: SpaceTimeDiagram;
   readonly logs: LogHistory;
   readonly figures: MetricSeries;
-  readonly faultSnapshots: FaultSnapshot[];
   /** Notes about writes and elections, in event order. */
   readonly agreementEvents: QuorumRoundEvent[];
   readonly highlights: LessonHighlight[];
@@ -95,7 +93,6 @@ export function makeEventLog(): EventLog {
     figures: makeMetricSeries(),
     faultSnapshots: [],
     hearings: [],
-    obstacles: [],
     disconnects: [],
     agreementEvents: [],
     highlights: [],
@@ -121,7 +118,6 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     figures: metricsUpTo(eventLog.figures, id),
     faultSnapshots: eventLog.faultSnapshots.slice(0, countUpToEvent(eventLog.faultSnapshots, id)),
     hearings: eventLog.hearings.slice(0, countUpToEvent(eventLog.hearings, id)),
-    obstacles: eventLog.obstacles.slice(0, countUpToEvent(eventLog.obstacles, id)),
     disconnects: eventLog.disconnects.slice(0, countUpToEvent(eventLog.disconnects, id)),
     agreementEvents: eventLog.agreementEvents.slice(0, countUpToEvent(eventLog.agreementEvents, id)),
     highlights: eventLog.highlights.slice(0, countUpToEvent(eventLog.highlights, id)),
@@ -146,8 +142,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   eventLog.upTo = record.id;
   recordConnectivity(eventLog, ensemble);
   recordMetrics(eventLog.figures, ensemble);
-  recordFaultSnapshot(eventLog.faultSnapshots, ensemble);
-  if (record.notes.length === 0) return;
+  if (record.notes.length === 0 && !record.isExit) return;
   recordQuorumRounds(eventLog.agreementEvents, ensemble);
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });

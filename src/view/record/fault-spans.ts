@@ -1,14 +1,35 @@
-/** Records when each fault began and ended, for the shaded areas of the latency plot. */
+/** The views' one record of faults. The timeline, the plots, and the explanations all read it. */
+import type { Action } from '../../actions/action.ts';
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
+import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isServer } from '../../ensemble/views.ts';
+import type { World } from '../../kernel/world.ts';
+import { currentObstacles, type Obstacle } from '../causes/obstacles.ts';
 import { activeFaults, type ActiveFault } from '../stage/faults.ts';
+import { countUpToEvent } from './binary-search.ts';
 
-/** The faults that are active from this event on. */
-export interface FaultSnapshot {
+interface Onset {
   readonly event: number;
   readonly at: number;
-  readonly active: readonly Pick<ActiveFault, 'key' | 'kind' | 'title' | 'detail'>[];
+}
+
+/** A fault, with the event that caused it. Every snapshot in which it's active holds the same object. */
+export interface RecordedFault extends Onset, Pick<ActiveFault, 'key' | 'kind' | 'title' | 'detail'> {
+  /** The one server that it affects; -1 for a client or the network. */
+  readonly server: number;
+}
+
+/** What is wrong from this event on. */
+export interface FaultSnapshot extends Onset {
+  /** The fault or repair that this event performed; null if something began or ended by itself. */
+  readonly action: Action | null;
+  readonly active: readonly RecordedFault[];
+  readonly obstacles: readonly Obstacle[];
+  /** Stalls and message rules end without a note, so the next stall's end and the number of rules tell when to look again. */
+  readonly stallEndsAt: number;
+  readonly ruleCount: number;
 }
 
 export interface FaultSpan {
@@ -22,27 +43,43 @@ export interface FaultSpan {
 
 /** Records the latest event. */
 export function recordFaultSnapshot(snapshots: FaultSnapshot[], ensemble: Ensemble): void {
-  const { now, record } = ensemble.world;
-  const before = snapshots.at(-1)?.active ?? [];
-  // A stall ends by itself, without a note.
-  if (!before.some(({ kind }) => kind === 'stalled') && !notesOf(record).some(changesFaults)) return;
-  const active = activeFaults(ensemble).map(({ key, kind, title, detail }) => ({ key, kind, title, detail }));
-  if (active.length !== before.length || active.some(({ key }, i) => key !== before[i]?.key))
-    snapshots.push({ event: record.id, at: now, active });
+  const { world } = ensemble;
+  const { record } = world;
+  const before = snapshots.at(-1);
+  const ruleCount = peek(world.parts, world.network).rules.length;
+  const isOutdated = before !== undefined && (before.stallEndsAt <= record.at || before.ruleCount !== ruleCount);
+  if (!isOutdated && !record.isExit && !notesOf(record).some(changesFaults)) return;
+  const [action = null] = notesOf(record).flatMap((note) => (note.type === 'acted' && changesFaults(note) ? note.action : []));
+  const now = { event: record.id, at: record.at };
+  const { event, at } = (record.isExit ? findPendingStop(snapshots, record.node) : undefined) ?? now;
+  const current = activeFaults(ensemble);
+  const active = current.map(({ key, kind, title, detail, nodes: [node = -1, other] }) => {
+    const server = other === undefined && node !== -1 && isServer(ensemble, node) ? node : -1;
+    return { key, kind, title, detail, server, event, at };
+  });
+  const obstacles = currentObstacles(ensemble, current).map((each) => ({ ...each, event }));
+  snapshots.push({
+    ...now,
+    action,
+    active: keepKnown(active, before?.active),
+    obstacles: keepKnown(obstacles, before?.obstacles),
+    stallEndsAt: findNextStallEnd(world),
+    ruleCount,
+  });
+}
+
+/** Returns the action with which this event injected a fault; null if it injected none. */
+export function faultActionAt(snapshots: readonly FaultSnapshot[], event: number): Action | null {
+  const found = snapshots[countUpToEvent(snapshots, event) - 1];
+  return found?.event === event && found.action !== null && faultEffectOf(found.action) === 'fault' ? found.action : null;
 }
 
 /** Lists the faults in the order in which they began. Those that one line causes, such as the loss of a site, make one span. */
 export function listFaultSpans(snapshots: readonly FaultSnapshot[], end: number): FaultSpan[] {
-  const faults: (FaultSnapshot['active'][number] & { readonly from: number; to: number })[] = [];
-  let open = new Map<string, (typeof faults)[number]>();
-  for (const { at, active } of snapshots) {
-    const next = new Map(active.map((fault) => [fault.key, open.get(fault.key) ?? { ...fault, from: at, to: end }]));
-    for (const [key, fault] of open) if (!next.has(key)) fault.to = at;
-    for (const [key, fault] of next) if (!open.has(key)) faults.push(fault);
-    open = next;
-  }
+  const ends = new Map<RecordedFault, number>();
+  for (const [i, { active }] of snapshots.entries()) for (const fault of active) ends.set(fault, snapshots[i + 1]?.at ?? end);
   const merged = new Map<string, FaultSpan>();
-  for (const { from, to, kind, title, detail: own } of faults) {
+  for (const [{ at: from, kind, title, detail: own }, to] of [...ends].sort(([a], [b]) => a.event - b.event)) {
     const key = `${from} ${to} ${title}`;
     const earlier = merged.get(key);
     const detail = earlier === undefined ? own : `${earlier.detail}, ${own}`;
@@ -52,5 +89,22 @@ export function listFaultSpans(snapshots: readonly FaultSnapshot[], end: number)
 }
 
 function changesFaults(note: EventNote): boolean {
-  return note.type === 'node-up' || note.type === 'node-down' || (note.type === 'acted' && faultEffectOf(note.action) !== null);
+  return note.type === 'acted' ? note.applied && faultEffectOf(note.action) !== null : note.type === 'node-up' || note.type === 'node-down';
+}
+
+function keepKnown<T extends { readonly key: string }>(current: readonly T[], earlier: readonly T[] = []): T[] {
+  const known = new Map(earlier.map((each) => [each.key, each]));
+  return current.map((each) => known.get(each.key) ?? each);
+}
+
+/** A server exits several events after its `stop`. Returns undefined if it exits for a reason of its own. */
+function findPendingStop(snapshots: readonly FaultSnapshot[], node: number): Onset | undefined {
+  const isStop = ({ action }: FaultSnapshot): boolean => action?.type === 'stop' && action.node === node;
+  const isDown = ({ server, kind }: RecordedFault): boolean => server === node && (kind === 'down' || kind === 'off');
+  const last = snapshots.findLast((each) => isStop(each) || each.active.some(isDown));
+  return last !== undefined && isStop(last) ? last : undefined;
+}
+
+function findNextStallEnd({ nodes, parts, now }: World): number {
+  return Math.min(...nodes.flatMap(({ part }) => peek(parts, part).stalls.flatMap(({ until }) => (until > now ? until : []))));
 }

@@ -1,11 +1,11 @@
-/** Records what the timeline draws: each server's roles, the faults, and single moments such as truncations and dropped packets. */
-import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
+/** Records what the timeline draws: each server's roles, and single moments such as truncations and dropped packets. */
+import { faultTraitsOf } from '../../actions/action-effect.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { isNarrated } from '../../text/narration/narrate.ts';
-import { activeFaults, type ActiveFault } from '../stage/faults.ts';
 import { countUpToEvent } from './binary-search.ts';
+import type { FaultSnapshot, RecordedFault } from './fault-spans.ts';
 
 /** elected: won the election, but isn't established yet. */
 export type LaneRole = 'down' | 'looking' | 'follower' | 'observer' | 'elected' | 'leader';
@@ -28,15 +28,8 @@ export interface LaneMark {
 }
 
 /** `node` is the server whose lane shows the fault; -1 for the fault lane. */
-export interface OngoingFault extends Pick<ActiveFault, 'title' | 'detail'> {
+export interface OngoingFault extends Pick<RecordedFault, 'title' | 'detail'> {
   readonly node: number;
-}
-
-/** The faults that are active from this event on. */
-export interface FaultChange {
-  readonly event: number;
-  readonly at: number;
-  readonly active: readonly OngoingFault[];
 }
 
 /** A fault that happens at one moment. `node` is -1 if it has no single target. */
@@ -51,38 +44,38 @@ export interface FaultEvent {
 export interface LaneHistory {
   readonly phases: RoleChange[];
   readonly marks: LaneMark[];
-  readonly faults: FaultChange[];
   readonly faultEvents: FaultEvent[];
 }
 
 export function makeLaneHistory(): LaneHistory {
-  return { phases: [], marks: [], faults: [], faultEvents: [] };
+  return { phases: [], marks: [], faultEvents: [] };
 }
 
-export function laneHistoryUpTo({ phases, marks, faults, faultEvents }: LaneHistory, id: number): LaneHistory {
+export function laneHistoryUpTo({ phases, marks, faultEvents }: LaneHistory, id: number): LaneHistory {
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
-  return { phases: cut(phases), marks: cut(marks), faults: cut(faults), faultEvents: cut(faultEvents) };
+  return { phases: cut(phases), marks: cut(marks), faultEvents: cut(faultEvents) };
 }
 
 const ROLES = { LOOKING: 'looking', FOLLOWING: 'follower', OBSERVING: 'observer', LEADING: 'elected' } as const;
 const NODE_DOWN_LABELS = { kill: 'Kill', 'power-loss': 'Power off', exit: 'Exit of', removed: 'Remove' } as const;
+/** A process that ends by itself, as after `stop`, leaves no note. */
+const EXIT: EventNote = { type: 'node-down', how: 'exit', why: '' };
 
 /** Records the latest event. */
 export function recordLaneHistory(history: LaneHistory, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   const { id: event, at, node } = record;
-  for (const note of notesOf(record)) {
+  for (const note of record.isExit ? [...notesOf(record), EXIT] : notesOf(record)) {
     const role = roleAfter(note);
     if (role !== null && isServer(ensemble, node) && history.phases.findLast((phase) => phase.node === node)?.role !== role)
       history.phases.push({ event, at, node, role, epoch: note.type === 'established' ? note.epoch : 0 });
     const mark = markOf(note, ensemble);
     if (mark !== null) history.marks.push({ event, at, ...mark });
     if (note.type === 'node-down') history.faultEvents.push({ event, at, node, label: NODE_DOWN_LABELS[note.how] });
-    if (note.type !== 'acted' || !note.applied || faultEffectOf(note.action) === null) continue;
+    if (note.type !== 'acted' || !note.applied) continue;
     const { action } = note;
     const label = faultTraitsOf(action)?.timelineLabel ?? null;
     if (label !== null) history.faultEvents.push({ event, at, node: 'node' in action ? action.node : -1, label });
-    history.faults.push({ event, at, active: ongoingFaults(ensemble) });
   }
 }
 
@@ -114,10 +107,10 @@ function markOf(note: EventNote, ensemble: Ensemble): Pick<LaneMark, 'node' | 'k
  * Lists the faults drawn as spans. Down servers show as a role instead, and stalls and held packets, which can end without an action, as
  * marks.
  */
-function ongoingFaults(ensemble: Ensemble): OngoingFault[] {
-  return activeFaults(ensemble).flatMap(({ kind, nodes: [node = -1], title, detail }) => {
+export function ongoingFaults({ active }: FaultSnapshot): OngoingFault[] {
+  return active.flatMap(({ kind, server, title, detail }) => {
     if (kind === 'down' || kind === 'off' || kind === 'stalled' || kind === 'held') return [];
-    const isLocal = (kind === 'paused' || kind === 'disk' || kind === 'clock') && isServer(ensemble, node);
-    return [{ title, detail, node: isLocal ? node : -1 }];
+    const isLocal = kind === 'paused' || kind === 'disk' || kind === 'clock';
+    return [{ title, detail, node: isLocal ? server : -1 }];
   });
 }

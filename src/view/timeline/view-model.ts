@@ -3,7 +3,7 @@ import type { Zxid } from '../../base/zxid.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import { stallsSince } from '../live/requests.ts';
 import type { EventLog } from '../record/event-log.ts';
-import type { FaultEvent, LaneMark, LaneRole, OngoingFault } from '../record/lane-history.ts';
+import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import { defaultRange, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
@@ -159,7 +159,7 @@ const keyOf = ({ title, detail }: OngoingFault): string => `${title} ${detail}`;
 
 /** Joins the consecutive spans in which a lane has the same faults. */
 function joinedSpans({ eventLog }: TimelineSource, window: Window, node: number): TimelineViewModel['network'] {
-  const all = eventLog.lanes.faults.map(({ at, active }) => ({ at, faults: active.filter((fault) => fault.node === node) }));
+  const all = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each).filter((fault) => fault.node === node) }));
   const changes = all.filter(({ faults }, i) => faults.map(keyOf).join() !== all[i - 1]?.faults.map(keyOf).join());
   const spans = spansOf(changes, window).filter(({ faults }) => faults.length > 0);
   return spans

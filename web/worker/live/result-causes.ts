@@ -28,7 +28,9 @@ export function resultCauses(session: Session, event: number): CausalStep[] {
     list.slice(countUpToEvent(list, first.event), countUpToEvent(list, event));
   const roles = during(eventLog.lanes.phases);
   const effect = roles.findLast(({ role }) => role === 'leader') ?? during(faults.interruptions)[0] ?? roles.at(-1);
-  const chain = effect === undefined ? [] : allCauses(session, effect.event).filter((cause) => cause.event > first.event);
+  const chain = effect === undefined ? [] : allCauses(session, effect.event).filter((cause) => cause.event >= first.event);
+  const injected = [first, ...during(faults.actions).filter(({ isRepair }) => !isRepair)];
+  const suspects = injected.filter((fault) => !fault.sparesServers || chain.some((cause) => cause.event === fault.event));
   const turningPoints = new Set(
     during(eventLog.keyEvents).flatMap((each) => (each.notes.some(({ type }) => TURNING_POINTS.has(type)) ? each.event : [])),
   );
@@ -38,7 +40,7 @@ export function resultCauses(session: Session, event: number): CausalStep[] {
       : undefined;
   const winner = during(steps).findLast(({ facts }) => facts.kind === 'winner');
   const events = [
-    ...result.faults,
+    ...(suspects.length > 0 ? suspects.slice(0, result.faults.length) : result.faults),
     winner,
     ...chain.filter((cause) => turningPoints.has(cause.event)).slice(-CAUSES_MAX),
     effect,
