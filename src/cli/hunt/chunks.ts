@@ -2,6 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { formatCount } from '../../base/english.ts';
+import { escapeControlChars } from '../../base/text.ts';
 import { runChunk, type ChunkReport, type ChunkTask } from '../../search/hunt/chunk.ts';
 import {
   addChunkFailure,
@@ -12,9 +13,11 @@ import {
   nextChunkTask,
   type CanaryResult,
   type Hunt,
+  type HuntCounterexample,
 } from '../../search/hunt/hunt-state.ts';
 import type { HuntOptions } from './options.ts';
-import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { seconds } from './report.ts';
+import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import type { HuntTask } from '../workers/hunt-worker.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
@@ -91,7 +94,9 @@ export async function runChunks({ hunt, options, code, runner, save }: HuntConte
     if (report === null) return;
     // Other chunks may have added counterexamples while this one ran.
     const known = countResults(hunt);
+    const announced = hunt.found.length;
     addChunkReport(hunt, report, task, wallMs());
+    if (options.announces) for (const found of hunt.found.slice(announced)) announce(found, progress, terminal);
     if (countResults(hunt) === known && performance.now() - savedAt < SAVE_INTERVAL_MS) return;
     savedAt = performance.now();
     save();
@@ -115,6 +120,12 @@ export async function runChunks({ hunt, options, code, runner, save }: HuntConte
   progress.clear();
   hunt.wallMs = wallMs();
   return isInterrupted;
+}
+
+function announce({ property, mutations, seed, wallMsToFind }: HuntCounterexample, progress: ProgressLine, terminal: Terminal): void {
+  const bugs = mutations.length === 0 ? '' : ` because of ${escapeControlChars(mutations.join(' + '))}`;
+  progress.clear();
+  terminal.err(`After ${seconds(wallMsToFind)}, seed ${seed} violates ${property}${bugs}.\n`);
 }
 
 function countResults({ found, aborted }: Hunt): number {

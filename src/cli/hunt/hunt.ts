@@ -87,7 +87,7 @@ async function runWholeHunt(
     const jsonOf = (isOver: boolean): HuntJson => buildHuntJson(hunt, canary, options.seeds, isOver);
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
     let isInterrupted = await runChunks(work, terminal);
-    if (options.shrinks) isInterrupted = (await minimizeCounterexamples(hunt, work.save, terminal)) || isInterrupted;
+    if (options.shrinks) isInterrupted = (await minimizeCounterexamples(work, terminal)) || isInterrupted;
     describeCounterexamples(hunt);
     const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
     return { json, isInterrupted, unwritten: save(json) };

@@ -11,6 +11,8 @@ import { countedStepsText } from '../../search/shrink/document.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { runWithTimeout } from '../workers/watchdog.ts';
+import type { HuntContext } from './chunks.ts';
+import { seconds } from './report.ts';
 
 interface Minimizer {
   readonly settings: HuntSettings;
@@ -22,10 +24,12 @@ interface Minimizer {
 const CANDIDATE_TIMEOUT_MS = 30_000;
 
 /** Minimizes each counterexample. One that then duplicates another is dropped. Returns true after Ctrl-C. */
-export async function minimizeCounterexamples(hunt: Hunt, save: () => void, terminal: Terminal): Promise<boolean> {
+export async function minimizeCounterexamples({ hunt, options, save }: HuntContext, terminal: Terminal): Promise<boolean> {
   const minimizer = { settings: hunt.order.settings, progress: makeProgressLine(terminal), terminal };
   let isInterrupted = false;
-  for (const found of hunt.found.filter((each) => !each.shrunk)) {
+  const start = performance.now();
+  const unshrunk = hunt.found.filter((each) => !each.shrunk);
+  for (const found of unshrunk) {
     const shrunk = await refineOne(found, minimizer);
     const at = hunt.found.indexOf(found);
     hunt.found.splice(at, 1, ...(isKnownBug(hunt.found.slice(0, at), shrunk) ? [] : [shrunk]));
@@ -34,6 +38,7 @@ export async function minimizeCounterexamples(hunt: Hunt, save: () => void, term
     if (isInterrupted) break;
   }
   minimizer.progress.clear();
+  if (options.announces && unshrunk.length > 0) terminal.err(`Minimizing took another ${seconds(performance.now() - start)}.\n`);
   return isInterrupted;
 }
 

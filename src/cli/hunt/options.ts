@@ -40,6 +40,8 @@ export interface HuntOptions extends HuntParameters {
   /** Address of the Redis server whose workers run the seeds; null to run them in this process. */
   readonly queue: string | null;
   readonly shrinks: boolean;
+  /** Whether to tell the user about each violation at once, because the report has to wait for its minimization. */
+  readonly announces: boolean;
   /** Requested seeds; null when only the time budget ends the hunt. */
   readonly seeds: { readonly first: number; readonly last: number } | null;
 }
@@ -80,6 +82,7 @@ export function parseHuntOptions(flags: HuntFlags, base: HuntBaseScenario | null
     goesOn: flags.all === true || (preset !== 'fixed' && mutations.length === 0),
     inSeedOrder: requested !== null || flags.queue !== undefined,
     shrinks: flags.shrink !== false,
+    announces: flags.shrink !== false && flags.quiet !== true && flags.json !== true,
     seeds: requested === null ? null : { first, last },
   };
 }

@@ -342,7 +342,7 @@ function runsText(runs: number): string {
   return `${formatCount(runs)} ${runs === 1 ? 'run' : 'runs'}`;
 }
 
-function seconds(ms: number): string {
+export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;
 }
 

@@ -36,9 +36,8 @@ const HARM_PROPERTIES: readonly PropertyId[] = [
 /** Violations of I-LIVE in which the other servers still serve clients. */
 const PARTIAL_OUTAGES: readonly string[] = ['not-joined', 'several-leaders'];
 
-/** Numbers of runs to try: other endings for the run that broke the rule, and then other seeds. */
-const ENDINGS = 100;
-const OTHER_SEEDS = 100;
+/** Number of other endings to try for the run that broke the rule, and of other seeds. */
+const ATTEMPTS = 100;
 
 const ENDING_STREAM = streamOf('harm-ending');
 
@@ -68,22 +67,26 @@ export function* searchForHarm(find: Counterexample, settings: HuntSettings): Ge
 /** Lets the run that broke the rule continue, and then tries other seeds. */
 function* searchFromScript({ seed, mutations }: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
   const harmful = { ...settings, preset: 'fixed', mutations, without: [], properties: HARM_PROPERTIES };
-  for (const { find } of runSeedRange(harmful, seed, seed + (mutations.length > 0 ? OTHER_SEEDS : 0)))
+  for (const { find } of runSeedRange(harmful, seed, seed + (mutations.length > 0 ? ATTEMPTS : 0)))
     yield find === null || PARTIAL_OUTAGES.includes(find.kind) ? null : find;
 }
 
 function* attempts({ seed, eventsInRun, mutations }: Counterexample, { strategy, ensemble }: HuntSettings): Generator<Attempt> {
   // A crash probe ends before any client could notice something.
-  const planOf = (each: number): HuntPlan => ({
-    ...makeHuntPlan(strategy, String(each), ensemble),
+  const planOf = (each: number, by = strategy): HuntPlan => ({
+    ...makeHuntPlan(by, String(each), ensemble),
     isProbed: false,
     hasAcceptancePhase: false,
   });
   const plan = planOf(seed);
   yield { seed, plan };
-  for (let n = 0; n < ENDINGS; n++) yield { seed, ...withOtherEnding(plan, eventsInRun, `${seed} ${n}`) };
-  // If no injected bug broke the rule, another seed might show an unrelated bug.
-  if (mutations.length > 0) for (let n = 1; n <= OTHER_SEEDS; n++) yield { seed: seed + n, plan: planOf(seed + n) };
+  for (let n = 0; n < ATTEMPTS; n++) {
+    yield { seed, ...withOtherEnding(plan, eventsInRun, `${seed} ${n}`) };
+    // If no injected bug broke the rule, another seed might show an unrelated bug.
+    if (mutations.length === 0) continue;
+    // A server's mistake usually does harm once another majority depends on it, which `quorums` brings about in every run.
+    yield { seed: seed + n + 1, plan: planOf(seed + n + 1, n % 3 === 2 ? strategy : 'quorums') };
+  }
 }
 
 /** Follows the plan through `event`, and then injects faults aimed at the server of that event. */

@@ -48,9 +48,10 @@ const REDUCING_PASSES: readonly ShrinkPass[] = [
   shrinkObservers,
   shrinkServers,
   shrinkMutations,
-  removeLinePairs,
-  removeLinesWithOtherSeeds,
 ];
+
+/** Passes that try many candidates per line, so they wait until the others have made the script short. */
+const COSTLY_PASSES: readonly ShrinkPass[] = [removeLinesWithOtherSeeds, removeLinePairs];
 
 const SIMPLIFYING_PASSES: readonly ShrinkPass[] = [
   tryCoarseMode,
@@ -150,8 +151,12 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
 
 function* allPasses(shrinking: ShrinkState): Generator<void> {
   yield* runToFixpoint(shrinking, REDUCING_PASSES);
-  yield* runToFixpoint(shrinking, SIMPLIFYING_PASSES);
-  yield* runToFixpoint(shrinking, [...REDUCING_PASSES, ...SIMPLIFYING_PASSES]);
+  for (let round = 0; round < ROUNDS_MAX; round++) {
+    yield* runToFixpoint(shrinking, [...SIMPLIFYING_PASSES, ...REDUCING_PASSES]);
+    const { best } = shrinking;
+    for (const pass of COSTLY_PASSES) yield* pass(shrinking);
+    if (shrinking.best === best) return;
+  }
 }
 
 /** Repeats the passes until none of them finds an improvement. */
