@@ -34,7 +34,7 @@ export const findPage = (id: string): DocPage | undefined => pages.find((page) =
 
 const CHAPTERS = [
   ['start', ['installation', 'tutorial', 'concepts', 'specification', 'workbench', 'troubleshooting']],
-  ['test', ['library', 'virtual-time', 'testing-applications', 'real-clients', 'secure-clients', 'found-bugs']],
+  ['test', ['applications', 'library', 'virtual-time', 'testing-applications', 'real-clients', 'secure-clients', 'found-bugs']],
   ['explore', ['scenarios', 'experiments', 'hunting', 'counterexamples', 'distributed-hunts']],
   ['operate', ['known-bugs', 'server-logs', 'data-folders', 'operating', 'real-servers']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lecture', 'lessons']],

@@ -1,0 +1,28 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: What does a watch storm cost other clients?
+about: >
+  Twenty hosts join a registry, and every watcher lists it again whenever its watch fires. Another client's reads wait behind those listings,
+  unless the watchers back off for a random time.
+vary:
+  watchers: [10, 300]
+  backoff: [0, 500]
+seeds: 1..5
+show: [probe p50, listings confirmed]
+hardware: {}
+options: { backoffMs: $backoff }
+clients:
+  - probe
+  - { name: watcher, count: $watchers, run: watcher, start: none }
+  - { name: fleet, run: fleet, start: none }
+script:
+  - until: all serving
+  - probe: create /hosts
+  - until: /hosts exists on all
+  - start: watcher
+  - wait: 1s
+  - workload: { clients: probe, do: get /hosts, rate: 1000/s, for: 80ms }
+  - start: fleet
+  - wait: 1s
+eventually:
+  - watcher reports hosts 20
+program: watch-storm.ts
