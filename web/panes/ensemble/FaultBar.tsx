@@ -102,6 +102,7 @@ function chipsFor(faults: readonly ActiveFault[], lost: readonly SiteViewModel[]
   const ofSites = lost.map(({ name, servers }): ActiveFault => ({
     key: `site ${name}`,
     kind: 'off',
+    isSlight: false,
     nodes: servers,
     title: SITE_TEXT.lostChip,
     detail: name,
