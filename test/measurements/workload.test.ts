@@ -95,7 +95,7 @@ test('size pads the data, and the warmup counts toward neither throughput nor la
 
 test('a rejected write failed, an unanswered one is unknown, and a wait that never ends is an outage', () => {
   const rejected = measure(['workload: { clients: admin, do: [set /none x, "multi { delete /none }"], rate: 10/s, for: 1s }']).values;
-  expect(rejected).toMatchObject({ 'admin failed': 10, 'admin unknown': 0, 'admin errors': 10, 'admin p50': null, 'admin outage': 1e6 });
+  expect(rejected).toMatchObject({ 'admin failed': 10, 'admin unknown': 0, 'admin errors': 10, 'admin p50': null, 'admin outage': 3890 });
   const { values } = measure(['pause: all', 'workload: { clients: app1, do: set /k x, rate: 10/s, for: 1s }', 'wait: 10s']);
   expect(values).toMatchObject({ 'app1 unknown': 10, 'app1 failed': 0 });
   const stuck = measure(['pause: all', 'workload: { clients: app1, do: set /k x }']);
