@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Configuration
+name: Live configuration
 about: >
   A database publishes its host and password in two znodes, and workers watch them. The update is atomic, but a worker's two reads aren't, so
   it has to compare their zxids.

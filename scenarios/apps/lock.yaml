@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Lock
+name: Distributed lock
 about: >
   Three workers queue for a lock with sequential znodes, and the holder writes to a storage server. A worker that loses the reply to its
   create has to find its own znode, or it waits behind itself forever.

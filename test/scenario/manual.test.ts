@@ -24,12 +24,12 @@ test('every documented condition parses, and every form has an example', () => {
   );
   expect(shown.filter((text) => parseCondition(text) === null)).toEqual([]);
   expect(new Set(shown.map((text) => parseCondition(text)?.is)).size).toBe(20);
-  expect(CONDITION_FORMS).toHaveLength(23);
+  expect(CONDITION_FORMS).toHaveLength(25);
 });
 
 test('every documented kind of expectation parses', () => {
   const { document } = parseScenario(`name: x\n${expectations}`, 'scenario-format.md');
-  expect(document.expect).toHaveLength(6);
+  expect(document.expect).toHaveLength(7);
 });
 
 test('the documented clicks parse', () => {
