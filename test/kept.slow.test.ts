@@ -145,3 +145,13 @@ test('a recording with faults on applications, a workload, and chaos replays exa
 test('a recording in which programs are paused and killed replays exactly', async () => {
   expect((await zablab(['replay', `${FOLDER}/programs.ndjson`])).out).toContain('The replay matches the recording.');
 });
+
+test("the address of an experiment's page in version 0.4.0 still holds its text", async () => {
+  const read = await readLink(textOf('experiment-0.4.0.fragment').trim());
+  expect(read).toMatchObject({ isChanged: false, link: { scenario: { text: textOf('experiment.yaml') } } });
+});
+
+test('serve accepts a script that version 0.4.0 saved', async () => {
+  const { out, err } = await zablab(['serve', '--port', '0', '--control-port', '0', '--script', `${FOLDER}/chaos-script-0.4.0.yml`]);
+  expect(out, err).toContain('serving 3 servers');
+});

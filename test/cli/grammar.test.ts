@@ -8,7 +8,6 @@ import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { ZablabCommand } from '../../src/cli/commands/zablab-command.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 
-const RELEASED = z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync('test/kept/flags-0.3.0.json', 'utf8')));
 const COMMANDS = allCommands();
 
 /** Returns the values that the words set, without running the command. */
@@ -20,9 +19,13 @@ function valuesOf(name: string, words: readonly string[]): unknown {
 
 const sampleFor = (flags: string): string[] => (flags.includes('<') ? [flags.startsWith('--level') ? 'detail' : './a.ts'] : []);
 
-test('every flag of 0.3.0 is still accepted, with or without a value as before, and sets something', () => {
-  expect(Object.values(RELEASED).flat()).toHaveLength(147);
-  for (const [name, released] of Object.entries(RELEASED))
+test.for([
+  ['0.3.0', 147],
+  ['0.4.0', 211],
+] as const)('every flag of %s is still accepted, with or without a value as before, and sets something', ([version, count]) => {
+  const kept = z.record(z.string(), z.array(z.string())).parse(JSON.parse(readFileSync(`test/kept/flags-${version}.json`, 'utf8')));
+  expect(Object.values(kept).flat()).toHaveLength(count);
+  for (const [name, released] of Object.entries(kept))
     for (const flags of released)
       expect(valuesOf(name, [flags.split(' ')[0] ?? '', ...sampleFor(flags)]), `${name} ${flags}`).not.toEqual(valuesOf(name, []));
 });

@@ -196,3 +196,9 @@ test('a directory of version 0.3.0 opens with the server that its servers.json a
   expect(await served.ports()).toHaveLength(4);
   expect(await served.list(4)).toContain('kept');
 });
+
+test('a directory of version 0.4.0 opens', async () => {
+  const dir = newFolder();
+  cpSync('test/kept/serve-data-0.4.0', dir, { recursive: true });
+  expect(await (await serve(dir)).list(1)).toContain('kept');
+});

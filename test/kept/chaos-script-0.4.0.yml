@@ -1,0 +1,22 @@
+- wait: 25ms
+- disk: { server: s2, slow: 100 }
+- wait: 750ms
+- disk: { server: s2, slow: 1 }
+- wait: 250ms
+- link: { from: s3, to: s2, loss: "60%" }
+- wait: 750ms
+- link: { from: s3, to: s2 }
+- wait: 250ms
+- disk: { server: s1, slow: 100 }
+- wait: 750ms
+- disk: { server: s1, slow: 1 }
+- wait: 250ms
+- lose-reply: {}
+- wait: 1s
+- link: { from: s1, to: s2, loss: "20%" }
+- wait: 750ms
+- link: { from: s1, to: s2 }
+- wait: 250ms
+- disk: { server: s1, slow: 100 }
+- wait: 750ms
+- disk: { server: s1, slow: 1 }

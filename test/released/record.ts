@@ -1,0 +1,11 @@
+// Stores the answers of a released checkout, which is this one unless an argument names another.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { COMMAND_LINES, runCommandLine } from './command-lines.ts';
+
+const checkout = process.argv[2] ?? '.';
+const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+const results = [];
+for (const line of COMMAND_LINES) results.push(await runCommandLine(checkout, line));
+writeFileSync(`test/kept/commands-${version}.json`, `${JSON.stringify(results, null, 1)}\n`, { flag: 'wx' });
