@@ -1,33 +1,38 @@
-/** Answers an experiment's question in one sentence, about one measurement. */
-import { pluralize } from '../base/english.ts';
-import type { MeasurementUnit } from '../text/measurements.ts';
-import { settingAt, type Experiment } from './experiment.ts';
-import { computeSpread, findUnit, formatRange, formatValue, type Spread, type Summary } from './summary.ts';
-
-/** A piece of the sentence. A page sets the figures in bold. */
-export interface AnswerPart {
-  readonly text: string;
-  readonly isFigure: boolean;
-}
+/** Answers an experiment's question: any harm first, then one measurement, and then how far the seeds support it. */
+import { formatCount, joinFirstFew, pluralize } from '../base/english.ts';
+import { isUnrepresentative } from '../measurements/limits.ts';
+import { formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
+import { describeSettings, emphasize, type AnswerPart, type Sentence } from './describe-runs.ts';
+import { listCommandMeasurements, type Experiment } from './experiment.ts';
+import { describeHarm } from './harm.ts';
+import { compareSpreads, splitIntoGroups, type Comparison } from './statistics.ts';
+import { compareFigures, computeSpread, describeSpreadBasis, formatRange, type Figure, type Spread, type Summary } from './summary.ts';
 
 interface MeasuredSetting extends Spread {
   readonly setting: number;
 }
 
-type Piece = string | AnswerPart;
+const SEEDS_FOR_GROUPS = 20;
 
-/** Returns the sentence in pieces; empty if no run has the measurement yet. */
+/** Returns the sentences in pieces; empty if there's nothing to say yet. */
 export function composeAnswer(summary: Summary, name: string): AnswerPart[] {
-  const measured = summary.rows.flatMap((runs, setting) => {
-    const spread = computeSpread(runs, name);
-    return spread === null ? [] : [{ ...spread, setting }];
-  });
-  const pieces = composeClause(summary.experiment, measured, name, findUnit(summary, name));
-  if (pieces.length === 0) return [];
-  const parts = [...(summary.isComplete ? [] : ['so far, ']), ...pieces, '.'].map((piece) =>
-    typeof piece === 'string' ? { text: piece, isFigure: false } : piece,
-  );
-  return parts.map((part, i) => (i === 0 ? { ...part, text: part.text.charAt(0).toUpperCase() + part.text.slice(1) } : part));
+  const { experiment, runs, isComplete } = summary;
+  const ranked = rankSettings(summary, name);
+  const commands = ranked.length === 0 ? [] : listCommandMeasurements(experiment, name);
+  const sentences = [
+    ...describeHarm(summary, computeSpread(runs, name)?.median.measured.kind ?? 'count'),
+    describeMedians(experiment, ranked, name),
+    describeGroups(experiment, ranked),
+    describeCertainty(ranked),
+    commands.length === 0 ? [] : [`this pools ${joinFirstFew(commands)}`],
+  ];
+  return sentences
+    .filter((sentence) => sentence.length > 0)
+    .flatMap((sentence, i) => {
+      const [first = '', ...rest] = i === 0 && !isComplete ? ['so far, ', ...sentence] : sentence;
+      return [i === 0 ? '' : ' ', typeof first === 'string' ? first.charAt(0).toUpperCase() + first.slice(1) : first, ...rest, '.'];
+    })
+    .map((piece) => (typeof piece === 'string' ? { text: piece, isFigure: false } : piece));
 }
 
 export function formatAnswer(summary: Summary, name: string): string {
@@ -36,47 +41,89 @@ export function formatAnswer(summary: Summary, name: string): string {
     .join('');
 }
 
-function composeClause(experiment: Experiment, measured: readonly MeasuredSetting[], name: string, unit: MeasurementUnit): Piece[] {
-  const [first] = measured;
-  if (first === undefined) return [];
-  const figure = (value: number): AnswerPart => ({ text: formatValue(unit, value), isFigure: true });
-  const hasSeeds = measured.some(({ figures }) => figures.length > 1);
-  const noun = unit === 'count' ? `count for ${name}` : name;
-  const subject = hasSeeds ? `the median ${noun}` : `with one seed, the ${noun}`;
-  const withMedian = (value: number): string => {
-    const tied = measured.filter(({ median }) => figure(median.value).text === figure(value).text);
-    return describeSettings(
-      experiment,
-      tied.map(({ setting }) => setting),
-    );
-  };
-  if (measured.length === 1) {
-    const range = formatRange(unit, first);
-    const notes = [withMedian(first.median.value), range === '' ? '' : `${range} over ${pluralize(first.figures.length, 'seed')}`];
-    const note = notes.filter((text) => text !== '').join('; ');
-    return [`${subject} is `, figure(first.median.value), note === '' ? '' : ` (${note})`];
-  }
-  const low = Math.min(...measured.map(({ median }) => median.value));
-  const high = Math.max(...measured.map(({ median }) => median.value));
-  const every = measured.length === experiment.settings.length ? 'every setting' : 'every setting that measured it';
-  if (figure(low).text === figure(high).text) return [`${subject} is `, figure(low), ` in ${every}`];
-  const isOverlap = Math.max(...measured.map(({ lowest }) => lowest.value)) <= Math.min(...measured.map(({ highest }) => highest.value));
-  const span = [`${subject} ranges from `, figure(low), ` (${withMedian(low)}) to `, figure(high), ` (${withMedian(high)})`];
-  return isOverlap ? ["there's no clear difference: ", ...span, ', but all the ranges overlap'] : span;
+export function needsMoreSeeds(summary: Summary, name: string): boolean {
+  return compareEnds(rankSettings(summary, name)) === 'too-few-seeds';
 }
 
-/**
- * Describes a group of variable combinations by their shared values, such as `fault=pause or power-loss, tick=2s`. If that would also match
- * combinations outside the group, it names only the first.
- */
-function describeSettings(experiment: Experiment, settings: readonly number[]): string {
-  const used = experiment.variables.map((_, i) => [...new Set(settings.map((setting) => settingAt(experiment, setting).values[i]))]);
-  if (used.reduce((product, values) => product * values.length, 1) !== settings.length)
-    return `${describeSettings(experiment, settings.slice(0, 1))}, and ${pluralize(settings.length - 1, 'other setting')}`;
-  const quote = (value = ''): string => (value.includes(',') ? `"${value}"` : value);
-  return experiment.variables
-    .flatMap(({ name, values }, i) =>
-      used[i]?.length === values.length ? [] : [`${name}=${used[i]?.map((each) => quote(each)).join(' or ')}`],
-    )
-    .join(', ');
+/** Sorts by median. A setting whose figure would flatter it isn't ranked, and neither are lost writes. `describeHarm` covers both. */
+function rankSettings({ rows, runs: all }: Summary, name: string): MeasuredSetting[] {
+  const most = computeSpread(all, name)?.highest;
+  if (most?.measured.kind === 'lost' && most.value > 0) return [];
+  const isFlattering = ({ measured }: Figure): boolean =>
+    isUnrepresentative(measured) && (measured.kind !== 'outage' || !hasAmount(measured));
+  return rows
+    .flatMap((runs, setting) => {
+      const spread = computeSpread(runs, name);
+      return spread === null || 2 * spread.figures.filter(isFlattering).length >= spread.figures.length ? [] : [{ ...spread, setting }];
+    })
+    .sort((a, b) => compareFigures(a.median, b.median));
+}
+
+function medianText({ median }: Spread): string {
+  return formatMeasurement(median.measured);
+}
+
+function describeMedians(experiment: Experiment, ranked: readonly MeasuredSetting[], name: string): Sentence {
+  const [low, high] = [ranked[0], ranked.at(-1)];
+  if (low === undefined || high === undefined) return [];
+  const { unit, kind, value } = low.median.measured;
+  const noun = unit === 'count' && kind !== 'metric' ? `count for ${name}` : name;
+  const subject = ranked.some(({ figures }) => figures.length > 1) ? `the median ${noun}` : `with one seed, the ${noun}`;
+  const state = (spread: Spread, extra = ''): Sentence => {
+    const tied = ranked.filter((each) => medianText(each) === medianText(spread));
+    const settings = describeSettings(
+      experiment,
+      tied.map(({ setting }) => setting).sort((a, b) => a - b),
+    );
+    const basis = describeSpreadBasis({ figures: tied.flatMap(({ figures }) => figures) });
+    return [
+      emphasize(medianText(spread)),
+      withNotes(settings === '' && ranked.length > 1 ? ' in every setting' : '', [settings, extra, basis], '; '),
+    ];
+  };
+  if (medianText(low) !== medianText(high)) return [`${subject} ranges from `, ...state(low), ' to ', ...state(high)];
+  const range = ranked.length === 1 ? formatRange(low) : '';
+  const verb = kind === 'latency' && value === null ? 'has' : 'is';
+  return [`${subject} ${verb} `, ...state(low, range === '' ? '' : `${range} over ${pluralize(low.figures.length, 'seed')}`)];
+}
+
+/** Describes the setting whose upper group is highest, and counts the other settings that split. */
+function describeGroups(experiment: Experiment, ranked: readonly MeasuredSetting[]): Sentence {
+  const split = ranked.filter((spread) => splitIntoGroups(spread) !== null).sort((a, b) => compareFigures(b.highest, a.highest));
+  const [worst] = split;
+  if (worst === undefined) return [];
+  const [lower = [], upper = []] = splitIntoGroups(worst) ?? [];
+  const result = (figures: readonly Figure[]): Sentence => {
+    const [lowest = worst.median, highest = lowest] = [figures[0], figures.at(-1)];
+    const { kind, unit, value } = lowest.measured;
+    const text = formatRange({ lowest, highest }) || formatMeasurement(lowest.measured);
+    if (kind === 'wait' && value === null) return ["didn't finish ", emphasize(text.replaceAll('not ', ''))];
+    return [unit === 'us' && value !== null ? 'took ' : 'had ', emphasize(text)];
+  };
+  const where = describeSettings(experiment, [worst.setting]);
+  return [
+    `the runs${where === '' ? '' : ` with ${where}`} split into groups: ${formatCount(upper.length)} of ${pluralize(worst.figures.length, 'run')} `,
+    ...result(upper),
+    ', and the rest ',
+    ...result(lower),
+    split.length > 1 ? `. They also split in ${pluralize(split.length - 1, 'other setting')}` : '',
+  ];
+}
+
+/** Null if there's no difference to judge, or if more seeds wouldn't help: a figure is only a bound, or the groups are the finding. */
+function compareEnds(ranked: readonly Spread[]): Comparison | null {
+  const [low, high] = [ranked[0], ranked.at(-1)];
+  if (low === undefined || high === undefined || medianText(low) === medianText(high)) return null;
+  if (ranked.some((spread) => spread.figures.length >= SEEDS_FOR_GROUPS && splitIntoGroups(spread) !== null)) return null;
+  return high.figures.every(({ measured }) => measured.atLeast !== undefined) ? null : compareSpreads(low, high);
+}
+
+function describeCertainty(ranked: readonly Spread[]): Sentence {
+  const comparison = compareEnds(ranked);
+  const seeds = Math.min(...ranked.map(({ figures }) => figures.length));
+  if (comparison === 'too-few-seeds')
+    return [seeds === 1 ? 'one seed is too few to tell that from chance' : `${seeds} seeds are too few to tell whether the medians differ`];
+  // Similar medians don't make the settings alike if some runs are far from them.
+  const isAlike = comparison === 'alike' && ranked.every((spread) => splitIntoGroups(spread) === null);
+  return isAlike ? ["that's no clear difference, because the seeds vary as much"] : [];
 }

@@ -1,7 +1,8 @@
 /** An experiment: a scenario that runs once for each combination of its variables' values (a setting) and each seed. */
 import { formatCount, pluralize } from '../base/english.ts';
 import { assert } from '../base/assert.ts';
-import { InputError, unknownNameMessage, type SourceLocation } from '../scenario/input-error.ts';
+import { isCommandOf } from '../measurements/command-names.ts';
+import { InputError, nearestName, unknownNameMessage, type SourceLocation } from '../scenario/input-error.ts';
 import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
 import type { MeasurementUnit } from '../text/measurements.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
@@ -14,6 +15,8 @@ import {
   type Variable,
 } from '../scenario/variables.ts';
 import { openRun } from '../simulation/run-scenario.ts';
+import { listShownMetrics } from '../simulation/shown-metrics.ts';
+import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
 import { expectedCondition } from '../scenario/document.ts';
 
@@ -46,6 +49,8 @@ export interface Experiment {
   readonly units: ReadonlyMap<string, MeasurementUnit>;
   /** Names of the measurements in the table. There's at least one. */
   readonly shown: readonly string[];
+  /** Whether the file chose them. */
+  readonly hasShow: boolean;
 }
 
 export interface ExperimentOverrides {
@@ -101,7 +106,8 @@ export function parseExperiment(text: string, file: string, overrides: Experimen
     settings,
     seeds: listSeeds(seeds ?? (typeof ownSeed === 'string' ? ownSeed : '1')),
     units,
-    shown: checkShown(yaml, [...units.keys()]),
+    shown: checkShown(yaml, units),
+    hasShow: yaml.shown !== null,
   };
 }
 
@@ -130,6 +136,16 @@ export function listAssignments(experiment: Experiment, setting: number): string
 /** Names a run, such as `fault=pause, tick=2s, seed 1`. */
 export function describeRun(experiment: Experiment, { setting, seed }: RunKey): string {
   return [...listAssignments(experiment, setting), `seed ${seed}`].join(', ');
+}
+
+/** Whether it measures one command of a workload's list. Only a whole workload has an outage. */
+export function isCommandMeasurement({ units }: Pick<Experiment, 'units'>, name: string): boolean {
+  return /\.[\w-]+ /.test(name) && !units.has(name.replace(/\S+$/, 'outage'));
+}
+
+/** The same measurement for each command of the workload's list; empty if it has a single command. */
+export function listCommandMeasurements(experiment: Experiment, pooled: string): string[] {
+  return [...experiment.units.keys()].filter((name) => isCommandOf(pooled, name) && isCommandMeasurement(experiment, name));
 }
 
 function checkSize(
@@ -169,7 +185,8 @@ function parseSetting(text: string, file: string, values: readonly string[], ope
     const threshold = parseThreshold(each);
     return threshold !== null && units.has(threshold.name) ? [{ ...threshold, text: each }] : [];
   });
-  return { values, text, units, expectations, thresholds };
+  const metrics = listShownMetrics(scenario).map(({ name }) => [name, 'count'] as const);
+  return { values, text, units: new Map([...units, ...metrics]), expectations, thresholds };
 }
 
 /** Points an error in a variable's value at the place where the value is listed. Other errors keep their position and name the setting. */
@@ -190,9 +207,21 @@ function blameValue(error: InputError, { written, variables, uses }: ScenarioYam
 }
 
 /** Without `show`, the table leaves out the counts of each outcome, which `throughput` and `errors` sum up. */
-function checkShown({ written, shown }: ScenarioYaml, known: readonly string[]): readonly string[] {
+function checkShown({ written, shown }: ScenarioYaml, units: Experiment['units']): readonly string[] {
+  const known = [...units.keys()];
   shown?.forEach((name, i) => {
-    if (!known.includes(name)) throw new InputError(written.placeOf(['show', i]), unknownNameMessage('measurement', name, known));
+    if (units.has(name)) return;
+    const [server = '', word = ''] = name.split(' ');
+    const metric = units.has(`${server} outage`) ? null : (nearestName(word, METRIC_NAMES) ?? null);
+    const message =
+      metric === null
+        ? unknownNameMessage('measurement', name, known)
+        : `unknown measurement "${name}". An mntr value needs one of the servers and a metric, as in "leader ${metric}"`;
+    throw new InputError(written.placeOf(['show', i]), message);
   });
-  return [...new Set(shown ?? known.filter((name) => !/ (?:confirmed|failed|unknown|lost)$/.test(name)))];
+  return [
+    ...new Set(
+      shown ?? known.filter((name) => !/ (?:confirmed|failed|unknown|lost)$/.test(name) && !isCommandMeasurement({ units }, name)),
+    ),
+  ];
 }

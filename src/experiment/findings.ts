@@ -1,5 +1,7 @@
 /** Reports what went wrong in an experiment's runs, and what held in all of them. */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
+import { propertyTitle } from '../properties/catalog.ts';
+import { formatMeasurement } from '../text/measurements.ts';
 import { settingAt } from './experiment.ts';
 import type { RunOutcome } from './outcome.ts';
 import type { Summary } from './summary.ts';
@@ -36,11 +38,12 @@ export function listFindings(summary: Summary): Finding[] {
     ...unmet,
     ...groupRuns(summary, 'excused', ({ excused }) => excused.map((text) => `Not met, which the experiment allows: ${text}`)),
     ...groupRuns(summary, 'failed', ({ crash }) => (crash === null ? [] : [`Ended with an error: ${crash}`])),
-    ...groupRuns(summary, 'failed', ({ violated }) => violated.map((id) => `Violated: ${id}`)),
+    ...groupRuns(summary, 'failed', ({ violated }) => violated.map((id) => `Violated: ${id} (${propertyTitle(id)})`)),
     ...groupRuns(summary, 'passed', ({ reproduced }) => reproduced.map((id) => `Violated as expected: ${id}`)),
     ...groupRuns(summary, 'inconclusive', ({ inconclusive }) =>
       inconclusive.length === 0 ? [] : [`Inconclusive: ${joinWithAnd(inconclusive)}`],
     ),
+    ...groupRuns(summary, 'inconclusive', describeUnfinished),
     ...describeHeld(summary.runs),
   ];
 }
@@ -55,6 +58,17 @@ function groupRuns({ rows }: Summary, status: Finding['status'], describe: (run:
     for (const [text, occurrence] of own) groups.set(text, [...(groups.get(text) ?? []), occurrence]);
   }
   return [...groups].map(([text, occurrences]) => ({ status, text, occurrences }));
+}
+
+function describeUnfinished({ measurements }: RunOutcome): string[] {
+  return measurements.flatMap((measured) => {
+    const { name, kind, atLeast } = measured;
+    if (atLeast === undefined) return [];
+    if (kind === 'wait') return `Unfinished: ${name} (${formatMeasurement(measured)}). To wait longer, raise "within" on its line`;
+    return kind === 'outage'
+      ? `Unfinished: ${name}. To see whether it ends, lengthen the last "wait", and the workload's "for" if it has one`
+      : [];
+  });
 }
 
 function describeHeld(runs: readonly RunOutcome[]): Finding[] {

@@ -1,6 +1,5 @@
-/** An experiment's results as plain data, for `zablab run --json` and the library. Times are in milliseconds, and "never" is null. */
-import type { Measurement } from '../measurements/measure.ts';
-import type { MeasurementUnit } from '../text/measurements.ts';
+/** An experiment's results as plain data, for `zablab run --json` and the library. Times are in milliseconds. */
+import { listWorkloads, type Measurement } from '../measurements/measure.ts';
 import { formatAnswer } from './answer.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import { hasPassed, type RunOutcome } from './outcome.ts';
@@ -21,7 +20,7 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
     units: Object.fromEntries(columns.map(({ name, unit }) => [name, JSON_UNITS[unit]] as const)),
     settings: rows.map((own, setting) => ({
       values: nameValues(experiment, setting),
-      measurements: Object.fromEntries(columns.flatMap(({ name, unit }) => spreadEntry(own, name, unit))),
+      measurements: Object.fromEntries(columns.flatMap(({ name }) => spreadEntry(own, name))),
     })),
     runs: runs.map((run) => ({
       values: nameValues(experiment, run.setting),
@@ -34,12 +33,29 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
       events: run.events,
       traceHash: run.traceHash,
       ...extend(run),
+      ...exportBasis(run.measurements),
     })),
   };
 }
 
 export function exportMeasurements(measurements: readonly Measurement[]): Record<string, number | null> {
-  return Object.fromEntries(measurements.map(({ name, unit, value }) => [name, exportValue(unit, value ?? Infinity)]));
+  return Object.fromEntries(measurements.map((each) => [each.name, exportFigure(each)]));
+}
+
+/** The lower bounds of the unfinished measurements, and the requests behind each workload's figures. */
+export function exportBasis(measurements: readonly Measurement[]) {
+  const bounds = measurements.flatMap(({ name, unit, atLeast }) =>
+    atLeast === undefined ? [] : [[name, exportValue(unit, atLeast)] as const],
+  );
+  const workloads = listWorkloads(measurements).map(
+    ({ workload, requests: { succeeded, rejected, errors, isStopped } }) =>
+      [workload, { succeeded, rejected, errors, stopped: isStopped }] as const,
+  );
+  return { atLeast: Object.fromEntries(bounds), requests: Object.fromEntries(workloads) };
+}
+
+function exportFigure({ unit, value }: Measurement): number | null {
+  return value === null ? null : exportValue(unit, value);
 }
 
 function nameValues(experiment: Experiment, setting: number): Record<string, string> {
@@ -47,9 +63,13 @@ function nameValues(experiment: Experiment, setting: number): Record<string, str
   return Object.fromEntries(experiment.variables.map(({ name }, i) => [name, values[i] ?? '']));
 }
 
-function spreadEntry(runs: readonly RunOutcome[], name: string, unit: MeasurementUnit) {
+function spreadEntry(runs: readonly RunOutcome[], name: string) {
   const spread = computeSpread(runs, name);
-  const figure = ({ value, run }: Figure) => ({ value: exportValue(unit, value), seed: run.seed });
+  const figure = ({ measured, run }: Figure) => ({
+    value: exportFigure(measured),
+    seed: run.seed,
+    ...(measured.atLeast !== undefined && { atLeast: exportValue(measured.unit, measured.atLeast) }),
+  });
   return spread === null
     ? []
     : [[name, { lowest: figure(spread.lowest), median: figure(spread.median), highest: figure(spread.highest) }] as const];

@@ -64,8 +64,10 @@ export function hasPassed({ unmet, excused, violated, crash }: RunOutcome): bool
   return unmet.length === excused.length && violated.length === 0 && crash === null;
 }
 
-/** Returns a measurement's value. "Never" is Infinity, so that it sorts last; undefined means that the run has no such measurement. */
-export function measuredValue({ measurements }: RunOutcome, name: string): number | undefined {
-  const found = measurements.find((each) => each.name === name);
-  return found === undefined ? undefined : (found.value ?? Infinity);
+export function findMeasurement({ measurements }: RunOutcome, name: string): Measurement | undefined {
+  return measurements.find((each) => each.name === name);
+}
+
+export function countLostWrites({ measurements }: RunOutcome): number {
+  return measurements.reduce((sum, { kind, value }) => sum + (kind === 'lost' ? (value ?? 0) : 0), 0);
 }

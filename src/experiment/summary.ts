@@ -1,8 +1,10 @@
 /** Groups the finished runs of an experiment by setting. The result doesn't depend on the order in which they finished. */
-import { ELECTIONS } from '../measurements/measure.ts';
-import { formatAmount, type MeasurementUnit } from '../text/measurements.ts';
-import { countRuns, type Experiment } from './experiment.ts';
-import { measuredValue, type RunOutcome } from './outcome.ts';
+import { isUnrepresentative } from '../measurements/limits.ts';
+import { ELECTIONS, type Measurement } from '../measurements/measure.ts';
+import { STUCK_US } from '../measurements/outages.ts';
+import { describeBasis, formatMeasurement, hasAmount, type MeasurementUnit } from '../text/measurements.ts';
+import { countRuns, listCommandMeasurements, type Experiment } from './experiment.ts';
+import { countLostWrites, findMeasurement, type RunOutcome } from './outcome.ts';
 
 export interface Summary {
   readonly experiment: Experiment;
@@ -13,9 +15,11 @@ export interface Summary {
   readonly isComplete: boolean;
 }
 
-/** A value and the run that it came from. Infinity means "never". */
+/** A measurement and the run that it came from. */
 export interface Figure {
+  /** Its place on an axis; Infinity if it has no number. */
   readonly value: number;
+  readonly measured: Measurement;
   readonly run: RunOutcome;
 }
 
@@ -41,11 +45,17 @@ export function summarize(experiment: Experiment, outcomes: readonly RunOutcome[
 export function computeSpread(runs: readonly RunOutcome[], name: string): Spread | null {
   const figures = runs
     .flatMap((run) => {
-      const value = measuredValue(run, name);
-      return value === undefined ? [] : [{ value, run }];
+      const measured = findMeasurement(run, name);
+      return measured === undefined ? [] : [{ value: hasAmount(measured) ? (measured.value ?? 0) : Infinity, measured, run }];
     })
     .sort((a, b) => (a.value === b.value ? 0 : a.value - b.value));
-  const [lowest, median, highest] = [figures[0], figures[Math.floor(figures.length / 2)], figures.at(-1)];
+  // An unfinished run could still overtake the ones above it, which makes their ranks lower bounds too.
+  const firstBound = figures.findIndex(({ measured }) => measured.atLeast !== undefined);
+  const [lowest, median, highest] = [0, Math.floor(figures.length / 2), figures.length - 1].map((rank) => {
+    const figure = figures[rank];
+    if (figure === undefined || firstBound === -1 || rank <= firstBound || figure.value === Infinity) return figure;
+    return { ...figure, measured: { ...figure.measured, atLeast: figure.value } };
+  });
   return lowest === undefined || median === undefined || highest === undefined ? null : { figures, lowest, median, highest };
 }
 
@@ -53,31 +63,69 @@ export function findUnit({ experiment }: Summary, name: string): MeasurementUnit
   return experiment.units.get(name) ?? 'count';
 }
 
-export function formatValue(unit: MeasurementUnit, value: number): string {
-  return value === Infinity ? 'never' : formatAmount(unit, value);
+/** Orders figures from low to high. A lower bound comes after every exact value. */
+export function compareFigures(a: Figure, b: Figure): number {
+  return Number(isOpenEnded(a)) - Number(isOpenEnded(b)) || (a.value === b.value ? 0 : a.value - b.value);
+}
+
+export function isOpenEnded({ value, measured }: Figure): boolean {
+  return value === Infinity || measured.atLeast !== undefined;
 }
 
 /** Formats the lowest and highest value, such as `434 ms to 2.5 s`; '' if they read the same. */
-export function formatRange(unit: MeasurementUnit, { lowest, highest }: Spread): string {
-  const [low, high] = [formatValue(unit, lowest.value), formatValue(unit, highest.value)];
-  return low === high ? '' : `${low} to ${high}`;
+export function formatRange({ lowest, highest }: Pick<Spread, 'lowest' | 'highest'>): string {
+  const [low, high] = [formatMeasurement(lowest.measured), formatMeasurement(highest.measured)];
+  if (low === high) return '';
+  return `${low} to ${lowest.measured.atLeast === undefined ? high : high.replace('at least ', '')}`;
 }
 
-/** The shown measurement that answers the question: the first with an expectation, or else the first whose median depends on the setting. */
+/** Says what the figures leave out, such as `85% failed`; '' if nothing. */
+export function describeSpreadBasis({ figures }: Pick<Spread, 'figures'>): string {
+  return describeBasis(figures.map(({ measured }) => measured));
+}
+
+/** The measurements under `show`, and then those without which they'd mislead: lost writes, and each command of a list. */
+export function listShown({ experiment, runs }: Summary): string[] {
+  const lost = runs.flatMap(({ measurements }) => measurements.filter(({ kind, value }) => kind === 'lost' && value !== 0));
+  const speeds = experiment.shown.filter((name) => experiment.units.get(name) !== 'count');
+  return [
+    ...new Set([
+      ...experiment.shown,
+      ...lost.map(({ name }) => name),
+      ...speeds.flatMap((name) => listCommandMeasurements(experiment, name)),
+    ]),
+  ];
+}
+
+/**
+ * The measurement that answers the question: the first shown one with an expectation, or else the
+ * first whose median depends on the setting. Without `show`, lost writes come first, and a timed wait or a real outage before any speed.
+ */
 export function mainMeasurement(summary: Summary): string {
-  const { shown, settings } = summary.experiment;
+  const { experiment, runs } = summary;
+  const { shown, hasShow, settings } = experiment;
+  const lost = runs.find((run) => countLostWrites(run) > 0)?.measurements.find(({ kind, value }) => kind === 'lost' && value !== 0);
   const isExpected = (name: string): boolean => settings.some(({ thresholds }) => thresholds.some((each) => each.name === name));
   const isVaried = (name: string): boolean =>
-    new Set(listMedians(summary, name).map(({ value }) => formatValue(findUnit(summary, name), value))).size > 1;
-  return shown.find(isExpected) ?? shown.find(isVaried) ?? shown[0] ?? ELECTIONS;
+    new Set(listMedians(summary, name).map(({ measured }) => formatMeasurement(measured))).size > 1;
+  const isDowntime = (name: string): boolean =>
+    listMedians(summary, name).some(({ value, measured: { kind } }) => kind === 'wait' || (kind === 'outage' && value >= STUCK_US));
+  const unpooled = shown.flatMap((name) => [
+    ...(findUnit(summary, name) === 'count' ? [] : listCommandMeasurements(experiment, name)),
+    name,
+  ]);
+  const downtimes = hasShow ? [] : shown.filter(isDowntime);
+  const candidates = downtimes.length > 0 ? downtimes : unpooled;
+  return (hasShow ? undefined : lost?.name) ?? shown.find(isExpected) ?? candidates.find(isVaried) ?? candidates[0] ?? ELECTIONS;
 }
 
-/** Picks the run that's most worth a closer look: the median run of the setting with the worst median. */
+/** Picks the run that's most worth a closer look: one that lost writes, or else the median run of the worst setting. */
 export function pickExampleRun(summary: Summary, name: string): RunOutcome | null {
-  const isLowerWorse = findUnit(summary, name) === 'per-second';
-  const medians = listMedians(summary, name);
-  const isWorse = (a: Figure, b: Figure): boolean => (isLowerWorse ? a.value < b.value : a.value > b.value);
-  return medians.reduce<Figure | null>((worst, each) => (worst === null || isWorse(each, worst) ? each : worst), null)?.run ?? null;
+  const sign = findUnit(summary, name) === 'per-second' ? -1 : 1;
+  const [worst] = listMedians(summary, name).sort(
+    (a, b) => Number(isUnrepresentative(b.measured)) - Number(isUnrepresentative(a.measured)) || sign * compareFigures(b, a),
+  );
+  return summary.runs.find((run) => countLostWrites(run) > 0) ?? worst?.run ?? null;
 }
 
 function listMedians({ rows }: Summary, name: string): Figure[] {

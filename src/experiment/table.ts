@@ -1,10 +1,11 @@
 /** An experiment's results as a table for people, and as CSV with one row per run. */
 import { formatCount, pluralize } from '../base/english.ts';
-import type { MeasurementUnit } from '../text/measurements.ts';
+import { listWorkloads } from '../measurements/measure.ts';
+import { formatMeasurement, withNotes, type MeasurementUnit } from '../text/measurements.ts';
 import { formatCsvRows } from '../base/csv.ts';
-import { countRuns, settingAt, type Experiment } from './experiment.ts';
-import { hasPassed, measuredValue, type RunOutcome } from './outcome.ts';
-import { computeSpread, findUnit, formatRange, formatValue, type Summary } from './summary.ts';
+import { countRuns, isCommandMeasurement, settingAt, type Experiment } from './experiment.ts';
+import { findMeasurement, hasPassed, type RunOutcome } from './outcome.ts';
+import { computeSpread, describeSpreadBasis, findUnit, formatRange, listShown, type Summary } from './summary.ts';
 
 /** Describes the size, such as `6 settings, seeds 1 to 20`. */
 export function describeSize({ experiment, runs, isComplete }: Summary): string {
@@ -16,12 +17,12 @@ export function describeSize({ experiment, runs, isComplete }: Summary): string 
 /** Returns the header and one row per setting. A cell is the median, followed by the range if the seeds differ. */
 export function tabulate(summary: Summary): string[][] {
   const { experiment, rows, isComplete } = summary;
-  const units = experiment.shown.map((name) => findUnit(summary, name));
-  const header = [...variableNames(experiment), ...(isComplete ? [] : ['runs']), ...experiment.shown];
+  const shown = listShown(summary);
+  const header = [...variableNames(experiment), ...(isComplete ? [] : ['runs']), ...shown];
   const body = rows.map((runs, setting) => [
     ...settingAt(experiment, setting).values,
     ...(isComplete ? [] : [formatCount(runs.length)]),
-    ...experiment.shown.map((name, i) => formatCell(runs, name, units[i] ?? 'count')),
+    ...shown.map((name) => formatCell(runs, name)),
   ]);
   return [header, ...body];
 }
@@ -31,19 +32,25 @@ const CSV_UNITS: Readonly<Record<MeasurementUnit, string>> = { us: ' (ms)', 'per
 /** Formats every measurement of every run. A cell says `never` for something that didn't happen, and is empty if the run lacks it. */
 export function formatCsv(summary: Summary): string {
   const { experiment, runs } = summary;
-  const columns = listMeasurements(summary).map((name) => ({ name, unit: findUnit(summary, name) }));
-  const titles = columns.map(({ name, unit }) => name + CSV_UNITS[unit]);
-  const header = [...variableNames(experiment), 'seed', ...titles, 'passed', 'problems', 'trace hash'];
+  const names = listMeasurements(summary);
+  // Programs read columns by position, so those that 0.4.0 didn't have come last.
+  const late = names.filter((name) => isCommandMeasurement(experiment, name) && !experiment.shown.includes(name));
+  const early = names.filter((name) => !late.includes(name));
+  const titleOf = (name: string): string => name + CSV_UNITS[findUnit(summary, name)];
+  const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names'];
+  const header = [...variableNames(experiment), 'seed', ...early.map(titleOf), ...verdict, ...late.map(titleOf)];
   const body = runs.map((run) => [
     ...settingAt(experiment, run.setting).values,
     run.seed,
-    ...columns.map(({ name, unit }) => {
-      const value = measuredValue(run, name);
-      return value === undefined ? '' : String(exportValue(unit, value) ?? 'never');
-    }),
+    ...early.map((name) => formatCsvCell(run, name)),
     String(hasPassed(run)),
     [...run.unmet, ...run.violated, ...(run.crash === null ? [] : [run.crash])].join('; '),
     run.traceHash,
+    run.measurements.flatMap((each) => (each.atLeast === undefined ? [] : `${each.name} ${formatMeasurement(each)}`)).join('; '),
+    listWorkloads(run.measurements)
+      .flatMap(({ workload, requests }) => Object.entries(requests.errors).map(([error, count]) => `${workload} ${error} ${count}`))
+      .join('; '),
+    ...late.map((name) => formatCsvCell(run, name)),
   ]);
   return formatCsvRows([header, ...body]);
 }
@@ -53,18 +60,24 @@ export function listMeasurements({ experiment }: Summary): string[] {
   return [...new Set([...experiment.shown, ...experiment.units.keys()])];
 }
 
-/** Converts a value for CSV and JSON, where times are in milliseconds and "never" is null. */
-export function exportValue(unit: MeasurementUnit, value: number): number | null {
-  return value === Infinity ? null : Math.round(unit === 'us' ? value : value * 1000) / 1000;
+/** Converts a value for CSV and JSON, where times are in milliseconds. */
+export function exportValue(unit: MeasurementUnit, value: number): number {
+  return Math.round(unit === 'us' ? value : value * 1000) / 1000;
+}
+
+function formatCsvCell(run: RunOutcome, name: string): string {
+  const measured = findMeasurement(run, name);
+  if (measured === undefined) return '';
+  if (measured.value === null) return measured.kind === 'metric' ? '' : 'never';
+  return String(exportValue(measured.unit, measured.value));
 }
 
 function variableNames({ variables }: Experiment): string[] {
   return variables.map(({ name }) => name);
 }
 
-function formatCell(runs: readonly RunOutcome[], name: string, unit: MeasurementUnit): string {
+function formatCell(runs: readonly RunOutcome[], name: string): string {
   const spread = computeSpread(runs, name);
   if (spread === null) return '-';
-  const range = formatRange(unit, spread);
-  return `${formatValue(unit, spread.median.value)}${range === '' ? '' : ` (${range})`}`;
+  return withNotes(formatMeasurement(spread.median.measured), [formatRange(spread), describeSpreadBasis(spread)], '; ');
 }

@@ -381,7 +381,7 @@ export interface ExperimentResult {
   readonly ok: boolean;
   /** False if the signal ended the experiment early. */
   readonly complete: boolean;
-  /** One sentence about the main measurement. */
+  /** The finding: any lost writes or unserved requests, and then the main measurement. */
   readonly answer: string;
   /** The unit of each measurement, by name. */
   readonly units: Readonly<Record<string, 'ms' | 'per-second' | 'count'>>;
@@ -406,6 +406,8 @@ export interface ExperimentSetting {
 export interface ExperimentFigure {
   readonly value: number | null;
   readonly seed: string;
+  /** Set if only this lower bound is known. */
+  readonly atLeast?: number;
 }
 
 export interface ExperimentRun {
@@ -414,6 +416,10 @@ export interface ExperimentRun {
   readonly ok: boolean;
   /** Values by name, such as `app outage`. */
   readonly measurements: Readonly<Record<string, number | null>>;
+  /** The lower bound of each measurement that hadn't finished. */
+  readonly atLeast: Readonly<Record<string, number>>;
+  /** By workload. `stopped` means that its requests hadn't resumed by the end. */
+  readonly requests: Readonly<Record<string, { succeeded: number; rejected: number; errors: Record<string, number>; stopped: boolean }>>;
   /** Expectations that weren't met. */
   readonly unmet: readonly string[];
   /** IDs of the invariants that were violated, unless the scenario expects that. */

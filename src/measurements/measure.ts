@@ -39,6 +39,9 @@ export const COMMAND_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(([, [, 
   ['throughput', 'latency', 'errors'].includes(kind),
 );
 
+/** A program's work has no transaction, so Zablab can't tell whether it took effect or was lost. */
+export const PROGRAM_MEASURES = Object.entries(WORKLOAD_MEASURES).filter(([name]) => name !== 'unknown' && name !== 'lost');
+
 /** Returns every measurement as if the run ended at `now`. */
 export function currentMeasurements(state: MeasurementState, ensemble: Ensemble, now: number): Measurement[] {
   const { workloads, waits, openWait, leaders } = state;
@@ -52,6 +55,14 @@ export function currentMeasurements(state: MeasurementState, ensemble: Ensemble,
     // Electing the first leader is part of startup, so it isn't counted.
     { name: ELECTIONS, unit: 'count', kind: 'count', value: Math.max(0, leaders.length - 1) },
   ];
+}
+
+/** Each workload's name, with its outage and the requests behind it. */
+export function listWorkloads(measurements: readonly Measurement[]): { workload: string; outage: Measurement; requests: RequestBasis }[] {
+  return measurements.flatMap((outage) => {
+    const { name, kind, requests } = outage;
+    return kind === 'outage' && requests !== undefined ? { workload: name.replace(/ outage$/, ''), outage, requests } : [];
+  });
 }
 
 function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble: Ensemble, now: number): Measurement[] {
@@ -75,7 +86,7 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
     });
   };
   return [
-    ...measure(tally.name, tally, Object.entries(WORKLOAD_MEASURES)),
+    ...measure(tally.name, tally, tally.isScripted ? Object.entries(WORKLOAD_MEASURES) : PROGRAM_MEASURES),
     ...[...tally.commands].flatMap(([name, own]) => measure(name, own, COMMAND_MEASURES)),
   ];
 }

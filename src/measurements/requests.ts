@@ -46,7 +46,7 @@ export const NO_WORKLOAD = '';
 /** Errors that the client library reports by itself when no reply can come anymore. */
 const UNANSWERED: readonly ErrorCode[] = ['CONNECTIONLOSS', 'SESSIONEXPIRED', 'AUTHFAILED'];
 /** Errors that say nothing about the request, only that it can't be served now. */
-const UNAVAILABLE: readonly ErrorCode[] = [...UNANSWERED, 'NOTREADONLY', 'THROTTLEDOP', 'SESSIONMOVED', 'UNKNOWNSESSION'];
+const UNAVAILABLE: readonly string[] = [...UNANSWERED, 'NOTREADONLY', 'THROTTLEDOP', 'SESSIONMOVED', 'UNKNOWNSESSION'];
 
 type Reply = Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }>;
 
@@ -56,7 +56,11 @@ export function endingOf(note: Reply, wasSent: boolean): RequestEnding {
   const error = isPlain ? errorOf(note) : note.error;
   const mayHaveArrived = UNANSWERED.includes(error) && (isPlain ? note.xid > 0 && note.zxid === noZxid : wasSent);
   const failure = mayHaveArrived ? 'unknown' : 'failed';
-  return { outcome: error === 'OK' ? 'confirmed' : failure, error, isAnswered: !UNAVAILABLE.includes(error) };
+  return { outcome: error === 'OK' ? 'confirmed' : failure, error, isAnswered: error === 'OK' || isRejection(error) };
+}
+
+export function isRejection(error: string): boolean {
+  return !UNAVAILABLE.includes(error);
 }
 
 export function followRequests(state: MeasurementState, world: World, note: EventNote): void {

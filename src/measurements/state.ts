@@ -125,6 +125,7 @@ function onAction(state: MeasurementState, world: World, { action, applied }: Ac
   const { now } = world;
   const { name, rate, warmupUs, forUs } = action;
   const tally = openWorkload(state.workloads, name);
+  tally.isScripted = true;
   tally.measuredUs = measuredTime(tally, now);
   tally.accountedUntil = now;
   for (const node of action.nodes) {

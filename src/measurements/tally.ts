@@ -40,6 +40,8 @@ export interface RequestTally {
 
 export interface WorkloadTally extends RequestTally {
   readonly name: string;
+  /** False if only programs measure their work under this name. */
+  isScripted: boolean;
   /** Totals for each client, by node index. */
   readonly clients: Map<number, ClientTally>;
   /** Totals for each command of a list, by its name. */
@@ -61,7 +63,7 @@ export function makeRequestTally(): RequestTally {
 export function openWorkload(workloads: Map<string, WorkloadTally>, name: string): WorkloadTally {
   const known = workloads.get(name);
   if (known !== undefined) return known;
-  const totals = { expired: 0, measuredUs: 0, accountedUntil: 0, outageUs: 0, hasUnfinishedWait: false };
+  const totals = { isScripted: false, expired: 0, measuredUs: 0, accountedUntil: 0, outageUs: 0, hasUnfinishedWait: false };
   const tally: WorkloadTally = { ...makeRequestTally(), ...totals, name, clients: new Map(), commands: new Map() };
   workloads.set(name, tally);
   return tally;

@@ -10,6 +10,7 @@ import { findMutation } from '../mutations/catalog.ts';
 import { failsRun, unperformedLineResult, type ExpectationResult } from './outcome.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
+import { measureShownMetrics } from './shown-metrics.ts';
 import { hasPendingWork, nextEventTime } from './simulation.ts';
 import { finalExpectationResults, unexpectedViolations } from './verdict.ts';
 
@@ -68,7 +69,10 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
   const { world } = ensemble;
   const properties = finalPropertyReports(monitor.checker, ensemble);
   const violated = properties.filter(({ status }) => status === 'violated');
-  const measurements = currentMeasurements(monitor.measurements, ensemble, timeReached(simulation));
+  const measurements = [
+    ...currentMeasurements(monitor.measurements, ensemble, timeReached(simulation)),
+    ...measureShownMetrics(run.scenario, ensemble),
+  ];
   const expectations = [
     ...finalExpectationResults(monitor.outcome, run.scenario, ensemble, properties, hasOwnMutations(run), measurements),
     ...requestLimitResults(run, monitor.measurements),

@@ -10,7 +10,7 @@ import { crashedOutcome, type RunOutcome } from '../../src/experiment/outcome.ts
 import { log10 } from '../../src/experiment/plot/axis.ts';
 import { formatExperimentSvg } from '../../src/experiment/plot/experiment-svg.ts';
 import { layOutSpread } from '../../src/experiment/plot/spread-plot.ts';
-import { formatValue, mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
+import { mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
 import { formatCsv, tabulate } from '../../src/experiment/table.ts';
 import { SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 
@@ -36,7 +36,15 @@ function outcomesOf(rows: readonly (readonly (number | null)[])[]): RunOutcome[]
     row.map((seconds, i) => ({
       ...crashedOutcome({ setting, seed: String(i + 1) }, ''),
       crash: null,
-      measurements: [{ name: 'recovery', kind: 'wait' as const, unit: 'us' as const, value: seconds === null ? null : seconds * 1e6 }],
+      measurements: [
+        {
+          name: 'recovery',
+          kind: 'wait' as const,
+          unit: 'us' as const,
+          value: seconds === null ? null : seconds * 1e6,
+          ...(seconds === null && { atLeast: 60e6 }),
+        },
+      ],
       unmet: seconds === null || seconds >= 10 ? ['recovery below 10s'] : [],
     })),
   );
@@ -74,13 +82,15 @@ describe('parsing', () => {
 describe('the answer', () => {
   test('names the lowest and the highest median by what their settings share', () => {
     expect(formatAnswer(summaryOf([1, 2, 3], [2, 2, 2], [9, null, null], [7, 8, 9]), 'recovery')).toBe(
-      'The median recovery ranges from 2.0 s (fault=kill) to never (fault=pause, tick=2s).',
+      'The median recovery ranges from 2.0 s (fault=kill) to not within 60.0 s (fault=pause, tick=2s). ' +
+        "The runs with fault=pause, tick=2s split into groups: 2 of 3 runs didn't finish within 60.0 s, and the rest took 9.0 s. " +
+        '3 seeds are too few to tell whether the medians differ.',
     );
   });
 
   test('says when it rests on part of the runs, or on one seed', () => {
     expect(formatAnswer(summaryOf([1], [2], [2], [1]), 'recovery')).toBe(
-      'So far, with one seed, the recovery ranges from 1.0 s (fault=kill, tick=2s, and 1 other setting) to 2.0 s (fault=kill, tick=500ms, and 1 other setting).',
+      'So far, with one seed, the recovery ranges from 1.0 s (fault=kill, tick=2s, and 1 other setting) to 2.0 s (fault=kill, tick=500ms, and 1 other setting). One seed is too few to tell that from chance.',
     );
     expect(formatAnswer(summaryOf(), 'recovery')).toBe('');
   });
@@ -99,10 +109,29 @@ describe('the answer', () => {
         const medians = sorted.map((row) => row[1]!);
         const answer = formatAnswer(summaryOf(...rows), 'recovery');
         const isApart = sorted.some((a) => sorted.some((b) => a[2]! < b[0]!));
-        expect(/no clear difference|in every setting/.test(answer)).toBe(!isApart);
-        for (const median of [Math.min(...medians), Math.max(...medians)]) expect(answer).toContain(` ${formatValue('us', median * 1e6)}`);
+        expect(isApart || /too few to tell|in every setting|not within/.test(answer)).toBe(true);
+        for (const median of [Math.min(...medians), Math.max(...medians)])
+          expect(answer).toContain(` ${median === Infinity ? 'not within 60' : median}.0 s`);
       }),
     );
+  });
+});
+
+const repeat = (count: number, value: number): number[] => Array.from({ length: count }, (_, i) => value + i / 1000);
+
+describe('the seeds', () => {
+  test.for([
+    [repeat(30, 1), [...repeat(21, 1.1), ...repeat(9, 10)], /groups: 9 of 30 runs took 10.0 s, and the rest took 1.1 s\.$/],
+    [[1, 1, 1, 20, 20], repeat(5, 19), /5 seeds are too few/],
+    [repeat(5, 1), repeat(5, 1.2), /tick=500ms\)\.$/],
+    [[...repeat(6, 1), ...repeat(4, 2)], [...repeat(4, 0.9), ...repeat(6, 1.1)], /no clear difference/],
+  ] as const)('support only some conclusions (%#)', ([a, b, answer]) => {
+    expect(formatAnswer(summaryOf(a, b), 'recovery')).toMatch(answer);
+  });
+
+  test('are counted in the plot where their dots coincide', () => {
+    const svg = formatExperimentSvg(summaryOf([...repeat(21, 1), ...repeat(9, 9)], repeat(3, 1)), 'recovery', null);
+    expect(svg.match(/×\d+/g)).toEqual(['×21', '×9']);
   });
 });
 
@@ -135,7 +164,7 @@ describe('the results', () => {
     expect(tabulate(summaryOf([3, 1], [null])).map((row) => row.join('|'))).toEqual([
       'fault|tick|runs|recovery',
       'kill|2s|2|3.0 s (1.0 s to 3.0 s)',
-      'kill|500ms|1|never',
+      'kill|500ms|1|not within 60.0 s',
       'pause|2s|0|-',
       'pause|500ms|0|-',
     ]);
@@ -156,7 +185,7 @@ describe('the results', () => {
     ).toEqual([
       ['Not met: recovery below 10s', '1/2 seed 2'],
       ['Ended with an error: boom', '1/2 seed 1'],
-      ['Violated: I-LOSS', '1/3 seed 2'],
+      ['Violated: I-LOSS (no committed write is lost)', '1/3 seed 2'],
       ['Inconclusive: I-LIN', '1/3 seed 3'],
       ['Invariants held in 2 of 5 runs.'],
     ]);
@@ -167,7 +196,7 @@ describe('the results', () => {
     const summary = summarize(experiment, [
       { ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }] },
     ]);
-    expect(formatCsv(summary)).toBe(`x,seed,elections,passed,problems,trace hash\n"'=1+1, ""<i>""",1,2,true,,\n`);
+    expect(formatCsv(summary)).toBe(`x,seed,elections,passed,problems,trace hash,unfinished,error names\n"'=1+1, ""<i>""",1,2,true,,,,\n`);
     const svg = formatExperimentSvg(summary, 'elections', null);
     expect(svg).toContain('a &lt;b&gt; &amp; c');
     expect(svg).not.toMatch(/<[bi]>/);

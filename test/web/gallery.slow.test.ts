@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { countRuns, parseExperiment, runKeyAt, settingAt } from '../../src/experiment/experiment.ts';
-import { measuredValue, measureRun, type RunOutcome } from '../../src/experiment/outcome.ts';
+import { findMeasurement, measureRun, type RunOutcome } from '../../src/experiment/outcome.ts';
 import type { StoredResults } from '../../src/experiment/stored-results.ts';
 import { findUnit, mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -28,13 +28,14 @@ function storeResults(summary: Summary, measurement: string): StoredResults {
   return {
     measurement,
     unit: findUnit(summary, measurement),
+    kind: findMeasurement(runs[0]!, measurement)!.kind,
     variables: experiment.variables,
     events: runs.reduce((sum, { events }) => sum + events, 0),
     rows: experiment.settings.map(({ values }, i) => ({
       values,
       figures: (rows[i] ?? []).flatMap((run) => {
-        const value = measuredValue(run, measurement);
-        return value === undefined ? [] : [value === Infinity ? null : value];
+        const { value, atLeast } = findMeasurement(run, measurement)!;
+        return atLeast === undefined ? (value ?? { value }) : { value, atLeast };
       }),
     })),
   };
@@ -57,7 +58,7 @@ test.for(namesIn('scenarios/experiments'))('the stored results of %s are current
   const isStored = (each: string): boolean => [stored, ...(stored?.others ?? [])].some((results) => results?.measurement === each);
   if (stored?.fingerprint === fingerprint && [...wanted].every(isStored)) {
     const isHeavy = stored.events / countRuns(experiment) > HEAVY_EVENTS;
-    if (isHeavy || measuredValue(measure(0), stored.measurement) === (stored.rows[0]!.figures[0] ?? Infinity)) return;
+    if (isHeavy || findMeasurement(measure(0), stored.measurement)?.value === stored.rows[0]!.figures[0]) return;
   }
   const outcomes = Array.from({ length: countRuns(experiment) }, (_, i) => measure(i));
   const summary = summarize(experiment, outcomes);

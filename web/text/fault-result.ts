@@ -59,7 +59,16 @@ export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 
 /** A sentence with a figure to emphasize. */
 export type Emphasized = readonly [before: string, figure: string, after: string];
 
-export function impactText({ impact, at }: FaultResult): Emphasized {
+/** Lost writes come before any outage. */
+export function impactText(result: FaultResult): Emphasized {
+  const { lost } = result.writes;
+  const service = serviceText(result);
+  if (lost === 0) return service;
+  const rest = result.impact.kind === 'unnoticed' ? '' : ` ${service.join('')}`;
+  return ['', pluralize(lost, 'confirmed write'), ` ${lost === 1 ? 'was' : 'were'} lost.${rest}`];
+}
+
+function serviceText({ impact, at }: FaultResult): Emphasized {
   switch (impact.kind) {
     case 'still-stopped':
       return [`Writes are still stopped. ${conditionText(impact.condition, at)}`, '', ''];
@@ -79,11 +88,11 @@ export function impactText({ impact, at }: FaultResult): Emphasized {
 }
 
 /** `violated` is the first invariant that was violated by then. Without a new leader's word, nobody knows what was lost. */
-export function outcomeText({ elected, writes, impact }: FaultResult, violated: string | null): string {
+export function outcomeText({ elected, writes, impact, canDetectLoss }: FaultResult, violated: string | null): string {
   const leader = elected === null ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
-  if (writes.lost > 0) return [...leader, `${pluralize(writes.lost, 'confirmed write was', 'confirmed writes were')} lost.`].join(' ');
+  if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
-  return impact.kind === 'still-stopped' ? '' : [...leader, 'Nothing was lost.'].join(' ');
+  return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['Nothing was lost.'] : [])].join(' ');
 }
 
 export function partLabel({ phase }: OutagePart, { elected }: FaultResult): string {
@@ -112,7 +121,8 @@ export function unknownLabel({ isSettled, tookEffect }: FaultResult): string {
   return isSettled ? 'Unknown writes (none took effect)' : 'Unknown writes';
 }
 
-export function failedLabel({ neverSent, writes }: FaultResult): string {
+export function failedLabel({ neverSent, writes, canDetectLoss }: FaultResult): string {
+  if (!canDetectLoss) return 'Failed writes';
   if (neverSent === 0) return 'Failed writes (rejected)';
   return `Failed writes (${neverSent === writes.failed ? '' : `${formatCount(neverSent)} `}never sent)`;
 }

@@ -94,7 +94,7 @@ export function formatOutage({ outageUs: value, isUnfinished }: RequestTotals): 
 }
 
 /** Sums up the run, with lost writes first. The middle part is its main figure. */
-export function summarizeRequests({ whole, outageFault }: RequestReport, kind: RequestKind): [string, string, string] {
+export function summarizeRequests({ whole, outageFault, canDetectLoss }: RequestReport, kind: RequestKind): [string, string, string] {
   const { confirmed, failed, unknown, lost, waiting, outageUs } = whole;
   if (outageUs === null) return [`There were no ${kind}s.`, '', ''];
   const total = pluralize(confirmed + failed + unknown + lost + waiting, kind);
@@ -105,7 +105,7 @@ export function summarizeRequests({ whole, outageFault }: RequestReport, kind: R
   const sentences = [
     `${outageFault === null ? '' : `, ${describeWhen(outageFault)}`}.`,
     `${withNotes(`${errors === 0 ? 'None' : formatCount(errors)} of ${total} ended in an error`, names)}.`,
-    ...(lost === 0 && kind === 'write' && !whole.isUnfinished ? ['No confirmed write was lost.'] : []),
+    ...(lost === 0 && kind === 'write' && canDetectLoss && !whole.isUnfinished ? ['No confirmed write was lost.'] : []),
   ];
   return [`${loss}The longest outage for a client was `, formatOutage(whole), sentences.join(' ')];
 }

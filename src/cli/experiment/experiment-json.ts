@@ -1,11 +1,22 @@
 /** Schema of `zablab run --json` for an experiment. Fields may be added without a new formatVersion. Fields are never removed or changed. */
 import { z } from 'zod';
 
-/** In the measurement's unit; null means "never". */
+/** In the measurement's unit; null for a wait that didn't end, or a figure without samples. */
 const value = z.number().nullable();
-const figure = z.strictObject({ value, seed: z.string() });
+const figure = z.strictObject({ value, seed: z.string(), atLeast: z.number().optional() });
 /** The value of each variable. */
 const values = z.record(z.string(), z.string());
+
+/** What a run's measurements are based on. */
+export const basisFields = {
+  /** The lower bound of each measurement that hadn't finished. */
+  atLeast: z.record(z.string(), z.number()),
+  /** By workload. `stopped` means that its requests hadn't resumed by the end. */
+  requests: z.record(
+    z.string(),
+    z.strictObject({ succeeded: z.int(), rejected: z.int(), errors: z.record(z.string(), z.int()), stopped: z.boolean() }),
+  ),
+};
 
 export const experimentJson = z.strictObject({
   formatVersion: z.literal(1),
@@ -38,6 +49,7 @@ export const experimentJson = z.strictObject({
       traceHash: z.string(),
       /** Command that narrates the run. */
       replay: z.string(),
+      ...basisFields,
     }),
   ),
 });

@@ -1,8 +1,8 @@
 /** Output of `zablab run` for an experiment: the answer, the table, and the runs that went wrong. */
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { formatAnswer } from '../../experiment/answer.ts';
-import { listAssignments, type Experiment, type RunKey } from '../../experiment/experiment.ts';
+import { formatAnswer, needsMoreSeeds } from '../../experiment/answer.ts';
+import { listAssignments, settingAt, type Experiment, type RunKey } from '../../experiment/experiment.ts';
 import { listFindings, type Finding } from '../../experiment/findings.ts';
 import { buildResultsJson } from '../../experiment/json.ts';
 import { hasPassed } from '../../experiment/outcome.ts';
@@ -11,7 +11,7 @@ import { describeSize, tabulate } from '../../experiment/table.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { printResult } from '../io/printer.ts';
-import { shellQuote } from '../io/run-options.ts';
+import { formatOptionFlags, shellQuote } from '../io/run-options.ts';
 import { formatTable, type Terminal } from '../io/terminal.ts';
 import type { ExecutedExperiment } from './execute.ts';
 import type { ExperimentJson } from './experiment-json.ts';
@@ -33,9 +33,10 @@ export function makeReplayCommand(experiment: Experiment, named: string, flags: 
     ['--mode', mode],
     ['--max-size', maxData],
   ].flatMap(([flag, value]) => (value === undefined ? [] : [`${flag} ${shellQuote(value)}`]));
+  const options = formatOptionFlags(settingAt(experiment, 0).text);
   return ({ setting, seed }) => {
     const sets = listAssignments(experiment, setting).map((each) => `--set ${shellQuote(each)}`);
-    return ['zablab run', shellQuote(named), ...sets, `--seed ${shellQuote(seed)}`, ...given].join(' ');
+    return ['zablab run', shellQuote(named), ...sets, ...options, `--seed ${shellQuote(seed)}`, ...given].join(' ');
   };
 }
 
@@ -58,6 +59,9 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
     formatTable(tabulate(summary), ''),
     ...findings.flatMap((finding) => [paints[finding.status](escapeControlChars(finding.text)), ...formatOccurrences(finding, replay)]),
     ...(isComplete ? [] : [colors.yellow('The experiment was interrupted, so these results are partial.')]),
+    ...(isComplete && needsMoreSeeds(summary, name)
+      ? [`For more seeds, run the same command with --seeds 1..${Math.max(10, 4 * experiment.seeds.length)}`]
+      : []),
     ...(example === null ? [] : [colors.dim(`To narrate one run: ${replay(example)}`)]),
     ...[flags.csv, flags.plot].flatMap((path) => (path === undefined ? [] : [`Saved ${escapeControlChars(path)}`])),
   ];

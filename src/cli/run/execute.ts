@@ -11,6 +11,7 @@ import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
 import { formatSeconds } from '../io/format-numbers.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { makeHeapGuard } from './heap-guard.ts';
 
 /** Internal error that ended a run, with the event at which it occurred. */
 export class RunCrashedError extends Error {
@@ -56,7 +57,11 @@ export async function executeRun(
   const start = performance.now();
   const progress = makeProgressLine(terminal);
   const { world } = run.ensemble;
-  const simulation = openSimulation(run, onEvent);
+  const guardHeap = makeHeapGuard(run);
+  const simulation = openSimulation(run, (ensemble) => {
+    onEvent?.(ensemble);
+    guardHeap();
+  });
   let isComplete = false;
   try {
     for (;;) {

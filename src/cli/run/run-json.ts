@@ -3,8 +3,8 @@ import { z } from 'zod';
 import type { Violation } from '../../properties/catalog.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { violationStepsJson } from '../explain/steps.ts';
-import { exportMeasurements } from '../../experiment/json.ts';
-import { experimentJson } from '../experiment/experiment-json.ts';
+import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
+import { basisFields, experimentJson } from '../experiment/experiment-json.ts';
 import type { ExecutedRun } from './execute.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { violationSentence } from './run-report.ts';
@@ -44,6 +44,7 @@ export const runJson = z.strictObject({
   ),
   /** Values by name. Times are in milliseconds, and null means "never". */
   measurements: z.record(z.string(), z.number().nullable()),
+  ...basisFields,
   /** First violation that the scenario does not expect. If there is none, the first expected one. */
   violation: z
     .strictObject({
@@ -114,6 +115,7 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     ...(reasons.length === 0 ? {} : { reasons: Object.fromEntries(reasons) }),
     expectations: expectations.map(({ text, place, ok, found }) => ({ text, line: place.line, column: place.column, ok, found })),
     measurements: exportMeasurements(result.measurements),
+    ...exportBasis(result.measurements),
     violation: found === null ? null : violationJson(run, found),
     ...(steps === undefined ? {} : { steps: [...steps] }),
     servers: result.servers.map(({ zxid, ...server }) => ({ ...server, zxid: `0x${zxid}` })),

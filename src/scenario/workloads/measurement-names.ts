@@ -1,6 +1,7 @@
 /** The measurements that a scenario can have, and conditions on them, such as `app has outage below 10s`. */
 import { parseDuration } from '../../base/duration.ts';
-import { ELECTIONS, WORKLOAD_MEASURES } from '../../measurements/measure.ts';
+import { nameCommands } from '../../measurements/command-names.ts';
+import { COMMAND_MEASURES, ELECTIONS, PROGRAM_MEASURES, WORKLOAD_MEASURES } from '../../measurements/measure.ts';
 import type { MeasurementUnit } from '../../text/measurements.ts';
 import type { Scenario, ScriptLine } from '../parse-scenario.ts';
 import { listMeasuredNames } from '../programs/client-programs.ts';
@@ -34,12 +35,12 @@ type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;
 
 /** Maps each name to its unit, in the order of a run's result. */
 export function measurementUnits({ lines, clicks, beatLines, document }: Lines): ReadonlyMap<string, MeasurementUnit> {
-  const workloads = [...lines, ...beatLines.flat(), ...clicks.map(({ line }) => line)]
-    .flatMap(workloadNames)
-    .concat(listMeasuredNames(document));
+  const workloads = [...lines, ...beatLines.flat(), ...clicks.map(({ line }) => line)].flatMap(workloadNames);
   return new Map<string, MeasurementUnit>([
     ...lines.flatMap(({ measure }) => (measure === undefined ? [] : [[measure, 'us'] as const])),
     ...workloads.flatMap((workload) => Object.entries(WORKLOAD_MEASURES).map(([name, [unit]]) => [`${workload} ${name}`, unit] as const)),
+    ...listMeasuredNames(document).flatMap((work) => PROGRAM_MEASURES.map(([name, [unit]]) => [`${work} ${name}`, unit] as const)),
+    ...lines.flatMap(commandNames).flatMap((command) => COMMAND_MEASURES.map(([name, [unit]]) => [`${command} ${name}`, unit] as const)),
     [ELECTIONS, 'count'],
   ]);
 }
@@ -47,4 +48,8 @@ export function measurementUnits({ lines, clicks, beatLines, document }: Lines):
 function workloadNames(line: ScriptLine): readonly string[] {
   if (line.verb !== 'workload') return [];
   return line.value.as === undefined ? line.value.clients : [line.value.as];
+}
+
+function commandNames(line: ScriptLine): string[] {
+  return line.verb === 'workload' ? workloadNames(line).flatMap((name) => nameCommands(name, line.value.do ?? [])) : [];
 }

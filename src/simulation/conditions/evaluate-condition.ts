@@ -211,7 +211,7 @@ function holdsAt(ensemble: Ensemble, condition: ServerCondition, server: ServerH
 }
 
 /** Returns the value of a metric; null while the server does not serve. */
-function metricAt(ensemble: Ensemble, { node }: ServerHandle, metric: string): number | null {
+export function metricAt(ensemble: Ensemble, { node }: ServerHandle, metric: string): number | null {
   const ctx = serverContextOf(ensemble, node);
   const chain = servingChain(ctx);
   return chain === null ? null : monitorNumber(ctx, chain, metric);

@@ -20,7 +20,7 @@ import { outageParts, type OutagePart } from './outage-parts.ts';
 import { listWaits, longestWaitSince } from './request-totals.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
-import { medianLatency, stallsSince, tallyAt, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
+import { canDetectLoss, medianLatency, stallsSince, tallyAt, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
 import { findCondition, type Condition } from './status.ts';
 
 /** An action that began or ended a fault. */
@@ -69,6 +69,7 @@ export interface FaultResult {
   /** How many of the unknown writes were committed, and how many of the failed ones were never sent. */
   readonly tookEffect: number;
   readonly neverSent: number;
+  readonly canDetectLoss: boolean;
 }
 
 export interface FaultHistory {
@@ -222,6 +223,7 @@ function buildResult(
       unknown: count('unknown'),
       lost: tallyAt(history, event).lost - tallyAt(history, first.event - 1).lost,
     },
+    canDetectLoss: canDetectLoss(writes),
     tookEffect: countCommitted(checker, ended),
     neverSent: ended.filter(({ end }) => end?.outcome === 'failed' && end.xid === 0).length,
   };

@@ -8,7 +8,7 @@ import { firstIndexBeyond } from '../record/binary-search.ts';
 import type { FaultSpan } from '../record/fault-spans.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
-import { latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
+import { canDetectLoss, latencyOf, type RequestHistory, type RequestRecord } from './requests.ts';
 
 export interface Period {
   readonly from: number;
@@ -30,6 +30,7 @@ export interface RequestTotals extends OutcomeCounts {
 
 export interface RequestReport {
   readonly whole: RequestTotals;
+  readonly canDetectLoss: boolean;
   readonly faultless: RequestTotals;
   /** The latest faults. A request counts for each one that was active when it was made, and an outage for each one that it overlaps. */
   readonly faults: readonly { readonly fault: FaultSpan; readonly totals: RequestTotals }[];
@@ -71,6 +72,7 @@ export function reportRequests(
   const during = longest === null ? [] : faults.filter((fault) => 2 * overlapOf(fault, longest) > longest.to - longest.from);
   return {
     whole: sumUp(requests, waits),
+    canDetectLoss: canDetectLoss(requests),
     faultless: sumUp(gaps.flatMap(madeIn), waits.filter(isInGap)),
     faults: faults.slice(-FAULTS_MAX).map((fault) => ({
       fault,

@@ -5,6 +5,7 @@ import type { Wait } from '../../measurements/outages.ts';
 import { NO_WORKLOAD, requestKey, type RequestChange, type RequestEnding } from '../../measurements/requests.ts';
 import type { RequestSample } from '../../measurements/samples.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
+import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 
 interface Moment {
@@ -118,6 +119,11 @@ export function waitingRequests(history: RequestHistory, id: number): RequestRec
 /** The request's latency or, if it's still pending, how long it has waited. */
 export function latencyOf({ dueAt, end }: RequestRecord, now: number): number {
   return end?.latencyUs ?? now - dueAt;
+}
+
+/** Whether a loss of any of these writes would be noticed. A program's measured work has no transaction to look for. */
+export function canDetectLoss(requests: readonly RequestRecord[]): boolean {
+  return requests.every(({ call, end }) => end?.outcome !== 'confirmed' || end.xid !== 0 || isWorkloadCall(call));
 }
 
 /** Returns the median latency of these finished requests; null for none. */

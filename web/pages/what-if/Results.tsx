@@ -3,11 +3,12 @@ import { useMemo, useRef, useState, type ReactElement } from 'react';
 import { composeAnswer } from '../../../src/experiment/answer.ts';
 import { listAssignments, settingAt } from '../../../src/experiment/experiment.ts';
 import { listFindings } from '../../../src/experiment/findings.ts';
-import { measuredValue, type RunOutcome } from '../../../src/experiment/outcome.ts';
+import { findMeasurement, type RunOutcome } from '../../../src/experiment/outcome.ts';
 import { formatExperimentSvg } from '../../../src/experiment/plot/experiment-svg.ts';
 import { layOutSpread } from '../../../src/experiment/plot/spread-plot.ts';
-import { findUnit, formatValue, mainMeasurement, pickExampleRun, type Summary } from '../../../src/experiment/summary.ts';
+import { listShown, mainMeasurement, pickExampleRun, type Summary } from '../../../src/experiment/summary.ts';
 import { formatCsv } from '../../../src/experiment/table.ts';
+import { describeMeasurement } from '../../../src/text/measurements.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { PlotView } from '../../browser/ui/PlotView.tsx';
@@ -34,7 +35,8 @@ export function Results({ summary }: Props): ReactElement {
   const room = useRef<HTMLDivElement>(null);
   const { width } = useSize(room);
   const { name: chosen } = choice.use();
-  const name = experiment.shown.find((each) => each === chosen) ?? mainMeasurement(summary);
+  const shown = listShown(summary);
+  const name = shown.find((each) => each === chosen) ?? mainMeasurement(summary);
   const rowHeight = rows.length > 6 || width < 520 ? 46 : 72;
   const plot = useMemo(() => layOutSpread(summary, name, { width, rowHeight }), [summary, name, width, rowHeight]);
   const answer = composeAnswer(summary, name);
@@ -47,7 +49,7 @@ export function Results({ summary }: Props): ReactElement {
       <div className="experiment-tools">
         <SegmentedControl
           label={TEXT.measurement}
-          options={experiment.shown.map((id) => ({ id, label: id }))}
+          options={shown.map((id) => ({ id, label: id }))}
           value={name}
           onChange={(next) => choice.set({ name: next })}
         />
@@ -79,10 +81,10 @@ function RunTooltip({ summary, run, name }: Props & { readonly run: RunOutcome; 
         <b>{TEXT.seed(run.seed)}</b> <span className="muted">{listAssignments(summary.experiment, run.setting).join(', ')}</span>
       </p>
       {names.map((each) => {
-        const value = measuredValue(run, each);
-        return value === undefined ? null : (
+        const measured = findMeasurement(run, each);
+        return measured === undefined ? null : (
           <p key={each}>
-            {each} <b>{formatValue(findUnit(summary, each), value)}</b>
+            {each} <b>{describeMeasurement(measured)}</b>
           </p>
         );
       })}

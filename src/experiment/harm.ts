@@ -1,0 +1,106 @@
+/** What an answer says before its measurement, whatever `show` lists: lost data first, and then requests that weren't served. */
+import { formatCount, joinFirstFew, pluralize } from '../base/english.ts';
+import { listWorkloads } from '../measurements/measure.ts';
+import { STUCK_US } from '../measurements/outages.ts';
+import { isRejection } from '../measurements/requests.ts';
+import { formatAmount, formatShare, listErrors, withNotes, type MeasurementKind, type RequestBasis } from '../text/measurements.ts';
+import { describeRuns, emphasize, type Sentence } from './describe-runs.ts';
+import { countLostWrites, type RunOutcome } from './outcome.ts';
+import type { Summary } from './summary.ts';
+
+/** One workload in one run. */
+interface Service extends RequestBasis {
+  readonly run: RunOutcome;
+  readonly workload: string;
+  readonly outageUs: number;
+  readonly isUnfinished: boolean;
+}
+
+/** `kind` is that of the measurement that the rest of the answer is about. */
+export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[] {
+  const services = summary.runs.flatMap((run) =>
+    listWorkloads(run.measurements).map(({ workload, outage, requests }): Service => ({
+      ...requests,
+      run,
+      workload,
+      outageUs: outage.value ?? 0,
+      isUnfinished: outage.atLeast !== undefined,
+    })),
+  );
+  const about = (isAffected: (each: Service) => boolean, say: (who: string, where: string, own: Service[]) => Sentence): Sentence[] => {
+    const affected = services.filter(isAffected);
+    // Workloads share a sentence only if it's about the same runs.
+    const byRuns = new Map<string, Service[]>();
+    for (const name of workloadsOf(affected)) {
+      const own = affected.filter(({ workload }) => workload === name);
+      const where = describeRuns(
+        summary,
+        own.map(({ run }) => run),
+      );
+      byRuns.set(where, [...(byRuns.get(where) ?? []), ...own]);
+    }
+    return [...byRuns].map(([where, own]) => say(joinFirstFew(workloadsOf(own)), where, own));
+  };
+  const isAboutSpeed = kind === 'latency' || kind === 'throughput';
+  return [
+    ...describeLoss(summary),
+    ...about(
+      ({ succeeded }) => succeeded === 0,
+      (who, where, own) => [withNotes(`no request succeeded for ${who} ${where.replace(/^in every/, 'in any')}`, listErrors(own))],
+    ),
+    ...about(
+      ({ succeeded, isStopped }) => succeeded > 0 && isStopped,
+      (who, where, own) => [
+        withNotes(`${where}, requests from ${who} stopped succeeding and hadn't all resumed by the end`, [describeFailures(own)]),
+      ],
+    ),
+    ...about(
+      ({ succeeded, isStopped, outageUs }) => isAboutSpeed && succeeded > 0 && !isStopped && outageUs >= STUCK_US,
+      (who, where, own) => {
+        const longest = formatAmount(
+          'us',
+          own.reduce((most, { outageUs }) => Math.max(most, outageUs), 0),
+        );
+        return [
+          `${where}, the longest outage for ${who} was `,
+          emphasize(longest),
+          own.some((each) => each.isUnfinished) ? ' or more' : '',
+        ];
+      },
+    ),
+    ...about(
+      ({ succeeded, rejected }) => succeeded > 0 && rejected > 0,
+      (who, where, own) => [
+        withNotes(`${where}, ${shareOf(own, 'rejected')} of the requests from ${who} were rejected`, listErrors(own).filter(isRejection)),
+      ],
+    ),
+  ];
+}
+
+function describeLoss(summary: Summary): Sentence[] {
+  const losing = summary.runs.filter((run) => countLostWrites(run) > 0);
+  const counts = losing.map(countLostWrites).sort((a, b) => a - b);
+  const [least = 0, most = 0] = [counts[0], counts.at(-1)];
+  const amount = `${least === most ? '' : `${formatCount(least)} to `}${pluralize(most, 'confirmed write')}`;
+  const violating = summary.runs.filter((run) => run.violated.length > 0 && countLostWrites(run) === 0);
+  const ids = [...new Set(violating.flatMap(({ violated }) => violated))];
+  const harm = violating.every(({ violated }) => violated.includes('I-LOSS')) ? 'committed data was lost' : 'an invariant was violated';
+  return [
+    ...(losing.length === 0 ? [] : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
+    ...(violating.length === 0 ? [] : [[`${harm} ${describeRuns(summary, violating)} (${joinFirstFew(ids)})`]]),
+  ];
+}
+
+function workloadsOf(services: readonly Service[]): string[] {
+  return [...new Set(services.map(({ workload }) => workload))];
+}
+
+function describeFailures(services: readonly Service[]): string {
+  const errors = listErrors(services);
+  return errors.length === 0 ? '' : `${shareOf(services, 'failed')} failed: ${errors.join(', ')}`;
+}
+
+function shareOf(services: readonly Service[], part: 'failed' | 'rejected'): string {
+  const sum = (key: typeof part | 'succeeded'): number => services.reduce((total, each) => total + each[key], 0);
+  return formatShare(sum(part), sum('failed') + sum('succeeded'));
+}

@@ -1,0 +1,74 @@
+// What an experiment says about real runs whose plain figures would mislead.
+
+import { expect, test } from 'vitest';
+import { runExperiment } from '../../src/library/run-experiment.ts';
+
+const WRITES = 'workload: { clients: app, do: set /k x, rate: 5/s }';
+
+function ask(keys: readonly string[], lines: readonly string[], clients = '[admin, app]') {
+  const script = ['until: all serving', 'admin: create /k', ...lines].map((line) => `  - ${line}`);
+  return runExperiment(['name: Why?', `clients: ${clients}`, ...keys, 'script:', ...script].join('\n'));
+}
+
+test("an outage that didn't end is a lower bound everywhere, and its survivors' latency isn't ranked", async () => {
+  const keys = ['vary: { down: [s1, "s1, s2"] }', 'show: [app p50, app outage]', 'expect: [app has p50 below 1s, app has outage below 1h]'];
+  const result = await ask(keys, [WRITES, 'wait: 3s', 'kill: $down', 'wait: 8s']);
+  expect(result.answer).toMatch(/^With down="s1, s2", requests from app stopped.*% failed: CONNECTIONLOSS.* p50 is [\d.]+ ms \(down=s1/);
+  const [, latency, outage] = result.table[2]!;
+  expect(`${latency}, ${outage}`).toMatch(/ms \(\d+% failed\), at least (9\.9|10\.0) s$/);
+  expect(result.csv()).toContain(`app outage ${outage}`);
+  expect(result.svg('app outage')).toContain(`>${outage}<`);
+  expect(result.runs.map(({ unmet }) => unmet.length)).toEqual([0, 2]);
+  expect(result.runs.map(({ atLeast }) => atLeast['app outage'])).toEqual([undefined, result.runs[1]!.measurements['app outage']]);
+});
+
+test.for([
+  ['set /none x', /^No request succeeded for app in the one run \(NONODE\)\.$/, false],
+  ['[set /k x, set /none x]', /% of the requests from app were rejected \(NONODE\)\..* is [\d.]+ ms/, true],
+] as const)("a rejection is named, and isn't an outage: %s", async ([commands, answer, ok]) => {
+  const result = await ask(['expect: [app has outage below 100ms]'], [WRITES.replace('set /k x', commands), 'wait: 2s']);
+  expect([result.answer, result.ok]).toEqual([expect.stringMatching(answer), ok]);
+});
+
+test.for([[[]], [['restart: leader', 'wait: 3s']]])('lost writes come first, even if the epochs start over (%j)', async ([before]) => {
+  const lines = [...before!, WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'kill: all', 'wipe: all', 'start: all'];
+  const { answer, table } = await ask(['show: [app p50]'], lines);
+  expect(answer).toMatch(/^10 confirmed writes were lost/);
+  expect(table.map((row) => row.at(-1))).toEqual(['app lost', '10']);
+});
+
+test('a first connection counts only if a fault delays it', async () => {
+  const keys = ['vary: { fault: [say, pause] }', 'seeds: 1..3', 'expect: [app has outage below 50ms]'];
+  const { runs } = await ask(keys, [WRITES, '$fault: all', 'wait: 5s', 'calm: all', 'wait: 5s'], '[admin, { name: app, count: 5 }]');
+  expect(runs.map(({ ok }) => ok)).toEqual([true, true, true, false, false, false]);
+  expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
+});
+
+test('an expiry counts once, whether or not the client hears of it', async () => {
+  const lines = [WRITES, 'wait: 2s', 'cut-off: app', 'wait: 20s', '$then: app', 'wait: 15s'];
+  const { runs } = await ask(['preset: 3.8.4', 'vary: { then: [say, let-back] }'], lines);
+  expect(runs.map(({ measurements }) => measurements['app expired'])).toEqual([1, 1]);
+});
+
+test("each command of a list is measured, in CSV columns after 0.4.0's", async () => {
+  const lines = ['wait: 2s', 'workload: { clients: app, do: [lock /k, unlock /k], for: 300ms }'];
+  const result = await ask(
+    ['show: [app p50]', 'expect: [app.lock has p50 above 20ms, app.unlock has p50 below 10ms]'],
+    lines,
+    '[admin, { name: app, count: 10 }]',
+  );
+  expect(result.runs[0]!.unmet).toEqual([]);
+  expect(result.table[0]).toEqual(['app p50', 'app.lock p50', 'app.unlock p50']);
+  expect(result.csv()).toMatch(/app lost,elections,passed,problems,trace hash,.*app\.lock p50/);
+});
+
+test('a failing recipe keeps to its rate', async () => {
+  const { runs } = await ask([], ['workload: { clients: admin, do: lock /none, rate: 2/s, for: 10s }', 'wait: 10s']);
+  expect(runs[0]!.requests['admin']!.errors).toEqual({ NONODE: 20 });
+});
+
+test('show takes mntr values', async () => {
+  const { table } = await ask(['show: [leader synced_followers, s1 znode_count]'], ['kill: s1']);
+  expect(table[1]).toEqual(['1', 'not reported']);
+  await expect(ask(['show: [s9 znode_count]'], [])).rejects.toThrow('needs one of the servers');
+});
