@@ -1,22 +1,19 @@
-/** `PARENT/*` refers to the lowest ephemeral child of a znode. In ZooKeeper's recipes its owner is the leader, or holds the lock. */
+/** A pattern such as `/lock/*` refers to its lowest ephemeral match. In ZooKeeper's recipes its owner is the leader, or holds the lock. */
 import type { Parts } from '../base/parts.ts';
 import { compareText } from '../base/text.ts';
-import { childrenOf, nodeAt, type TreeRefs } from '../zookeeper/server/tree/data-tree.ts';
+import { nodeAt, type TreeRefs } from '../zookeeper/server/tree/data-tree.ts';
 import { isEphemeral } from '../zookeeper/server/tree/znode.ts';
+import { matchingPaths } from './path-pattern.ts';
+import { matchesPath } from '../ensemble/request-pattern.ts';
 
-/** Whether the path has the form `PARENT/*`. */
-export function isLowestChildRef(path: string): boolean {
-  return path.endsWith('/*');
-}
-
-/** Whether `path` is a child of the parent in `ref`. */
+/** Whether `path` matches `ref` at the same depth. */
 export function isChildOfRef(ref: string, path: string): boolean {
-  return path.slice(0, path.lastIndexOf('/') + 1) === ref.slice(0, -1);
+  return matchesPath(ref, path) && path.split('/').length === ref.split('/').length;
 }
 
 /** Returns the path of the lowest ephemeral child; null if there is none. */
 export function lowestChild(parts: Parts, refs: TreeRefs, ref: string): string | null {
-  const paths = (childrenOf(parts, refs, ref.slice(0, -2) || '/') ?? []).map((name) => ref.slice(0, -1) + name);
+  const paths = [...matchingPaths(parts, refs, ref)].filter((path) => isChildOfRef(ref, path));
   const ephemerals = paths.filter((path) => {
     const node = nodeAt(parts, refs, path);
     return node !== null && isEphemeral(node);

@@ -1,26 +1,22 @@
 /** Conversion between durations with units and virtual microseconds. */
-
-const UNITS: readonly (readonly [unit: string, us: number])[] = [
-  ['us', 1],
-  ['ms', 1000],
-  ['s', 1_000_000],
-  ['min', 60_000_000],
-  ['h', 3_600_000_000],
-];
+import { NUMBER_PATTERN, TIME_UNITS } from './quantity.ts';
 
 /** Longest accepted duration, in microseconds: one thousand hours. */
 const MAX_US = 3_600_000_000_000;
 
-export const DURATION_PATTERN = '^[0-9]{1,9}(\\.[0-9]{1,6})? ?(us|ms|s|min|h)$';
-const PARTS = /^(\d{1,9})(?:\.(\d{1,6}))? ?(us|ms|s|min|h)$/;
+export const DURATION_PATTERN = `^(?:${NUMBER_PATTERN} ?(?:${[...TIME_UNITS.keys()].join('|')}) ?){1,4}$`;
+const DURATION = new RegExp(DURATION_PATTERN);
 
-/** Microseconds of `200ms`, `1.5s` or `2min`; null if `text` is not a duration. */
+/** Microseconds of `200ms`, `1.5s`, or `1min 30s`; null if `text` is not a duration. */
 export function parseDuration(text: string): number | null {
-  const match = PARTS.exec(text.trim());
-  if (match === null) return null;
-  const unit = UNITS.find(([name]) => name === match[3])?.[1] ?? 0;
-  const fraction = (match[2] ?? '').padEnd(6, '0');
-  const us = Number(match[1]) * unit + Math.floor((Number(fraction) * unit) / 1_000_000);
+  if (!DURATION.test(text.trim())) return null;
+  let us = 0;
+  for (const [, whole, fraction = '', name = ''] of text.replaceAll(',', '').matchAll(/(\d+)(?:\.(\d+))? ?([^\d\s]+)/g)) {
+    if (fraction.length > 6) return null;
+    // Whole numbers keep a time such as 1.001s exact.
+    const unit = TIME_UNITS.get(name) ?? 0;
+    us += Number(whole) * unit + Math.floor((Number(fraction.padEnd(6, '0')) * unit) / 1_000_000);
+  }
   return us > MAX_US ? null : us;
 }
 

@@ -53,7 +53,10 @@ export function makeNameLookup(ensemble: Ensemble): NameLookup {
     return (caller.session === '' ? undefined : addressOf(caller.session)) ?? externalClientName(caller);
   };
   const app = (name: string): string => (outside === null ? '' : (peek(world.parts, outside.outside).apps.get(name)?.name ?? '')) || name;
-  const node = (index: number): string => world.nodes[index]?.name ?? (app(guestAt(world, index)?.name ?? '') || realClient(index));
+  const node = (index: number): string =>
+    world.nodes[index]?.name ??
+    ensemble.spec.joiners[index - world.founders] ??
+    (app(guestAt(world, index)?.name ?? '') || realClient(index));
   return {
     node: (index) => (index === null || index < 0 ? 'nobody' : node(index)),
     server,

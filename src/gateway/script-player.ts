@@ -4,15 +4,17 @@
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import { assert } from '../base/assert.ts';
-import { findUnresolvedRef } from '../actions/line.ts';
+import { findUnresolvedRef, actionsForLine } from '../actions/line.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
-import { describeActualState, mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
+import { mayHoldAfter } from '../simulation/conditions/evaluate-condition.ts';
 import { findAppWithoutSession } from '../simulation/parse-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Done } from './library-types.d.ts';
 import type { LiveScript } from '../simulation/live-script.ts';
+import { awaitsShutdown } from '../simulation/conditions/shutdown.ts';
+import { describeActualState } from '../simulation/conditions/actual-state.ts';
 
 interface PlayScriptOptions {
   readonly lines: readonly ScriptLine[];
@@ -50,6 +52,9 @@ export async function playScript(gateway: Gateway, live: LiveScript, { lines, si
         else say(`${text}: not met${withinMs === 0 ? '' : ` within ${withinMs / 1000} s`} (${instead})`, missed);
       }
     } else {
+      const actions = actionsForLine(gateway.ensemble, line, live.bindings, 0);
+      const isReady = (): boolean => !awaitsShutdown(gateway.ensemble, actions);
+      if (!isReady()) await waitForEvent(gateway, isReady, { withinMs: DURATION_DEFAULTS.untilUs / 1000, signal });
       const done = live.perform(line);
       if (done === null) say(`${line.text}: ${describeMissingTarget(gateway, live, line)} right now`, missed);
       if (line.verb !== 'pick') for (const text of done?.did ?? []) say(text);
@@ -83,23 +88,23 @@ interface WaitOptions {
 }
 
 /** Waits for a condition. Returns null as soon as it holds, or after `withinMs` a description of the actual state. */
-async function waitForCondition(
-  gateway: Gateway,
-  live: LiveScript,
-  condition: Condition,
-  { withinMs, signal }: WaitOptions,
-): Promise<string | null> {
+async function waitForCondition(gateway: Gateway, live: LiveScript, condition: Condition, options: WaitOptions): Promise<string | null> {
   const { ensemble } = gateway;
   const holds = live.testOf(condition);
-  if (holds()) return null;
+  const isMet = holds() || (await waitForEvent(gateway, () => mayHoldAfter(ensemble.world.record, condition) && holds(), options));
+  return isMet ? null : describeActualState(ensemble, condition, live.bindings);
+}
+
+/** Resolves with false if `isMet` isn't true after any event in time. */
+async function waitForEvent(gateway: Gateway, isMet: () => boolean, { withinMs, signal }: WaitOptions): Promise<boolean> {
   const come = new AbortController();
   const unwatch = gateway.watch(() => {
-    if (mayHoldAfter(ensemble.world.record, condition) && holds()) come.abort();
+    if (isMet()) come.abort();
   });
   try {
     await sleep(withinMs, AbortSignal.any([come.signal, ...(signal === undefined ? [] : [signal])])).catch(() => undefined);
     signal?.throwIfAborted();
-    return come.signal.aborted ? null : describeActualState(ensemble, condition, live.bindings);
+    return come.signal.aborted;
   } finally {
     unwatch();
   }

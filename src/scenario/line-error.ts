@@ -35,7 +35,7 @@ export function unknownVerbOrClientError(
   const text = typeof value === 'string' ? value : '';
   if (key === 'repeat') return inputErrorAt(yaml, path, '"repeat" only works under "script"', { place, at: line });
   if (isGroup(yaml, key)) {
-    const message = `"${key}" is a group, but an operation needs one client. To run it on each, use { repeat: ${key}, do: { $it: COMMAND } }`;
+    const message = `"${key}" is a group, and a group can run an operation only under "script"`;
     return inputErrorAt(yaml, path, message, { place, key: `${key}1` });
   }
   if (isOperation(text) && new RegExp(`^${NAME_PATTERN}$`).test(key) && closestMatch(key, clients) === null) {

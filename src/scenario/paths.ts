@@ -3,6 +3,7 @@ import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
 import type { ScriptLine } from './parse-scenario.ts';
+import { isPathPattern } from '../actions/path-pattern.ts';
 
 /** Lists the created paths. A sequential znode's path ends in `*`, because the server chooses its number. */
 export function createdPaths(lines: readonly ScriptLine[]): string[] {
@@ -22,9 +23,9 @@ function createdBy(operation: Operation | Submission): string[] {
   return [operation.mode.includes('SEQUENTIAL') ? `${operation.path}*` : operation.path];
 }
 
-/** Whether the script creates the path, or it exists from the start as a system node. */
+/** Whether the script creates the path, or it exists from the start as a system node. A pattern may match a recipe's znodes. */
 export function isKnownPath(path: string, created: readonly string[]): boolean {
-  if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/')) return true;
+  if (isPathPattern(path) || path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/')) return true;
   return created.some(
     (each) => each === path || (each.endsWith('*') && path.startsWith(each.slice(0, -1)) && /^\d{10}$/.test(path.slice(each.length - 1))),
   );

@@ -18,6 +18,7 @@ interface LocatedIssue {
 export function schemaError(error: z.core.$ZodError, schema: Schema, path: YamlPath, yaml: ParsedYaml): InputError {
   const { issue, path: at } = mostHelpfulIssue(error.issues, path, yaml.plain);
   if (issue.code === 'unrecognized_keys') return unknownKey(yaml, at, issue.keys[0] ?? '', schema, at.slice(path.length));
+  if (issue.code === 'invalid_key') return invalidKey(yaml, at, issue);
   const value = valueAt(yaml.plain, at);
   if (value === undefined) return inputErrorAt(yaml, at, `${describePath(at)} is missing`, suggestFix(issue, at, value, yaml));
   const rule = ruleAt(at) ?? `be ${describeExpected(issue)}`;
@@ -27,6 +28,18 @@ export function schemaError(error: z.core.$ZodError, schema: Schema, path: YamlP
     `${describePath(at)} must ${rule}, but got ${describeFoundValue(value)}`,
     suggestFix(issue, at, value, yaml),
   );
+}
+
+function invalidKey(yaml: ParsedYaml, at: YamlPath, { issues }: z.core.$ZodIssueInvalidKey): InputError {
+  const key = String(at.at(-1));
+  const plain = key
+    .normalize('NFD')
+    .replace(/[\s.]+/g, '-')
+    .replace(/[^\w-]/g, '')
+    .replace(/^[^A-Za-z]+/, '')
+    .slice(0, 32);
+  const message = `a key of ${describePath(at.slice(0, -1))} must be ${issues.map(describeExpected).join(' and ')}, but got ${describeFoundValue(key)}`;
+  return inputErrorAt(yaml, at, message, { place: yaml.keyPlaceOf(at), key: plain || 'one' });
 }
 
 function describePath(path: YamlPath): string {

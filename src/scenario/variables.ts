@@ -145,15 +145,21 @@ function readVariables(yaml: ParsedYaml): Variable[] {
     const list: readonly unknown[] = Array.isArray(found) ? found : [found];
     if (list.length === 0 || found === '') throw new InputError(place, `"${name}" needs at least one value. For example: ${name}: [1, 2]`);
     const values = new Set<string>();
-    list.forEach((value, i) => values.add(checkValue(yaml, [...path, i], value, values)));
+    list.forEach((value, i) => values.add(checkValue(yaml, [...path, i], joinNames(value), values)));
     return { name, values: [...values] };
   });
+}
+
+/** A list of names or links means the same as its entries with commas between them. A list of commands doesn't. */
+function joinNames(value: unknown): unknown {
+  const isName = (each: unknown): boolean => typeof each === 'string' && /^[\w/*-]+(?: *<?> *[\w/*-]+)?$/.test(each);
+  return Array.isArray(value) && value.length > 0 && value.every(isName) ? value.join(', ') : value;
 }
 
 function checkValue(yaml: ParsedYaml, path: YamlPath, value: unknown, earlier: ReadonlySet<string>): string {
   const fail = (problem: string): InputError => new InputError(yaml.placeOf(path), `a value of "${path[1]}" ${problem}`);
   if (typeof value !== 'string')
-    throw fail(`must be text or a number, but got ${describeFoundValue(value)}. Write a list of names in quotes, such as "s1, s2"`);
+    throw fail(`must be text, a number, or a list of names or links, but got ${describeFoundValue(value)}. Use one variable for each part`);
   if (earlier.has(value)) throw fail(`appears twice: "${value}". Remove one`);
   for (const [reference, bare, braced] of value.matchAll(REFERENCE))
     if (!BUILT_IN_VARIABLES.includes(bare ?? braced ?? 'n')) throw fail(`can't use another variable, but it has ${reference}`);

@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import { assert, unreachable } from '../base/assert.ts';
 import { VERB_NAMES, VERBS_BY_NAME, type VerbLine, type VerbName } from '../actions/catalog.ts';
-import { shapeOfField, type ValueShape, type MapShape } from '../actions/value-shape.ts';
+import { shapeOfField, type ValueShape, type MapShape, type RefKind, type ShapeField } from '../actions/value-shape.ts';
 import {
   dataRateSchema,
   durationSchema,
@@ -22,6 +22,11 @@ import {
 } from './scalars.ts';
 import { isRecord } from './yaml-text.ts';
 
+/** References that can match several nodes, so a list means the same as commas. */
+const LISTABLE_REFS: readonly RefKind[] = ['server', 'node', 'end', 'client', 'any-client'];
+
+const joinedListSchema = z.union([textSchema, mapSchemaOutput(z.array(textSchema).check(z.minLength(1)), (list) => list.join(', '))]);
+
 const SCHEMAS = new Map(
   Object.entries(VERBS_BY_NAME).map(([verb, { takes }]) => [
     verb,
@@ -39,7 +44,7 @@ export function verbSchema(verb: VerbName): z.ZodMiniType<VerbLine> {
 function schemaOf(form: ValueShape): z.ZodMiniType {
   switch (form.is) {
     case 'text':
-      return textSchema;
+      return isListable(form) ? joinedListSchema : textSchema;
     case 'texts':
       return textListSchema;
     case 'refs':
@@ -90,7 +95,15 @@ function mapSchema({ fields, short }: MapShape): z.ZodMiniType {
   if (short === undefined) return map;
   const field = fields[short];
   const isPair = field !== undefined && shapeOfField(field).is === 'pair';
-  return z.union([mapSchemaOutput(textSchema, (found) => ({ [short]: isPair ? pairOf(found) : found })), map]);
+  return z.union([
+    mapSchemaOutput(isPair || isListable(field) ? joinedListSchema : textSchema, (found) => ({ [short]: isPair ? pairOf(found) : found })),
+    map,
+  ]);
+}
+
+function isListable(field: ShapeField | undefined): boolean {
+  const shape = field === undefined ? {} : shapeOfField(field);
+  return 'names' in shape && LISTABLE_REFS.some((kind) => kind === shape.names);
 }
 
 function pairOf(found: string): string[] {

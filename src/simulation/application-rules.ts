@@ -3,8 +3,9 @@ import { assert } from '../base/assert.ts';
 import type { ApplicationRule } from '../properties/checks/application.ts';
 import { parseCondition } from '../scenario/condition.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
-import { conditionHolds, describeActualState } from './conditions/evaluate-condition.ts';
+import { conditionHolds } from './conditions/evaluate-condition.ts';
 import { scriptStateOf } from './driver.ts';
+import { describeActualState } from './conditions/actual-state.ts';
 
 export function listApplicationRules({ always = [], eventually = [] }: ScenarioDocument): ApplicationRule[] {
   return [...always.map((text) => makeRule('always', text)), ...eventually.map((text) => makeRule('eventually', text))];

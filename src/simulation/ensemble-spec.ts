@@ -21,6 +21,7 @@ import { inTextOrder } from '../zookeeper/server/config/config-text.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
 import { scenarioSites } from './scenario-sites.ts';
 import { clientProgramOf } from '../scenario/programs/client-programs.ts';
+import { declaredSets, expandDeclared, type DeclaredSets } from '../scenario/declared-names.ts';
 
 /**
  * Settings for runs with real clients. Disks and network are fast unless the scenario says otherwise; `zoo` and `server` override the configuration.
@@ -123,6 +124,7 @@ export function scenarioServers(document: ScenarioDocument): ServerOptions[] {
 }
 
 export function scenarioClients(document: ScenarioDocument): ClientOptions[] {
+  const sets = declaredSets(document);
   return (document.clients ?? []).map((client) => {
     const { name, servers, timeout, shuffle, connectDelay, canBeReadOnly, start } = client;
     const program = clientProgramOf(document, client);
@@ -133,13 +135,20 @@ export function scenarioClients(document: ScenarioDocument): ClientOptions[] {
       comesLater: start === 'none',
       ...(client.group === undefined ? {} : { group: client.group }),
       address: client.address ?? null,
-      ...(servers === undefined ? {} : { servers: servers.flatMap((each) => document.sites?.[each] ?? each), shufflesServers: false }),
+      ...(servers === undefined ? {} : { servers: servers.flatMap((each) => listedServers(sets, each)), shufflesServers: false }),
       ...(timeout === undefined ? {} : { sessionTimeoutMs: Math.floor(timeout / 1000) }),
       ...(canBeReadOnly === undefined ? {} : { canBeReadOnly }),
       ...(shuffle === undefined ? {} : { shufflesServers: shuffle }),
       ...(connectDelay === undefined ? {} : { connectDelayMs: Math.floor(connectDelay / 1000) }),
     });
   });
+}
+
+/** A site stands for the servers that it has at the start. If it has none, it stands for those that the script adds. */
+function listedServers(sets: DeclaredSets, text: string): string[] {
+  const names = expandDeclared(sets, [text]);
+  const initial = names.filter((name) => sets.get('all')?.includes(name));
+  return initial.length > 0 ? initial : names;
 }
 
 function buildZooConfig({ ensemble }: ScenarioDocument): ZooConfig {

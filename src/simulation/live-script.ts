@@ -77,7 +77,7 @@ export class LiveScript implements ConditionScope {
     if (actions.length === 0) return null;
     for (const action of actions) this.oldEpoch = oldEpochAfter(ensemble, action, this.oldEpoch);
     const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action));
-    this.#bind(line, affectedNodes(actions));
+    this.#bind(line, affectedNodes(ensemble, actions));
     return effectOf(
       acted.map((each) => describeActionNote(each, names)),
       acted,

@@ -5,6 +5,7 @@ import { findServer } from '../ensemble/views.ts';
 import type { EventNote } from '../actions/note.ts';
 import type { Expectation, NoteMatch } from '../scenario/document.ts';
 import { resolveNodes, type NameBindings } from '../actions/server-ref.ts';
+import { matchesPath } from '../ensemble/request-pattern.ts';
 
 /** Names of operands that hold server ids. `NODE_OPERANDS` lists those that hold node indexes. */
 const SID_OPERANDS = ['sid', 'leader', 'from', 'peer', 'voters', 'members', 'acks', 'have'];
@@ -37,6 +38,7 @@ function matchesOperand(key: string, value: string, note: EventNote, ensemble: E
   const found = operandOf(note, [LEGACY_OPERAND_NAMES[first] ?? first, ...inner]);
   if (found === undefined) return false;
   if (textOf(name, found) === value) return true;
+  if (value.startsWith('/') && typeof found === 'string') return matchesPath(value, found);
   const isSid = SID_OPERANDS.includes(name);
   if (!isSid && !NODE_OPERANDS.includes(name)) return false;
   const nodes = resolveNodes(ensemble, value, bindings);

@@ -18,7 +18,7 @@ import { describeOwnRequests, type RealClientNames } from '../scenario/real-clie
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';
 import type { RunInput } from './entry.ts';
 import type { RunOptions } from './run-scenario.ts';
-import { describeKnownClients, resolveClientRef, resolveSessionRefs } from '../actions/client-ref.ts';
+import { describeKnownClients, resolveClientRef, resolveSessionRefs, describeNobody, isOwnerRef } from '../actions/client-ref.ts';
 import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
 import type { NameBindings } from '../actions/server-ref.ts';
 
@@ -167,7 +167,7 @@ export function noTargetError(
     unmatched?.names === 'any-client'
       ? `there is no client named ${unmatched.text} (${describeKnownClients(ensemble)})`
       : idle === null
-        ? 'there is no matching server or client'
+        ? describeNobody(ensemble, unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client')
         : `${idle} has no session`;
   return new InputError({ file, line: 0, column: 0 }, `can't run ${text} right now, because ${why}`);
 }

@@ -12,6 +12,7 @@ import type { RunMonitor, Simulation } from './simulation.ts';
 import { isRecordingFile } from './recording-format.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
+import { predatesShutdownWait } from './conditions/shutdown.ts';
 
 /** Arguments for `openRun`. */
 export interface RunArguments {
@@ -35,6 +36,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
     ...(seed === null ? {} : { seed }),
     ...(preset === null ? {} : { preset }),
     ...(mutations === null ? {} : { mutations }),
+    skipsShutdownWait: predatesShutdownWait(head.version),
     serving: {
       startUs,
       // Before 0.4, only the gateway knew jute.maxbuffer, so those recordings may have requests of any length.

@@ -4,6 +4,7 @@ import type { Site } from '../kernel/network-state.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
 import { unknownNameMessage } from '../scenario/input-error.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
+import { declaredSets } from '../scenario/declared-names.ts';
 
 /** The delays form a table of all pairs. */
 const SITES_MAX = 32;
@@ -11,20 +12,15 @@ const SITES_MAX = 32;
 /** The document must have passed `validateSites`. */
 export function scenarioSites(document: ScenarioDocument): Site[] {
   const names = Object.keys(document.sites ?? {});
+  const sets = declaredSets(document);
   const pairs = Object.entries(document.network?.between ?? {}).map(([text, latencies]) => ({ ends: parsePair(text, names), latencies }));
   return names.map((name) => ({
     name,
-    members: (document.sites?.[name] ?? []).flatMap((member) => expandGroup(document, member)),
+    members: sets.get(name) ?? [],
     latenciesTo: names.map((other) =>
       other === name ? null : (pairs.find(({ ends }) => ends.includes(name) && ends.includes(other))?.latencies ?? null),
     ),
   }));
-}
-
-/** A group of clients stands for its members. */
-function expandGroup({ clients = [] }: ScenarioDocument, name: string): string[] {
-  const members = clients.flatMap((client) => (client.group === name ? [client.name] : []));
-  return members.length === 0 ? [name] : members;
 }
 
 /** Splits `east - west`. Names may contain dashes themselves, so `east-west` is split wherever that gives two sites. */
@@ -51,16 +47,6 @@ export function validateSites(scenario: Scenario, servers: readonly string[], cl
       if (other !== undefined) throw errorAt(['sites', name], `${member} is already in ${other}. List each server and client only once`);
       siteOfMember.set(member, name);
     }
-  (document.clients ?? []).forEach((client) => {
-    const empty = sites.find(
-      ({ name, members }) => client.servers?.includes(name) === true && !members.some((each) => servers.includes(each)),
-    );
-    if (empty !== undefined)
-      throw errorAt(
-        ['clients', client.entry, 'servers'],
-        `${client.name} can't connect to ${empty.name}, because that site has no servers`,
-      );
-  });
   if (document.network?.between === undefined) return;
   validatePairs(
     scenario,

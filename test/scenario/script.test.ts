@@ -29,7 +29,7 @@ const MISSED: readonly (readonly [what: string, script: string, options?: RunOpt
   ['the lines after it are run all the same', '- kill: leader\n- until: all serving\n'],
   ['nobody is left', '- kill: s1 except s1\n'],
   ['nobody to move to', '- move: { client: alice, to: leader }\n'],
-  ['a dead server is killed', '- kill: s1\n- kill: s1\n'],
+  ['a dead server is paused', '- kill: s1\n- pause: s1\n'],
   ['nothing is in flight', '- release: { type: PROPOSAL }\n'],
   ['no connection to break', '- wait: 1s\n- kill: s1\n- wait: 1s\n- break: s1 - s2\n'],
   ['no such file', '- tear-tail: { server: s1, file: log }\n'],

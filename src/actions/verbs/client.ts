@@ -15,9 +15,9 @@ export const moveVerb = defineActionVerb({
   takes: { is: 'map', fields: { client: CLIENT_SHAPE, to: SERVER_SHAPE } },
   fields: { node: NODE_INDEX_SCHEMA, server: NODE_INDEX_SCHEMA },
   isListedAsFault: true,
-  actions: ({ client, to }, { nodes }) => {
+  actions: ({ client, to }, { nodes, clients }) => {
     const [server] = nodes(to);
-    return server === undefined ? [] : nodes(client).map((node) => ({ node, server }));
+    return server === undefined ? [] : nodes(clients(client)).map((node) => ({ node, server }));
   },
   written: ({ node, server }, nameOf) => ({ client: nameOf(node), to: nameOf(server) }),
   act: (world, { node, server }) => sendClientCommand(world, node, { type: 'move', server }),
@@ -32,7 +32,7 @@ export const disconnectVerb = defineActionVerb({
   takes: CLIENT_SHAPE,
   fields: { node: NODE_INDEX_SCHEMA },
   isListedAsFault: true,
-  actions: (client, { nodes }) => nodes(client).map((node) => ({ node })),
+  actions: (client, { nodes, clients }) => nodes(clients(client)).map((node) => ({ node })),
   written: ({ node }, nameOf) => nameOf(node),
   act: (world, { node }) => sendClientCommand(world, node, { type: 'disconnect' }),
   sentence: ({ node }, w) => `${w.node(node)} drops its connection`,
@@ -45,7 +45,7 @@ export const openVerb = defineActionVerb({
   example: 'alice',
   takes: CLIENT_SHAPE,
   fields: { node: NODE_INDEX_SCHEMA },
-  actions: (client, { nodes }) => nodes(client).map((node) => ({ node })),
+  actions: (client, { nodes, clients }) => nodes(clients(client)).map((node) => ({ node })),
   written: ({ node }, nameOf) => nameOf(node),
   act: (world, { node }) => sendClientCommand(world, node, { type: 'open' }),
   sentence: ({ node }, w) => `${w.node(node)} opens a new session`,

@@ -10,11 +10,15 @@ export const closeVerb = defineActionVerb({
   does: 'Closes the connection of a real or simulated client, which can then reconnect.',
   example: 'alice',
   takes: ANY_CLIENT_SHAPE,
+  beside: ['as'],
   fields: { client: CLIENT_NAME_SCHEMA },
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: false, timelineLabel: 'Close' },
   damagesDisk: false,
   affectsSessions: true,
-  actions: (who, { ensemble }) => resolveSessionRefs(ensemble, who).map((client) => ({ client })),
+  actions: (who, { ensemble, clients }) =>
+    clients(who)
+      .flatMap((ref) => resolveSessionRefs(ensemble, ref))
+      .map((client) => ({ client })),
   written: ({ client }, nameOf) => stableClientRef(client, nameOf),
   act: (world, { client }) => breakConnections(world, client),
   sentence: ({ client }, w) => `${describeClient(client, w)} has its connection closed`,

@@ -10,11 +10,15 @@ export const cutOffVerb = defineActionVerb({
   does: 'Silently blocks all traffic between a client and the servers.',
   example: 'alice',
   takes: ANY_CLIENT_SHAPE,
+  beside: ['as'],
   fields: { client: CLIENT_NAME_SCHEMA },
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,
   affectsSessions: true,
-  actions: (who, { ensemble }) => resolveClientOrApp(ensemble, who).map((client) => ({ client })),
+  actions: (who, { ensemble, clients }) =>
+    clients(who)
+      .flatMap((ref) => resolveClientOrApp(ensemble, ref))
+      .map((client) => ({ client })),
   written: ({ client }, nameOf) => stableClientRef(client, nameOf),
   act: (world, { client }) => setClientCutOff(world, client, true),
   sentence: ({ client }, w) => `${describeClient(client, w)} is cut off from all servers`,

@@ -10,11 +10,15 @@ export const expireVerb = defineActionVerb({
   does: "Makes the leader expire a client's session immediately.",
   example: 'alice',
   takes: ANY_CLIENT_SHAPE,
+  beside: ['as'],
   fields: { client: CLIENT_NAME_SCHEMA },
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: false, timelineLabel: 'Expire a session' },
   damagesDisk: false,
   affectsSessions: true,
-  actions: (who, { ensemble }) => resolveSessionRefs(ensemble, who).map((client) => ({ client })),
+  actions: (who, { ensemble, clients }) =>
+    clients(who)
+      .flatMap((ref) => resolveSessionRefs(ensemble, ref))
+      .map((client) => ({ client })),
   written: ({ client }, nameOf) => stableClientRef(client, nameOf),
   act: (world, { client }) => expireSession(world, client),
   sentence: ({ client }, w) => `the leader is forced to expire the session held by ${describeClient(client, w)}`,

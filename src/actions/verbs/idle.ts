@@ -1,5 +1,5 @@
 /** Verbs that do not act on the ensemble: they wait, check, bind a name or print a sentence. */
-import { DURATION_SHAPE, SERVER_LIST_SHAPE, TEXT_SHAPE } from '../value-shape.ts';
+import { DURATION_SHAPE, TEXT_SHAPE, NODE_LIST_SHAPE } from '../value-shape.ts';
 import { defineControlVerb } from '../verb.ts';
 
 export const waitVerb = defineControlVerb({ does: 'Waits for a length of time.', takes: DURATION_SHAPE });
@@ -16,8 +16,8 @@ export const checkVerb = defineControlVerb({
 });
 
 export const pickVerb = defineControlVerb({
-  does: 'Gives the servers that match right now the name in `as`, for use in later lines.',
-  takes: SERVER_LIST_SHAPE,
+  does: 'Gives the servers or clients that match right now the name in `as`, for use in later lines.',
+  takes: NODE_LIST_SHAPE,
   beside: ['as'],
   flaw: (_, { as }) => (as === undefined ? '"pick" needs "as" to name the result. For example: { pick: leader, as: old }' : null),
 });

@@ -1,5 +1,5 @@
 /** Verb `kill`: ends a process immediately. The operating system's page cache survives. */
-import { kill as killProcess } from '../../kernel/node.ts';
+import { kill as killProcess, isUp } from '../../kernel/node.ts';
 import { NODE_INDEX_SCHEMA } from '../fields.ts';
 import { NODE_LIST_SHAPE } from '../value-shape.ts';
 import { defineActionVerb } from '../verb.ts';
@@ -16,7 +16,7 @@ export const killVerb = defineActionVerb({
   affectsSessions: false,
   actions: (who, { nodes }) => nodes(who).map((node) => ({ node })),
   written: ({ node }, nameOf) => nameOf(node),
-  act: (world, { node }) => killProcess(world, node),
+  act: (world, { node }) => (isUp(world, node) ? killProcess(world, node) : 'already'),
   notes: () => [{ type: 'node-down', how: 'kill', why: '' }],
   isCoveredByNotes: true,
   sentence: ({ node }, w) => `${w.node(node)} is killed`,

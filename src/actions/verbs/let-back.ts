@@ -10,11 +10,15 @@ export const letBackVerb = defineActionVerb({
   does: 'Lets a client that was cut off reach the servers again.',
   example: 'alice',
   takes: ANY_CLIENT_SHAPE,
+  beside: ['as'],
   fields: { client: CLIENT_NAME_SCHEMA },
   effect: 'heal',
   damagesDisk: false,
   affectsSessions: true,
-  actions: (who, { ensemble }) => resolveClientOrApp(ensemble, who).map((client) => ({ client })),
+  actions: (who, { ensemble, clients }) =>
+    clients(who)
+      .flatMap((ref) => resolveClientOrApp(ensemble, ref))
+      .map((client) => ({ client })),
   written: ({ client }, nameOf) => stableClientRef(client, nameOf),
   act: (world, { client }) => setClientCutOff(world, client, false),
   sentence: ({ client }, w) => `${describeClient(client, w)} can reach the servers again`,

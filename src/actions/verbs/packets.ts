@@ -128,10 +128,17 @@ function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext)
 }
 
 /** Returns the part of a match that picks a request, or nothing if there's no such client. */
-export function requestMatches({ client, op, path, result }: Selector, { ensemble }: VerbContext): Pick<MessageMatch, 'content'>[] {
+export function requestMatches(
+  { client, op, path, result }: Selector,
+  { ensemble, clients }: VerbContext,
+): Pick<MessageMatch, 'content'>[] {
   const nameOf: NodeNameLookup = (node) => ensemble.world.nodes[node]?.name ?? '';
   const names =
-    client === undefined ? [undefined] : resolveClientOrApp(ensemble, client).flatMap((each) => stableClientRef(each, nameOf) ?? []);
+    client === undefined
+      ? [undefined]
+      : clients(client)
+          .flatMap((ref) => resolveClientOrApp(ensemble, ref))
+          .flatMap((each) => stableClientRef(each, nameOf) ?? []);
   return names.map((name) => {
     const given = Object.entries({ client: name, op, path, result }).filter(([, value]) => value !== undefined);
     return given.length === 0 ? {} : { content: Object.fromEntries(given) };

@@ -13,7 +13,7 @@ import { defineActionVerb } from '../verb.ts';
 
 export const stopVerb = defineActionVerb({
   type: 'stop',
-  does: 'Shuts servers down cleanly.',
+  does: 'Begins a clean shutdown of servers. A later start, wipe, or calm waits until they are down.',
   example: 's1',
   takes: SERVER_LIST_SHAPE,
   beside: ['as'],
@@ -30,10 +30,17 @@ export const stopVerb = defineActionVerb({
 /** Requests the shutdown. Has no effect if the server is already shutting down. */
 function stopGracefully(world: World, node: number): ActionResult {
   const { power, paused } = peek(world.parts, nodeOf(world, node).part);
-  const thread = threadRef(world, node, threadId(QUORUM_PEER, 0));
-  if (power !== 'up' || paused || thread === null) return 'not-running';
-  const { interrupted, answer } = peek(world.parts, thread);
-  if (interrupted || answer?.input.type === 'interrupted' || peek(world.parts, serverRefsAt(world, node).peer).stopping) return 'already';
+  if (power !== 'up' || isShuttingDown(world, node)) return 'already';
+  if (paused || threadRef(world, node, threadId(QUORUM_PEER, 0)) === null) return 'not-running';
   interruptThread(world, node, threadId(QUORUM_PEER, 0));
   return 'done';
+}
+
+/** Whether a server is on its way down. A paused one gets no further. */
+export function isShuttingDown(world: World, node: number): boolean {
+  const { power, paused } = peek(world.parts, nodeOf(world, node).part);
+  const thread = threadRef(world, node, threadId(QUORUM_PEER, 0));
+  if (power !== 'up' || paused || thread === null) return false;
+  const { interrupted, answer } = peek(world.parts, thread);
+  return interrupted || answer?.input.type === 'interrupted' || peek(world.parts, serverRefsAt(world, node).peer).stopping;
 }

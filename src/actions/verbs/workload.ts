@@ -62,16 +62,19 @@ export const workloadVerb = defineActionVerb({
   effect: null,
   damagesDisk: false,
   affectsSessions: false,
-  flaw: ({ do: commands, rate, outstanding, size, warmup, for: lasts }) => {
+  flaw: ({ clients, as, do: commands, rate, outstanding, size, warmup, for: lasts }) => {
+    const unnamed = as === undefined ? clients.find((ref) => /[\s/]/.test(ref)) : undefined;
+    if (unnamed !== undefined) return `a workload for "${unnamed}" needs a name in "as"`;
     if (rate !== undefined && outstanding !== undefined) return 'a workload can have "rate" or "outstanding", but not both';
     if (commands === undefined && size !== undefined) return '"size" needs "do" in the same workload';
     if (commands === undefined && rate === undefined && outstanding === undefined)
       return 'a workload needs "do", with the commands to repeat';
     return lasts !== undefined && (warmup ?? 0) >= lasts ? '"for" must be longer than "warmup", which it includes' : null;
   },
-  actions: (value, { nodes }) => {
+  actions: (value, scene) => {
+    const nodes = (refs: readonly string[]): number[] => scene.nodes(refs.flatMap(scene.clients));
     const { clients, as, do: commands = [], size = 0, rate = null, outstanding = 1, warmup: warmupUs = 0, for: forUs = null } = value;
-    const named = as === undefined ? clients.map((name) => ({ name, nodes: nodes(name) })) : [{ name: as, nodes: nodes(clients) }];
+    const named = as === undefined ? clients.map((name) => ({ name, nodes: nodes([name]) })) : [{ name: as, nodes: nodes(clients) }];
     return named.map((each) => ({ ...each, commands, size, rate, outstanding, warmupUs, forUs }));
   },
   written: ({ name, nodes, commands, size, rate, outstanding, warmupUs, forUs }, nameOf) => ({
@@ -148,7 +151,9 @@ function sentence({ name, nodes, commands, rate, outstanding, forUs }: Settings,
   const [s, each] = nodes.length === 1 ? ['s', ''] : ['', ' each'];
   if (rate === 0) return `${who} stop${s} workload ${name}`;
   const pace =
-    rate === null ? `with ${pluralize(outstanding, 'request')} in flight` : `at ${rate < 1000 ? rate : formatCount(Math.round(rate))}/s`;
+    rate === null
+      ? `with ${pluralize(outstanding, 'request')} in flight`
+      : `at ${rate < 1000 ? Math.round(rate * 10_000) / 10_000 : formatCount(Math.round(rate))}/s`;
   const what = commands.length === 0 ? `continue${s} workload ${name}` : `start${s} workload ${name} (${commands.join('; ')})`;
   return `${who} ${what} ${pace}${each}${forUs === null ? '' : `, for ${formatDuration(forUs)}`}`;
 }

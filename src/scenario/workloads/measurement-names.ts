@@ -5,6 +5,7 @@ import { COMMAND_MEASURES, ELECTIONS, PROGRAM_MEASURES, WORKLOAD_MEASURES } from
 import type { MeasurementUnit } from '../../text/measurements.ts';
 import type { Scenario, ScriptLine } from '../parse-scenario.ts';
 import { listMeasuredNames } from '../programs/client-programs.ts';
+import { parseQuantity, splitQuantity } from '../../base/quantity.ts';
 
 export interface Threshold {
   /** Name of the measurement, such as `app outage`. */
@@ -15,8 +16,7 @@ export interface Threshold {
   readonly limit: number;
 }
 
-const THRESHOLD = /^(?:(\S+) has )?(\S+) (above|below) (\S+(?: ?(?:us|ms|s|min|h))?)$/;
-const AMOUNT = /^(\d{1,15}(?:\.\d{1,9})?)(\/s)?$/;
+const THRESHOLD = /^(?:(\S+) (?:has )?)?(\S+) (above|below) (.+)$/;
 
 /** Parses a condition on a measurement; null if the text has another form. Doesn't check whether the measurement exists. */
 export function parseThreshold(text: string): Threshold | null {
@@ -26,9 +26,11 @@ export function parseThreshold(text: string): Threshold | null {
   const than = side === 'above' ? 'above' : 'below';
   const us = parseDuration(written);
   if (us !== null) return { name, than, unit: 'us', limit: us };
-  const [, amount, perSecond] = AMOUNT.exec(written) ?? [];
-  if (amount === undefined) return null;
-  return { name, than, unit: perSecond !== undefined || measure === 'throughput' ? 'per-second' : 'count', limit: Number(amount) };
+  const rate = parseQuantity(written, 'rate');
+  if (rate !== null) return { name, than, unit: 'per-second', limit: rate };
+  const { amount, unit } = splitQuantity(written);
+  if (Number.isNaN(amount) || unit !== '') return null;
+  return { name, than, unit: measure === 'throughput' ? 'per-second' : 'count', limit: amount };
 }
 
 type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;

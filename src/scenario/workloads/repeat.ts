@@ -1,9 +1,13 @@
-/** Unrolls the `repeat` lines of a script, so that nothing else has to know about them. */
+/** Unrolls the `repeat` lines of a script and the operations of groups, so that nothing else has to know about them. */
 import { formatCount } from '../../base/english.ts';
 import { inputErrorAt } from '../error-with-fix.ts';
 import { booleanSchema } from '../scalars.ts';
 import { describeFoundValue } from '../schema-error.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../yaml-text.ts';
+import { expandDeclared, type DeclaredSets } from '../declared-names.ts';
+import { ROLE_NAMES } from '../../actions/server-ref.ts';
+import { isVerb, resolveVerbAlias } from '../../actions/catalog.ts';
+import { actorKey } from '../modifiers.ts';
 
 /** One line of the unrolled script. In `yaml`, the line at `path` has its values in place of `$it`. */
 export interface UnrolledLine {
@@ -15,15 +19,16 @@ export interface UnrolledLine {
 
 export interface ScriptNames {
   readonly clients: readonly string[];
-  /** The members of each group of clients, and of `all`. */
-  readonly members: ReadonlyMap<string, readonly string[]>;
+  readonly groups: readonly string[];
+  readonly members: DeclaredSets;
 }
 
 const REPEATED_LINES_MAX = 10_000;
 
 const IT = /\$(?:it\b|\{it\})/g;
+const CLIENT = /\$(?:client\b|\{client\})/g;
 /** Roles that stand for several servers, which aren't known until the line runs. */
-const CHANGING_ROLES: readonly string[] = ['followers', 'observers', 'voters', 'rest'];
+const CHANGING_ROLES: readonly string[] = ['followers', 'rest'];
 
 /** Returns a function that unrolls one line of the script. It throws an InputError once all lines together exceed the limit. */
 export function makeUnroller(yaml: ParsedYaml, names: ScriptNames): (path: YamlPath) => UnrolledLine[] {
@@ -31,7 +36,12 @@ export function makeUnroller(yaml: ParsedYaml, names: ScriptNames): (path: YamlP
   const unroll = (line: UnrolledLine, outermost: YamlPath): UnrolledLine[] => {
     const { path } = line;
     const found = valueAt(line.yaml.plain, path);
-    if (!isRepeat(found, names)) return [line];
+    if (!isRepeat(found, names)) {
+      const lines = linesOfMembers(line, found, names);
+      repeated += lines.length - 1;
+      if (repeated > REPEATED_LINES_MAX) throw tooManyLines(yaml, outermost);
+      return lines;
+    }
     const isOff = isTurnedOff(line, found) || line.isOff;
     const paths = bodyPaths(line, found);
     const items = itemsOf(line, found['repeat'], names);
@@ -51,8 +61,28 @@ function isRepeat(line: unknown, { clients }: ScriptNames): line is Mapping {
   return isRecord(line) && Object.hasOwn(line, 'repeat') && !clients.includes('repeat');
 }
 
+/** A group's operation becomes one line for each member. A group named like a verb doesn't hide that verb. */
+function linesOfMembers(line: UnrolledLine, found: unknown, { groups, members }: ScriptNames): UnrolledLine[] {
+  const group = isRecord(found) ? actorKey(Object.keys(found)) : undefined;
+  if (!isRecord(found) || group === undefined || !groups.includes(group) || isVerb(resolveVerbAlias(group, []))) return [line];
+  const { yaml, path } = line;
+  const { [group]: command, ...modifiers } = found;
+  return (members.get(group) ?? []).map((member) => {
+    const own = { [member]: typeof command === 'string' ? command.replace(CLIENT, member) : command, ...modifiers };
+    const written = (at: YamlPath): YamlPath => (at[path.length] === member ? at.with(path.length, group) : at);
+    const located: ParsedYaml = {
+      plain: withValueAt(yaml.plain, path, own),
+      placeOf: (at) => yaml.placeOf(written(at)),
+      keyPlaceOf: (at) => yaml.keyPlaceOf(written(at)),
+      placeInside: (at, offset) => yaml.placeInside(written(at), offset),
+      rangeOf: (at) => yaml.rangeOf(written(at)),
+    };
+    return { ...line, yaml: located };
+  });
+}
+
 function tooManyLines(yaml: ParsedYaml, path: YamlPath): Error {
-  const message = `"repeat" can produce at most ${formatCount(REPEATED_LINES_MAX)} lines in a script. For many requests, use a workload`;
+  const message = `"repeat" and groups can produce at most ${formatCount(REPEATED_LINES_MAX)} lines in a script. For many requests, use a workload`;
   return inputErrorAt(yaml, [...path, 'repeat'], message, { value: '3' });
 }
 
@@ -77,7 +107,7 @@ function bodyPaths({ yaml, path }: UnrolledLine, { do: body }: Mapping): YamlPat
   throw inputErrorAt(yaml, at, `"do" must be a list of script lines, but got ${describeFoundValue(wrong)}`, fix);
 }
 
-function itemsOf({ yaml, path }: UnrolledLine, value: unknown, { members }: ScriptNames): readonly string[] {
+function itemsOf({ yaml, path }: UnrolledLine, value: unknown, names: ScriptNames): readonly string[] {
   const at = [...path, 'repeat'];
   if (typeof value === 'string' && /^\d+$/.test(value))
     return Array.from({ length: Math.min(Number(value), REPEATED_LINES_MAX + 1) }, (_, i) => String(i + 1));
@@ -89,10 +119,19 @@ function itemsOf({ yaml, path }: UnrolledLine, value: unknown, { members }: Scri
       value: '3',
     });
   const role = items.find((each) => CHANGING_ROLES.includes(each));
-  if (role === undefined) return items.flatMap((each) => members.get(each) ?? each);
+  if (role === undefined) return items.flatMap((each) => expandItem(each, items.length === 1 && !Array.isArray(value), names));
   throw inputErrorAt(yaml, at, `"repeat" can't go through "${role}", because roles change during a run. List the servers by name`, {
     value: 'all',
   });
+}
+
+/** In a list, a site or `all except s1` is one turn, so that a script can fail one site after another. */
+function expandItem(item: string, isAlone: boolean, { clients, groups, members }: ScriptNames): readonly string[] {
+  if (groups.includes(item) || ROLE_NAMES.includes(item)) return members.get(item) ?? [item];
+  if (!isAlone) return [item];
+  const names = expandDeclared(members, [item]);
+  const servers = names.filter((name) => !clients.includes(name));
+  return servers.length > 0 ? servers : names;
 }
 
 /** The body of an inner `repeat` has a `$it` of its own. */

@@ -1,7 +1,7 @@
 /** What conditions need to know about a client, whether it's simulated or real. */
 import { realClientState } from '../../actions/real-client-state.ts';
 import { resolveClientRef } from '../../actions/client-ref.ts';
-import { isUp } from '../../actions/server-ref.ts';
+import { isUp, clientRefsOf, type NameBindings } from '../../actions/server-ref.ts';
 import { lengthOf } from '../../base/deque.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
@@ -10,6 +10,9 @@ import { clientRefAt } from '../../ensemble/memory.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import type { ReceivedEvents } from '../../zookeeper/client/received-events.ts';
+import { guestAt, nodeOf } from '../../kernel/node-index.ts';
+import { applicationsOf } from '../../ensemble/applications.ts';
+import { PROCESS_STATES } from '../../scenario/condition.ts';
 
 interface ClientFacts {
   readonly state: string;
@@ -21,6 +24,22 @@ interface ClientFacts {
   readonly isInCommand?: boolean;
   readonly sessions: readonly string[];
   readonly received: ReceivedEvents | undefined;
+}
+
+/** A real client that isn't there yet, or no longer, still has a state. */
+export function clientsInCondition(ensemble: Ensemble, text: string, bindings: NameBindings): string[] {
+  const refs = clientRefsOf(ensemble, text, bindings);
+  return refs.length === 0 && ensemble.outside !== null ? [text] : refs;
+}
+
+/** Whether a simulated client or an application is in a state, which may be one of its process. */
+export function isClientNodeInState(ensemble: Ensemble, node: number, wanted: string): boolean {
+  const { world } = ensemble;
+  const app = guestAt(world, node)?.name;
+  if (!PROCESS_STATES.includes(wanted)) return isClientInState(clientFacts(ensemble, app ?? nodeOf(world, node).name), wanted);
+  if (app !== undefined) return applicationsOf(ensemble).get(app)?.process === wanted;
+  const { power, paused } = peek(world.parts, nodeOf(world, node).part);
+  return wanted === 'down' ? power !== 'up' : power === 'up' && paused;
 }
 
 export function clientFacts(ensemble: Ensemble, ref: string): ClientFacts {

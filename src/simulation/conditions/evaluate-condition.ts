@@ -1,13 +1,11 @@
 /**
- * Evaluates a script's conditions on the world. Waits evaluate them after every event, so each reads as little state as possible. Only the
- * explanation of a failure reads more.
+ * Evaluates a script's conditions on the world. Waits evaluate them after every event, so each reads as little state as possible.
  */
 import { assert, unreachable } from '../../base/assert.ts';
 import { utf8OfBytes } from '../../base/bytes.ts';
-import { compareChildren, isChildOfRef, isLowestChildRef, lowestChild } from '../../actions/lowest-child.ts';
+import { compareChildren, isChildOfRef, lowestChild } from '../../actions/lowest-child.ts';
 import { peek } from '../../base/parts.ts';
 import { kindOf } from '../../base/step.ts';
-import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
@@ -22,12 +20,13 @@ import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { monitorNumber } from '../../zookeeper/server/admin/four-letter-mntr.ts';
 import { servingChain } from '../../zookeeper/server/admin/server-view.ts';
 import { hasSession } from '../../zookeeper/server/session-table.ts';
-import { SEPARATOR_ADVICE, type Condition, type ServerRefList } from '../../scenario/condition.ts';
-import { clientFacts, countReceived, describeClientState, describeReceivedEvents, isClientInState } from './client-state.ts';
+import { CLIENT_STATES, PROCESS_STATES, preferNames, type Condition, type ServerRefList } from '../../scenario/condition.ts';
+import { clientFacts, countReceived, isClientInState, clientsInCondition, isClientNodeInState } from './client-state.ts';
 import { leaderEpoch } from './new-leader.ts';
 import { matchesNote } from '../note-match.ts';
-import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
-import { describeReports, reportHolds } from './reports.ts';
+import { establishedLeader, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
+import { reportHolds } from './reports.ts';
+import { isPathPattern, matchingPaths } from '../../actions/path-pattern.ts';
 
 /** What earlier lines have left for a condition. */
 export interface ConditionScope {
@@ -37,19 +36,23 @@ export interface ConditionScope {
 }
 
 /**
- * Whether the condition holds now. A condition on several servers must hold on all of them. If the reference matches no server, the condition is
+ * Whether the condition holds now. A condition on several servers or clients must hold on each. If the reference matches none, the condition is
  * false.
  */
-export function conditionHolds(ensemble: Ensemble, condition: Condition, { bindings, oldEpoch }: ConditionScope): boolean {
+export function conditionHolds(ensemble: Ensemble, parsed: Condition, { bindings, oldEpoch }: ConditionScope): boolean {
+  const condition = meaningOf(ensemble, parsed, bindings);
   switch (condition.is) {
     case 'leader-elected':
       return (establishedLeader(ensemble) === null) === condition.not;
     case 'new-leader':
       return leaderEpoch(ensemble) > (oldEpoch ?? 1);
     case 'client':
-      return isClientInState(clientFacts(ensemble, condition.client), condition.state);
     case 'received':
-      return countReceived(clientFacts(ensemble, condition.client), condition.event, condition.path) >= condition.times;
+    case 'connected-to':
+    case 'session': {
+      const clients = clientsInCondition(ensemble, condition.client, bindings);
+      return clients.length > 0 && clients.every((client) => holdsFor(ensemble, condition, client, bindings));
+    }
     case 'reports':
       return reportHolds(ensemble, condition, bindings);
     case 'in-flight': {
@@ -77,24 +80,60 @@ export function conditionHolds(ensemble: Ensemble, condition: Condition, { bindi
       if (nodes.length === 0 || others.length === 0) return false;
       return (nodes.length === others.length && nodes.every((node) => others.includes(node))) !== condition.not;
     }
-    case 'connected-to': {
-      const { servers } = clientFacts(ensemble, condition.client);
-      return servers.some((node) => serversOf(ensemble, condition.servers, bindings).includes(node));
-    }
     case 'same-tree': {
       const nodes = serversOf(ensemble, condition.servers, bindings);
       if (nodes.length === 0 || !nodes.every((node) => isUp(ensemble, node))) return false;
       return new Set(nodes.map((node) => digestAt(ensemble, node))).size > 1 === condition.not;
     }
-    case 'at-least': {
-      const servers = serversOf(ensemble, condition.servers, bindings).map((node) => serverAt(ensemble, node));
-      return servers.filter((server) => statesOf(ensemble, server).includes(condition.state)).length >= condition.count;
+    case 'at-least':
+      return (
+        subjectsOf(ensemble, condition, bindings).filter((node) => isInState(ensemble, node, condition.state)).length >= condition.count
+      );
+    case 'state': {
+      const nodes = subjectsOf(ensemble, condition, bindings);
+      return nodes.length > 0 && nodes.every((node) => isInState(ensemble, node, condition.state) !== condition.not);
     }
     default: {
       const nodes = serversOf(ensemble, condition.servers, bindings);
       return nodes.length > 0 && nodes.every((node) => holdsAt(ensemble, condition, serverAt(ensemble, node)));
     }
   }
+}
+
+export function meaningOf(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): Condition {
+  return preferNames(parsed, (name) => serversOf(ensemble, [{ name, except: [] }], bindings).length > 0);
+}
+
+export type ClientCondition = Extract<Condition, { readonly client: string }>;
+
+export function holdsFor(ensemble: Ensemble, condition: ClientCondition, client: string, bindings: NameBindings): boolean {
+  const facts = clientFacts(ensemble, client);
+  if (condition.is === 'client') return isClientInState(facts, condition.state);
+  if (condition.is === 'received') return countReceived(facts, condition.event, condition.path) >= condition.times;
+  const nodes = serversOf(ensemble, condition.servers, bindings);
+  if (condition.is === 'connected-to') return facts.servers.some((node) => nodes.includes(node));
+  return (
+    nodes.length > 0 && nodes.every((node) => isUp(ensemble, node) && knowsSession(ensemble, node, facts.sessions) === condition.known)
+  );
+}
+
+export function knowsSession(ensemble: Ensemble, node: number, sessions: readonly string[]): boolean {
+  return sessions.some((session) => hasSession(ensemble.world.parts, serverAt(ensemble, node).refs.sessions, session));
+}
+
+export type StateCondition = Extract<Condition, { readonly is: 'state' | 'at-least' }>;
+
+/** The matching nodes that can be in the condition's state. */
+export function subjectsOf(ensemble: Ensemble, { servers, state }: StateCondition, bindings: NameBindings): number[] {
+  if (CLIENT_STATES.includes(state))
+    return resolveServerRefs(ensemble, servers, bindings, 'all').filter((node) => !isServer(ensemble, node));
+  return PROCESS_STATES.includes(state) ? resolveServerRefs(ensemble, servers, bindings) : serversOf(ensemble, servers, bindings);
+}
+
+export function isInState(ensemble: Ensemble, node: number, state: string): boolean {
+  return isServer(ensemble, node)
+    ? statesOf(ensemble, serverAt(ensemble, node)).includes(state)
+    : isClientNodeInState(ensemble, node, state);
 }
 
 function isInFlight({ world }: Ensemble, type: string, from: readonly number[], to: readonly number[]): boolean {
@@ -121,7 +160,7 @@ function hasNewOwner(ensemble: Ensemble, note: EventNote, path: string): boolean
     if (change === 'delete') deleted.push(changed);
   });
   if (created.includes(path)) return true;
-  const lowest = isLowestChildRef(path) ? lowestChild(world.parts, serverAt(ensemble, world.record.node).refs, path) : null;
+  const lowest = isPathPattern(path) ? lowestChild(world.parts, serverAt(ensemble, world.record.node).refs, path) : null;
   return (
     lowest !== null && (created.includes(lowest) || deleted.some((gone) => isChildOfRef(path, gone) && compareChildren(gone, lowest) < 0))
   );
@@ -150,7 +189,7 @@ function labelOf({ effect, input }: EventRecord): string {
 }
 
 /** Nodes of the servers that the references match. A name from `as` may also stand for a client, which no condition on servers applies to. */
-function serversOf(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings): number[] {
+export function serversOf(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings): number[] {
   return resolveServerRefs(ensemble, refs, bindings).filter((node) => isServer(ensemble, node));
 }
 
@@ -165,21 +204,16 @@ function digestAt(ensemble: Ensemble, node: number): number {
   return peek(ensemble.world.parts, serverAt(ensemble, node).refs.tree).digest;
 }
 
-type ServerCondition = Extract<
-  Condition,
-  { readonly is: 'state' | 'serving' | 'zxid' | 'in-log' | 'epoch' | 'metric' | 'node' | 'session' }
->;
+export type ServerCondition = Extract<Condition, { readonly is: 'serving' | 'zxid' | 'in-log' | 'epoch' | 'metric' | 'node' }>;
 
 /**
- * Evaluates a condition on one server. While its process is down, conditions on its tree, sessions, epochs, metrics and applied zxid are false, even
+ * Evaluates a condition on one server. While its process is down, conditions on its tree, epochs, metrics and applied zxid are false, even
  * negated ones.
  */
 function holdsAt(ensemble: Ensemble, condition: ServerCondition, server: ServerHandle): boolean {
   const { parts } = ensemble.world;
   const up = isUp(ensemble, server.node);
   switch (condition.is) {
-    case 'state':
-      return statesOf(ensemble, server).includes(condition.state) !== condition.not;
     case 'serving':
       return (up && peek(parts, server.refs.peer).serving) !== condition.not;
     case 'zxid': {
@@ -195,19 +229,36 @@ function holdsAt(ensemble: Ensemble, condition: ServerCondition, server: ServerH
       const number = up ? metricAt(ensemble, server, condition.metric) : null;
       return number !== null && (condition.than === 'above' ? number > condition.value : number < condition.value);
     }
-    case 'node': {
-      if (!up) return false;
-      const found = nodeAt(parts, server.refs, condition.path);
-      if (found === null || !condition.exists) return (found !== null) === condition.exists;
-      return condition.data === null || condition.data === (found.data === null ? 'null' : utf8OfBytes(found.data));
-    }
-    case 'session': {
-      const { sessions } = clientFacts(ensemble, condition.client);
-      return up && sessions.some((session) => hasSession(parts, server.refs.sessions, session)) === condition.known;
-    }
+    case 'node':
+      return up && znodesMatch(ensemble, condition, server);
     default:
       return unreachable(condition);
   }
+}
+
+/** A pattern exists if any znode matches it, and has the data if each of them does. */
+function znodesMatch(
+  ensemble: Ensemble,
+  { path, data, exists }: Extract<Condition, { readonly is: 'node' }>,
+  server: ServerHandle,
+): boolean {
+  let isFound = false;
+  for (const each of existingPaths(ensemble, server, path)) {
+    if (data === null) return exists;
+    if (dataAt(ensemble, server, each) !== data) return false;
+    isFound = true;
+  }
+  return isFound === exists;
+}
+
+export function existingPaths({ world: { parts } }: Ensemble, { refs }: ServerHandle, path: string): Iterable<string> {
+  if (isPathPattern(path)) return matchingPaths(parts, refs, path);
+  return nodeAt(parts, refs, path) === null ? [] : [path];
+}
+
+export function dataAt({ world }: Ensemble, { refs }: ServerHandle, path: string): string {
+  const data = nodeAt(world.parts, refs, path)?.data ?? null;
+  return data === null ? 'null' : utf8OfBytes(data);
 }
 
 /** Returns the value of a metric; null while the server does not serve. */
@@ -217,7 +268,7 @@ export function metricAt(ensemble: Ensemble, { node }: ServerHandle, metric: str
   return chain === null ? null : monitorNumber(ctx, chain, metric);
 }
 
-function statesOf(ensemble: Ensemble, { node, refs }: ServerHandle): string[] {
+export function statesOf(ensemble: Ensemble, { node, refs }: ServerHandle): string[] {
   const { world } = ensemble;
   const handle = world.nodes[node];
   assert(handle !== undefined, 'a node for each server');
@@ -226,86 +277,4 @@ function statesOf(ensemble: Ensemble, { node, refs }: ServerHandle): string[] {
   if (!isUp(ensemble, node)) return [];
   const { state, zabState } = peek(world.parts, refs.peer);
   return paused ? ['paused', state, zabState] : [state, zabState];
-}
-
-/** Describes the actual state, to explain why a condition does not hold. */
-export function describeActualState(ensemble: Ensemble, condition: Condition, bindings: NameBindings): string {
-  switch (condition.is) {
-    case 'leader-elected':
-      return condition.not ? `${establishedLeader(ensemble)?.name ?? 'nobody'} is the leader` : 'there is no established leader';
-    case 'new-leader': {
-      const leader = establishedLeader(ensemble);
-      return leader === null ? 'there is no established leader' : `${leader.name} is still the leader`;
-    }
-    case 'client':
-    case 'connected-to':
-      return describeClientState(ensemble, condition.client);
-    case 'received':
-      return describeReceivedEvents(ensemble, condition.client);
-    case 'reports':
-      return describeReports(ensemble, condition, bindings);
-    case 'in-flight':
-      return 'no such packet is in flight';
-    case 'new-owner':
-      return isLowestChildRef(condition.path) ? 'no other child has become the lowest' : 'no client has created it';
-    case 'did':
-    case 'noted':
-      return "the latest event doesn't match";
-    case 'same-tree':
-      return each(ensemble, condition.servers, bindings, (server) =>
-        isUp(ensemble, server.node) ? `digest ${serverView(ensemble, server.node).digest}` : 'is down',
-      );
-    case 'at-least':
-      return each(ensemble, condition.servers, bindings, (server) => statesOf(ensemble, server).join(', '));
-    case 'same': {
-      const names = (nodes: readonly number[]): string => nodes.map((node) => serverAt(ensemble, node).name).join(', ') || 'nobody';
-      return `${formatServerRefs(condition.servers)} is ${names(serversOf(ensemble, condition.servers, bindings))}`;
-    }
-    default:
-      return each(ensemble, condition.servers, bindings, (server) => serverText(ensemble, condition, server)) + separatorHint(condition);
-  }
-}
-
-/** Data may contain `&&`, so such a condition can't be refused before the run. */
-function separatorHint(condition: Condition): string {
-  if (condition.is !== 'node' || condition.data?.includes('&&') !== true) return '';
-  return `, but the expected data is "${condition.data}". ${SEPARATOR_ADVICE}`;
-}
-
-function each(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings, report: (server: ServerHandle) => string): string {
-  const nodes = serversOf(ensemble, refs, bindings);
-  if (nodes.length === 0) return `there is no ${formatServerRefs(refs)}`;
-  return nodes.map((node) => `${serverAt(ensemble, node).name}: ${report(serverAt(ensemble, node))}`).join('; ');
-}
-
-function serverText(ensemble: Ensemble, condition: ServerCondition, server: ServerHandle): string {
-  const view = serverView(ensemble, server.node);
-  if (view.power !== 'up' && condition.is !== 'zxid' && condition.is !== 'in-log') return view.power;
-  switch (condition.is) {
-    case 'state':
-    case 'serving':
-      return `${view.paused ? 'paused, ' : ''}${view.state}, ${view.zabState}, ${view.serving ? 'serving' : 'not serving'}`;
-    case 'zxid':
-      return zxidText(
-        condition.which === 'applied' ? view.lastProcessedZxid : condition.which === 'logged' ? view.lastLoggedZxid : view.lastSyncedZxid,
-      );
-    case 'in-log':
-      return `its log contains ${logText(logView(ensemble, server.node).map(({ zxid }) => zxidText(zxid)))}`;
-    case 'epoch':
-      return String(view[condition.which]);
-    case 'metric':
-      return `${condition.metric} ${metricAt(ensemble, server, condition.metric) ?? 'unknown'}`;
-    case 'node': {
-      const found = nodeAt(ensemble.world.parts, server.refs, condition.path);
-      return found === null ? 'missing' : found.data === null ? 'null' : utf8OfBytes(found.data);
-    }
-    case 'session':
-      return condition.known ? 'unknown' : 'known';
-    default:
-      return unreachable(condition);
-  }
-}
-
-function logText(zxids: readonly string[]): string {
-  return zxids.length === 0 ? 'nothing' : zxids.length > 20 ? `... ${zxids.slice(-20).join(' ')}` : zxids.join(' ');
 }

@@ -32,7 +32,7 @@ function describeClient(ensemble: Ensemble, { name, node }: ClientHandle, key: s
 }
 
 function findClients(ensemble: Ensemble, { nodes }: ReportCondition, bindings: NameBindings): ClientHandle[] {
-  const named = new Set(resolveServerRefs(ensemble, nodes, bindings));
+  const named = new Set(resolveServerRefs(ensemble, nodes, bindings, 'all'));
   return ensemble.clients.filter(({ node }) => named.has(node));
 }
 

@@ -10,10 +10,14 @@ import {
 } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { describeActualState } from '../conditions/evaluate-condition.ts';
 import { partHolds, stepConditionHolds, type StepHistory } from './step-history.ts';
 import { splitConditions } from '../../scenario/run-condition.ts';
 import { type RunContext } from '../conditions/run-conditions.ts';
+import { awaitsShutdown } from '../conditions/shutdown.ts';
+import { actionsForLine } from '../../actions/line.ts';
+import { isShuttingDown } from '../../actions/verbs/stop.ts';
+import { parseScriptLine } from '../parse-line.ts';
+import { describeActualState } from '../conditions/actual-state.ts';
 
 /** The run in which a step plays. It keeps the step's history up to date. */
 export interface StepHost {
@@ -76,9 +80,22 @@ type WrittenLine = Readonly<Record<string, unknown>>;
 const isWaitLine = (line: WrittenLine): boolean => 'wait' in line || 'until' in line;
 
 /** The time at which the line is due, as far as is known now; Infinity while its condition is false. */
-function lineTime({ history, context }: StepHost, { wait, until }: WrittenLine, since: number): number {
+function lineTime({ history, context }: StepHost, line: WrittenLine, since: number): number {
+  const { wait, until } = line;
+  if (!isWaitLine(line)) return isAwaitingShutdown(context(), line) ? Infinity : 0;
   if (typeof wait === 'string') return since + (parseDuration(wait) ?? 0);
   return typeof until !== 'string' || stepConditionHolds(history, context(), until) ? 0 : Infinity;
+}
+
+function isAwaitingShutdown({ ensemble, bound }: RunContext, written: WrittenLine): boolean {
+  if (!ensemble.servers.some(({ node }) => isShuttingDown(ensemble.world, node))) return false;
+  try {
+    const line = parseScriptLine(ensemble, JSON.stringify(written), 'lesson', bound);
+    return line !== null && awaitsShutdown(ensemble, actionsForLine(ensemble, line, bound, 0));
+  } catch (error) {
+    if (error instanceof InputError) return false; // performing the line reports it
+    throw error;
+  }
 }
 
 /** Like `lineTime`, for the end of the step. */
@@ -92,7 +109,7 @@ function endTime({ history, context }: StepHost, since: number): number {
 }
 
 /** Returns the problem, if there is one. Client operations are free text, so the lesson's names aren't replaced in them. */
-function performLine({ context, perform }: StepHost, line: WrittenLine): string[] {
+function performLine({ context, perform, history }: StepHost, line: WrittenLine): string[] {
   const { ensemble, bound } = context();
   const names = Object.fromEntries(bound.map(([name, nodes]) => [name, nodes.map((node) => ensemble.world.nodes[node]?.name ?? '')]));
   const isOperation = ensemble.clients.some(({ name }) => Object.hasOwn(line, name));
@@ -101,8 +118,14 @@ function performLine({ context, perform }: StepHost, line: WrittenLine): string[
     return [];
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return [error.message.replace(/^\S+: /, '')];
+    const empty = bound.find(([name, nodes]) => nodes.length === 0 && error.what.includes(`"${name}"`))?.[0];
+    return [empty === undefined ? error.what : describeEmptyName(empty, history.beat)];
   }
+}
+
+function describeEmptyName(name: string, { as = {} }: LessonBeat): string {
+  const why = as[name] === undefined ? 'nothing matched it' : `there was no ${as[name]} yet`;
+  return `"${name}" stands for nobody, because ${why} when its step began. To start the lesson after the first election, add "begin: all serving"`;
 }
 
 /** A step's setup plays like a step of its own, which ends with its last line. */

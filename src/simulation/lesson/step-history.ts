@@ -8,6 +8,8 @@ import { parseStepConditions, type PastCondition, type Receipt, type StepConditi
 import { operationText } from '../../text/narration/operations.ts';
 import { isMomentary } from '../../scenario/run-condition.ts';
 import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
+import { matchesPath } from '../../ensemble/request-pattern.ts';
+import { resolveNodes } from '../../actions/server-ref.ts';
 
 export interface StepHistory {
   readonly beat: LessonBeat;
@@ -71,18 +73,22 @@ export function partHolds({ seen }: StepHistory, context: RunContext, part: Step
   return part.is === 'past' ? seen.has(part.key) !== part.not : runConditionHolds(context, part);
 }
 
-function hasReceived({ ensemble: { world } }: RunContext, receipt: Receipt): boolean {
-  return world.nodes[world.record.node]?.name === receipt.client && notesOf(world.record).some((note) => isReceipt(note, receipt));
+function hasReceived({ ensemble, bound }: RunContext, receipt: Receipt): boolean {
+  const { record } = ensemble.world;
+  return (
+    notesOf(record).some((note) => isReceipt(note, receipt)) && resolveNodes(ensemble, receipt.client, bound, 'all').includes(record.node)
+  );
 }
 
 function isReceipt(note: EventNote, { result, from }: Receipt): boolean {
+  const isFrom = (text: string): boolean => matchesPath(`${from}*`, text);
   switch (note.type) {
     case 'client-event':
-      return (result === 'event' || result === note.event) && note.path.startsWith(from);
+      return (result === 'event' || result === note.event) && isFrom(note.path);
     case 'client-returned':
-      return operationText(note.operation).startsWith(from) && matchesResult(result, note);
+      return isFrom(operationText(note.operation)) && matchesResult(result, note);
     case 'client-sequence-done':
-      return operationText(note.command).startsWith(from) && matchesSequenceResult(result, note);
+      return isFrom(operationText(note.command)) && matchesSequenceResult(result, note);
     default:
       return false;
   }

@@ -1,0 +1,68 @@
+/** The names that a place in a scenario may use, and the checks of references against them. */
+import { type ServerRefList } from './condition.ts';
+import { type RealClientNames } from './real-clients/check-real-client.ts';
+import type { SuggestedFix } from './error-with-fix.ts';
+import { nearestName, unknownNameMessage } from './input-error.ts';
+import type { Scenario } from './parse-scenario.ts';
+import type { MeasurementUnit } from '../text/measurements.ts';
+import { type YamlPath } from './yaml-text.ts';
+import { isOwnerRef } from '../actions/client-ref.ts';
+import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
+
+export interface KnownNames {
+  readonly servers: readonly string[];
+  readonly clients: readonly string[];
+  readonly groups: readonly string[];
+  /** Name of the node of the real clients, if there is one. It can be cut off but not killed. */
+  readonly outside: readonly string[];
+  readonly realClients: RealClientNames;
+  readonly sites: readonly string[];
+  readonly presets: readonly string[];
+  readonly mutations: readonly string[];
+  readonly properties: readonly string[];
+}
+
+/** The known names, and the path of the value being checked. */
+export interface Scope extends KnownNames {
+  readonly bound: readonly string[];
+  readonly measurements: ReadonlyMap<string, MeasurementUnit>;
+  /** Paths that the script creates; null if other clients may create any path. */
+  readonly paths: readonly string[] | null;
+  readonly path: YamlPath;
+  readonly errorAt: Scenario['errorAt'];
+}
+
+export function fail({ errorAt, path }: Scope, message: string, fix?: SuggestedFix): never {
+  throw errorAt(path, message, fix);
+}
+
+export function checkKnownName(what: string, name: string, known: readonly string[], scope: Scope): void {
+  if (known.includes(name)) return;
+  if (what === 'server' && scope.realClients.apps.includes(name))
+    fail(scope, `"${name}" is an application, but this needs a server. Use a server's name, or a role such as leader`);
+  if (what === 'server' && (scope.clients.includes(name) || scope.groups.includes(name) || isOwnerRef(name)))
+    fail(
+      scope,
+      `"${name}" ${scope.groups.includes(name) ? 'is a group of clients' : 'is a client'}, but this needs a server. Use a server's name, or a verb for clients, such as "kill: ${name}" or "cut-off: ${name}"`,
+    );
+  const better = nearestName(name, known);
+  fail(scope, unknownNameMessage(what, name, known), better === null || name === '' ? {} : { swap: [name, better] });
+}
+
+export function checkClientRefs(text: string, scope: Scope, what = 'client'): void {
+  const known = [...scope.groups, ...scope.clients, ...scope.sites, ...scope.bound];
+  const names = parseServerRefs(text)?.flatMap(({ name, except }) => [name, ...except]) ?? [text];
+  for (const name of names) if (!isOwnerRef(name)) checkKnownName(what, name, known, scope);
+}
+
+export function checkRefs(text: string, scope: Scope, orClient: boolean): void {
+  const refs = parseServerRefs(text) ?? (scope.realClients.apps.includes(text) || isOwnerRef(text) ? [{ name: text, except: [] }] : null);
+  if (refs === null) fail(scope, `"${text}" doesn't name any servers. Use a name, a role such as leader, or "all except NAME"`);
+  checkNamesOf(refs, scope, orClient);
+}
+
+export function checkNamesOf(refs: ServerRefList, scope: Scope, orClient: boolean, what = orClient ? 'server or client' : 'server'): void {
+  const names = [...scope.servers, ...(orClient ? [...scope.groups, ...scope.clients] : []), ...scope.sites, ...ROLE_NAMES, ...scope.bound];
+  for (const name of refs.flatMap((ref) => [ref.name, ...ref.except]))
+    if (!orClient || !isOwnerRef(name)) checkKnownName(what, name, names, scope);
+}

@@ -1,0 +1,131 @@
+/** Describes the actual state, to explain why a condition doesn't hold. */
+import { unreachable } from '../../base/assert.ts';
+import { zxidText } from '../../base/zxid.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import { isServer, logView, serverAt, serverView } from '../../ensemble/views.ts';
+import { SEPARATOR_ADVICE, type Condition, type ServerRefList } from '../../scenario/condition.ts';
+import { clientFacts, describeClientState, describeReceivedEvents, clientsInCondition } from './client-state.ts';
+import { establishedLeader, formatServerRefs, isUp, resolveServerRefs, type NameBindings } from '../../actions/server-ref.ts';
+import { describeReports } from './reports.ts';
+import { isPathPattern } from '../../actions/path-pattern.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
+import { describeNobody } from '../../actions/client-ref.ts';
+import { holdsFor, knowsSession, subjectsOf, isInState, existingPaths, dataAt, serversOf, statesOf, metricAt, meaningOf, type ClientCondition, type StateCondition, type ServerCondition } from './evaluate-condition.ts';
+
+export function describeActualState(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): string {
+  const condition = meaningOf(ensemble, parsed, bindings);
+  switch (condition.is) {
+    case 'leader-elected':
+      return condition.not ? `${establishedLeader(ensemble)?.name ?? 'nobody'} is the leader` : 'there is no established leader';
+    case 'new-leader': {
+      const leader = establishedLeader(ensemble);
+      return leader === null ? 'there is no established leader' : `${leader.name} is still the leader`;
+    }
+    case 'client':
+    case 'connected-to':
+    case 'session':
+    case 'received': {
+      const unmet = clientsInCondition(ensemble, condition.client, bindings).filter(
+        (client) => !holdsFor(ensemble, condition, client, bindings),
+      );
+      return (
+        listSome(unmet.map((client) => clientText(ensemble, condition, client, bindings))) || describeNobody(ensemble, condition.client)
+      );
+    }
+    case 'reports':
+      return describeReports(ensemble, condition, bindings);
+    case 'in-flight':
+      return 'no such packet is in flight';
+    case 'new-owner':
+      return isPathPattern(condition.path) ? 'no other child has become the lowest' : 'no client has created it';
+    case 'did':
+    case 'noted':
+      return "the latest event doesn't match";
+    case 'same-tree':
+      return each(ensemble, condition.servers, bindings, (server) =>
+        isUp(ensemble, server.node) ? `digest ${serverView(ensemble, server.node).digest}` : 'is down',
+      );
+    case 'state':
+    case 'at-least':
+      return (
+        listSome(subjectsOf(ensemble, condition, bindings).map((node) => stateText(ensemble, condition, node))) ||
+        describeNobody(ensemble, formatServerRefs(condition.servers))
+      );
+    case 'same': {
+      const names = resolveServerRefs(ensemble, condition.servers, bindings).map(makeNameLookup(ensemble).node);
+      return `${formatServerRefs(condition.servers)} is ${names.join(', ') || 'nobody'}`;
+    }
+    default:
+      return each(ensemble, condition.servers, bindings, (server) => serverText(ensemble, condition, server)) + separatorHint(condition);
+  }
+}
+
+/** Data may contain `&&`, so such a condition can't be refused before the run. */
+function separatorHint(condition: Condition): string {
+  if (condition.is !== 'node' || condition.data?.includes('&&') !== true) return '';
+  return `, but the expected data is "${condition.data}". ${SEPARATOR_ADVICE}`;
+}
+
+const LISTED_MAX = 9;
+
+function listSome(texts: readonly string[], separator = '; '): string {
+  return [...texts.slice(0, LISTED_MAX), ...(texts.length > LISTED_MAX ? [`and ${texts.length - LISTED_MAX} more`] : [])].join(separator);
+}
+
+function clientText(ensemble: Ensemble, condition: ClientCondition, client: string, bindings: NameBindings): string {
+  if (condition.is === 'received') return describeReceivedEvents(ensemble, client);
+  if (condition.is !== 'session') return describeClientState(ensemble, client);
+  const { sessions } = clientFacts(ensemble, client);
+  const servers = each(ensemble, condition.servers, bindings, ({ node }) => {
+    if (!isUp(ensemble, node)) return serverView(ensemble, node).power;
+    return knowsSession(ensemble, node, sessions) ? 'known' : 'unknown';
+  });
+  return client === condition.client ? servers : `${client} (${servers})`;
+}
+
+function stateText(ensemble: Ensemble, { is, servers }: StateCondition, node: number): string {
+  const name = makeNameLookup(ensemble).node(node);
+  if (!isServer(ensemble, node)) return isInState(ensemble, node, 'paused') ? `${name} is paused` : describeClientState(ensemble, name);
+  const server = serverAt(ensemble, node);
+  return `${name}: ${is === 'at-least' ? statesOf(ensemble, server).join(', ') : serverText(ensemble, { is: 'serving', servers, not: false }, server)}`;
+}
+
+function each(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings, report: (server: ServerHandle) => string): string {
+  const nodes = serversOf(ensemble, refs, bindings);
+  if (nodes.length === 0) return `there is no ${formatServerRefs(refs)}`;
+  return nodes.map((node) => `${serverAt(ensemble, node).name}: ${report(serverAt(ensemble, node))}`).join('; ');
+}
+
+function serverText(ensemble: Ensemble, condition: ServerCondition, server: ServerHandle): string {
+  const view = serverView(ensemble, server.node);
+  if (view.power !== 'up' && condition.is !== 'zxid' && condition.is !== 'in-log') return view.power;
+  switch (condition.is) {
+    case 'serving':
+      return `${view.paused ? 'paused, ' : ''}${view.state}, ${view.zabState}, ${view.serving ? 'serving' : 'not serving'}`;
+    case 'zxid':
+      return zxidText(
+        condition.which === 'applied' ? view.lastProcessedZxid : condition.which === 'logged' ? view.lastLoggedZxid : view.lastSyncedZxid,
+      );
+    case 'in-log':
+      return `its log contains ${logText(logView(ensemble, server.node).map(({ zxid }) => zxidText(zxid)))}`;
+    case 'epoch':
+      return String(view[condition.which]);
+    case 'metric':
+      return `${condition.metric} ${metricAt(ensemble, server, condition.metric) ?? 'unknown'}`;
+    case 'node': {
+      const paths = [...existingPaths(ensemble, server, condition.path)];
+      if (paths.length === 0) return 'missing';
+      if (!isPathPattern(condition.path)) return dataAt(ensemble, server, condition.path);
+      return listSome(
+        paths.map((path) => (condition.data === null ? path : `${path} = ${dataAt(ensemble, server, path)}`)),
+        ', ',
+      );
+    }
+    default:
+      return unreachable(condition);
+  }
+}
+
+function logText(zxids: readonly string[]): string {
+  return zxids.length === 0 ? 'nothing' : zxids.length > 20 ? `... ${zxids.slice(-20).join(' ')}` : zxids.join(' ');
+}

@@ -1,0 +1,25 @@
+/** `stop` only begins a shutdown, so a script line that needs the server to be down waits for it. */
+import type { Action } from '../../actions/action.ts';
+import { isShuttingDown } from '../../actions/verbs/stop.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+
+export function awaitsShutdown({ world, servers }: Ensemble, actions: readonly Action[]): boolean {
+  return actions.some((action) => servers.some(({ node }) => needsDown(action, node) && isShuttingDown(world, node)));
+}
+
+function needsDown(action: Action, node: number): boolean {
+  return action.type === 'calm' || ((action.type === 'start' || action.type === 'wipe') && action.node === node);
+}
+
+/** Whether scripts ran without this wait in the version of Zablab that wrote a file. */
+export function predatesShutdownWait(version: string): boolean {
+  return /^0\.[0-4]\./.test(version);
+}
+
+/** A counterexample repeats each action at the moment that a search chose, so its lines don't wait. */
+export function isReplayedLine({ document }: Scenario, { at }: ScriptLine): boolean {
+  const { traceHash, traceVersion, expect = [] } = document;
+  if (traceHash !== undefined && (traceVersion === undefined || predatesShutdownWait(traceVersion))) return true;
+  return at !== undefined && expect.some((each) => 'violates' in each);
+}
