@@ -12,6 +12,7 @@ import { isTreeRead } from '../../properties/history/history.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { affectsRoute } from './session-expiry.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
+import { isSlightFaultAt } from '../record/fault-spans.ts';
 import { causalStep, type CausalStep, type CauseEvidence, type EvidenceEntry } from './evidence.ts';
 
 type ClientReturnedNote = Extract<EventNote, { readonly type: 'client-returned' }>;
@@ -20,7 +21,7 @@ type ClientReturnedNote = Extract<EventNote, { readonly type: 'client-returned' 
 export function explainStaleRead(
   before: Ensemble,
   { id, node, notes }: TraceEvent,
-  { entries }: CauseEvidence,
+  { entries, faultSnapshots }: CauseEvidence,
   names: NameLookup,
 ): CausalStep[] {
   const read = notes.find(isReturned);
@@ -37,7 +38,7 @@ export function explainStaleRead(
   const leader = earlier.findLast((entry) => entry.notes.some(isLeader));
   const way = { session: read.session, client: read.server, server: read.server, leader: leader?.node ?? read.server };
   const isObstacle = (note: EventNote): boolean => note.type === 'acted' && note.applied && affectsRoute(before, note.action, way);
-  const obstacle = earlier.findLast((entry) => entry.notes.some(isObstacle));
+  const obstacle = earlier.findLast((entry) => entry.notes.some(isObstacle) && !isSlightFaultAt(faultSnapshots, entry.event));
   const isFault = obstacle?.notes.some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'fault') === true;
   return [
     ...(obstacle !== undefined && isFault ? [stepOf(obstacle, isObstacle, names)] : []),

@@ -16,7 +16,7 @@ interface Onset {
 }
 
 /** A fault, with the event that caused it. Every snapshot in which it's active holds the same object. */
-export interface RecordedFault extends Onset, Pick<ActiveFault, 'key' | 'kind' | 'title' | 'detail'> {
+export interface RecordedFault extends Onset, Pick<ActiveFault, 'key' | 'kind' | 'title' | 'detail' | 'isSlight'> {
   /** The one server that it affects; -1 for a client or the network. */
   readonly server: number;
 }
@@ -53,9 +53,9 @@ export function recordFaultSnapshot(snapshots: FaultSnapshot[], ensemble: Ensemb
   const now = { event: record.id, at: record.at };
   const { event, at } = (record.isExit ? findPendingStop(snapshots, record.node) : undefined) ?? now;
   const current = activeFaults(ensemble);
-  const active = current.map(({ key, kind, title, detail, nodes: [node = -1, other] }) => {
+  const active = current.map(({ key, kind, title, detail, isSlight, nodes: [node = -1, other] }) => {
     const server = other === undefined && node !== -1 && isServer(ensemble, node) ? node : -1;
-    return { key, kind, title, detail, server, event, at };
+    return { key, kind, title, detail, isSlight, server, event, at };
   });
   const obstacles = currentObstacles(ensemble, current).map((each) => ({ ...each, event }));
   snapshots.push({
@@ -72,6 +72,12 @@ export function recordFaultSnapshot(snapshots: FaultSnapshot[], ensemble: Ensemb
 export function faultActionAt(snapshots: readonly FaultSnapshot[], event: number): Action | null {
   const found = snapshots[countUpToEvent(snapshots, event) - 1];
   return found?.event === event && found.action !== null && faultEffectOf(found.action) === 'fault' ? found.action : null;
+}
+
+/** Whether this event began a fault that's too small to explain anything. */
+export function isSlightFaultAt(snapshots: readonly FaultSnapshot[], event: number): boolean {
+  const begun = snapshots[countUpToEvent(snapshots, event) - 1]?.active.filter((fault) => fault.event === event) ?? [];
+  return begun.length > 0 && begun.every(({ isSlight }) => isSlight);
 }
 
 /** Lists the faults in the order in which they began. Those that one line causes, such as the loss of a site, make one span. */

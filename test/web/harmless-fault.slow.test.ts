@@ -1,0 +1,59 @@
+// A harmless extra fault changes no explanation: in a client's history, in Events, or on the result card.
+
+import { expect, test } from 'vitest';
+import type { CausalStep } from '../../src/view/causes/evidence.ts';
+import { mainCauses } from '../../web/worker/causes.ts';
+import { resultCauses } from '../../web/worker/live/result-causes.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { activeBranch, extendBranch } from '../../web/worker/session.ts';
+import { zablab } from '../support/command-line.ts';
+import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
+
+const SEEDS = 20;
+const HARMLESS = ['clock: { server: S, speed: 101% }', 'link: { from: S, to: admin, latency: 7ms }'];
+const NAMES_HARMLESS = /101%|\b7 ms|`(clock|link)` fault/;
+const EXPLAINED = ['left-role', 'session-expired', 'established'];
+const EXPLAINED_MAX = 6;
+
+const wording = (steps: readonly CausalStep[]): string => steps.map(({ subject, text }) => `${subject} ${text}`).join('; ');
+/** A clock or a link that's slightly off does move times and counts. */
+const withoutFigures = (text: string): string => text.replaceAll(/\b\d[\w.]*( m?s\b)?/g, 'N');
+
+/** Runs a generated scenario that ends with a harmful fault, and then `extra` before the ensemble has recovered. */
+async function explain(seed: number, extra: string) {
+  const ending = [`${['pause', 'kill', 'stop', 'isolate', 'kill'][seed % 5]}: s3`, 'wait: 500ms', extra, 'wait: 20s'];
+  const text = formatScenario(generateScenario(seed), ending);
+  const session = openSession({ text, file: 'a.yaml' });
+  extendBranch(session, 45e6, Infinity);
+  const { entries, live } = activeBranch(session).eventLog;
+  const turns = entries.filter(({ notes }) => notes.some(({ type }) => EXPLAINED.includes(type)));
+  const { out } = await zablab(['run', '-', '--client', 'app1'], { stdin: text });
+  const cards = live.faults.results.filter(
+    ({ faults, impact }) => impact.kind === 'stopped' && !faults.every((each) => NAMES_HARMLESS.test(each.text)),
+  );
+  const explanations = [
+    ...new Set(out.match(/s\d left the quorum.*|disconnected because .*/g)),
+    ...turns.slice(-EXPLAINED_MAX).map(({ event }) => wording(mainCauses(session, event))),
+    ...cards.map(({ event, parts }) => `${parts.map(({ phase }) => phase).join()}: ${wording(resultCauses(session, event))}`),
+  ];
+  const course = entries.flatMap(({ node, notes }) =>
+    notes.flatMap(({ type }) => (/role|elected|state|expired|attempt/.test(type) ? `${node} ${type}` : [])),
+  );
+  return { explanations, course: course.join() };
+}
+
+test('in generated scenarios, a harmless fault is never blamed, and changes no explanation', async () => {
+  let compared = 0;
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const harmless = HARMLESS[seed % HARMLESS.length]!.replace('S', `s${1 + (seed % 3)}`);
+    const plain = await explain(seed, 'say: Nothing');
+    const extra = await explain(seed, harmless);
+    const added = extra.explanations.filter((text) => !plain.explanations.includes(text));
+    expect.soft(added.join('\n'), `seed ${seed}`).not.toMatch(NAMES_HARMLESS);
+    // The fault may tip a race, such as which follower times out first.
+    if (plain.course !== extra.course) continue;
+    expect.soft(extra.explanations.map(withoutFigures), `seed ${seed}`).toEqual(plain.explanations.map(withoutFigures));
+    compared += 1;
+  }
+  expect(compared).toBeGreaterThan(SEEDS / 2);
+});
