@@ -15,5 +15,10 @@ script:
   - wait: 3s
   - $fault: leader
   - wait: 20s
+  # With a longer tick, the recovery takes more than that.
+  - until: new leader
+    within: 30min
+  - repeat: app
+    do: { until: $it is connected, within: 10min }
 expect:
   - may-miss: app has outage below 10s

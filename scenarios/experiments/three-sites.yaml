@@ -12,7 +12,7 @@ sites:
   europe: [s3]
 network:
   between: { east - west: 30ms, east - europe: 40ms, west - europe: 70ms }
-clients: [admin, { name: app, count: 2, servers: [s1, s2, s3, s4, s5], timeout: 30s }]
+clients: [admin, { name: app, count: 2, servers: [s1, s2, s3, s4, s5], shuffle: true, timeout: 30s }]
 script:
   - until: all serving
   - admin: create /k

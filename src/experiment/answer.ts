@@ -110,7 +110,7 @@ function describeGroups(experiment: Experiment, ranked: readonly MeasuredSetting
   ];
 }
 
-/** Null if there's no difference to judge, or if more seeds wouldn't help: a figure is only a bound, or the groups are the finding. */
+/** Null if there's no difference to test, or if more seeds wouldn't help: a figure is only a bound, or the groups are the finding. */
 function compareEnds(ranked: readonly Spread[]): Comparison | null {
   const [low, high] = [ranked[0], ranked.at(-1)];
   if (low === undefined || high === undefined || medianText(low) === medianText(high)) return null;

@@ -1,4 +1,5 @@
 /** Runs a simulation in slices, so that the workbench stays responsive and Ctrl-C works while a long run is being explained. */
+import { leadingViolation } from '../properties/violation-order.ts';
 import type { Violation } from '../properties/catalog.ts';
 import type { RunResult } from '../simulation/result.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
@@ -30,5 +31,5 @@ export function runToCompletion<T>(work: Generator<void, T>): T {
 }
 
 export function earliestViolation({ properties }: Pick<RunResult, 'properties'>): Violation | null {
-  return properties.flatMap(({ violation }) => violation ?? []).toSorted((a, b) => a.event - b.event)[0] ?? null;
+  return leadingViolation(properties.flatMap(({ violation }) => violation ?? []));
 }

@@ -21,11 +21,12 @@ export function adoptLeader(state: MeasurementState, { state: { ghost } }: Check
   state.mayHaveLostWrites = true;
 }
 
-/** Marks the confirmed writes that the newest leader doesn't have as lost. None can be lost unless an invariant was violated. */
+/** Marks the confirmed writes that the newest leader doesn't have as lost. */
 export function findLostWrites(state: MeasurementState, { violations, state: { ghost } }: Checker): void {
   state.mayHaveLostWrites = false;
   const history = ghost.servers[state.newestLeader?.node ?? -1]?.line;
-  if (violations.length === 0 || state.confirmedWrites.size === 0 || history === undefined) return;
+  // A loss violates an invariant, unless a standalone server is its own successor.
+  if ((violations.length === 0 && state.newestLeader?.epoch !== 0) || state.confirmedWrites.size === 0 || history === undefined) return;
   const known = new Set(history.tail.map(({ zxid }) => zxid));
   for (let i = 0; i < history.agree; i++) known.add(itemAt(ghost.committed, i)?.zxid ?? 0);
   const lost = new Set<Zxid>();

@@ -8,3 +8,11 @@ export const LEGACY_DIRECTORY = 'earlier';
 export function resolveLegacyName(id: string): string {
   return id.replace(/^lessons\//, `${LEGACY_DIRECTORY}/`);
 }
+
+const CHANGED_AFTER_0_4 = ['failover', 'three-sites'];
+
+/** Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old text. */
+export function resolveLinkedName(id: string, version: string | null): string {
+  const changed = CHANGED_AFTER_0_4.find((name) => id === `experiments/${name}`);
+  return changed !== undefined && /^0\.[0-4]\./.test(version ?? '') ? `${LEGACY_DIRECTORY}/${changed}-experiment` : id;
+}

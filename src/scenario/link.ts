@@ -13,6 +13,7 @@
 import { hashString } from '../base/hash.ts';
 import type { ManualAction } from './click.ts';
 import { InputError } from './input-error.ts';
+import { resolveLinkedName } from './legacy-names.ts';
 import { findDivergence, type Divergence } from './divergence.ts';
 
 /** Version of the link format. Raise it when older versions would misread new links. */
@@ -76,7 +77,7 @@ export function readPackedLink(fragment: string): PackedLink | null {
   const hash = fields.get('h')?.[0] ?? null;
   return {
     engine,
-    scenario: parseScenarioField(fields, isChanged),
+    scenario: parseScenarioField(fields, engine, isChanged),
     choices: parseOverrides(fields),
     event: parseEventField(fields, isChanged),
     hash: hash !== null && /^[0-9a-f]{16}$/.test(hash) ? hash : null,
@@ -199,12 +200,12 @@ function parseEngineVersion(fields: Fields, isChanged: boolean): string | null {
   return engine === '' ? null : engine;
 }
 
-function parseScenarioField(fields: Fields, isChanged: boolean): PackedLink['scenario'] {
+function parseScenarioField(fields: Fields, engine: string | null, isChanged: boolean): PackedLink['scenario'] {
   const packed = fields.get('t')?.[0];
   if (packed !== undefined) return { packed };
   const scenario = fields.get('s')?.[0];
   if (scenario === undefined) throw invalidLinkError("it doesn't name a scenario. A link looks like #s=failures/leader-crash", isChanged);
-  return scenario.startsWith('~') ? { packed: scenario.slice(1) } : { name: scenario };
+  return scenario.startsWith('~') ? { packed: scenario.slice(1) } : { name: resolveLinkedName(scenario, engine) };
 }
 
 function parseOverrides(fields: Fields): LinkOverrides {

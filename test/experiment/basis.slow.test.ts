@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { runExperiment } from '../../src/library/run-experiment.ts';
+import { readPackedLink } from '../../src/scenario/link.ts';
 
 const WRITES = 'workload: { clients: app, do: set /k x, rate: 5/s }';
 
@@ -32,7 +33,8 @@ test.for([
 
 test.for([[[]], [['restart: leader', 'wait: 3s']]])('lost writes come first, even if the epochs start over (%j)', async ([before]) => {
   const lines = [...before!, WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'kill: all', 'wipe: all', 'start: all'];
-  const { answer, table } = await ask(['show: [app p50]'], lines);
+  const { answer, table, runs } = await ask(['show: [app p50]'], lines);
+  expect(runs[0]!.violated).toContain('I-LOSS');
   expect(answer).toMatch(/^10 confirmed writes were lost/);
   expect(table.map((row) => row.at(-1))).toEqual(['app lost', '10']);
 });
@@ -71,4 +73,15 @@ test('show takes mntr values', async () => {
   const { table } = await ask(['show: [leader synced_followers, s1 znode_count]'], ['kill: s1']);
   expect(table[1]).toEqual(['1', 'not reported']);
   await expect(ask(['show: [s9 znode_count]'], [])).rejects.toThrow('needs one of the servers');
+});
+
+test('a standalone server can lose writes too', async () => {
+  const keys = ['vary: { force: [true, false] }', 'ensemble: { servers: 1, forceSync: $force }'];
+  const { answer } = await ask(keys, [WRITES.replace(' }', ', for: 2s }'), 'wait: 4s', 'power-loss: all', 'start: all']);
+  expect(answer).toBe('10 confirmed writes were lost with force=false.');
+});
+
+test('a link from 0.4.0 opens the text that a built-in experiment had then', () => {
+  const names = ['&v=1-0.4.0', '&v=1-0.5.0', ''].map((version) => readPackedLink(`#s=experiments/failover${version}`)?.scenario);
+  expect(names).toEqual(['earlier/failover-experiment', 'experiments/failover', 'experiments/failover'].map((name) => ({ name })));
 });

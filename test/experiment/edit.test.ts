@@ -1,10 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { listFixedValues, readScript, varyValue, withSeeds } from '../../src/experiment/edit.ts';
 import { readScenarioYaml } from '../../src/scenario/variables.ts';
+import { SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 
 const TEXTS = [
-  ...readdirSync('scenarios/experiments').map((file) => readFileSync(`scenarios/experiments/${file}`, 'utf8')),
+  ...SHIPPED_EXPERIMENTS.map(([, text]) => text),
   'ensemble:\r\n  servers: "3" # 3 is enough\r\nseeds: 4..5 # few\r\nscript:\r\n- wait: 1s\r\n- wait: 1s',
 ];
 const read = (text: string) => readScenarioYaml(text, 'test');

@@ -13,7 +13,9 @@ const FILES: readonly (readonly [file: string, text: string])[] = readdirSync('s
 
 for (const [, text] of FILES) await loadPrograms(text);
 
-/** Leaves out the experiments, because one of their runs can take as long as all other scenarios together. */
-export const SHIPPED = FILES.filter(([file]) => !file.startsWith('scenarios/experiments/'));
+const isExperiment = (file: string): boolean => file.startsWith('scenarios/experiments/') || file.endsWith('-experiment.yaml');
 
-export const SHIPPED_EXPERIMENTS = FILES.filter(([file]) => file.startsWith('scenarios/experiments/'));
+/** Leaves out the experiments, because one of their runs can take as long as all other scenarios together. */
+export const SHIPPED = FILES.filter(([file]) => !isExperiment(file));
+
+export const SHIPPED_EXPERIMENTS = FILES.filter(([file]) => isExperiment(file));

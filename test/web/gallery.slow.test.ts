@@ -10,7 +10,7 @@ import type { StoredResults } from '../../src/experiment/stored-results.ts';
 import { findUnit, mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 
 interface StoredFile extends StoredResults {
   readonly fingerprint: string;
@@ -41,10 +41,13 @@ function storeResults(summary: Summary, measurement: string): StoredResults {
   };
 }
 const HEAVY_EVENTS = 200_000;
-const namesIn = (folder: string): string[] => readdirSync(folder).map((file) => file.replace(/\.\w+$/, ''));
+const namesIn = (folder: string): string[] =>
+  readdirSync(folder)
+    .filter((file) => /\.(?:yaml|json)$/.test(file))
+    .map((file) => file.replace(/\.\w+$/, ''));
 
 test.for(namesIn('scenarios/experiments'))('the stored results of %s are current', { timeout: 3_600_000 }, async (name) => {
-  const text = readFileSync(`scenarios/experiments/${name}.yaml`, 'utf8');
+  const text = new Map(SHIPPED_EXPERIMENTS).get(`scenarios/experiments/${name}.yaml`)!;
   const experiment = parseExperiment(text, name);
   const measure = (index: number): RunOutcome => {
     const { setting, seed } = runKeyAt(experiment, index);

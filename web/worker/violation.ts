@@ -1,6 +1,7 @@
 /** Finds a branch's first violation and moves the cursor to it. */
 import type { Violation } from '../../src/properties/catalog.ts';
 import { currentPropertyReports, finalPropertyReports, type PropertyReport } from '../../src/properties/checker.ts';
+import { leadingViolation } from '../../src/properties/violation-order.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { activeBranch, EVENTS_PER_REQUEST, goTo, cursorEvent, eventCount, extendBranch, type Session } from './session.ts';
 
@@ -8,7 +9,7 @@ import { activeBranch, EVENTS_PER_REQUEST, goTo, cursorEvent, eventCount, extend
 const atEnd = new WeakMap<ScenarioSimulation, Violation>();
 
 export function firstViolationOf(simulation: ScenarioSimulation): Violation | null {
-  return atEnd.get(simulation) ?? simulation.monitor.checker.violations[0] ?? null;
+  return atEnd.get(simulation) ?? leadingViolation(simulation.monitor.checker.violations);
 }
 
 /** Runs to the first violation, or else to the end of the scenario. One call runs at most EVENTS_PER_REQUEST events. */

@@ -74,7 +74,9 @@ function checkLeader({ ghost, counts }: CheckState, server: ServerGhost, epoch: 
   // A server that restarts in standalone mode uses epoch 0, but it succeeds the ensemble that it belonged to, so it counts as the newest
   // leader.
   const isNewest = epoch > ghost.maxEstablished || (epoch === 0 && ghost.maxEstablished > 0);
-  const required = isNewest ? committed.length : countCommittedUpTo(committed, makeZxid(epoch, 0));
+  // Wiped servers count their epochs from 1 again.
+  const hasStartedOver = epoch > 0 && ghost.epochs.has(epoch) && line.agree + line.tail.length === 0;
+  const required = isNewest || hasStartedOver ? committed.length : countCommittedUpTo(committed, makeZxid(epoch, 0));
   if (line.agree < required) {
     const zxid = itemAt(committed, line.agree)?.zxid ?? -1;
     return { property: 'I-LOSS', kind: 'lost', operands: { epoch, leader, zxid } };

@@ -1,5 +1,6 @@
 /** Summarizes all invariants as one status indicator. This module imports no text, so it can load without the invariants panel. */
 import type { PropertyReport } from '../../properties/checker.ts';
+import { leadingViolation } from '../../properties/violation-order.ts';
 
 /** dark: no invariant has been exercised yet. */
 export type InvariantStatus = 'held' | 'violated' | 'dark';
@@ -15,11 +16,11 @@ export interface InvariantSummary {
 export function summarizeInvariants(reports: readonly PropertyReport[]): InvariantSummary {
   let held = 0;
   let violated = 0;
-  let first: InvariantSummary['first'] = null;
-  for (const { id, status, violation } of reports) {
+  for (const { status } of reports) {
     if (status === 'held') held += 1;
     if (status === 'violated') violated += 1;
-    if (violation !== null && violation.event < (first?.event ?? Infinity)) first = { id, event: violation.event };
   }
+  const leading = leadingViolation(reports.flatMap(({ violation }) => violation ?? []));
+  const first = leading && { id: leading.property, event: leading.event };
   return { light: violated > 0 ? 'violated' : held > 0 ? 'held' : 'dark', held, violated, first };
 }

@@ -35,8 +35,7 @@ export function Results({ summary }: Props): ReactElement {
   const room = useRef<HTMLDivElement>(null);
   const { width } = useSize(room);
   const { name: chosen } = choice.use();
-  const shown = listShown(summary);
-  const name = shown.find((each) => each === chosen) ?? mainMeasurement(summary);
+  const name = useMemo(() => listShown(summary).find((each) => each === chosen) ?? mainMeasurement(summary), [summary, chosen]);
   const rowHeight = rows.length > 6 || width < 520 ? 46 : 72;
   const plot = useMemo(() => layOutSpread(summary, name, { width, rowHeight }), [summary, name, width, rowHeight]);
   const answer = composeAnswer(summary, name);
@@ -49,7 +48,7 @@ export function Results({ summary }: Props): ReactElement {
       <div className="experiment-tools">
         <SegmentedControl
           label={TEXT.measurement}
-          options={shown.map((id) => ({ id, label: id }))}
+          options={listShown(summary).map((id) => ({ id, label: id }))}
           value={name}
           onChange={(next) => choice.set({ name: next })}
         />
