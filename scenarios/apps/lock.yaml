@@ -17,6 +17,8 @@ script:
   - until: 1 of worker report role holding
 begin: 1 of worker report role holding
 try:
+  Kill the holder: { kill: /lock/* }
+  Pause the holder: { pause: /lock/* }
   Lose the reply to a create: { lose-reply: { client: worker1, op: create } }
 next: [apps/master-failover, apps/service-registry]
 program: lock.ts

@@ -18,6 +18,8 @@ begin: journal reports edits above 1
 eventually:
   - exactly 1 of master report role active
 try:
+  Pause the active master: { pause: /active }
+  Kill the active master: { kill: /active }
   Kill ZooKeeper's leader: { kill: leader }
 next: [apps/service-registry, apps/lock]
 program: master-failover.ts

@@ -23,5 +23,7 @@ eventually:
   - exactly 1 of master report role active
 try:
   Kill a worker: { kill: worker1 }
+  Kill the active master: { kill: /master }
+  Kill the active master and a worker: [{ kill: /master }, { kill: worker2 }]
 next: [apps/lock, apps/master-failover]
 program: shard-assignment.ts
