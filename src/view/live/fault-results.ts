@@ -148,7 +148,7 @@ function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ensemble, 
   };
 }
 
-/** A fault that leaves nothing lasting behind, such as a reset, may well affect the servers. */
+/** A momentary fault, such as a reset, may well affect the servers. */
 function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble): boolean {
   if (snapshot === undefined || !snapshot.active.some(({ event }) => event === snapshot.event)) return false;
   return !snapshot.obstacles.some(({ event, nodes }) => event === snapshot.event && nodes.every((node) => isServer(ensemble, node)));
