@@ -14,6 +14,8 @@ script:
   - until: alice is connected
   - until: bob is connected
   - alice: create /a alice
+    expect: [ok, NODEEXISTS]
   - bob: create /a bob
+    expect: [ok, NODEEXISTS]
 explore:
   crashes: 0

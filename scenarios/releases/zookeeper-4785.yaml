@@ -17,7 +17,7 @@ script:
   - alice: set /a new
   - until: s2 has synced 1.3
   - kill: s2,s3
-  - hold: { type: UPTODATE, from: s3, to: s1 }
+  - hold: { type: UPTODATE, from: s3, to: s1, optional: true }
   - start: s1,s3
   - stall: { server: s1, thread: SyncThread }
   - until: s1 noted learner-acked-newleader epoch=2

@@ -52,7 +52,7 @@ script:
     expect: ok
   - kill: head, third
   - say: The first follower rejoins the old leader and acks that write. Its SyncThread is slow, and the leader crashes again.
-  - hold: { type: UPTODATE, from: head, to: late }
+  - hold: { type: UPTODATE, from: head, to: late, optional: true }
   - start: head, late
   - stall: { server: late, thread: SyncThread }
   - until: late noted learner-acked-newleader

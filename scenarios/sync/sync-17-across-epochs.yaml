@@ -6,7 +6,7 @@ about: >
   although what remains may differ from the new leader's history. With all fixes on, the leader sends a snapshot instead.
 clients:
   - name: alice
-    timeout: 60s
+    timeout: 40s
 script:
   - until: all serving
     within: 5s

@@ -1,6 +1,7 @@
 /** Edits an experiment's text for a form: its seeds, and which of its values are variables. Everything else stays as it was written. */
 import { readScenarioYaml, withValues, type ScenarioYaml, type SeedRange } from '../scenario/variables.ts';
 import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
+import { setEntry } from '../scenario/edit-entry.ts';
 
 /** A number or a duration in the text that could become a variable. */
 export interface FixedValue {
@@ -14,11 +15,7 @@ const SECTIONS = ['ensemble', 'network', 'hardware', 'clients', 'script'];
 const RESERVED_NAMES = ['client', 'n', 'it', 'seed'];
 
 export function withSeeds(text: string, { first, last }: SeedRange): string {
-  const { written, seeds } = readScenarioYaml(text, 'scenario');
-  const entry = `seeds: ${first}..${last}`;
-  if (seeds === null) return appendLine(text, entry);
-  const { from, to } = written.rangeOf(['seeds']);
-  return text.slice(0, from) + entry + (/\s*$/.exec(text.slice(from, to))?.[0] ?? '') + text.slice(to);
+  return setEntry(text, 'seeds', `${first}..${last}`);
 }
 
 export function listFixedValues(text: string): FixedValue[] {
@@ -36,7 +33,7 @@ export function varyValue(text: string, { key, value, offset }: FixedValue): str
   let name = stem;
   for (let i = 2; taken.includes(name); i++) name = `${stem}${i}`;
   const replaced = `${text.slice(0, offset)}$${name}${text.slice(offset + value.length)}`;
-  if (variables.length === 0) return appendLine(replaced, `vary: { ${name}: [${value}] }`);
+  if (variables.length === 0) return setEntry(replaced, 'vary', `{ ${name}: [${value}] }`);
   return withValues(replaced, [...variables, { name, values: [value] }]);
 }
 
@@ -58,8 +55,4 @@ function findValues(text: string, yaml: ScenarioYaml, path: YamlPath): FixedValu
   const { from, to } = yaml.written.rangeOf(path);
   const offset = text.lastIndexOf(value, to - value.length);
   return offset > from ? [{ key, value, line: yaml.written.placeOf(path).line, offset }] : [];
-}
-
-function appendLine(text: string, line: string): string {
-  return `${text}${text.endsWith('\n') ? '' : '\n'}${line}\n`;
 }

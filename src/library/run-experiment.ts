@@ -6,7 +6,6 @@ import { formatExperimentSvg } from '../experiment/plot/experiment-svg.ts';
 import { recordLatencies } from '../experiment/plot/latency-data.ts';
 import { mainMeasurement, pickExampleRun, summarize } from '../experiment/summary.ts';
 import { formatCsv, tabulate } from '../experiment/table.ts';
-import { withSeed } from '../scenario/header.ts';
 import { unknownNameMessage } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/variables.ts';
@@ -14,6 +13,7 @@ import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from '../programs/client/arguments.ts';
 import type { ExperimentOptions, ExperimentResult } from './simulate-types.d.ts';
 import { loadPrograms } from '../programs/sandbox/load-programs.ts';
+import { withSeed } from '../scenario/edit-entry.ts';
 
 const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true, seeds: true, onProgress: true, signal: true };
 

@@ -174,6 +174,8 @@ export interface Simulation<Name extends string = string> {
   eventually(name: string, holds: () => boolean, withinMs: number): void;
   /** Rejects with the first Violation of any invariant, built-in or your own. `run`, `until`, and `advance` do this automatically. */
   check(): Promise<void>;
+  /** Returns the warnings that `zablab run` would print if the run ended now, such as a fault that never fired. */
+  warnings(): readonly Warning[];
 
   /**
    * Copies the simulation so that each copy can continue differently. The copy includes servers, sessions, and in-flight messages, but not
@@ -317,6 +319,16 @@ export interface Note {
   /** The server or client where the event happened, or '' for hardware and network events. */
   readonly at: string;
   readonly [operand: string]: unknown;
+}
+
+/** Something that didn't happen as it was written. */
+export interface Warning {
+  /** never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, or misread. Later versions may add others. */
+  readonly kind: string;
+  readonly text: string;
+  /** Position in the scenario, or 0 if the cause isn't there. */
+  readonly line: number;
+  readonly column: number;
 }
 
 /** The effect of one script step. */

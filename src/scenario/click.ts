@@ -1,5 +1,6 @@
 /** Clicks: actions that a person performed by hand during a run. A scenario file stores them as lines under `clicks`, beside the script. */
 import { formatDuration } from '../base/duration.ts';
+import { contentStart } from './header.ts';
 
 export interface ManualAction {
   readonly after: number;
@@ -10,16 +11,24 @@ export interface ManualAction {
 
 /** Replaces the `clicks` section of a scenario file. The rest of the text stays unchanged, even if it has syntax errors. */
 export function replaceClicksSection(text: string, clicks: readonly ManualAction[]): string {
+  const start = contentStart(text);
+  if (text[start] === '{' && text.includes('}')) return text.slice(0, start + 1) + withFlowClicks(text.slice(start + 1), clicks);
   const { before, after } = splitAroundClicks(text);
   if (clicks.length === 0) return before + after;
   const head = before === '' || before.endsWith('\n') ? before : `${before}\n`;
   return `${head}clicks:\n${clicks.map((click) => `  - ${formatClick(click)}\n`).join('')}${after}`;
 }
 
+/** In a flow mapping such as JSON, the clicks take the first line after the brace. */
+function withFlowClicks(entries: string, clicks: readonly ManualAction[]): string {
+  const others = entries.replace(/^\r?\n {2}clicks: \[.*\],\r?\n/, '');
+  return clicks.length === 0 ? others : `\n  clicks: [${clicks.map(formatClick).join(', ')}],\n${others}`;
+}
+
 /** Splits the text around its `clicks` section, which ends before the next unindented line. */
 function splitAroundClicks(text: string): { readonly before: string; readonly after: string } {
   const lines = text.split(/(?<=\n)/);
-  const first = lines.findIndex((line) => /^clicks[ \t]*:/.test(line));
+  const first = lines.findIndex((line) => /^["']?clicks["']?[ \t]*:/.test(line));
   if (first === -1) return { before: text, after: '' };
   let end = first + 1;
   for (let i = end; i < lines.length && /^(?:[ \t-]|\r?\n|$)/.test(lines[i] ?? ''); i++) if (/\S/.test(lines[i] ?? '')) end = i + 1;

@@ -1,4 +1,4 @@
-/** Reads and edits a scenario's top-level name, description, and seed without parsing the YAML. */
+/** Reads a scenario's top-level keys without the YAML parser, which the pages that list scenarios don't load. */
 
 /** Returns the name or description on a single line; '' if the text has none. */
 export function readHeaderField(text: string, key: 'name' | 'about'): string {
@@ -10,10 +10,36 @@ export function readHeaderField(text: string, key: 'name' | 'about'): string {
     .replace(/^(["'])(.*)\1$/, '$2');
 }
 
-/** Sets the seed in the text. It replaces an existing seed, or follows the name. */
-export function withSeed(text: string, seed: string): string {
-  const line = `seed: ${/^\w[\w.-]*$/.test(seed) ? seed : JSON.stringify(seed)}`;
-  if (/^seed[ \t]*:.*$/m.test(text)) return text.replace(/^seed[ \t]*:.*$/m, () => line);
-  if (/^name[ \t]*:[ \t]*[^\s|>&*{[].*$/m.test(text)) return text.replace(/^name[ \t]*:.*(?:\n[ \t]+.*)*$/m, (name) => `${name}\n${line}`);
-  return `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${line}\n`;
+/** With a seed or clicks, an experiment's text was saved from one of its runs. */
+export function scenarioKind(text: string): 'experiment' | 'lesson' | 'run' {
+  const keys = topLevelKeys(text.replace(/^\ufeff/, ''));
+  const has = (...wanted: readonly string[]): boolean => wanted.some((key) => keys.includes(key));
+  if (has('vary', 'seeds') && !has('seed', 'clicks')) return 'experiment';
+  return has('beats') ? 'lesson' : 'run';
+}
+
+/** The offset of a text's first key or brace, after any comments and document marker. */
+export function contentStart(text: string): number {
+  return /^(?:\s|[#%].*|---)*/.exec(text)?.[0].length ?? 0;
+}
+
+/** Quoted text, a comment, a bracket, or plain text. */
+const FLOW_TOKEN = /"(?:[^"\\]|\\.)*"|'[^']*'|#.*|[[\]{},:]|[^\s[\]{},:](?:[^\s[\]{},:]|[ \t]+(?=[^\s#[\]{},:]))*/g;
+
+function topLevelKeys(text: string): string[] {
+  const start = contentStart(text);
+  if (text[start] !== '{') {
+    const indent =
+      text
+        .slice(0, start)
+        .split(/[\r\n]/)
+        .at(-1)?.length ?? 0;
+    return [...text.matchAll(new RegExp(`^ {${indent}}["']?(\\w+)["']?[ \\t]*:`, 'gm'))].map(([, key = '']) => key);
+  }
+  const tokens = text.slice(start).match(FLOW_TOKEN) ?? [];
+  let depth = 0;
+  return tokens.flatMap((token, i) => {
+    depth += Number('[{'.includes(token)) - Number(']}'.includes(token));
+    return depth === 1 && tokens[i + 1] === ':' ? token.replace(/["']/g, '') : [];
+  });
 }

@@ -12,6 +12,8 @@ import { buildRunResult } from './result.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { advanceSimulation, openSimulation } from './simulation.ts';
+import { listWarnings } from './warnings/list-warnings.ts';
+import { endingOf } from '../measurements/requests.ts';
 
 /**
  * waiting: the line hadn't ended when the run did. rejected: its request failed. unknown: its request was sent, but got no answer.
@@ -29,6 +31,7 @@ export interface LineResult {
   readonly reply: string;
   /** What happened instead of the expected result; '' if nothing was expected or it happened. */
   readonly problem: string;
+  readonly warning?: string;
 }
 
 interface Recorder {
@@ -52,6 +55,11 @@ export function lineResults(run: Run, eventsMax: number): LineResult[] {
     const known = results.get(line) ?? { line, at: null, status: 'done', reply: '', problem: '' };
     results.set(line, ok ? known : { ...known, problem: found });
   }
+  for (const {
+    place: { line },
+    text,
+  } of listWarnings(run, simulation, isOver))
+    results.set(line, { line, at: null, status: 'done', reply: '', problem: '', ...results.get(line), warning: text });
   return [...results.values()];
 }
 
@@ -85,7 +93,5 @@ function statusOnEntry(ensemble: Ensemble, line: ScriptLine): LineStatus {
 }
 
 function replyStatus(note: Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }>): LineStatus {
-  if (note.error === 'OK') return 'done';
-  const isUnanswered = note.type === 'client-returned' ? note.xid !== 0 && note.zxid === -1 : true;
-  return isUnanswered && (note.error === 'CONNECTIONLOSS' || note.error === 'SESSIONEXPIRED') ? 'unknown' : 'rejected';
+  return ({ confirmed: 'done', failed: 'rejected', unknown: 'unknown' } as const)[endingOf(note, true).outcome];
 }

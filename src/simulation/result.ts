@@ -6,13 +6,14 @@ import { finalPropertyReports, type PropertyReport } from '../properties/checker
 import { isRemoved, serverView } from '../ensemble/views.ts';
 import { currentMeasurements, REQUESTS_MAX, type Measurement } from '../measurements/measure.ts';
 import type { MeasurementState } from '../measurements/state.ts';
-import { findMutation } from '../mutations/catalog.ts';
 import { failsRun, unperformedLineResult, type ExpectationResult } from './outcome.ts';
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { measureShownMetrics } from './shown-metrics.ts';
-import { hasPendingWork, nextEventTime } from './simulation.ts';
-import { finalExpectationResults, unexpectedViolations } from './verdict.ts';
+import { hasPendingWork, nextEventTime, hasEnded } from './simulation.ts';
+import { finalExpectationResults, unexpectedViolations, hasOwnMutations } from './verdict.ts';
+import { listWarnings } from './warnings/list-warnings.ts';
+import type { RunWarning } from './warnings/warning.ts';
 
 export interface RunResult {
   readonly scenario: string;
@@ -27,6 +28,7 @@ export interface RunResult {
   readonly properties: readonly PropertyReport[];
   readonly expectations: readonly ExpectationResult[];
   readonly measurements: readonly Measurement[];
+  readonly warnings: readonly RunWarning[];
   /** First unexpected violation, or else the first violation in catalog order; null for none. */
   readonly violation: PropertyReport | null;
   /** Violations that the scenario does not expect. */
@@ -40,14 +42,6 @@ export interface RunResult {
     /** Preset of the server's release. */
     readonly preset: string;
   }[];
-}
-
-/** Whether the run has all mutations that its scenario names. */
-function hasOwnMutations({ scenario, mutations }: Run): boolean {
-  return (scenario.document.mutations ?? []).every((name) => {
-    const id = findMutation(name)?.id;
-    return mutations.some((mutation) => mutation.id === id);
-  });
 }
 
 /** A run's last event can be long before its end, and clients wait for all that time. */
@@ -94,6 +88,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     properties,
     expectations,
     measurements,
+    warnings: listWarnings(run, simulation, hasEnded(simulation)),
     violation: unexpected[0] ?? violated[0] ?? null,
     unexpected,
     servers: ensemble.servers.map(({ node, preset }) => {

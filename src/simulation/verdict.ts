@@ -19,6 +19,8 @@ import type { Measurement } from '../measurements/measure.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
 import type { Mutation } from '../mutations/mutation.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
+import type { Run } from './run-scenario.ts';
+import { findMutation } from '../mutations/catalog.ts';
 
 /**
  * Returns the results of all expectations in the order decided, with those under `expect` last. `violates` refers to a run with the scenario's own
@@ -138,4 +140,12 @@ export function unexpectedViolations(
 
 function eventOf({ violation }: PropertyReport): number {
   return violation?.event ?? 0;
+}
+
+/** Whether the run has all mutations that its scenario names. */
+export function hasOwnMutations({ scenario, mutations }: Run): boolean {
+  return (scenario.document.mutations ?? []).every((name) => {
+    const id = findMutation(name)?.id;
+    return mutations.some((mutation) => mutation.id === id);
+  });
 }

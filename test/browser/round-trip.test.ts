@@ -8,7 +8,6 @@ import type { RunLink } from '../../src/scenario/link.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readClicks } from '../../src/simulation/parse-line.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
-import { withSeed } from '../../src/scenario/header.ts';
 import { hashText } from '../../src/base/hash.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
@@ -22,6 +21,7 @@ import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { workbench } from './workbench.ts';
+import { withSeed } from '../../src/scenario/edit-entry.ts';
 
 const cursorOf = (session: Session) => {
   const { event, hash, at } = frameAt(session, NOTHING).cursor;

@@ -100,8 +100,6 @@ const BAD: readonly (readonly [line: string, rest?: string])[] = [
   ['wait: 1s', 'clients: [admin, { name: app, count: 5000 }]'],
   ['wait: 1s', 'clients: [admin, app2, { name: app, count: 2 }]'],
   ['wait: 1s', 'clients: [admin, { name: s, count: 2 }]'],
-  ['app: get /k'],
-  ['open: app'],
   ['workload: { clients: ap, do: get /k }'],
   ['workload: { clients: s1, do: get /k }'],
   ['workload: { clients: app }'],

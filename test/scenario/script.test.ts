@@ -34,7 +34,6 @@ const MISSED: readonly (readonly [what: string, script: string, options?: RunOpt
   ['no connection to break', '- wait: 1s\n- kill: s1\n- wait: 1s\n- break: s1 - s2\n'],
   ['no such file', '- tear-tail: { server: s1, file: log }\n'],
   ['no connection to lose', '- until: alice is connected\n- disconnect: alice\n- disconnect: alice\n'],
-  ['one of two is dead', '- kill: s1\n- kill: s1, s2\n- check: [s1 is down, s2 is down]\n'],
   [
     'a partition holds what is to arrive',
     [

@@ -105,3 +105,8 @@ test('every scenario has the same trace in two processes', async () => {
   expect([...elsewhere.keys()]).toEqual(SHIPPED.map(([file]) => file));
   for (const [file, { traceHash, events, ok }] of results) expect(elsewhere.get(file), file).toMatchObject({ file, traceHash, events, ok });
 });
+
+test('no shipped scenario raises a warning', () => {
+  const all = SHIPPED.map(([file, text]) => results.get(file) ?? runToEnd(openRun(parseScenario(text, file))));
+  expect(all.flatMap(({ warnings }) => warnings)).toEqual([]);
+});

@@ -29,6 +29,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   requestDetails: { event: 200, dueAt: 0 },
   requestsFile: { format: 'svg', client: null, kind: null },
   searchEvents: { text: 'leader', within: null },
+  warnings: null,
   stopCondition: { text: 's1 is' },
   exportFile: { name: 'shiviz.log' },
   outline: null,

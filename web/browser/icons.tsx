@@ -27,6 +27,7 @@ const FILLED_ICONS = {
 
 const STROKED_ICONS = {
   arrow: 'M3.5 10h13M11.5 5l5 5-5 5',
+  warning: 'M10 3l8 14H2zM10 8.5v4M10 14.7v.1',
   bad: 'M2.5 10a7.5 7.5 0 1 0 15 0 7.5 7.5 0 0 0-15 0M7.4 7.4l5.2 5.2M12.6 7.4l-5.2 5.2',
   bolt: 'M11.5 2L4 11.5h5L8.5 18 16 8.5h-5z',
   check: 'M4 10.5l4 4 8-9',

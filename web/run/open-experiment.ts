@@ -10,11 +10,6 @@ export function builtInExperiments(): LibraryScenario[] {
   return libraryScenarios().flatMap((each) => (each.folder === FOLDER ? [{ ...each, id: each.id.slice(FOLDER.length + 1) }] : []));
 }
 
-/** Whether the text stands for many runs. With a seed or clicks, it was saved from one of them. */
-export function isExperimentText(text: string): boolean {
-  return /^(?:vary|seeds)[ \t]*:/m.test(text) && !/^(?:seed|clicks)[ \t]*:/m.test(text);
-}
-
 export async function experimentIdOf(text: string): Promise<string> {
   const builtIn = builtInExperiments().find((each) => each.text === text);
   if (builtIn !== undefined) return builtIn.id;

@@ -30,6 +30,7 @@ export const EDITOR_TEXT = {
   tab: 'Tab',
   insertsExample: 'inserts this example',
   toggle: 'Run with or without this line (Alt+Enter)',
+  warning: (text: string): string => `Warning: ${text}`,
   unmet: (found: string): string => `This line fails: ${found}.`,
 } as const;
 
@@ -45,10 +46,10 @@ const LINE_STATUS_TEXT: Readonly<Record<LineStatus, readonly [mark: string, word
 const REPLY_LENGTH_MAX = 22;
 
 /** The note in a line's margin, such as `△ CONNECTIONLOSS · 7.113 s`. */
-export function lineResultText({ status, reply, problem, at }: LineResult): string {
+export function lineResultText({ status, reply, problem, at, warning }: LineResult): string {
   const [mark, words] = problem === '' ? LINE_STATUS_TEXT[status] : ['✕', ''];
   const parts = [words, truncateText(reply, REPLY_LENGTH_MAX), at === null ? '' : shortTimeText(at)];
-  return `${mark} ${parts.filter((part) => part !== '').join(' · ')}`.trim();
+  return `${mark === '✓' && warning !== undefined ? '△' : mark} ${parts.filter((part) => part !== '').join(' · ')}`.trim();
 }
 
 /** Splits an error into its first sentence and the rest. */

@@ -1,4 +1,5 @@
 /** Text of the run bar. */
+import { pluralize } from '../../src/base/english.ts';
 
 export const RUN_BAR_TEXT = {
   edit: 'Edit scenario',
@@ -57,3 +58,8 @@ export const FOLDERS: Readonly<Record<string, string>> = {
 
 /** The bug switch, when the bug is a student's code. */
 export const LAB_RUN_TEXT = { withBug: 'Your code', withFix: 'ZooKeeper’s code', back: 'Back to the lab' } as const;
+
+export const WARNINGS_TEXT = {
+  count: (count: number): string => pluralize(count, 'warning'),
+  place: (line: number): string => (line === 0 ? 'Warning' : `Warning for line ${line}`),
+} as const;

@@ -143,6 +143,11 @@ export const QUERIES = {
     return searchEvents(session, request);
   },
 
+  async warnings(session: Session, _: null) {
+    const { currentWarnings } = await import('./warnings.ts');
+    return currentWarnings(session);
+  },
+
   /** The error in a stop condition, if any, and its completions. */
   async stopCondition(session: Session, { text }: { readonly text: string }) {
     checkSearchText(text);

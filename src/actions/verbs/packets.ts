@@ -38,6 +38,7 @@ export const RESULT_FIELD = {
 export const PACKET_COUNT_FIELDS = {
   skip: optionalField(integerShape(0, 1_000_000), 'How many matching packets to let through first.'),
   times: optionalField(integerShape(1, 1_000_000), 'How many matching packets to affect. Defaults to 1.'),
+  optional: optionalField(BOOLEAN_SHAPE, "In a scenario's script, leaves out the warning if no packet ever matches."),
 } as const;
 
 const SELECTOR = {

@@ -6,7 +6,6 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
 import { parseScenario, type ScenarioClick } from '../../scenario/parse-scenario.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
-import { withSeed } from '../../scenario/header.ts';
 import { countSteps } from '../../search/shrink/document.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -18,6 +17,7 @@ import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { keepOriginal } from '../io/overwrite.ts';
+import { withSeed } from '../../scenario/edit-entry.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;

@@ -8,6 +8,7 @@ import { basisFields, experimentJson } from '../experiment/experiment-json.ts';
 import type { ExecutedRun } from './execute.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { violationSentence } from './run-report.ts';
+import { exportWarning } from '../../simulation/warnings/warning.ts';
 
 export const runJson = z.strictObject({
   formatVersion: z.literal(1),
@@ -76,6 +77,8 @@ export const runJson = z.strictObject({
   ),
   /** Command that repeats the run. */
   replay: z.string(),
+  /** What didn't happen as the scenario was written. `line` is 0 if the cause isn't in the file. */
+  warnings: z.array(z.strictObject({ kind: z.string(), text: z.string(), line: z.int().nonnegative(), column: z.int().nonnegative() })),
 });
 
 export type RunJson = z.output<typeof runJson>;
@@ -120,6 +123,7 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     ...(steps === undefined ? {} : { steps: [...steps] }),
     servers: result.servers.map(({ zxid, ...server }) => ({ ...server, zxid: `0x${zxid}` })),
     replay: reproduceCommand(run, named),
+    warnings: result.warnings.map(exportWarning),
   };
 }
 

@@ -14,6 +14,7 @@ import type { ReleaseBugs } from './release-bugs.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
+import { formatWarning } from '../../simulation/warnings/warning.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -58,6 +59,7 @@ export function formatRunVerdict(
     releaseBugsText(run, known),
     serversText(result),
     programFailureText(run, colors.yellow),
+    ...result.warnings.map((warning) => `${colors.yellow(formatWarning(warning))}\n`),
     `${colors.bold(verdict)}  ${figures}\n`,
     colors.dim(`To rerun: ${reproduceCommand(run, named)}`),
     '\n',
@@ -65,9 +67,17 @@ export function formatRunVerdict(
 }
 
 const FAILURES_SHOWN = 3;
+const WARNINGS_SHOWN = 5;
 
 /** Returns the verdict, and what went wrong. It opens the output, and it's all that `--quiet` prints. */
-export function formatRunAnswer(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
+export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBugs | null, terminal: Terminal): string {
+  const { warnings } = played.result;
+  const more = warnings.length > WARNINGS_SHOWN ? [`and ${pluralize(warnings.length - WARNINGS_SHOWN, 'more warning')}`] : [];
+  const lines = [...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning), ...more];
+  return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('');
+}
+
+function answerText(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
   const violations = violationsInEventOrder(result).map((violation) => violatedText(run, violation));
   const missed = result.expectations.filter(({ ok }) => !ok).map((each) => `  ${unmetExpectationText(each)}\n`);

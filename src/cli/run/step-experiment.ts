@@ -3,6 +3,7 @@ import { joinWithAnd } from '../../base/english.ts';
 import { parseExperiment } from '../../experiment/experiment.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { listBuiltInScenarios, readBuiltInScenario } from '../io/scenario-input.ts';
+import { scenarioKind } from '../../scenario/header.ts';
 
 /** What the name of a scenario from `page --include` starts with. */
 const INCLUDED_PREFIX = 'own/';
@@ -18,7 +19,7 @@ export function findExperimentProblem(
   if (isIncluded && included === null) return null;
   const builtIn = listBuiltInScenarios().includes(name) ? readBuiltInScenario(name) : undefined;
   const text = isIncluded ? included?.get(name.slice(INCLUDED_PREFIX.length)) : builtIn;
-  if (text === undefined || !/^(?:vary|seeds)[ \t]*:/m.test(text))
+  if (text === undefined || scenarioKind(text) !== 'experiment')
     return `there's no experiment "${name}". Use a built-in one, such as experiments/failover, or own/NAME for a file with "vary" in the same site`;
   const { shown } = parseExperiment(text, name);
   if (measurement === undefined || shown.includes(measurement)) return null;

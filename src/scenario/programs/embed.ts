@@ -7,7 +7,7 @@ import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/fil
 import type { ProgramFiles } from '../../programs/program.ts';
 import { InputError, type SourceLocation } from '../input-error.ts';
 import { isRecord, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
-import { replaceEntry } from './replace-entry.ts';
+import { replaceEntry } from '../edit-entry.ts';
 
 /** Reads a script file by its name relative to the scenario; null if there's none. */
 export type ProgramReader = (name: string) => string | null;

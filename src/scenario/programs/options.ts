@@ -1,7 +1,7 @@
 /** A scenario's `options`: the second argument of every program. */
 import { InputError } from '../input-error.ts';
 import { isRecord, readYaml, valueAt } from '../yaml-text.ts';
-import { replaceEntry } from './replace-entry.ts';
+import { replaceEntry } from '../edit-entry.ts';
 
 const BOOLEANS = new Map(Object.entries({ true: true, false: false }));
 const NUMBER = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;

@@ -47,7 +47,7 @@ export function measurementUnits({ lines, clicks, beatLines, document }: Lines):
   ]);
 }
 
-function workloadNames(line: ScriptLine): readonly string[] {
+export function workloadNames(line: ScriptLine): readonly string[] {
   if (line.verb !== 'workload') return [];
   return line.value.as === undefined ? line.value.clients : [line.value.as];
 }

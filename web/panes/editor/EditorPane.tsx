@@ -69,7 +69,7 @@ function Toolbar(): ReactElement {
           </Menu>
         </MenuTrigger>
         <Button onPress={pickFile}>{EDITOR_TEXT.open}</Button>
-        <Button onPress={() => downloadScenario(text)}>{EDITOR_TEXT.save}</Button>
+        <Button onPress={() => void downloadScenario(text)}>{EDITOR_TEXT.save}</Button>
         <Button variant="primary" isDisabled={error !== null} onPress={() => void runDraft(false)}>
           {EDITOR_TEXT.run}
           <kbd className="editor-run-keys" aria-hidden="true">

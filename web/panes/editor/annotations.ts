@@ -130,13 +130,16 @@ function resultMarks({ steps, results }: ScenarioCheckResult, doc: Text, { onTog
     const { from, to } = doc.line(number);
     const step = stepAt.get(number);
     const result = resultAt.get(number);
-    const problem = result?.problem ?? '';
+    const { problem = '', warning = '' } = result ?? {};
     const text = result === undefined ? '' : lineResultText(result);
     const widget = new Widget([text, step?.section, step?.index, step?.isOn, step?.text], () => lineEndControls(text, step, onToggle));
     return [
       Decoration.widget({ widget, side: 1 }).range(to),
       ...(step?.isOn === false ? [Decoration.line({ class: 'cm-off' }).range(from)] : []),
       ...(problem === '' ? [] : [widgetBelowLine(to, doc, problem, () => EDITOR_TEXT.unmet(problem))]),
+      ...(warning === ''
+        ? []
+        : [widgetBelowLine(to, doc, warning, () => createDomElement('span', 'cm-warning', EDITOR_TEXT.warning(warning)))]),
     ];
   });
 }

@@ -1,5 +1,4 @@
 /** Saves files from the page as downloads. Nothing is sent over the network. */
-import { withSeed } from '../../../src/scenario/header.ts';
 import { SESSION_FILE } from '../../protocol/export-files.ts';
 import { sendQuery } from '../../run/controller.ts';
 import { getState } from '../../store/store.ts';
@@ -20,8 +19,9 @@ export async function downloadSession(): Promise<void> {
 }
 
 /** Downloads the scenario with the seed that was run. */
-export function downloadScenario(text: string): void {
+export async function downloadScenario(text: string): Promise<void> {
   const seed = getState().run?.seed;
+  const { withSeed } = await import('../../../src/scenario/edit-entry.ts');
   downloadBlob(new Blob([seed === undefined ? text : withSeed(text, seed)], { type: 'application/yaml' }), scenarioFileName('.yaml'));
 }
 

@@ -49,7 +49,7 @@ const runEffect = StateEffect.define();
 const extensions = [
   keymap.of([
     { key: 'Enter', run: newlineAtSameDepth },
-    { key: 'Mod-s', run: () => (downloadScenario(draft.get().text), true), preventDefault: true },
+    { key: 'Mod-s', run: () => (void downloadScenario(draft.get().text), true), preventDefault: true },
     { key: 'Mod-.', run: () => (void pasteExample(0), true) },
     { key: 'Alt-Enter', run: () => (void toggleAtCursor(), true) },
   ]),

@@ -2,10 +2,11 @@
 import { isTraceFile } from '../../../src/lab/trace/format.ts';
 import { isRecordingFile } from '../../../src/simulation/recording-format.ts';
 import { decodeTextFile } from '../../../src/scenario/share/decode-text.ts';
-import { isExperimentText, openExperiment } from '../../run/open-experiment.ts';
+import { openExperiment } from '../../run/open-experiment.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
 import { FILE_ERROR_TEXT } from '../../text/editor.ts';
+import { scenarioKind } from '../../../src/scenario/header.ts';
 
 const BYTES_MAX = 1_000_000;
 /** Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a tenth. */
@@ -32,7 +33,7 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   const text = await readFileText(file);
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
-  if (isExperimentText(text) && !isRecordingFile(text)) return openExperiment(text);
+  if (!isRecordingFile(text) && scenarioKind(text) === 'experiment') return openExperiment(text);
   await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
 }
 

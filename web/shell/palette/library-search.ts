@@ -2,7 +2,7 @@
 import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { LEGACY_DIRECTORY } from '../../../src/scenario/legacy-names.ts';
-import { readHeaderField } from '../../../src/scenario/header.ts';
+import { readHeaderField, scenarioKind } from '../../../src/scenario/header.ts';
 import { makeBugCatalogEntry, bugScenarioId } from '../../../src/text/bugs/entry.ts';
 import { bugDocument, scenarioDocument } from '../../../src/text/search/documents.ts';
 import { searchDocuments, makeSearchIndex, type SearchDocument, type SearchIndex } from '../../../src/text/search/search-index.ts';
@@ -33,7 +33,7 @@ function entries(): LibraryEntry[] {
     .filter(({ id, folder }) => folder !== LEGACY_DIRECTORY && !bugs.some(({ scenario }) => scenario === id))
     .map(({ id, folder, title, text }): LibraryEntry => ({
       ...scenarioDocument(id, title, readHeaderField(text, 'about')),
-      kind: folder === 'lessons' || (folder === INCLUDED_FOLDER && /^beats:/m.test(text)) ? 'lesson' : 'scenario',
+      kind: folder === 'lessons' || (folder === INCLUDED_FOLDER && scenarioKind(text) === 'lesson') ? 'lesson' : 'scenario',
       scenario: id,
     }));
   const builtIn = LABS.map(({ id, number, title }) => ({ name: id, number, title, about: labTaskText(id) }));

@@ -13,6 +13,7 @@ import { ReleaseMenu } from './ReleaseMenu.tsx';
 import { Scoreboard } from './Scoreboard.tsx';
 import { SeedPopover } from './SeedPopover.tsx';
 import { TitleMenu } from './TitleMenu.tsx';
+import { Warnings } from './Warnings.tsx';
 import { usePopup } from '../../run/use-popup.ts';
 
 const Share = lazy(async () => ({ default: (await import('../share/Share.tsx')).ShareOptions }));
@@ -32,6 +33,7 @@ export function RunBar(): ReactElement {
           </div>
           <Scoreboard />
           <Status />
+          <Warnings />
           <Actions />
         </>
       )}

@@ -36,7 +36,7 @@ export function ExportOptions(): ReactElement {
 function saveRun(): void {
   const { run, scenario, clicks } = getState();
   if (run !== null && run.recorded !== null) void downloadSession();
-  else downloadScenario(replaceClicksSection(scenario.text, clicks));
+  else void downloadScenario(replaceClicksSection(scenario.text, clicks));
 }
 
 /** Button that downloads one file. It is disabled while the worker runs the scenario again for the export. */

@@ -28,6 +28,7 @@ import { StepOutcome } from './Outcome.tsx';
 import { ProgressBar } from './ProgressBar.tsx';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 import { useLessonFocus } from './use-focus.ts';
+import { scenarioKind } from '../../../../src/scenario/header.ts';
 import './lesson.css';
 
 interface Props extends LessonStepProps {
@@ -135,7 +136,7 @@ function nextPageLink(
   number: number,
 ): { readonly id: string | null; readonly address: string; readonly label: string } | null {
   if (number === COURSE.length) return { id: null, address: addressOf('recap'), label: GUIDE_TEXT.toRecap };
-  if (next === undefined || !/^beats:/m.test(findScenario(next)?.text ?? '')) return null;
+  if (next === undefined || scenarioKind(findScenario(next)?.text ?? '') !== 'lesson') return null;
   return { id: next, address: lessonAddress(next), label: GUIDE_TEXT.nextLesson };
 }
 

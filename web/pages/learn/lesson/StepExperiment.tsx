@@ -7,7 +7,7 @@ import { mainMeasurement, type Summary } from '../../../../src/experiment/summar
 import type { StepExperiment as ExperimentChoice } from '../../../../src/scenario/lesson/beats.ts';
 import { PlotImage } from '../../../browser/ui/PlotView.tsx';
 import { useSize } from '../../../browser/use-size.ts';
-import { experimentIdOf, isExperimentText } from '../../../run/open-experiment.ts';
+import { experimentIdOf } from '../../../run/open-experiment.ts';
 import { findScenario } from '../../../run/scenarios.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
 import { addressOf } from '../../../store/route.ts';
@@ -15,12 +15,13 @@ import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { EXPERIMENT_TEXT, GALLERY_TEXT } from '../../../text/what-if.ts';
 import { loadExperiment, resumeExperiment, stopExperiment, useExperiment } from '../../what-if/run-experiment.ts';
 import { findStoredResults } from '../../what-if/stored-results.ts';
+import { scenarioKind } from '../../../../src/scenario/header.ts';
 
 const ROW_HEIGHT = 24;
 
 export function StepExperiment({ name, measurement }: ExperimentChoice): ReactElement {
   const scenario = findScenario(name);
-  const text = scenario !== null && isExperimentText(scenario.text) ? scenario.text : null;
+  const text = scenario !== null && scenarioKind(scenario.text) === 'experiment' ? scenario.text : null;
   const [id, setId] = useState<string | null>(null);
   useEffect(() => void (text !== null && experimentIdOf(text).then(setId)), [text]);
   const stored = id === null ? undefined : findStoredResults(id, measurement);

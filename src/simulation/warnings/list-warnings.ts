@@ -1,0 +1,96 @@
+/** Decides a run's warnings, for every interface. */
+import { actionToScriptLine } from '../../actions/line.ts';
+import { currentMeasurements } from '../../measurements/measure.ts';
+import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.ts';
+import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
+import { workloadNames } from '../../scenario/workloads/measurement-names.ts';
+import type { RequestBasis } from '../../text/measurements.ts';
+import type { Run } from '../run-scenario.ts';
+import type { ScenarioSimulation } from '../scenario-checker.ts';
+import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
+import { misreadValues } from './misread-values.ts';
+import { isRepeat } from './script-account.ts';
+import { NO_PLACE, type RunWarning } from './warning.ts';
+import { hasOwnMutations } from '../verdict.ts';
+import { expectedViolations } from '../outcome.ts';
+import { finalPropertyReports } from '../../properties/checker.ts';
+
+/** Returns them in the order of the file. Until the run `isOver`, it leaves out whatever could still happen. */
+export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: boolean): RunWarning[] {
+  const { scenario, seed } = run;
+  // Nobody wrote a counterexample's lines, and most of them are meant to fail.
+  if (scenario.document.traceHash !== undefined) return [];
+  const { account, decided } = simulation.monitor.outcome;
+  // A lesson's steps continue its script.
+  const isFinal = isOver && scenario.document.beats === undefined;
+  const happened = isDemonstration(run, simulation, isOver)
+    ? []
+    : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : [])];
+  const found = [...misreadValues(scenario, seed), ...happened];
+  const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
+  const warnings: RunWarning[] = [];
+  for (const warning of found) if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);
+  return warnings.sort((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
+}
+
+/**
+ * A script that demonstrates a bug runs with and without it, and some lines fail in either case. The violation is the check that it did its job,
+ * so it only gets warnings if that is missing.
+ */
+function isDemonstration(run: Run, { ensemble, monitor: { checker } }: ScenarioSimulation, isOver: boolean): boolean {
+  const expected = expectedViolations(run.scenario);
+  if (expected.length === 0) return false;
+  if (!isOver || !hasOwnMutations(run) || checker.violations.some(({ property }) => expected.includes(property))) return true;
+  return finalPropertyReports(checker, ensemble).some(({ id, status }) => status === 'violated' && expected.includes(id));
+}
+
+function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunWarning[] {
+  const { ensemble, monitor } = simulation;
+  return [
+    ...unfiredFaults(simulation),
+    ...figuresWithoutSamples(scenario, simulation),
+    ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
+    ...unreportedNames(scenario, monitor.outcome.account.reportedNames),
+  ];
+}
+
+function unfiredFaults({ ensemble: { world }, monitor }: ScenarioSimulation): RunWarning[] {
+  const faults = new Map(monitor.outcome.account.unfired.map((rule) => [rule.source, rule]));
+  return [...faults.values()].map(({ line, action, isCleared }) => {
+    const text =
+      line?.text ??
+      formatInlineValue(
+        actionToScriptLine(
+          action,
+          world.nodes.map(({ name }) => name),
+        ),
+      ).slice(2, -2);
+    const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
+    const why = `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
+    return { kind: 'never-fired', text: `"${text}" never fired, because ${why}`, place: line?.place ?? NO_PLACE };
+  });
+}
+
+function figuresWithoutSamples({ lines, document, keyPlaceOf }: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {
+  const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
+  const subjects = [
+    ...lines.flatMap((line) =>
+      line.verb === 'workload' && line.value.rate !== 0 ? workloadNames(line).map((name) => ({ name, place: line.place })) : [],
+    ),
+    ...listMeasuredNames(document).map((name) => ({ name, place: keyPlaceOf(['program']) })),
+  ];
+  return measurements.flatMap(({ name, value, requests }): RunWarning[] => {
+    const [subject = '', measure] = name.split(' ');
+    if (measure !== 'p50' || value !== null || requests === undefined) return [];
+    const place = subjects.find((each) => each.name === subject.split('.')[0])?.place;
+    return place === undefined
+      ? []
+      : [{ kind: 'no-samples', text: `${subject} has no latency, because ${describeMissingSamples(requests)}`, place }];
+  });
+}
+
+function describeMissingSamples({ succeeded, errors }: RequestBasis): string {
+  if (succeeded > 0) return 'none of its requests succeeded after its warmup and first connection';
+  const [error] = Object.keys(errors);
+  return `none of its requests succeeded${error === undefined ? '' : ` (${error})`}`;
+}

@@ -1,0 +1,98 @@
+/** Finds values that are valid, but probably don't mean what their author thinks. */
+import { addedServerNames } from '../../actions/line.ts';
+import { joinWithAnd } from '../../base/english.ts';
+import { closestMatch } from '../../base/text.ts';
+import type { SourceLocation } from '../../scenario/input-error.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { programFilesOf } from '../../scenario/programs/client-programs.ts';
+import { readScenarioYaml, type ScenarioYaml } from '../../scenario/variables.ts';
+import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
+import { NO_PLACE, type RunWarning } from './warning.ts';
+
+/** A number with commas, such as 1,000, where commas separate a list's entries. In `100,200,300`, they're meant to. */
+const SPLIT_NUMBER = /(?<![\w.,"'])(?:\d{1,3}(?:,\d{3})*,0\d\d|\d,\d{3})(?:,\d{3})*(?!\d|,\d)|(?<=,)\d{1,3}(?:,000)+/;
+/** Keys whose values are far below a minute. */
+const SHORT_TIMES: readonly unknown[] = ['latency', 'between', 'fsync', 'tickTime', 'retransmit', 'connectDelay'];
+
+const misread = (text: string, place: SourceLocation): RunWarning => ({ kind: 'misread', text, place });
+
+export function misreadValues(scenario: Scenario, seed: string): RunWarning[] {
+  return [...misreadSeed(scenario, seed), ...unreplacedVariables(scenario), ...misreadText(scenario), ...unusedOptions(scenario)];
+}
+
+function misreadSeed({ document, placeOf }: Scenario, seed: string): RunWarning[] {
+  const [, first, last] = /^(\d+)(?: *(?:\.{2,3}|-) *|(?:, *\d+)*, *)([1-9]\d*)$/.exec(seed) ?? [];
+  if (!(Number(first) < Number(last))) return [];
+  const isInFile = document.seed === seed;
+  const text = `"${seed}" is a single seed, so there was only one run. For a range, use "${isInFile ? 'seeds:' : '--seeds'} ${first}..${last}"`;
+  return [misread(text, isInFile ? placeOf(['seed']) : NO_PLACE)];
+}
+
+function unreplacedVariables({ lines, source }: Scenario): RunWarning[] {
+  return lines.flatMap((line) => {
+    if (line.verb !== 'workload' && line.verb !== 'operation') return [];
+    const known = line.verb === 'workload' ? ['client', 'n'] : [];
+    const references = [...line.text.matchAll(/\$(?:([A-Za-z_]\w*)|\{(\w+)\})/g)];
+    const [reference, bare = ''] =
+      references.find(([whole, name, braced]) => !known.includes(name ?? braced ?? '') && !source.includes(`$${whole}`)) ?? [];
+    if (reference === undefined) return [];
+    const prefix = known.find((name) => new RegExp(`^${name}[_\\d]`).test(bare));
+    const near = closestMatch(bare, known);
+    const guess = prefix === undefined ? near && `$${near}` : `"\${${prefix}}${bare.slice(prefix.length)}", in a quoted command`;
+    return misread(
+      `${reference} isn't a variable here, so it was sent as it is${guess === null ? '' : `. Did you mean ${guess}?`}`,
+      line.place,
+    );
+  });
+}
+
+function unusedOptions({ document, keyPlaceOf }: Scenario): RunWarning[] {
+  const sources = Object.values(programFilesOf(document));
+  const unused = Object.keys(document.options ?? {}).filter((name) => !sources.some((source) => source.includes(name)));
+  return unused.map((name) => misread(`no program mentions the option "${name}"`, keyPlaceOf(['options', name])));
+}
+
+/** The parsed scenario no longer shows how these values were written. Few files need the second reading. */
+function misreadText({ source, file, lines }: Scenario): RunWarning[] {
+  const added = addedServerNames(lines);
+  if (!/\d,\d{3}|\dm\b/.test(source) && !(added.length > 0 && source.includes('repeat'))) return [];
+  const yaml = readScenarioYaml(source, file);
+  const visit = (value: unknown, path: YamlPath): RunWarning[] => {
+    if (path.at(-1) === 'repeat') {
+      const earlier = addedServerNames(lines.filter((line) => Number(line.path[1]) < Number(path[1])));
+      if (earlier.length === 0 || !/^(?:all|voters|observers)(?:$| except)/.test(String(value))) return splitNumbers(source, yaml, path);
+      return [
+        misread(
+          `"repeat" goes through the servers that the run began with, so it skipped ${joinWithAnd(earlier)}. List the servers by name`,
+          yaml.placeOf(path),
+        ),
+      ];
+    }
+    if (Array.isArray(value)) return value.flatMap((each, i) => visit(each, [...path, i]));
+    if (isRecord(value))
+      return Object.entries(value).flatMap(([key, each]) => (key === 'options' || key === 'program' ? [] : visit(each, [...path, key])));
+    const [, amount] = /(?:^|\.\.|below |above )(\d+(?:\.\d+)?)m$/.exec(String(value)) ?? [];
+    const isShort = Number(amount) >= 100 || / p\d\d /.test(String(value)) || path.some((key) => SHORT_TIMES.includes(key));
+    return amount !== undefined && isShort
+      ? [misread(`${amount}m means minutes. Write ${amount}ms or ${amount}min`, yaml.placeOf(path))]
+      : [];
+  };
+  return [...misreadVariables(source, yaml), ...visit(yaml.plain, [])];
+}
+
+/** Each run of an experiment has only one value of each variable, so the experiment has to ask for these itself. */
+export function misreadVariables(text: string, { variables, written }: ScenarioYaml): RunWarning[] {
+  return variables.flatMap(({ name, values }) => (values.length > 1 ? splitNumbers(text, written, ['vary', name]) : []));
+}
+
+function splitNumbers(text: string, yaml: ParsedYaml, path: YamlPath): RunWarning[] {
+  const { from, to } = yaml.rangeOf(path);
+  const value = valueAt(yaml.plain, path);
+  const entry = typeof value === 'string' ? value : text.replace(/^\ufeff/, '').slice(from, to);
+  const [number] = SPLIT_NUMBER.exec(entry) ?? [];
+  if (number === undefined || (Array.isArray(value) && value.some((each) => String(each).includes(number)))) return [];
+  const parts = joinWithAnd(number.split(',').map((part) => `"${part}"`));
+  return [
+    misread(`${number} was read as the separate values ${parts}. For one number, write ${number.replaceAll(',', '')}`, yaml.placeOf(path)),
+  ];
+}

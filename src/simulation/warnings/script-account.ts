@@ -1,0 +1,197 @@
+/** Follows a run, and keeps account of what its script's lines really did. It's copied with the world. */
+import type { Action } from '../../actions/action.ts';
+import { faultEffectOf } from '../../actions/action-effect.ts';
+import { affectedNodes } from '../../actions/line.ts';
+import { notesOf, type ActionNote } from '../../actions/note.ts';
+import { resolveNodes } from '../../actions/server-ref.ts';
+import { peek } from '../../base/parts.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { canRoundTrip } from '../../kernel/link-path.ts';
+import type { World } from '../../kernel/world.ts';
+import { endingOf } from '../../measurements/requests.ts';
+import { parseCondition } from '../../scenario/condition.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { isSequence } from '../../zookeeper/client/sequence.ts';
+import { isServingCondition } from '../conditions/evaluate-condition.ts';
+import { nodesInCondition, scriptStateOf, type ScriptState } from '../driver.ts';
+import type { ExpectationState } from '../outcome.ts';
+import { changedTimeoutWarning, unknownPeerWarning } from './client-warnings.ts';
+import type { RunWarning } from './warning.ts';
+import { valueAt } from '../../scenario/yaml-text.ts';
+
+/** A fault that waits for a matching packet. */
+interface ArmedRule {
+  readonly id: number;
+  readonly times: number;
+  /** Null for a fault from outside the script. */
+  readonly line: ScriptLine | null;
+  readonly action: Action;
+  /** Rules with the same source stand for one fault, so it's enough that one of them fires. */
+  readonly source: ScriptLine | string;
+  readonly isCleared: boolean;
+}
+
+interface EnteredLine {
+  readonly line: ScriptLine;
+  readonly at: number;
+  readonly acted: readonly ActionNote[];
+}
+
+/** Every field is replaced instead of changed, so a shallow copy is independent. */
+export interface ScriptAccount {
+  script: ScriptState | null;
+  current: EnteredLine | null;
+  previous: EnteredLine | null;
+  unfired: readonly ArmedRule[];
+  warnings: readonly RunWarning[];
+  startedPrograms: readonly number[];
+  reportedNames: readonly string[];
+}
+
+/** Verbs that a script uses to change a state. Others, such as `calm` or `link`, are often written just in case. */
+const STATE_VERBS: readonly string[] = [
+  'start',
+  'stop',
+  'kill',
+  'power-loss',
+  'pause',
+  'resume',
+  'unstall',
+  'cut',
+  'mend',
+  'cut-off',
+  'let-back',
+];
+/** Faults that need time to have any effect, by the verb that ends them. */
+const ENDED_FAULTS: Readonly<Record<string, readonly string[]>> = {
+  resume: ['pause'],
+  heal: ['partition', 'isolate', 'cut'],
+  'let-back': ['cut-off'],
+  calm: ['pause', 'partition', 'isolate', 'cut', 'cut-off'],
+};
+
+export function makeScriptAccount(): ScriptAccount {
+  return { script: null, current: null, previous: null, unfired: [], warnings: [], startedPrograms: [], reportedNames: [] };
+}
+
+/** Call this before the expectations see the event, because they forget a call once it has returned. */
+export function updateAccount({ account, calls }: ExpectationState, scenario: Scenario, ensemble: Ensemble): void {
+  const { world } = ensemble;
+  const { record } = world;
+  if (account.unfired.length > 0) dropFiredRules(account, world);
+  if (record.actor === 'driver') onDriverEvent(account, scenario, ensemble);
+  for (const note of notesOf(record)) {
+    if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
+      const index = calls.get(note.call);
+      if (index !== undefined) onReply(account, scenario.lines[index], note);
+    } else if (note.type === 'client-session') warn(account, changedTimeoutWarning(scenario, ensemble, note.timeoutMs));
+    else if (note.type === 'acted' && record.actor === 'input') armRule(account, world, note.action, null);
+    else if (note.type === 'program-started') account.startedPrograms = including(account.startedPrograms, [record.node]);
+    else if (note.type === 'program-reported')
+      account.reportedNames = including(
+        account.reportedNames,
+        note.values.map(([name]) => name),
+      );
+    else if (note.type === 'call-ended') warn(account, unknownPeerWarning(scenario, ensemble, note));
+  }
+}
+
+function including<T>(list: readonly T[], more: readonly T[]): readonly T[] {
+  return more.every((each) => list.includes(each)) ? list : [...new Set([...list, ...more])];
+}
+
+function warn(account: ScriptAccount, warning: RunWarning | null): void {
+  if (warning !== null && !account.warnings.some((each) => isRepeat(each, warning))) account.warnings = [...account.warnings, warning];
+}
+
+/** A line in a `repeat`, or a group's, gets one warning of each kind. */
+export function isRepeat(a: RunWarning, b: RunWarning): boolean {
+  return a.kind === b.kind && a.place.line === b.place.line && (a.place.line === 0 ? a.text === b.text : a.place.column === b.place.column);
+}
+
+function onDriverEvent(account: ScriptAccount, { lines }: Scenario, ensemble: Ensemble): void {
+  const { world } = ensemble;
+  const script = scriptStateOf(world);
+  // Chaos also acts as the driver, but leaves the script's state alone.
+  if (script === account.script) return;
+  account.script = script;
+  for (const note of notesOf(world.record)) {
+    const line = note.type === 'script' && note.what === 'entered' ? lines[note.line] : undefined;
+    const { current } = account;
+    if (line !== undefined) account.current = { line, at: world.now, acted: [] };
+    if (note.type !== 'acted' || current === null) continue;
+    account.current = { ...current, acted: [...current.acted, note] };
+    armRule(account, world, note.action, current.line);
+  }
+  const { current, previous } = account;
+  if (current === null || lines[script.line] === current.line) return;
+  const problem = findIdleLine(ensemble, current, previous?.at === world.now ? previous : null);
+  if (problem !== null) warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
+  if (current.acted.length > 0) account.previous = current;
+  account.current = null;
+}
+
+/** Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed since. */
+function findIdleLine(ensemble: Ensemble, { line, acted }: EnteredLine, before: EnteredLine | null): string | null {
+  if (STATE_VERBS.includes(line.verb) && acted.length > 0 && acted.every(({ upshot }) => upshot === 'already'))
+    return 'changed nothing, because that was already the case';
+  if (before === null) return null;
+  const nodesOf = (notes: readonly ActionNote[]): number[] =>
+    affectedNodes(
+      ensemble,
+      notes.map(({ action }) => action),
+    );
+  const hit = nodesOf(before.acted);
+  if (ENDED_FAULTS[line.verb]?.includes(before.line.verb) === true) {
+    const freed = nodesOf(acted);
+    const isEnded = freed.length === 0 || hit.every((node) => freed.includes(node));
+    return isEnded ? `ended "${before.line.text}" before any time had passed. Put a "wait" between them` : null;
+  }
+  const condition = line.verb === 'until' ? parseCondition(line.value) : null;
+  if (condition === null || !isServingCondition(condition) || !['stop', 'pause', 'isolate', 'partition'].includes(before.line.verb))
+    return null;
+  const servers = nodesInCondition(ensemble, condition, scriptStateOf(ensemble.world).bindings);
+  const isHit = (node: number): boolean =>
+    before.line.verb === 'stop' || before.line.verb === 'pause' ? hit.includes(node) : isInMinority(ensemble, node);
+  if (!servers.some(isHit)) return null;
+  return `didn't wait, because it still held right after "${before.line.text}". Wait for the change instead, as in "until: new leader"`;
+}
+
+function isInMinority(ensemble: Ensemble, node: number): boolean {
+  const voters = resolveNodes(ensemble, 'voters', []);
+  return 2 * voters.filter((other) => other === node || canRoundTrip(ensemble.world, node, other)).length <= voters.length;
+}
+
+function onReply(account: ScriptAccount, line: ScriptLine | undefined, note: Parameters<typeof endingOf>[0]): void {
+  if (line?.verb !== 'operation' || line.expect !== undefined || isSequence(line.operation) !== (note.type === 'client-sequence-done'))
+    return;
+  const { error, outcome } = endingOf(note, true);
+  // A script sends a request with `async` so that a fault can interrupt it.
+  if (outcome === 'unknown' && line.async === true) return;
+  // Watching a znode that doesn't exist yet is what exists is for.
+  if (error === 'OK' || (error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch)) return;
+  const isEarly = error === 'CONNECTIONLOSS' && outcome === 'failed';
+  const advice = isEarly ? ` before it was sent. Wait with "until: ${line.client} is connected", or add` : `. If that's intended, add`;
+  warn(account, { kind: 'unchecked-failure', text: `"${line.text}" failed with ${error}${advice} "expect: ${error}"`, place: line.place });
+}
+
+function armRule(account: ScriptAccount, { parts, network, record }: World, action: Action, line: ScriptLine | null): void {
+  if (action.type !== 'message-rule' || valueAt(line, ['value', 'optional']) === true) return;
+  const id = peek(parts, network).nextRule - 1;
+  // One line's rules differ only in their ends.
+  const match = { ...action.match, from: null, to: null, content: { ...action.match.content, client: null } };
+  const source = line ?? JSON.stringify([record.at, action.action, match]);
+  account.unfired = [...account.unfired, { id, times: action.times, line, action, source, isCleared: false }];
+}
+
+function dropFiredRules(account: ScriptAccount, { parts, network, record }: World): void {
+  const { rules } = peek(parts, network);
+  const changed = account.unfired.filter(
+    ({ id, times, isCleared }) => !isCleared && !rules.some((rule) => rule.id === id && rule.times === times),
+  );
+  if (changed.length === 0) return;
+  const isCleared = notesOf(record).some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'heal');
+  account.unfired = isCleared
+    ? account.unfired.map((rule) => (changed.includes(rule) ? { ...rule, isCleared } : rule))
+    : account.unfired.filter(({ source }) => !changed.some((rule) => rule.source === source));
+}

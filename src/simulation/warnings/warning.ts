@@ -1,0 +1,24 @@
+/** A warning says what didn't happen as the scenario was written. It never changes a run's verdict. */
+import { escapeControlChars } from '../../base/text.ts';
+import type { SourceLocation } from '../../scenario/input-error.ts';
+
+export type WarningKind = 'never-fired' | 'no-effect' | 'unchecked-failure' | 'no-samples' | 'timeout-changed' | 'misread';
+
+export interface RunWarning {
+  readonly kind: WarningKind;
+  /** Has no figure that depends on the seed, so that an experiment can count the runs with the same warning. */
+  readonly text: string;
+  /** Line 0 if the cause isn't in the file. */
+  readonly place: SourceLocation;
+}
+
+export const NO_PLACE: SourceLocation = { file: '', line: 0, column: 0 };
+
+export function formatWarning({ text, place: { file, line, column } }: Pick<RunWarning, 'text' | 'place'>): string {
+  return escapeControlChars(`Warning: ${text}${line === 0 ? '' : ` (${file}:${line}:${column})`}`);
+}
+
+/** The form that JSON and the library give. */
+export function exportWarning({ kind, text, place: { line, column } }: RunWarning) {
+  return { kind, text, line, column };
+}

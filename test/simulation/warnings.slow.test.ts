@@ -1,0 +1,106 @@
+// A run says what didn't happen as written, in the same words everywhere.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { buildRunJson } from '../../src/cli/run/run-json.ts';
+import { simulate } from '../../src/library/simulate.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { lineResults } from '../../src/simulation/line-results.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { openSimulation } from '../../src/simulation/simulation.ts';
+import { exportWarning, formatWarning, type WarningKind } from '../../src/simulation/warnings/warning.ts';
+import { loadPrograms } from '../../src/programs/sandbox/load-programs.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { currentWarnings } from '../../web/worker/warnings.ts';
+
+const open = (text: string) => openRun(parseScenario(text, 't.yaml'));
+const warningsOf = (text: string) => runToEnd(open(text)).warnings;
+const scenarioWith = (lines: readonly string[], seed = 1): string =>
+  `name: t\nseed: ${seed}\nclients: [a, { name: app, count: 2 }]\nscript: [wait: 3s, a: create /k,\n  ${lines.join(',\n  ')}]\n`;
+const FIRST_LINE = 5;
+
+/** Each slip, and the lines that were meant. */
+const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = [
+  ['never-fired', 'lose-reply: { path: /y }, a: get /k', 'lose-reply: { path: /k }, { a: get /k, expect: CONNECTIONLOSS }, wait: 3s'],
+  ['never-fired', 'delay: { type: SNAP, by: 1ms }, calm', 'delay: { type: PROPOSAL, from: all, by: 1ms, times: 9 }, a: set /k 1, calm'],
+  ['never-fired', 'hold: { type: TRUNC }', 'hold: { type: TRUNC, optional: true }'],
+  ['unchecked-failure', 'app: set /x 1', '{ app: set /x 1, expect: NONODE }, a: stat -w /x'],
+  ['unchecked-failure', '{ a: "multi { delete /x }", async: true }', 'a: "multi { set /k 1 }"'],
+  ['unchecked-failure', 'a: deleteall /x', 'a: ls -R /k'],
+  ['no-effect', 'resume: s1', 'pause: s1, wait: 1ms, resume: all'],
+  ['no-effect', 'isolate: s1, heal', 'isolate: s1, wait: 1ms, heal'],
+  ['no-effect', 'pause: leader, until: leader elected, wait: 1ms, calm', 'pause: follower, until: leader elected, wait: 1ms, calm'],
+  ['no-samples', 'workload: { clients: app1, do: get /x, rate: 2/s }', 'workload: { clients: app1, do: ls /, rate: 2/s }'],
+  ['no-samples', 'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1h }', 'workload: { clients: a, do: ls /, rate: 2/s, warmup: 1s }'],
+  [
+    'misread',
+    'workload: { clients: app2, do: create /$client_$n, rate: 1/s }',
+    'workload: { clients: app2, do: create /$client-$n, rate: 1/s }',
+  ],
+  ['misread', '{ repeat: "1,000", do: { say: x } }', '{ repeat: "100,200", do: { say: x } }'],
+  ['misread', '{ until: all serving, within: 500m }', '{ until: all serving, within: 5m }'],
+];
+
+test('exactly the lines with a slip get a warning, in every interface', async () => {
+  const choices = fc.tuple(fc.shuffledSubarray([...SLIPS], { minLength: 5 }), fc.nat(2 ** SLIPS.length), fc.nat(1000));
+  for (const [slips, mask, seed] of fc.sample(choices, 8)) {
+    const isSlip = (i: number): boolean => ((mask >> i) & 1) === 1;
+    const text = scenarioWith(
+      slips.map(([, slip, meant], i) => `${isSlip(i) ? slip : meant}, wait: 10ms`),
+      seed,
+    );
+    const run = open(text);
+    const result = runToEnd(run);
+    const { warnings, ok } = buildRunJson(run, 't', { result, simulation: openSimulation(run), isComplete: true, wallMs: 0 });
+    expect(ok, text).toBe(true);
+    expect(
+      warnings.map(({ kind, line }) => [kind, line]),
+      text,
+    ).toEqual(slips.flatMap(([kind], i) => (isSlip(i) ? [[kind, FIRST_LINE + i]] : [])));
+    expect(currentWarnings(openSession({ text, file: 't.yaml', event: 0 })).map(exportWarning)).toEqual(warnings);
+    expect(lineResults(open(text), Infinity).flatMap(({ warning }) => warning ?? [])).toEqual(warnings.map((each) => each.text));
+    const sim = simulate({ scenario: text });
+    await sim.advance(result.virtualUs / 1000);
+    expect(sim.warnings()).toEqual(warnings);
+  }
+});
+
+const PROGRAM = `
+program: { app.js: "export async function main(zk) { zk.report({ role: 'active' }); await zk.call('nobody').catch(() => {}); }" }
+options: { fencing: true }
+always: [at most 1 of a report rol active]
+script: [cut-off: b, wait: 3s]
+clients:
+  - { name: a, run: main }
+  - { name: b, run: main }`;
+
+test('each warning says what happened and where', async () => {
+  const texts = [
+    ...SLIPS.map(([, slip]) => scenarioWith([slip])),
+    ...[
+      'seed: 1..20',
+      'vary: { rate: [5, 1,000] }\nscript: [say: $rate]',
+      'clients: [a]\nscript: [a: create /a]',
+      'clients: [{ name: a, count: 2, timeout: 5min }, { name: b, timeout: 1s }]\nscript: [wait: 3s]',
+      'script: [add: s4, { repeat: all, do: { say: $it } }]',
+      'script: [hold: { type: TRUNC }]\nexpect: [violates: I-LOSS]',
+      PROGRAM,
+    ].map((text) => `name: t\n${text}`),
+  ];
+  await loadPrograms(texts.at(-1)!);
+  const answers = texts.map((text) => warningsOf(text).map(formatWarning).join('\n'));
+  expect(answers).not.toContain('');
+  await expect(`${answers.join('\n')}\n`).toMatchFileSnapshot('../golden/warnings.txt');
+});
+
+test("the library reports a test's own fault until it fires", async () => {
+  const sim = simulate({ clients: ['a'] });
+  sim.fault('delay: { type: PROPOSAL, from: all, by: 1ms }');
+  expect(sim.warnings()).toMatchObject([{ kind: 'never-fired', line: 0 }]);
+  await sim.run(() => sim.clients['a']!.create('/k'));
+  expect(sim.warnings()).toEqual([]);
+});
+
+test("the faults of chaos aren't the script's", () => {
+  expect(warningsOf(scenarioWith(['chaos: { every: 1s, faults: [lose-reply, pause] }, wait: 10s, calm']))).toEqual([]);
+});
