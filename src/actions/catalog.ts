@@ -30,6 +30,7 @@ import { networkVerb } from './verbs/network.ts';
 import { partitionVerb } from './verbs/partition.ts';
 import { pauseVerb } from './verbs/pause.ts';
 import { powerLossVerb } from './verbs/power-loss.ts';
+import { recoverVerb } from './verbs/recover.ts';
 import { removeVerb } from './verbs/remove.ts';
 import { restartVerb } from './verbs/restart.ts';
 import { resumeVerb } from './verbs/resume.ts';
@@ -93,6 +94,7 @@ const CATALOG = {
   workload: workloadVerb,
   chaos: chaosVerb,
   calm: calmVerb,
+  recover: recoverVerb,
   say: sayVerb,
 } as const;
 

@@ -16,6 +16,8 @@ import { applicationsOf } from '../ensemble/applications.ts';
 import { EXTERNAL_CLIENTS_NODE_NAME } from '../ensemble/external-clients.ts';
 import { stallThreads } from '../kernel/stall.ts';
 import { QUORUM_PEER } from '../zookeeper/zab/thread-kinds.ts';
+import type { ClientFaultKind, ClientOptions } from '../ensemble/spec.ts';
+import { nodesToStart } from '../kernel/node-index.ts';
 
 export type ChaosKind = (typeof CHAOS_KINDS)[number];
 
@@ -27,10 +29,10 @@ export interface ChaosSettings {
 
 type RandomInt = (below: number) => number;
 
-const asWritten = (parsed: VerbLine): FaultLine => ({ written: { [parsed.verb]: parsed.value }, parsed });
-const onServer = (verb: 'kill' | 'start' | 'pause' | 'resume', server: string): FaultLine => ({
-  written: { [verb]: server },
-  parsed: { verb, value: [server] },
+export const asWritten = (parsed: VerbLine): FaultLine => ({ written: { [parsed.verb]: parsed.value }, parsed });
+const onProcess = (verb: 'kill' | 'start' | 'pause' | 'resume', name: string): FaultLine => ({
+  written: { [verb]: name },
+  parsed: { verb, value: [name] },
 });
 const powerLoss = (server: string): FaultLine => ({ written: { 'power-loss': server }, parsed: { verb: 'power-loss', value: { server } } });
 const lossyLink = (from: string, to: string, loss: number): FaultLine => ({
@@ -43,22 +45,26 @@ const slowDisk = (server: string, slow: number): FaultLine => ({
 });
 
 /** The line that begins each kind of fault and the line that ends it. `servers` is shuffled. */
-const FAULTS: Readonly<Record<ChaosKind, (servers: readonly string[], draw: RandomInt) => readonly [FaultLine, FaultLine]>> = {
-  crash: ([server = '']) => [onServer('kill', server), onServer('start', server)],
-  power: ([server = '']) => [powerLoss(server), onServer('start', server)],
-  pause: ([server = '']) => [onServer('pause', server), onServer('resume', server)],
-  partition: (servers, draw) => [
-    asWritten({ verb: 'partition', value: [servers.slice(0, 1 + draw(servers.length >> 1))] }),
-    asWritten({ verb: 'heal', value: 'all' }),
-  ],
-  loss: ([from = '', to = ''], draw) => [lossyLink(from, to, 100_000 * (2 + draw(5))), asWritten({ verb: 'link', value: { from, to } })],
-  disk: ([server = '']) => [slowDisk(server, 100), slowDisk(server, 1)],
-};
+export const SERVER_FAULTS: Readonly<Record<ChaosKind, (servers: readonly string[], draw: RandomInt) => readonly [FaultLine, FaultLine]>> =
+  {
+    crash: ([server = '']) => [onProcess('kill', server), onProcess('start', server)],
+    power: ([server = '']) => [powerLoss(server), onProcess('start', server)],
+    pause: ([server = '']) => [onProcess('pause', server), onProcess('resume', server)],
+    partition: (servers, draw) => [
+      asWritten({ verb: 'partition', value: [servers.slice(0, 1 + draw(servers.length >> 1))] }),
+      asWritten({ verb: 'heal', value: 'all' }),
+    ],
+    loss: ([from = '', to = ''], draw) => [lossyLink(from, to, 100_000 * (2 + draw(5))), asWritten({ verb: 'link', value: { from, to } })],
+    disk: ([server = '']) => [slowDisk(server, 100), slowDisk(server, 1)],
+  };
 
 type ClientChaosKind = Exclude<ChaosState['kinds'][number], ChaosKind>;
 
-/** The lines for a client with a name. Only a cut-off needs a line that ends it. */
-const CLIENT_FAULTS: Readonly<Record<ClientChaosKind, (client: string) => readonly FaultLine[]>> = {
+/** The lines for a client with a name. A fault that lasts has a second line, which ends it. */
+export const CLIENT_FAULTS: Readonly<Record<ClientFaultKind, (client: string) => readonly FaultLine[]>> = {
+  crash: (client) => [onProcess('kill', client), onProcess('start', client)],
+  pause: (client) => [onProcess('pause', client), onProcess('resume', client)],
+  'lose-request': (client) => [asWritten({ verb: 'lose-request', value: { client } })],
   disconnect: (client) => [asWritten({ verb: 'close', value: client })],
   'cut-off': (client) => [asWritten({ verb: 'cut-off', value: client }), asWritten({ verb: 'let-back', value: client })],
   expire: (client) => [asWritten({ verb: 'expire', value: client })],
@@ -70,7 +76,12 @@ const OUTSIDE_FAULTS: Readonly<Partial<Record<ClientChaosKind, readonly FaultLin
   disconnect: [asWritten({ verb: 'break', value: { between: [EXTERNAL_CLIENTS_NODE_NAME, 'all'] } })],
   'cut-off': [asWritten({ verb: 'isolate', value: [EXTERNAL_CLIENTS_NODE_NAME] }), asWritten({ verb: 'heal', value: 'all' })],
   'lose-reply': [asWritten({ verb: 'lose-reply', value: {} })],
+  'lose-request': [asWritten({ verb: 'lose-request', value: {} })],
 };
+
+export function allowsFault({ faults }: Pick<ClientOptions, 'faults'>, kind: ClientFaultKind): boolean {
+  return faults?.includes(kind) ?? true;
+}
 
 const isServerKind = (kind: string): kind is ChaosKind => CHAOS_KINDS.some((each) => each === kind);
 
@@ -83,18 +94,35 @@ export function faultLines(ensemble: Ensemble, { kinds }: Pick<ChaosState, 'kind
   let draws = 0;
   const draw: RandomInt = (below) => drawBelow(ensemble.world.key, subStream(STREAM, nth), draws++, below);
   const left = currentServers(ensemble).map(({ name }) => name);
-  const clients = [...ensemble.clients.map(({ name }) => name), ...applicationsOf(ensemble).keys()];
+  const clientsFor = (kind: ClientFaultKind): string[] => [
+    ...ensemble.spec.clients.filter((client) => allowsFault(client, kind)).map(({ name }) => name),
+    ...applicationsOf(ensemble).keys(),
+  ];
   const isPossible = (kind: ChaosState['kinds'][number]): boolean =>
     isServerKind(kind)
       ? left.length > (kind === 'partition' || kind === 'loss' ? 1 : 0)
-      : clients.length > 0 || (ensemble.outside !== null && kind in OUTSIDE_FAULTS);
+      : clientsFor(kind).length > 0 || (ensemble.outside !== null && kind in OUTSIDE_FAULTS);
   const possible = ALL_CHAOS_KINDS.filter((kind) => kinds.includes(kind) && isPossible(kind));
   const kind = possible.length === 0 ? undefined : possible[draw(possible.length)];
   if (kind === undefined) return [];
-  if (!isServerKind(kind))
+  if (!isServerKind(kind)) {
+    const clients = clientsFor(kind);
     return clients.length === 0 ? (OUTSIDE_FAULTS[kind] ?? []) : CLIENT_FAULTS[kind](clients[draw(clients.length)] ?? '');
+  }
+  if (kind === 'crash' || kind === 'pause') {
+    const programs = startedPrograms(ensemble, kind);
+    if (programs.length > 0 && draw(2) === 0) return CLIENT_FAULTS[kind](programs[draw(programs.length)] ?? '');
+  }
   const servers = left.slice().flatMap(() => left.splice(draw(left.length), 1));
-  return FAULTS[kind](servers, draw);
+  return SERVER_FAULTS[kind](servers, draw);
+}
+
+/** Returns the clients that run programs and allow the fault. A repair mustn't start one before the script does. */
+function startedPrograms({ spec, world }: Ensemble, kind: ClientFaultKind): string[] {
+  const started = nodesToStart(world).map(({ name }) => name);
+  return spec.clients.flatMap((client) =>
+    client.program !== undefined && allowsFault(client, kind) && started.includes(client.name) ? client.name : [],
+  );
 }
 
 /** Ends the current fault of the verb `chaos`, or else begins the next one. */

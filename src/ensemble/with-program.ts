@@ -4,11 +4,12 @@ import { isUp } from '../kernel/node.ts';
 import { nodeOf, threadRef } from '../kernel/node-index.ts';
 import type { Program, World } from '../kernel/world.ts';
 import { makeProgramHistory } from '../programs/history.ts';
-import type { ClientProgram, Report } from '../programs/program.ts';
+import { mainFileOf, type ClientProgram, type Report, type SourceLine } from '../programs/program.ts';
 import { makeProgramState, PROGRAM, type ProgramState } from '../programs/state.ts';
 import { stepProgram } from '../programs/thread.ts';
 import { threadId } from '../base/step.ts';
 import { MAIN } from '../kernel/thread-state.ts';
+import type { Ensemble } from './ensemble.ts';
 import { clientRefAt } from './memory.ts';
 import type { EnsembleSpec } from './spec.ts';
 
@@ -31,6 +32,13 @@ export function makeProgramWrapper({ servers, clients }: EnsembleSpec): (client:
 export function programStateAt(world: World, node: number): Readonly<ProgramState> | null {
   const { program } = nodeOf(world, node).memory as { readonly program?: Ref<ProgramState> };
   return program === undefined || !hasBooted(world, node) ? null : peek(world.parts, program);
+}
+
+/** Returns the line at which a client's program waits, in its main file if that's known. */
+export function waitingLineAt({ world, spec }: Ensemble, node: number): SourceLine | null {
+  const main = mainFileOf(spec.clients[node - spec.servers.length]?.program?.files ?? {});
+  const lines = programStateAt(world, node)?.waitsAt ?? [];
+  return lines.find(({ file }) => file === main) ?? lines[0] ?? null;
 }
 
 /** Returns what a client's process reports. One that's down reports nothing, and a paused one keeps its report. */

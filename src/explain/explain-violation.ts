@@ -1,6 +1,5 @@
 /** Explains a violation by running its scenario again: to find the decision that causes it, and to collect what happened before it. */
 import { traceEventOf } from '../actions/trace-event.ts';
-import { joinWithAnd } from '../base/english.ts';
 import type { DecisionTable } from '../mutations/mutation.ts';
 import { observeDecisionResults, type EvaluatedDecision, type DecisionTableWrapper } from '../mutations/observe-decisions.ts';
 import type { Violation } from '../properties/catalog.ts';
@@ -16,6 +15,7 @@ import { searchDecisiveEvent } from './divergence/decisive-difference.ts';
 import { filterDifferingDecisions } from './divergence/differing-decisions.ts';
 import { findCauses, fixBugs, type Fix } from './divergence/fix.ts';
 import { replayToEvent, runInSlices } from './run-in-slices.ts';
+import { describeBlame } from './blame.ts';
 
 /** Only this many events before the violation are collected, which bounds the memory. */
 const EVENTS_MAX = 4_000_000;
@@ -52,9 +52,12 @@ export function* explainViolation(scenario: Scenario, options: RunOptions, viola
   if (refinement.end === null) yield* runInSlices(simulation, violation.event + EVENTS_AFTER_VIOLATION, {});
   const { end } = refinement;
   const broken = end?.type === 'broken' ? { event: end.event, at: checkedAt, firing: end.firing } : null;
-  const brokenRule =
-    broken !== null && (yield* isBrokenByOtherBug(scenario, fixBugs(scenario, options, causes[0] ?? []), broken)) ? null : broken;
-  return { ...explanation, brokenRule, causes, blame: blameSentence(causes, run.mutations.length) };
+  const isRelated =
+    broken !== null &&
+    violation.property !== 'I-APP' &&
+    !(yield* isBrokenByOtherBug(scenario, fixBugs(scenario, options, causes[0] ?? []), broken));
+  const brokenRule = isRelated ? broken : null;
+  return { ...explanation, brokenRule, causes, blame: describeBlame(run, violation, causes) };
 }
 
 /** Whether the run breaks the same rule without the responsible bugs. */
@@ -65,10 +68,4 @@ function* isBrokenByOtherBug(scenario: Scenario, fix: Fix, { event, firing }: Br
   const simulation = openSimulation(run, ({ world }) => refineEvent(refinement, world));
   yield* replayToEvent(simulation, event + EVENTS_AFTER_VIOLATION);
   return refinement.end?.type === 'broken' && refinement.end.firing.rule === firing.rule;
-}
-
-function blameSentence([bugs = [], ...others]: Explanation['causes'], enabled: number): string {
-  if (bugs.length === 0 || bugs.length === enabled) return '';
-  const also = others.map((each) => ` So ${each.length === 1 ? 'is' : 'are'} ${joinWithAnd(each)}, independently.`);
-  return `Of this run's ${enabled} bugs, ${joinWithAnd(bugs)} ${bugs.length === 1 ? 'is' : 'together are'} responsible.${also.join('')}`;
 }

@@ -1,5 +1,6 @@
 /** Formats the data of a scenario as a readable YAML file. Each entry has its own line, and short values stay on one line. */
 import { escapeControlChars } from '../base/text.ts';
+import { SCRIPT_FILE } from '../programs/files.ts';
 import { Document, isCollection, isMap, isPair, isScalar, isSeq, visit } from 'yaml';
 
 /** Longest map or list that stays on one line, in characters of JSON. */
@@ -19,6 +20,7 @@ export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): st
       const key = isScalar(pair.key) ? pair.key.value : '';
       // Writes the description as a folded paragraph, and the sections in BLOCK_SECTIONS with one entry on each line.
       if (key === 'about' && isScalar(pair.value)) pair.value.type = 'BLOCK_FOLDED';
+      else if (isScalar(pair.value) && SCRIPT_FILE.test(String(key))) pair.value.type = 'BLOCK_LITERAL';
       else if (!BLOCK_SECTIONS.some((name) => name === key) && isCollection(pair.value)) pair.value.flow = isShort(pair.value);
     },
     Seq: (_, seq, path) => {
@@ -35,7 +37,7 @@ export function formatScenarioYaml(plain: Readonly<Record<string, unknown>>): st
   return escapeControlChars(document.toString({ lineWidth: 140, flowCollectionPadding: true, doubleQuotedAsJSON: true }), '\n\t');
 }
 
-const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'clicks', 'expect'] as const;
+const BLOCK_SECTIONS = ['clients', 'script', 'schedule', 'clicks', 'expect', 'program'] as const;
 
 function isShort(node: { readonly toJSON: () => unknown }): boolean {
   return JSON.stringify(node.toJSON()).length <= FLOW_MAX;

@@ -46,6 +46,7 @@ export const UNRESERVED_WORDS: readonly string[] = [
   'lose-reply',
   'lose-request',
   'set-counter',
+  'recover',
 ];
 
 /** Returns the key of a line that names its verb or client. */

@@ -6,6 +6,7 @@ import type { ScenarioDocument } from '../scenario/document.ts';
 import { conditionHolds } from './conditions/evaluate-condition.ts';
 import { scriptStateOf } from './driver.ts';
 import { describeActualState } from './conditions/actual-state.ts';
+import { runsPrograms } from '../scenario/programs/client-programs.ts';
 
 export function listApplicationRules({ always = [], eventually = [] }: ScenarioDocument): ApplicationRule[] {
   return [...always.map((text) => makeRule('always', text)), ...eventually.map((text) => makeRule('eventually', text))];
@@ -20,4 +21,9 @@ function makeRule(kind: ApplicationRule['kind'], text: string): ApplicationRule 
     holds: (ensemble) => conditionHolds(ensemble, condition, scriptStateOf(ensemble.world)),
     describeActual: (ensemble) => describeActualState(ensemble, condition, scriptStateOf(ensemble.world).bindings),
   };
+}
+
+/** Whether the scenario has programs or rules of its own, which I-APP checks. */
+export function isApplication(document: ScenarioDocument): boolean {
+  return runsPrograms(document) || listApplicationRules(document).length > 0;
 }

@@ -2,6 +2,7 @@
 import { REQUESTS_MAX } from '../measurements/measure.ts';
 import { copyMeasurementState, recordMeasurements, type MeasurementState } from '../measurements/state.ts';
 import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../properties/checker.ts';
+import { isRecovering } from '../properties/checks/application.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
@@ -45,7 +46,7 @@ export function makeScenarioChecker(
     endsAt: (hasPendingWork) =>
       isLoopingForever(checker) || measurements.submitted > REQUESTS_MAX
         ? -Infinity
-        : (end.at ?? endOf(outcome, hasPendingWork, end.tailEvents)),
+        : (end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end.tailEvents)),
     copy: () =>
       makeScenarioChecker(
         scenario,

@@ -63,6 +63,7 @@ const EPISODES: Readonly<Record<VerbName, readonly string[]>> = {
   'set-counter': ['set-counter: { path: /k, version: 2147483646 }'],
   workload: ['workload: { clients: app1, as: app, rate: {0|3}/s }'],
   chaos: ['chaos: { every: 2s, seed: {1|2|3} }', 'wait: 5s', 'calm: all'],
+  recover: ['recover: all'],
   calm: ['calm: all'],
   say: ['say: Hello'],
 };

@@ -13,7 +13,9 @@ import { defineActionVerb, type RawScriptLine } from '../verb.ts';
 export const CHAOS_KINDS = ['crash', 'partition', 'power', 'loss', 'pause', 'disk'] as const;
 
 const CLIENT_CHAOS_KINDS = ['disconnect', 'cut-off', 'expire', 'lose-reply'] as const;
-export const ALL_CHAOS_KINDS = [...CHAOS_KINDS, ...CLIENT_CHAOS_KINDS] as const;
+/** The default with real clients. Recordings and seeds rely on this list, so later kinds must be asked for. */
+export const SERVED_CHAOS_KINDS = [...CHAOS_KINDS, ...CLIENT_CHAOS_KINDS] as const;
+export const ALL_CHAOS_KINDS = [...SERVED_CHAOS_KINDS, 'lose-request'] as const;
 
 const SEED_MAX = 1_000_000_000;
 const FAULTS_PER_SEED = 1_000_003;
@@ -56,7 +58,7 @@ export const chaosVerb = defineActionVerb({
       every: DURATION_SHAPE,
       faults: optionalField(
         { is: 'list', of: choiceShape(...ALL_CHAOS_KINDS) },
-        "The kinds of faults to choose from. Default: the servers' six, and with real clients all ten.",
+        "The kinds of faults to choose from. Default: the servers' six, with programs all, and with real clients all but lose-request.",
       ),
       seed: optionalField(integerShape(0, SEED_MAX), 'Picks another series of faults, which is the same whenever the line runs.'),
     },
@@ -74,10 +76,16 @@ export const chaosVerb = defineActionVerb({
   affectsSessions: false,
   flaw: ({ every }) => (every < EVERY_MIN_US ? `"every" must be at least ${formatDuration(EVERY_MIN_US)}` : null),
   // With real clients, the time at which a line runs differs from run to run, so it mustn't choose the faults.
-  actions: ({ every: everyUs, faults, seed }, { ensemble: { outside } }) =>
+  actions: ({ every: everyUs, faults, seed }, { ensemble: { outside, spec } }) =>
     outside === null
-      ? [{ kinds: faults ?? CHAOS_KINDS, everyUs, ...(seed === undefined ? {} : { seed }) }]
-      : [{ kinds: faults ?? ALL_CHAOS_KINDS, everyUs, seed: seed ?? 0 }],
+      ? [
+          {
+            kinds: faults ?? (spec.clients.some(({ program }) => program !== undefined) ? ALL_CHAOS_KINDS : CHAOS_KINDS),
+            everyUs,
+            ...(seed === undefined ? {} : { seed }),
+          },
+        ]
+      : [{ kinds: faults ?? SERVED_CHAOS_KINDS, everyUs, seed: seed ?? 0 }],
   written: ({ kinds, everyUs, seed }) => ({
     every: formatDuration(everyUs),
     faults: kinds,

@@ -50,6 +50,7 @@ export function addExplain(program: ZablabCommand, terminal: Terminal, finish: E
     .argument('<scenario>', `a failing scenario: ${SCENARIO_HELP}`)
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--set'))
+    .addOption(sharedOption('--program'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
     .option('--against <dir>', 'compare with another Zablab checkout, and name the first field that differs and the line that wrote it')

@@ -14,6 +14,7 @@ export function addRun(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--seeds', "prints a table; default: the scenario's"))
     .addOption(sharedOption('--set', 'repeatable; commas separate several values'))
+    .addOption(sharedOption('--program'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128', ['--max-data']))
     .addOption(sharedOption('--bug'))

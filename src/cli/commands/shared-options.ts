@@ -16,6 +16,12 @@ const SHARED_FLAGS = {
   '--seed': { value: '<seed>', meaning: 'run this one seed', note: "default: the scenario's, or 1" },
   '--seeds': { value: '<range>', meaning: 'run each seed in this range, such as 1..1000' },
   '--set': { value: '<name=value>', meaning: 'set a value under `vary` or `options`', note: 'repeatable', parse: collectEach },
+  '--program': {
+    value: '<file>',
+    meaning: "run this file instead of the scenario's program, to test a fix",
+    note: 'repeatable',
+    parse: collectEach,
+  },
   '--runs': { value: '<n>', meaning: 'number of runs' },
   '--preset': {
     value: '<name>',

@@ -44,6 +44,7 @@ export function planExperiment(written: ScenarioInput, flags: ExperimentFlags, t
   const isVaried =
     input.link === null ? hasSeeds || variables.some(({ values }) => values.length > 1) : given.some(({ values }) => values.length > 1);
   if (!isRequested && !isVaried) return null;
+  if (flags.program !== undefined) throw flagError('--program', 'only works for a single run. In an experiment, change "program" instead.');
   checkFlags(input, flags, [...formatSetFlags(variables), `--seed ${keys.seeds?.first ?? 1}`].join(' '));
   const { seed, entries: _, ...options } = parseRunOptions(flags, input.link);
   const seeds = flags.seeds === undefined ? seed : parseSeedsFlag(flags.seeds);

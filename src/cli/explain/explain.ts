@@ -28,7 +28,7 @@ import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 
-export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'preset' | 'mutate'>, OutputFlags {
+export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
   readonly against?: string;
 }
 
@@ -55,6 +55,7 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const { found, text, isUseful } = await terminal.atOnce(async () => {
     if (other !== null)
       return analyzeAgainstBuild(compareBuilds(other, await loadBuilds(other.folder, input, terminal), scenario, options));
+    if (violation?.property === 'I-APP') return { found: {}, text: '', isUseful: true };
     if (run.mutations.length === 0) return analyzeWithoutBug(scenario, options);
     return analyzeAgainstFix(scenario, options, fixBugs(scenario, options, steps?.explanation.causes.flat() ?? []), isDetailed(flags));
   });

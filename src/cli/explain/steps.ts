@@ -26,7 +26,7 @@ export const violationStepsJson = z.strictObject({
       conditions: z.array(z.strictObject({ text: z.string(), holds: z.boolean(), values: z.string() })).readonly(),
     })
     .nullable(),
-  /** Up to six steps in order. The last one is the violation. */
+  /** Up to six steps in order, or nine for an application. The last one is the violation. */
   steps: z.array(
     z.strictObject({
       kind: z.enum(['request', 'fault', 'bug', 'election', 'sync', 'recovery', 'violation']),
@@ -38,6 +38,8 @@ export const violationStepsJson = z.strictObject({
       contrast: z.strictObject({ bug: texts, fix: texts }).nullable(),
       /** The faults between this step and the next one. */
       sequel: z.string(),
+      /** The line of a client's program that the step is about. */
+      place: z.strictObject({ file: z.string(), line: z.int() }).nullable(),
       servers: texts,
       clients: texts,
       /** Zxids as `epoch.counter`. */
@@ -100,7 +102,7 @@ function jsonOf({ headline, invariant, causes: [bugs = []], brokenRule, steps }:
       rule: brokenRule.firing.rule,
       conditions: brokenRule.firing.conditions,
     },
-    steps: steps.map(({ kind, event, at, title, text, contrast, sequel, servers, clients, zxids, paths }) => ({
+    steps: steps.map(({ kind, event, at, title, text, contrast, sequel, place, servers, clients, zxids, paths }) => ({
       kind,
       event,
       atUs: at,
@@ -108,6 +110,7 @@ function jsonOf({ headline, invariant, causes: [bugs = []], brokenRule, steps }:
       text,
       contrast,
       sequel,
+      place,
       servers: servers.map(names.node),
       clients: clients.map(names.node),
       zxids: zxids.map(names.zxid),

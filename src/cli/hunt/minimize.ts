@@ -13,6 +13,10 @@ import { makeProgressLine, type ProgressLine, type Terminal } from '../io/termin
 import { runWithTimeout } from '../workers/watchdog.ts';
 import type { HuntContext } from './chunks.ts';
 import { seconds } from './report.ts';
+import { explainViolation } from '../../explain/explain-violation.ts';
+import { runToCompletion } from '../../explain/run-in-slices.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
+import { shortTimeText } from '../../text/time.ts';
 
 interface Minimizer {
   readonly settings: HuntSettings;
@@ -44,14 +48,21 @@ export async function minimizeCounterexamples({ hunt, options, save }: HuntConte
 
 /** Replays each counterexample to say what happens in it. Minimizing changes the names and zxids, so this comes last. */
 export function describeCounterexamples({ found }: Hunt): void {
-  for (const [i, each] of found.entries()) {
-    const sentence = attempt(() => {
-      const run = openRun(parseScenario(each.repro, 'counterexample'));
-      const violation = runToEnd(run).properties.find(({ id }) => id === each.property)?.violation ?? null;
-      return violation === null ? null : describeViolation(violation, makeNameLookup(run.ensemble));
-    });
-    found[i] = { ...each, sentence: sentence ?? each.sentence };
-  }
+  for (const [i, each] of found.entries()) found[i] = { ...each, ...attempt(() => describe(each)) };
+}
+
+function describe({ repro, property }: HuntCounterexample): Pick<HuntCounterexample, 'sentence' | 'account'> | null {
+  const scenario = parseScenario(repro, 'counterexample');
+  const run = openRun(scenario);
+  const violation = runToEnd(run).properties.find(({ id }) => id === property)?.violation ?? null;
+  if (violation === null) return null;
+  const sentence = describeViolation(violation, makeNameLookup(run.ensemble));
+  if (!isApplication(scenario.document)) return { sentence };
+  const { blame, steps } = runToCompletion(explainViolation(scenario, {}, violation));
+  const lines = steps.map(
+    ({ at, title, text, sequel }) => `${shortTimeText(at)}: ${[`${title}.`, text, sequel].filter((each) => each !== '').join(' ')}`,
+  );
+  return { sentence, account: { blame, steps: lines } };
 }
 
 /** Returns null if the work crashes or hangs, as a changed script can. */

@@ -23,6 +23,10 @@ import { writeOutputFile } from '../io/output.ts';
 import { isDetailed, printResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
+import { listMainFiles } from '../io/corrected-program.ts';
 
 /**
  * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed. `seeds` is null if none were
@@ -31,12 +35,13 @@ import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson['seeds'], isOver: boolean): HuntJson {
   const { settings } = hunt.order;
   const { runs, events, undecided, coverage, firstSync } = hunt.totals;
+  const isApplicationHunt = settings.script !== undefined && isApplication(parseScenario(settings.script, 'scenario').document);
   return {
     formatVersion: 1,
     version: VERSION,
     preset: settings.preset,
     mutations: [...settings.mutations],
-    strategy: settings.strategy,
+    strategy: isApplicationHunt ? APPLICATION_STRATEGY : settings.strategy,
     properties: [...settings.properties],
     checksSpecification: checkedProperties(settings).includes('I-SPEC'),
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
@@ -120,8 +125,11 @@ function singleSeedNotice({ seeds = '' }: HuntFlags): string | null {
   return seed > 1 ? `Ran only seed ${seed}. For ${formatCount(seed)} runs, use \`--seeds 1..${seed}\` or \`--runs ${seed}\`.` : null;
 }
 
-function reliabilityWarnings({ canary, properties, exercised, runs, notRun }: HuntJson): string[] {
+function reliabilityWarnings({ canary, properties, exercised, runs, notRun, script, undecided }: HuntJson): string[] {
   return [
+    ...(script !== undefined && 2 * undecided > runs
+      ? [`${formatCount(undecided)} of ${runsText(runs)} grew too long to check their recovery. Make the clients send fewer requests`]
+      : []),
     ...(canary.found
       ? []
       : [
@@ -147,10 +155,10 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
   };
   if (found.length + aborted.length + doubts.length === 0) return [whole];
   return [
-    ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro }) => ({
+    ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence }) => ({
       name: `${name}, seed ${seed}`,
       property,
-      message: `${property} violated: ${needed.join(' + ') || `no known bug in preset ${preset} explains it`}`,
+      message: `${property} violated: ${(property === 'I-APP' ? sentence : '') || needed.join(' + ') || `no known bug in preset ${preset} explains it`}`,
       seconds: wallMsToFind / 1000,
       repro,
     })),
@@ -265,7 +273,7 @@ function worstFirst(found: readonly CounterexampleJson[]): [CounterexampleJson, 
 function worstCase({ mutations, property }: CounterexampleJson): Mutation | null {
   const known = mutations.flatMap((id) => findMutation(id) ?? []);
   const [worst] = known.toSorted((a, b) => BUG_IMPACTS.indexOf(a.harm ?? 'none') - BUG_IMPACTS.indexOf(b.harm ?? 'none'));
-  if (worst === undefined) return null;
+  if (worst === undefined || property === 'I-APP') return null;
   return property === 'I-LOSS' && worst.harm !== null ? { ...worst, harm: 'lost-data' } : worst;
 }
 
@@ -276,18 +284,34 @@ function counterexampleLines(
   { colors, columns }: Terminal,
 ): string[] {
   const { property, mutations, seed, moreSeeds, sentence } = found;
-  const why = mutations.map(mutationTitle).join(' + ') || `no known bug in preset ${preset} explains it`;
+  const isOwnRule = property === 'I-APP';
+  const why = isOwnRule
+    ? escapeControlChars(sentence)
+    : mutations.map(mutationTitle).join(' + ') || `no known bug in preset ${preset} explains it`;
   return [
     colors.red(hangingIndent(`${property} violated: ${why}`, columns)),
-    ...[...(sentence === '' ? [] : [`What happened: ${escapeControlChars(sentence)}.`]), ...evidenceLines(found)].map((text) =>
+    ...[...(sentence === '' || isOwnRule ? [] : [`What happened: ${escapeControlChars(sentence)}.`]), ...evidenceLines(found)].map((text) =>
       wrapText(text, columns, '  '),
     ),
+    ...accountLines(found, columns),
     ...harmLine(worstCase(found)),
     `  found with seed ${seed} (${escapeControlChars(found.strategy)}) after ${runsText(found.runsToFind)} and ${seconds(found.wallMsToFind)}`,
     `  ${savedScenarioText(found)}`,
     ...(file === null ? [] : [`  zablab replay ${shellQuote(file)}${customMutationFlags(mutations)}`]),
+    ...(file === null || !isOwnRule ? [] : testFixLines(found, file)),
     ...(moreSeeds.length === 0 ? [] : [`  ${hangingIndent(moreSeedsText(moreSeeds), columns - 2)}`]),
   ];
+}
+
+function accountLines({ account }: CounterexampleJson, columns: number): string[] {
+  if (account === undefined) return [];
+  const steps = account.steps.map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`);
+  return [wrapText(escapeControlChars(account.blame), columns, '  '), ...steps];
+}
+
+function testFixLines({ repro }: CounterexampleJson, file: string): string[] {
+  const flags = new Set(listMainFiles(repro).map(({ main }) => `--program ${shellQuote(main)}`));
+  return flags.size === 0 ? [] : [`  To test a fix: zablab run ${shellQuote(file)} ${[...flags].join(' ')}`];
 }
 
 /** Says how much a counterexample proves. */
@@ -301,7 +325,7 @@ function evidenceLines({ property, mutations, brokenRule, harmlessRuns }: Counte
       ? []
       : [`The hunt first found a broken rule (${escapeControlChars(brokenRule)}), and extended it into this harm to clients.`]),
     ...(isBrokenRule(property) ? [`This is only a broken rule. ${search}`] : []),
-    ...(mutations.length === 0 ? [UNCONFIRMED_NOTE] : []),
+    ...(mutations.length === 0 && property !== 'I-APP' ? [UNCONFIRMED_NOTE] : []),
   ];
 }
 
@@ -320,11 +344,13 @@ function seedRangeLines({ seeds, chunks, runs }: HuntJson): string[] {
 const NEXT_SEEDS_MIN = 1000;
 
 /** Describes the counterexample in the figures that its file shows. Minimizing may have changed its seed. */
-function savedScenarioText({ repro, shrunk }: CounterexampleJson): string {
+function savedScenarioText({ repro, shrunk, strategy, deviations }: CounterexampleJson): string {
+  const state = shrunk ? 'minimized to' : 'not minimized:';
+  if (strategy === APPLICATION_STRATEGY) return `${state} ${pluralize(deviations, 'fault')}, followed by the recovery phase`;
   const { plain } = readYaml(repro, 'counterexample');
-  const [script, seed] = [valueAt(plain, ['script']), valueAt(plain, ['seed'])];
+  const [script, clicks, seed] = ['script', 'clicks', 'seed'].map((key) => valueAt(plain, [key]));
   const lines = pluralize(Array.isArray(script) ? script.length : 0, 'script line');
-  return `${shrunk ? 'minimized to' : 'not minimized:'} a scenario with ${lines} and seed ${typeof seed === 'string' ? escapeControlChars(seed) : 1}`;
+  return `${state} a scenario with ${lines}${Array.isArray(clicks) ? `, ${pluralize(clicks.length, 'click')},` : ''} and seed ${typeof seed === 'string' ? escapeControlChars(seed) : 1}`;
 }
 
 function moreSeedsText(seeds: readonly number[]): string {

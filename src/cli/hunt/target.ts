@@ -1,14 +1,17 @@
 /** Reads the scenario or link that `zablab hunt` was given. */
+import { escapeControlChars } from '../../base/text.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
+import { playScript } from '../../search/from-script/starting-point.ts';
 import { extractHuntBase, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
+import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { parseRunOptions } from '../io/run-options.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
 import type { HuntFlags } from './options.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
 
 export interface HuntTarget {
   readonly base: HuntBaseScenario | null;
@@ -27,12 +30,22 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   const scenario = parseScenario(text, file);
   const { document } = scenario;
   const code = document.code === undefined ? null : text;
-  if (!fromScript) return { base: extractHuntBase(scenario), code };
+  if (!fromScript && !isApplication(document)) return { base: extractHuntBase(scenario), code };
+  if (isApplication(document) && flags.strategy !== undefined)
+    throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
   if (flags.coverage === true)
     throw new InputError(wholeFileLocation('--coverage'), "lists what random ensembles left untested, so it doesn't work from a script.");
   const overrides = parseRunOptions({}, link);
-  // Reports a mistake once, with its place in the user's file, instead of once per seed.
-  const { preset } = openRun(scenario, overrides);
+  await terminal.atOnce(() => checkScript(scenario, overrides, terminal));
+  const preset = overrides.preset ?? document.preset ?? 'fixed';
   const script = writeHuntedScript(scenario, overrides, link?.clicks ?? []);
   return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code };
+}
+
+/** Plays the script, so that a mistake is reported once, with its place in the user's file, instead of once per seed. */
+function checkScript(scenario: Scenario, overrides: RunOptions, terminal: Terminal): void {
+  const warn = (text: string): void => terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
+  const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
+  if (failed !== undefined) warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
+  if (scenario.document.expect !== undefined) warn('a hunt ignores "expect". It checks the invariants, "always", and "eventually".');
 }

@@ -11,10 +11,11 @@ import type { InitialData } from '../../simulation/initial-data.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { describeMissingFiles } from '../../text/data-directories.ts';
 import { openDataDirectory } from '../operate/data-directory.ts';
-import { parseRunOptions, type RunFlags } from './run-options.ts';
+import { formatOptionFlags, parseRunOptions, type RunFlags } from './run-options.ts';
 import { readScenarioOrExperiment, type ScenarioInput } from './scenario-input.ts';
 import { selectSetting } from './variables.ts';
 import type { Terminal } from './terminal.ts';
+import { PROGRAM_FLAGS, withoutExpectedViolation, withProgramFile } from './corrected-program.ts';
 
 export interface RunInput {
   readonly scenario: Scenario;
@@ -32,8 +33,13 @@ export async function readRunInput(named: string, flags: RunFlags, terminal: Ter
 }
 
 export function parseRunInput(input: ScenarioInput, flags: RunFlags, terminal: Terminal): RunInput {
-  const { text, file, link } = selectSetting(input, flags.set ?? null);
+  const { program = [] } = flags;
+  const { text: selected, file, link } = selectSetting(input, flags.set ?? null);
+  const isChanged =
+    program.length > 0 || (selected !== input.text && formatOptionFlags(selected).join() !== formatOptionFlags(input.text).join());
+  const text = isChanged ? program.reduce(withProgramFile, withoutExpectedViolation(selected)) : selected;
   const { scenario, options, session } = parseScenarioOrRecording(text, file);
+  PROGRAM_FLAGS.set(scenario, program);
   const overrides = parseRunOptions(flags, link);
   if (overrides.mutations === undefined) warnIfBugCodeChanged(scenario, terminal);
   // Actions from the options are added to the recorded ones.

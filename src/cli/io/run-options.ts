@@ -12,12 +12,14 @@ import { readScenarioYaml, type Variable } from '../../scenario/variables.ts';
 import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
+import { PROGRAM_FLAGS } from './corrected-program.ts';
 
 /** Options as typed, before validation. */
 export interface RunFlags {
   readonly seed?: string;
   /** Each `name=value` of `--set`. Undefined if the command doesn't have that option. */
   readonly set?: readonly string[];
+  readonly program?: readonly string[];
   readonly preset?: string;
   readonly mutate?: readonly string[];
   readonly until?: string;
@@ -120,6 +122,7 @@ export function reproduceCommand(run: Run, named: string): string {
     shellQuote(named),
     ...formatSetFlags(readScenarioYaml(scenario.source, scenario.file).variables),
     ...formatOptionFlags(scenario.source),
+    ...(PROGRAM_FLAGS.get(scenario) ?? []).map((file) => `--program ${shellQuote(file)}`),
     `--seed ${shellQuote(seed)}`,
     `--preset ${shellQuote(preset)}`,
     ...(own.length > 0

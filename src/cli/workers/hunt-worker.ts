@@ -1,5 +1,6 @@
 /** Worker thread of a hunt. It runs one chunk of seeds at a time. */
 import { parentPort, workerData } from 'node:worker_threads';
+import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 import { runChunk, type ChunkTask } from '../../search/hunt/chunk.ts';
 import { loadCustomMutations } from './custom-mutations.ts';
 import { NODE_CHUNK_HOST } from './watchdog.ts';
@@ -17,6 +18,7 @@ const opened = new Set<string>();
 async function runTask({ code, ...task }: HuntTask): Promise<void> {
   if (code !== null && !opened.has(code)) await (await import('../../lab/sandbox/embedded-code.ts')).loadEmbeddedCode(code, 'scenario');
   if (code !== null) opened.add(code);
+  await loadPrograms(task.settings.script ?? '');
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
   parentPort?.postMessage(runChunk(task, NODE_CHUNK_HOST));
 }

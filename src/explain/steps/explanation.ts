@@ -2,6 +2,7 @@
 import type { Zxid } from '../../base/zxid.ts';
 import type { PropertyId } from '../../properties/catalog.ts';
 import type { Firing } from '../../spec/firing.ts';
+import type { SourceLine } from '../../programs/program.ts';
 
 /** Short remark on a server or client, shown beside it with the step's number. */
 export interface StepCallout {
@@ -38,6 +39,8 @@ export interface ExplanationStep {
   readonly paths: readonly string[];
   readonly callouts: readonly StepCallout[];
   readonly contrast: BugFixContrast | null;
+  /** The line of a client's program that the step is about. */
+  readonly place: SourceLine | null;
 }
 
 /** Something that is wrong at the moment of the violation. `label` has one to three words, such as "never logged" or `should be "new"`. */
@@ -72,7 +75,7 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened. A very short run may have fewer. */
+  /** Three to six steps in the order in which they happened, or up to nine for an application. A very short run may have fewer. */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }

@@ -166,7 +166,7 @@ function isReported(action: Action): boolean {
   return (
     faultEffectOf(action) !== null &&
     !isCoveredByNotes(action) &&
-    !['stop', 'calm', 'remove', 'remove-rule', 'unstall'].includes(action.type)
+    !['stop', 'calm', 'recover', 'remove', 'remove-rule', 'unstall'].includes(action.type)
   );
 }
 

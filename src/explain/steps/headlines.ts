@@ -19,8 +19,19 @@ export const MISSING_TXN_LABEL = 'missing';
 
 type ViolationFor<Id extends PropertyId> = Extract<Violation, { readonly property: Id }>;
 
+const APPLICATION_HEADLINES: Readonly<Record<ViolationFor<'I-APP'>['kind'], string>> = {
+  assertion: 'The application failed an assertion',
+  exception: "The application didn't handle an error",
+  limit: 'A program exceeded a limit',
+  always: 'The application broke its own rule',
+  'never-held': "The application's rule never held",
+  eventually: 'The application ended in the wrong state',
+  failing: 'Requests still failed after the faults ended',
+  stuck: 'The application got stuck',
+};
+
 const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationFor<Id>) => ViolationLabels } = {
-  'I-APP': () => ({ headline: 'The application broke its own rule' }),
+  'I-APP': ({ kind }) => ({ headline: APPLICATION_HEADLINES[kind], node: kind === 'stuck' ? 'stuck' : 'failed' }),
   'I-LEAD': ({ kind }) => ({
     headline: kind === 'two-leaders' ? 'Two servers led the same epoch' : 'A server led the same epoch twice',
     node: kind === 'two-leaders' ? 'same epoch' : 'epoch reused',

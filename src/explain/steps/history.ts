@@ -38,6 +38,9 @@ export interface RunHistory {
 const RECORDED_NOTE_TYPES = [
   'acted',
   'broadcast',
+  'call-ended',
+  'call-received',
+  'call-sent',
   'calm',
   'client-event',
   'client-invoked',
@@ -59,6 +62,8 @@ const RECORDED_NOTE_TYPES = [
   'node-paused',
   'node-resumed',
   'node-up',
+  'program-reported',
+  'program-requested',
   'purged',
   'quorum-agrees',
   'recovered',

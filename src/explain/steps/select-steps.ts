@@ -4,6 +4,7 @@
  */
 import { escapeControlChars } from '../../base/text.ts';
 import { PROPERTIES_BY_ID } from '../../properties/catalog.ts';
+import { applicationSteps, withFailedLine } from './application-steps.ts';
 import { bugStep, type DecisiveEvent } from './bug-step.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { causeSteps } from './cause-steps.ts';
@@ -27,6 +28,21 @@ export function buildExplanation(
 ): Omit<Explanation, 'brokenRule' | 'causes' | 'blame'> {
   const evidence = gatherEvidence(replayed);
   const { violation, harm } = evidence;
+  const { step: last, marks } = violationStep(evidence);
+  const steps = violation.property === 'I-APP' ? explainApplication(evidence, last) : explainServers(evidence, deciding, last);
+  const invariant = {
+    id: violation.property,
+    statement: capitalizeSentence(`${PROPERTIES_BY_ID[violation.property].statement}.`, evidence),
+  };
+  return { headline: harm.headline, invariant, event: violation.event, steps, marks };
+}
+
+function explainApplication(evidence: ViolationEvidence, last: StepCandidate): ExplanationStep[] {
+  const chosen = [...applicationSteps(evidence, describeFaults(evidence)), withFailedLine(evidence, last)];
+  return chosen.map((candidate, i) => ({ ...candidateToStep(candidate, i + 1, evidence), sequel: '' }));
+}
+
+function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | null, last: StepCandidate): ExplanationStep[] {
   const buggy = deciding?.event.node ?? -1;
   const concerned = [...evidence.servers, ...evidence.clients, ...(buggy < 0 ? [] : [buggy])];
   const faults = describeFaults(evidence);
@@ -37,12 +53,11 @@ export function buildExplanation(
     ...causeSteps(evidence),
     ...storageSteps(evidence, buggy),
     ...faultSteps(evidence, faults, concerned),
-  ].filter(({ event }) => event < violation.event);
-  const { step: last, marks } = violationStep(evidence);
+  ].filter(({ event }) => event < last.event);
   const selected = [...selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]), last];
   const chosen = withEarlierFaults(evidence, selected, faults, concerned);
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
-  const steps = chosen.map((candidate, i) => {
+  return chosen.map((candidate, i) => {
     const after = untold.filter(({ event }) => event >= candidate.event && event < (chosen[i + 1]?.event ?? 0));
     const sequel = [
       ...thenSentence(notableFaults(evidence, after, concerned)),
@@ -50,11 +65,6 @@ export function buildExplanation(
     ];
     return { ...candidateToStep(candidate, i + 1, evidence), sequel: escapeControlChars(sequel.join(' ')) };
   });
-  const invariant = {
-    id: violation.property,
-    statement: capitalizeSentence(`${PROPERTIES_BY_ID[violation.property].statement}.`, evidence),
-  };
-  return { headline: harm.headline, invariant, event: violation.event, steps, marks };
 }
 
 /** Picks the candidates with the highest weights, preferring the later one in a tie, and sorts them chronologically. */
@@ -95,12 +105,12 @@ function candidateToStep(candidate: StepCandidate, number: number, evidence: Vio
   const { kind, event, at, node, servers = [], clients = [], zxids = [], paths = [], callouts = [], contrast = null } = candidate;
   const title = escapeControlChars(capitalizeSentence(candidate.title, evidence));
   const text = escapeControlChars(candidate.sentences.join(' '));
-  return { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast };
+  return { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast, place: candidate.place ?? null };
 }
 
 /** Capitalizes a sentence unless it starts with the name of a server or client. */
 function capitalizeSentence(text: string, { ensemble }: ViolationEvidence): string {
-  const [word = ''] = text.split(/[ ',]/, 1);
+  const [word = ''] = text.split(/[ ',:]/, 1);
   const isName = ensemble.world.nodes.some(({ name }) => name === word) || !/^[a-z]+$/.test(word) || word === 'zxid';
   return isName ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }

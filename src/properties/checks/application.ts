@@ -1,14 +1,19 @@
 /**
  * I-APP: the application keeps its own rules. No program fails an assertion, lets an error escape, or exceeds a limit, and the scenario's
- * `always` and `eventually` conditions hold. It's checked whenever a scenario has any of these.
+ * `always` and `eventually` conditions hold. After `recover`, its measured requests succeed again. It's checked
+ * whenever a scenario has any of these.
  */
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { FailureKind, SourceLine } from '../../programs/program.ts';
-import { describeProgramFailure } from '../../text/narration/programs.ts';
+import { atLine, describeProgramFailure } from '../../text/narration/programs.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
 import { defineInvariant } from '../property.ts';
+import { programStateAt, waitingLineAt } from '../../ensemble/with-program.ts';
+import { followRecovery, isUnderway, makeRecovery, type Recovery } from '../causes/recovery.ts';
+import type { Checker } from '../checker.ts';
+import type { PropertyMemory } from '../memory.ts';
 
 /** One of a scenario's `always` or `eventually` conditions. */
 export interface ApplicationRule {
@@ -20,6 +25,17 @@ export interface ApplicationRule {
 
 /** Whether each `always` rule holds, by its index; undefined until it first does. */
 type RuleStates = (boolean | undefined)[];
+
+interface Memory {
+  readonly states: RuleStates;
+  readonly recovery: Recovery;
+}
+
+const MEMORY: PropertyMemory<Memory> = {
+  make: () => ({ states: [], recovery: makeRecovery() }),
+  copy: ({ states, recovery }) => ({ states: states.slice(), recovery: { ...recovery } }),
+  key: ({ states }) => states.join(),
+};
 
 interface ProgramFailure {
   readonly property: 'I-APP';
@@ -33,21 +49,60 @@ interface BrokenRule {
   readonly operands: { readonly condition: string; readonly found: string };
 }
 
-export type ApplicationViolation = ProgramFailure | BrokenRule;
+/** `message` names the request that failed and its error. `place` is where it began, or where a stuck client waits. */
+interface FailedRecovery {
+  readonly property: 'I-APP';
+  readonly kind: 'failing' | 'stuck';
+  readonly operands: ProgramFailure['operands'] & { readonly afterUs: number };
+}
+
+export type ApplicationViolation = ProgramFailure | BrokenRule | FailedRecovery;
 
 export const applicationInvariant = defineInvariant({
   id: 'I-APP',
   isOptional: true,
   title: 'the application keeps its rules',
-  statement: "no program fails an assertion or lets an error escape, and the scenario's always and eventually conditions hold",
+  statement:
+    "no program fails an assertion or lets an error escape, the scenario's always and eventually conditions hold, and requests succeed again after a recovery",
   exercisedBy: 'a program starts, or a condition holds',
-  memory: { make: (): RuleStates => [], copy: (states) => states.slice(), key: (states) => states.join() },
+  memory: MEMORY,
   types: ['program-started', 'program-failed'],
   onNote: checkProgram,
-  onEvent: checkAlways,
+  onEvent: checkEvent,
   atEnd: checkEnd,
+  gaveUp: ({ recovery }) => recovery.phase === 'abandoned',
+  whyGaveUp: ({ recovery }) => (recovery.phase === 'abandoned' ? "ZooKeeper's servers never settled in the recovery phase" : null),
   sentence: describe,
 });
+
+/** Whether the run must go on, because its recovery phase has no verdict yet. */
+export function isRecovering({ state, violations }: Checker): boolean {
+  if (state.live.calmAt === -1 || violations.length > 0) return false;
+  const memory = state.memories.find(({ kind }) => kind === MEMORY)?.value as Memory | undefined;
+  return memory !== undefined && isUnderway(memory.recovery);
+}
+
+function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): ApplicationViolation | null {
+  return checkAlways(check, ensemble, memory.states) ?? checkRecovery(check, ensemble, memory);
+}
+
+function checkRecovery(check: CheckState, ensemble: Ensemble, memory: Memory): ApplicationViolation | null {
+  const outcome = followRecovery(memory.recovery, check, ensemble);
+  if (outcome === null) return null;
+  const { world } = ensemble;
+  const node = outcome.type === 'failed' ? world.record.node : outcome.stuck;
+  if (node === null) return checkEnd(check, world.now, memory, ensemble);
+  const who = { client: world.nodes[node]?.name ?? '', node, afterUs: world.now - memory.recovery.beganAt };
+  if (outcome.type === 'ended')
+    return { property: 'I-APP', kind: 'stuck', operands: { ...who, message: '', place: stuckLine(ensemble, node) } };
+  const { workload, place } = outcome.request;
+  return { property: 'I-APP', kind: 'failing', operands: { ...who, message: `"${workload}" still failed with ${outcome.error}`, place } };
+}
+
+/** Returns null while the program has other work, because its latest line may then belong to that. */
+function stuckLine(ensemble: Ensemble, node: number): SourceLine | null {
+  return programStateAt(ensemble.world, node)?.timers.length === 0 ? waitingLineAt(ensemble, node) : null;
+}
 
 function checkProgram({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin): ApplicationViolation | null {
   counts['I-APP'] += 1;
@@ -72,8 +127,13 @@ function checkAlways({ rules, counts }: CheckState, ensemble: Ensemble, states: 
   return null;
 }
 
-function checkEnd({ rules, counts }: CheckState, _at: number, states: RuleStates, ensemble: Ensemble | null): ApplicationViolation | null {
-  if (ensemble === null) return null;
+function checkEnd(
+  { rules, counts }: CheckState,
+  _at: number,
+  { states, recovery }: Memory,
+  ensemble: Ensemble | null,
+): ApplicationViolation | null {
+  if (ensemble === null || isUnderway(recovery) || recovery.phase === 'abandoned') return null;
   for (const [i, rule] of rules.entries()) {
     counts['I-APP'] += 1;
     if (rule.kind === 'always' && states[i] === undefined) return broken('never-held', rule, ensemble);
@@ -94,7 +154,15 @@ function describe({ kind, operands }: ApplicationViolation): string {
       return `"${operands.condition}" never held (at the end, ${operands.found})`;
     case 'eventually':
       return `"${operands.condition}" didn't hold at the end of the run (${operands.found})`;
+    case 'failing':
+      return `${operands.client}'s request of ${operands.message}${atLine(operands.place)}, ${sinceFaults(operands.afterUs)}`;
+    case 'stuck':
+      return `${operands.client} was completing no requests${operands.place === null ? '' : ` and waiting${atLine(operands.place)}`}, ${sinceFaults(operands.afterUs)}`;
     default:
       return `${operands.client} ${describeProgramFailure(kind, operands.message, operands.place)}`;
   }
+}
+
+function sinceFaults(us: number): string {
+  return `${Math.round(us / 1_000_000)} s into the recovery phase`;
 }

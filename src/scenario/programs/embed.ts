@@ -18,7 +18,7 @@ export function isProgramPath(path: YamlPath): boolean {
 }
 
 /** Returns the paths of the text's `program` keys. There are none if it isn't valid YAML, which its parser will report. */
-function findProgramPaths(text: string): YamlPath[] {
+export function findProgramPaths(text: string): YamlPath[] {
   if (!/\bprogram["']?\s*:/.test(text)) return [];
   const plain = tryReading(text);
   const clients = valueAt(plain, ['clients']);

@@ -3,9 +3,10 @@
  * has a microsecond to itself and precedes that moment's events, so its time alone reproduces it.
  */
 import type { Action } from '../../actions/action.ts';
-import { actionToScriptLine } from '../../actions/line.ts';
+import { actionsForLine, actionToScriptLine } from '../../actions/line.ts';
 import { affectsRun } from '../../actions/note.ts';
 import type { RawScriptLine } from '../../actions/verb.ts';
+import type { FaultLine } from '../../actions/verbs/chaos.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { World } from '../../kernel/world.ts';
 import type { PropertyId, Violation } from '../../properties/catalog.ts';
@@ -69,6 +70,10 @@ export function performAction(run: Continuation, action: Action): boolean {
   const line = actionToScriptLine(action, names);
   // A click never waits.
   return line !== null && perform(run, withKey(line, 'async', null), () => [action]);
+}
+
+export function performLine(run: Continuation, { written, parsed }: FaultLine): boolean {
+  return perform(run, written, () => actionsForLine(run.simulation.ensemble, parsed, [], 0));
 }
 
 function perform(run: Continuation, line: RawScriptLine, currentActions: () => readonly Action[]): boolean {

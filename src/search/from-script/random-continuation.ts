@@ -4,10 +4,13 @@ import type { Violation } from '../../properties/catalog.ts';
 import { currentPropertyReports, finalPropertyReports } from '../../properties/checker.ts';
 import { EVENTS_MAX, type RunSummary } from '../hunt/observations.ts';
 import { fixedEnsembleOf } from '../strategies/base-scenario.ts';
-import { makeHuntPlan, type StrategyName } from '../strategies/strategy.ts';
-import { isOver, isSought, openContinuation, type ContinuationOptions } from './continuation.ts';
+import { APPLICATION_STRATEGY, makeHuntPlan, type StrategyName } from '../strategies/strategy.ts';
+import { isOver, isSought, openContinuation, type Continuation, type ContinuationOptions } from './continuation.ts';
 import { followStrategy } from './follow-strategy.ts';
 import type { StartingPoint } from './starting-point.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { disturbApplication } from './disturb-application.ts';
 
 export interface ContinuedRun extends RunSummary {
   readonly clicks: readonly RawScriptLine[];
@@ -20,14 +23,7 @@ export interface RandomContinuationOptions extends ContinuationOptions {
 
 export function continueAtRandom(start: StartingPoint, seed: number, options: RandomContinuationOptions): ContinuedRun {
   const run = openContinuation(start, options);
-  const plan = makeHuntPlan(options.strategy, String(seed), fixedEnsembleOf(start.scenario));
-  const lines = [...start.scenario.lines, ...start.scenario.clicks.map(({ line }) => line)];
-  followStrategy(
-    run,
-    plan,
-    lines.some(({ verb }) => verb === 'workload'),
-  );
-  const { strategy } = plan;
+  const strategy = disturb(run, start.scenario, seed, options.strategy);
   const { monitor, ensemble } = run.simulation;
   const properties = isOver(run) ? currentPropertyReports(monitor.checker) : finalPropertyReports(monitor.checker, ensemble);
   const violations = [...monitor.checker.violations, ...properties.flatMap(({ violation }) => violation ?? [])];
@@ -47,4 +43,21 @@ export function continueAtRandom(start: StartingPoint, seed: number, options: Ra
     situations: new Set(),
     isUndecided: events >= EVENTS_MAX,
   };
+}
+
+/** Returns the name of the strategy that it used. */
+function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: StrategyName): string {
+  // The strategies need a client for their requests.
+  if (isApplication(scenario.document) || run.simulation.ensemble.clients.length === 0) {
+    disturbApplication(run, seed);
+    return APPLICATION_STRATEGY;
+  }
+  const plan = makeHuntPlan(strategy, String(seed), fixedEnsembleOf(scenario));
+  const lines = [...scenario.lines, ...scenario.clicks.map(({ line }) => line)];
+  followStrategy(
+    run,
+    plan,
+    lines.some(({ verb }) => verb === 'workload'),
+  );
+  return plan.strategy;
 }

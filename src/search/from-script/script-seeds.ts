@@ -12,21 +12,23 @@ import { counterexampleEndUs } from '../hunt/counterexample.ts';
 import { reportProgress } from '../hunt/observations.ts';
 import { selectedMutations } from '../hunt/required-mutations.ts';
 import { findResponsibleBugs } from '../hunt/responsible-bugs.ts';
-import { clicksOf, countSteps, readRunKeys, type PlainMapping } from '../shrink/document.ts';
+import { clicksOf, countSteps, isRecoveryLine, readRunKeys, withKey, type PlainMapping } from '../shrink/document.ts';
 import { withMutations } from '../shrink/mutations.ts';
 import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
-import { playScript, scriptHuntProperties, type StartingPoint } from './starting-point.ts';
+import { playScript, scriptHuntProperties, shareStartingPoint } from './starting-point.ts';
 
 export function makeScriptSeedRunner(text: string, settings: HuntSettings): SeedRunner {
   const { strategy, properties } = settings;
   const scenario = parseScenario(text, 'scenario');
   const bugs = selectedMutations(settings).map(({ id }) => id);
   const options = { preset: 'fixed', mutations: bugs, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
-  let start: StartingPoint | null = null;
+  const withStart = shareStartingPoint();
   return (seed, onProgress = () => undefined) => {
     const onEvent = reportProgress(onProgress);
-    start ??= playScript(scenario, options, ({ world }) => onEvent(world));
-    const result = continueAtRandom(start, seed, { strategy, properties, onEvent });
+    const result = withStart(
+      () => playScript(scenario, options, ({ world }) => onEvent(world)),
+      (start) => continueAtRandom(start, seed, { strategy, properties, onEvent }),
+    );
     const { violation } = result;
     if (violation === null) return { seed, result, find: null };
     const whole = withMutations(counterexampleDocument(scenario, result, violation), bugs);
@@ -51,8 +53,8 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
 function counterexampleDocument(scenario: Scenario, { clicks }: ContinuedRun, { property, at }: Violation): PlainMapping {
   const own = readRunKeys(scenario);
   return {
-    ...own,
-    until: formatDuration(counterexampleEndUs(property, at)),
+    // A recovery phase decides for itself when the run ends.
+    ...withKey(own, 'until', clicks.some(isRecoveryLine) ? null : formatDuration(counterexampleEndUs(property, at))),
     clicks: [...clicksOf(own), ...clicks],
     expect: [{ violates: property }],
   };

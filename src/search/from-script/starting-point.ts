@@ -4,6 +4,7 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, hasPendingWork, openSimulation } from '../../simulation/simulation.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
 
 export interface StartingPoint {
   readonly scenario: Scenario;
@@ -24,11 +25,29 @@ export function playToEvent(scenario: Scenario, options: RunOptions, event: numb
   return { scenario, simulation };
 }
 
+/** A run remembers what its programs did in every fork, so a starting point is replaced after this many. */
+const FORKS_MAX = 64;
+
+/** Returns a function that lends out the starting point. It's played again after a use that didn't return, as when a watchdog interrupts it. */
+export function shareStartingPoint(): <T>(play: () => StartingPoint, use: (start: StartingPoint) => T) => T {
+  let kept: StartingPoint | null = null;
+  let uses = 0;
+  return (play, use) => {
+    const start = kept ?? play();
+    kept = null;
+    const result = use(start);
+    if (++uses % FORKS_MAX > 0) kept = start;
+    return result;
+  };
+}
+
 /** Invariants that excuse a delay only after a fault. An overloaded machine needs none. */
 const DEADLINE_PROPERTIES: readonly PropertyId[] = ['I-CAUSE', 'I-RULE'];
 
 /** Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase. */
 export function scriptHuntProperties({ document }: Scenario): readonly string[] {
+  // An application's author needs to know when ZooKeeper breaks a guarantee, not when it breaks an internal rule.
+  if (isApplication(document)) return document.check ?? [];
   const skipped = ['I-WORK', ...(document.hardware === undefined ? [] : DEADLINE_PROPERTIES)];
   return [...FAULT_SEARCH_PROPERTIES.filter((id) => !skipped.includes(id)), ...(document.check ?? [])];
 }

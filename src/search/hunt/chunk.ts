@@ -48,6 +48,7 @@ export interface ChunkHost {
 export function runChunk({ settings, first, last }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
   const start = now();
   const runSeed = makeSeedRunner(settings);
+  const expectedMs = settings.script === undefined ? undefined : SCRIPT_RUN_MS;
   const totals = makeHuntTotals();
   const aborted: AbortedRun[] = [];
   let done = first - 1;
@@ -55,7 +56,9 @@ export function runChunk({ settings, first, last }: ChunkTask, { now, supervise,
   // A hang takes seconds to detect, so the caller gets to check its budget after each one.
   while (done < last && find === null && aborted.at(-1)?.kind !== 'hang') {
     const seed = ++done;
-    const ran: FinishedRun | AbortedRun = runCatchingCrash(seed, () => supervise((onProgress) => runSeed(seed, onProgress), seed)) ?? {
+    const ran: FinishedRun | AbortedRun = runCatchingCrash(seed, () =>
+      supervise((onProgress) => runSeed(seed, onProgress), seed, expectedMs),
+    ) ?? {
       seed,
       kind: 'hang',
       message: '',
@@ -72,6 +75,7 @@ export function runChunk({ settings, first, last }: ChunkTask, { now, supervise,
   return { settings, first, last: done, wallMs: now() - start, totals, find, aborted };
 }
 
+const SCRIPT_RUN_MS = 15_000;
 const MINIMIZING_MS = 120_000;
 
 /** Returns the counterexample unchanged if a smaller script crashes or hangs. */

@@ -6,7 +6,7 @@ import { readClicks } from '../../simulation/parse-line.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, forkSimulation, scheduleInputs } from '../../simulation/simulation.ts';
 import { continueAtRandom } from '../from-script/random-continuation.ts';
-import { playToEvent, type StartingPoint } from '../from-script/starting-point.ts';
+import { playToEvent, shareStartingPoint, type StartingPoint } from '../from-script/starting-point.ts';
 import { minimizeClicks } from '../shrink/clicks.ts';
 import { withKey, type PlainMapping } from '../shrink/document.ts';
 import { timeOf } from '../shrink/inline-clicks.ts';
@@ -39,17 +39,20 @@ export interface RunningFaultSearch {
 /** Starts a search from the moment after event number `event`. Several workers divide the seeds: each begins at `first` and advances by `every`. */
 export function startFaultSearch(scenario: Scenario, options: RunOptions, event: number, first = 1, every = 1): RunningFaultSearch {
   const search: FaultSearchProgress = { tries: 0, found: null };
-  return { search, steps: searchForks(search, playToEvent(scenario, options, event), first, every) };
+  return { search, steps: searchForks(search, () => playToEvent(scenario, options, event), first, every) };
 }
 
-function* searchForks(search: FaultSearchProgress, start: StartingPoint, first: number, every: number): Generator<void> {
+function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, first: number, every: number): Generator<void> {
+  const withStart = shareStartingPoint();
   for (let seed = first; search.found === null; seed += every) {
-    const { clicks, violation } = continueAtRandom(start, seed, { strategy: 'episodes', properties: [] });
+    const { clicks, violation } = withStart(play, (start) => continueAtRandom(start, seed, { strategy: 'episodes', properties: [] }));
     search.tries += 1;
     yield;
+    if (violation === null) continue;
+    const start = play();
     // The workbench can't show a violation that only the end of a run reveals.
-    if (violation === null || replayClicks(start, clicks, violation) === null) continue;
-    const fewest = yield* minimizeClicks(clicks, function* (fewer) {
+    if (replayClicks(start, clicks, violation) === null) continue;
+    const fewest = yield* minimizeClicks(clicks, start.simulation.ensemble.world.now, function* (fewer) {
       yield;
       return replayClicks(start, fewer, violation) !== null;
     });
@@ -68,5 +71,6 @@ function replayClicks(start: StartingPoint, clicks: readonly PlainMapping[], wan
   const [violation] = monitor.checker.violations;
   if (violation === undefined || !isWantedViolation(violation, wanted)) return null;
   const done = log.slice(before).map(({ behind, at, written = '' }) => ({ after: behind, at, line: written }));
-  return { property: violation.property, event: violation.event, clicks: done };
+  const later = actions.filter(({ at }) => at > violation.at).map((click) => ({ ...click, after: violation.event }));
+  return { property: violation.property, event: violation.event, clicks: [...done, ...later] };
 }

@@ -39,6 +39,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly moreSeeds: readonly number[];
   /** What happens in `repro`, without a final period. Empty until the hunt ends. */
   readonly sentence: string;
+  /** In a hunt of an application, who is at fault and the steps that lead to the violation. Added when the hunt ends. */
+  readonly account?: { readonly blame: string; readonly steps: readonly string[] } | undefined;
   /** Invariant that `seed` violated, if `repro` shows the harm of that broken rule instead (harm.ts). */
   readonly brokenRule: string | null;
   /** Number of runs that looked for the harm of a broken rule and found none. */

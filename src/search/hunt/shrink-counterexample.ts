@@ -2,14 +2,12 @@
  * Minimizes a counterexample. Some stay long because they depend on exact timing. Other runs may show the same bug in fewer steps, so the
  * search also minimizes a few of those and keeps the smallest.
  */
-import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
+import { makeSeedRunner, type Counterexample, type HuntSetup } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
 import { DEFAULT_STRATEGY, findStrategy } from '../strategies/strategy.ts';
 import { countSteps } from '../shrink/document.ts';
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
-
-type HuntSetup = Pick<HuntSettings, 'ensemble' | 'script'>;
 
 /** Current state of the search. */
 export interface SmallestCounterexample {

@@ -1,7 +1,7 @@
 /** A scenario file as plain values, in which every scalar is text. Shrinking operates on this form. */
 import { actorKey } from '../../scenario/modifiers.ts';
 import { expandBareVerbs } from '../../scenario/verb-schema.ts';
-import { resolveVerbAlias, isControlVerb } from '../../actions/catalog.ts';
+import { resolveVerbAlias, isControlVerb, isVerb, VERBS_BY_NAME } from '../../actions/catalog.ts';
 import type { ScenarioDocument } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { readScenarioYaml } from '../../scenario/variables.ts';
@@ -85,8 +85,23 @@ export function isActionLine(line: PlainMapping): boolean {
   return !isControlVerb(lineVerb(line));
 }
 
+/** A client may be named `recover`, but none of its commands is `all`. */
+export function isRecoveryLine(line: PlainMapping): boolean {
+  return /^all\b/.test(asText(line['recover']) ?? '');
+}
+
+/** Whether the line only ends a fault. */
+function isRepairLine(line: PlainMapping): boolean {
+  const verb = lineVerb(line);
+  if (verb === 'link') return Object.keys(line[verb] ?? {}).every((key) => key === 'from' || key === 'to');
+  const definition = isVerb(verb) ? VERBS_BY_NAME[verb] : {};
+  return 'effect' in definition && definition.effect === 'heal';
+}
+
 /** Returns the number of action lines, clicks, and scheduled events. This is the size that shrinking minimizes. */
 export function countSteps(document: PlainMapping): number {
+  // In an application's counterexample, the script is only the setup.
+  if (clicksOf(document).some(isRecoveryLine)) return clicksOf(document).filter((click) => !isRepairLine(click)).length;
   return scriptLinesOf(document).filter(isActionLine).length + clicksOf(document).length + scheduleOf(document).length;
 }
 

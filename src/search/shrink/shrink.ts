@@ -32,6 +32,7 @@ import {
 import { removeLineTimes, makeTimesRelative, roundDurations } from './times.ts';
 import { tryCoarseMode, tryConstantLatency, simplifyOperations, trySimpleSeed } from './values.ts';
 import { violationCost, withoutMutations, withExtendedEndTime, type ShrinkPass, type ShrinkState } from './state.ts';
+import { isApplication } from '../../simulation/application-rules.ts';
 
 /** Passes that remove actions from the scenario. Those that shorten runs or rule out many candidates come first. */
 const REDUCING_PASSES: readonly ShrinkPass[] = [
@@ -93,19 +94,21 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
   if (wanted === null) return null;
   const plain = readRunKeys(scenario);
   const inlined = stripInessentials(convertClicksToScript(plain), wanted);
-  const asScript = runShrinkCandidate(inlined, wanted, Infinity).checked;
+  const keepsSetup = isApplication(scenario.document);
+  const asScript = keepsSetup ? null : runShrinkCandidate(inlined, wanted, Infinity).checked;
   // Clicks that depend on their exact timing stay clicks.
   const whole = asScript === null ? { ...plain, expect: inlined['expect'] } : inlined;
   const checked = asScript ?? runShrinkCandidate(whole, wanted, Infinity).checked;
   if (checked === null) return null;
   const isFixedToo = runShrinkCandidate(withoutMutations(whole), wanted, Infinity).checked !== null;
-  const best = withKey(whole, 'until', null); // each candidate gets its own end time (`until`)
+  const best = keepsSetup ? whole : withKey(whole, 'until', null); // each candidate gets its own end time (`until`)
   const shrinking: ShrinkState = {
     wanted,
     best,
     checked,
     least: violationCost(checked),
     needsMutations: !isFixedToo,
+    isApplication: keepsSetup,
     refused: new Set(),
     runs: 0,
     events: 0,
@@ -150,6 +153,7 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
 }
 
 function* allPasses(shrinking: ShrinkState): Generator<void> {
+  if (shrinking.isApplication) return yield* runToFixpoint(shrinking, [shrinkMutations, shrinkClicks]);
   yield* runToFixpoint(shrinking, REDUCING_PASSES);
   for (let round = 0; round < ROUNDS_MAX; round++) {
     yield* runToFixpoint(shrinking, [...SIMPLIFYING_PASSES, ...REDUCING_PASSES]);
@@ -184,7 +188,16 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
   const seed = `seed ${document.seed ?? '1'}`;
   const origin = escapeControlChars(`"${document.name}"${document.name.includes(seed) ? '' : `, ${seed}`}`);
   const about = `Minimized from ${from} to ${countedStepsText(deviations, schedule !== undefined)} (originally ${origin}). This scenario violates ${wanted.property}.`;
-  const ended = chooseEndTime({ name: titleOf(best, wanted), about, ...settings, clients, script, schedule, expect }, shrinking);
+  const file = {
+    name: shrinking.isApplication ? document.name : titleOf(best, wanted),
+    about,
+    ...settings,
+    clients,
+    script,
+    schedule,
+    expect,
+  };
+  const ended = (shrinking.isApplication ? runAndUpdateExpectations(file, wanted) : null) ?? chooseEndTime(file, shrinking);
   const { traceHash } = ended.result;
   const text = formatScenarioFile({ ...ended.file, traceHash, traceVersion: VERSION });
   const scenario = parseScenario(text, 'shrunk');
@@ -193,9 +206,9 @@ export function currentShrinkResult({ scenario: { document }, shrinking, from }:
   return { text, deviations, scenario, result };
 }
 
-/** Writes the file with its settings first, then clients, script, schedule and expectations. */
-function formatScenarioFile({ clients, script, schedule, clicks, expect, ...head }: PlainMapping): string {
-  const said = Object.entries({ ...head, clients, script, schedule, clicks, expect }).filter(([, value]) => value !== undefined);
+/** Writes the file with its settings first, then clients, script, schedule, expectations, and code. */
+function formatScenarioFile({ clients, script, schedule, clicks, expect, program, ...head }: PlainMapping): string {
+  const said = Object.entries({ ...head, clients, script, schedule, clicks, expect, program }).filter(([, value]) => value !== undefined);
   return formatScenarioYaml(Object.fromEntries(said));
 }
 

@@ -24,6 +24,8 @@ export interface ShrinkState {
   least: ViolationCost;
   /** Whether the original violation disappears without its injected bugs. If so, a candidate's violation must disappear too. */
   readonly needsMutations: boolean;
+  /** An application keeps its script, its clients, and its end, because correct code would fail without them. */
+  readonly isApplication: boolean;
   /** Rejected candidates, as JSON. */
   readonly refused: Set<string>;
   runs: number;
@@ -56,7 +58,7 @@ export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapp
 function run(shrinking: ShrinkState, candidate: PlainMapping): Reproduction | null {
   const { wanted, least } = shrinking;
   const { checked, events, broke } = runShrinkCandidate(
-    withExtendedEndTime(candidate, least.at),
+    shrinking.isApplication ? candidate : withExtendedEndTime(candidate, least.at),
     wanted,
     EVENT_LIMIT_FACTOR * least.events + EVENT_LIMIT_MARGIN,
   );

@@ -14,7 +14,7 @@ export function extractHuntBase(scenario: Scenario): HuntBaseScenario & { readon
     if (document[key] !== undefined)
       throw new InputError(
         scenario.keyPlaceOf([key]),
-        `a hunt can't use "${key}" without the script. Add --from-script, or remove "${key}"`,
+        `a hunt can't use "${key}" without the script. Continue from the script (--from-script), or remove "${key}"`,
       );
   validateSites(scenario, [], []);
   return { preset: document.preset ?? 'fixed', mutations: document.mutations ?? [], ensemble: fixedEnsembleOf(scenario) };

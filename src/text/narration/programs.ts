@@ -17,19 +17,19 @@ export function describeReport(values: Report): string {
 /** Describes a failure in the past tense, to follow the client's name. */
 export function describeProgramFailure(kind: FailureKind, message: string, place: SourceLine | null): string {
   const clauses = {
-    assertion: `failed an assertion${at(place)}:`,
-    exception: `didn't catch an error${at(place)}:`,
-    limit: `was stopped${at(place)} because it`,
+    assertion: `failed an assertion${atLine(place)}:`,
+    exception: `didn't catch an error${atLine(place)}:`,
+    limit: `was stopped${atLine(place)} because it`,
   };
   return `${clauses[kind]} ${message}`;
 }
 
-function describeCallOutcome(outcome: CallOutcome): string {
+export function describeCallOutcome(outcome: CallOutcome): string {
   if ('reply' in outcome) return outcome.reply === '' ? 'ok' : shorten(outcome.reply);
   return `${outcome.code} (${outcome.message})`;
 }
 
-function at(place: SourceLine | null): string {
+export function atLine(place: SourceLine | null): string {
   return place === null ? '' : ` at ${sourceLineText(place)}`;
 }
 
@@ -43,7 +43,7 @@ function withMessage(json: string): string {
 
 export const PROGRAM_NARRATION: NarrationTable<ProgramNote> = {
   'program-started': (n) => `runs ${n.entry}()`,
-  'program-requested': (n) => `makes a request${at(n.place)}`,
+  'program-requested': (n) => `makes a request${atLine(n.place)}`,
   'program-reported': (n) => `reports ${describeReport(n.values)}`,
   'program-logged': (n) => `prints: ${n.text}`,
   'program-failed': (n) => describeProgramFailure(n.kind, n.message, n.place),

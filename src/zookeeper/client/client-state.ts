@@ -150,7 +150,20 @@ function copyClient(part: ClientState): ClientState {
 /** Memory of a client. The hash omits times, and also link ids and connection numbers, which serve only to distinguish connections. */
 export const CLIENT = makePartKind<ClientState>('client', {
   copy: copyClient,
-  skip: ['connection', 'link', 'searches', 'searchedAt', 'lastSentAt', 'lastHeardAt', 'dialAt', 'head', 'received', 'report'],
+  skip: [
+    'connection',
+    'link',
+    'searches',
+    'searchedAt',
+    'lastSentAt',
+    'lastHeardAt',
+    'dialAt',
+    'endsAt',
+    'nextAt',
+    'head',
+    'received',
+    'report',
+  ],
 });
 
 /**

@@ -26,7 +26,8 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
           </p>
         )}
         <p className="muted">
-          {causeText(mutations, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)} {refinementText(found, refined, progress)}
+          {explanation?.blame} {property !== 'I-APP' && causeText(mutations, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)}{' '}
+          {refinementText(found, refined, progress)}
         </p>
         <div className="actions">
           <Button variant="primary" onPress={() => void open()}>

@@ -1,6 +1,6 @@
 /** Settings of a hunt. They persist while the Hunt page is closed. */
 import type { PropertyId } from '../../../src/properties/catalog.ts';
-import type { HuntBaseScenario } from '../../../src/search/strategies/base-scenario.ts';
+import type { HuntSetup } from '../../../src/search/hunt/campaign.ts';
 import type { StrategyName } from '../../../src/search/strategies/strategy.ts';
 import { isAnyMutationDetectable } from '../../../src/mutations/catalog.ts';
 import { createStore } from '../../browser/create-store.ts';
@@ -11,8 +11,6 @@ import { undetectableBugsError, emptySeedRangeError, STRATEGY_TEXT } from '../..
 import { startHunt } from './run-hunt.ts';
 
 export const HUNT_STARTS = ['', 'open', 'script'] as const;
-
-type HuntSetup = Pick<HuntBaseScenario, 'ensemble' | 'script'>;
 
 interface HuntFormValues {
   readonly preset: string;
@@ -95,8 +93,7 @@ export async function submitHuntForm(): Promise<string> {
 async function openScenarioSetup(start: 'open' | 'script'): Promise<HuntSetup> {
   const helper = startJobClient();
   try {
-    if (start === 'script') return { ensemble: null, script: await helper.run('script', runJobInput(getState())) };
-    return { ensemble: (await helper.run('ensemble', { text: getState().scenario.text })).ensemble };
+    return await helper.run('huntSetup', { ...runJobInput(getState()), fromScript: start === 'script' });
   } finally {
     helper.end();
   }

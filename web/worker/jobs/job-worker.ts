@@ -12,7 +12,7 @@ import { startFaultSearch, type FaultSearchResult } from '../../../src/search/hu
 import type { Grade } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
-import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
+import { isApplication } from '../../../src/simulation/application-rules.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
@@ -34,11 +34,11 @@ let isCanceled = false;
 const seen = makeStateCoverage();
 
 const JOB_HANDLERS: JobHandlers = {
-  ensemble: ({ text }) => extractHuntBase(parseScenarioOrRecording(text, 'scenario').scenario),
-  script: (requested) => {
+  huntSetup: (requested) => {
     const { scenario, options, session } = readRun(requested, 'scenario');
+    if (!requested.fromScript && !isApplication(scenario.document)) return { ensemble: extractHuntBase(scenario).ensemble };
     if (session !== null) throw new InputError(scenario.placeOf([]), JOB_FAILURES.recording);
-    return writeHuntedScript(scenario, options, requested.clicks);
+    return { ensemble: null, script: writeHuntedScript(scenario, options, requested.clicks) };
   },
   chunk: (task, sign) =>
     runChunk(task, {

@@ -3,10 +3,9 @@ import type { Experiment, RunKey } from '../../../src/experiment/experiment.ts';
 import type { RunOutcome as MeasuredRun } from '../../../src/experiment/outcome.ts';
 import type { LatencyData } from '../../../src/experiment/plot/latency-data.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
-import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import type { HuntSettings, HuntSetup } from '../../../src/search/hunt/campaign.ts';
 import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
-import type { HuntBaseScenario } from '../../../src/search/strategies/base-scenario.ts';
 import type { OnsetPoint } from '../../../src/explain/onset.ts';
 import type { OnsetSummary } from '../../../src/explain/report/onset-chart.ts';
 import type { FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
@@ -50,10 +49,8 @@ export interface OnsetAnalysisProgress {
 }
 
 export interface Jobs {
-  /** Ensemble of a scenario, for a hunt. */
-  readonly ensemble: Job<{ readonly text: string }, never, HuntBaseScenario>;
-  /** The open run as the text for `HuntSettings.script`. */
-  readonly script: Job<RunJobInput, never, string>;
+  /** What a hunt takes from the open run. An application is always hunted from its script. */
+  readonly huntSetup: Job<RunJobInput & { readonly fromScript: boolean }, never, HuntSetup>;
   /**
    * Runs a batch of seeds. The seed `hangsAt` is reported as a hang without being run. Each progress message has a finished run or the
    * current seed.

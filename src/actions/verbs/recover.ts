@@ -1,0 +1,36 @@
+/** Verb `recover`: ends every fault, as `calm` does, and begins the recovery phase that I-APP checks (properties/causes/recovery.ts). */
+import * as z from 'zod/mini';
+import { joinWithAnd } from '../../base/english.ts';
+import { NODE_INDEX_SCHEMA } from '../fields.ts';
+import { defineActionVerb } from '../verb.ts';
+import { endFaults } from './calm.ts';
+
+const EXCEPT = /\s+except\s+/;
+
+const exceptionsIn = (value: string): string[] => value.split(EXCEPT).slice(1);
+
+export const recoverVerb = defineActionVerb({
+  type: 'recover',
+  does: 'Like `calm`, but the run then lasts until the application must be working again. `all except worker1` leaves that client down.',
+  example: 'all except alice',
+  takes: { is: 'text' },
+  ends: exceptionsIn,
+  flaw: (value) =>
+    value.split(EXCEPT)[0] === 'all' ? null : '"recover" must be "all", or name the clients that stay down, as in "all except worker1"',
+  fields: { except: z.array(NODE_INDEX_SCHEMA) },
+  effect: 'heal',
+  damagesDisk: false,
+  affectsSessions: true,
+  actions: (value, { nodes, ensemble }) => {
+    const except = nodes(exceptionsIn(value));
+    return except.every((node) => ensemble.clients.some((client) => client.node === node)) ? [{ except }] : [];
+  },
+  written: ({ except }, nameOf) => ['all', ...except.map(nameOf)].join(' except '),
+  act: (world, { except }) => {
+    endFaults(world, except);
+    return 'done';
+  },
+  notes: () => [{ type: 'calm' }],
+  sentence: ({ except }, w) =>
+    `the recovery phase begins: all faults are cleared and all processes are started${except.length === 0 ? '' : `, except ${joinWithAnd(except.map(w.node))}`}`,
+});

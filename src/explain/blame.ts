@@ -1,0 +1,26 @@
+/** Says who is at fault for a violation: the application, ZooKeeper, or some of its bugs. */
+import { joinWithAnd } from '../base/english.ts';
+import type { Violation } from '../properties/catalog.ts';
+import { isApplication } from '../simulation/application-rules.ts';
+import type { Run } from '../simulation/run-scenario.ts';
+import type { Explanation } from './steps/explanation.ts';
+
+/** `run` must have reached the violation. Returns '' if the answer is obvious or unknown. */
+export function describeBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
+  if (violation.property === 'I-APP') return blameForApplication(run, violation, causes);
+  const side = isApplication(run.scenario.document) ? 'ZooKeeper broke its rule, not the application.' : '';
+  return `${side} ${blameBugs(causes, run.mutations.length)}`.trim();
+}
+
+function blameForApplication({ monitor }: Run, { event }: Violation, [bugs = []]: Explanation['causes']): string {
+  const earlier = monitor.checker.violations.find((each) => each.property !== 'I-APP' && each.event <= event);
+  if (earlier !== undefined) return `ZooKeeper had already violated ${earlier.property}, so the application may not be at fault.`;
+  const needed = bugs.length === 0 ? '' : ` This run also needs ${joinWithAnd(bugs)}, perhaps only for its timing.`;
+  return `The application broke its rule, and ZooKeeper violated none of its invariants.${needed}`;
+}
+
+function blameBugs([bugs = [], ...others]: Explanation['causes'], enabled: number): string {
+  if (bugs.length === 0 || bugs.length === enabled) return '';
+  const also = others.map((each) => ` So ${each.length === 1 ? 'is' : 'are'} ${joinWithAnd(each)}, independently.`);
+  return `Of this run's ${enabled} bugs, ${joinWithAnd(bugs)} ${bugs.length === 1 ? 'is' : 'together are'} responsible.${also.join('')}`;
+}

@@ -1,0 +1,178 @@
+/** Explains a violation of I-APP in the application's terms: its faults, sessions, reports, and requests, with their source lines. */
+import { joinWithAnd } from '../../base/english.ts';
+import { truncateText } from '../../base/text.ts';
+import type { SourceLine } from '../../programs/program.ts';
+import { describeNote } from '../../text/narration/narrate.ts';
+import { atLine, describeCallOutcome, sourceLineText } from '../../text/narration/programs.ts';
+import { classifyTxn } from '../../ensemble/txn-view.ts';
+import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import type { FaultDescription } from './fault-steps.ts';
+import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
+
+const STEPS_MAX = 8;
+const FAULTS_MAX = 4;
+
+/** Returns the steps before the violation, in order. */
+export function applicationSteps(evidence: ViolationEvidence, faults: readonly FaultDescription[]): StepCandidate[] {
+  const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
+  const recent = faults.filter(({ event }) => event >= since);
+  const candidates = [
+    ...recent.map((fault) => faultStep(evidence, fault)),
+    ...[...expirySteps(evidence), ...reportSteps(evidence), ...errorSteps(evidence, since)].filter(({ event }) => event >= since),
+    ...culpritSteps(evidence),
+  ];
+  return candidates
+    .filter(({ event }) => event < evidence.violation.event)
+    .toSorted((a, b) => b.weight - a.weight || b.event - a.event)
+    .filter((candidate, i, all) => all.findIndex(({ event }) => event === candidate.event) === i)
+    .slice(0, STEPS_MAX)
+    .sort((a, b) => a.event - b.event);
+}
+
+/** Adds the line that failed to the violation's own step. */
+export function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCandidate): StepCandidate {
+  if (violation.property !== 'I-APP' || !('place' in violation.operands)) return { ...step, node: -1, servers: [], callouts: [] };
+  const { place, client, node } = violation.operands;
+  const files = ensemble.spec.clients.find(({ name }) => name === client)?.program?.files ?? {};
+  const code = place === null ? undefined : files[place.file]?.split('\n')[place.line - 1];
+  const sentences = place === null || code === undefined ? [] : [`Line ${place.line}: ${truncateText(code.trim(), 160)}`];
+  const callouts = (step.callouts ?? []).map((callout) => ({ ...callout, node }));
+  return { ...step, node, servers: [], callouts, sentences, place };
+}
+
+function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCandidate {
+  const { ensemble, history, names } = evidence;
+  const isClient = (node: number): boolean => ensemble.clients.some((client) => client.node === node);
+  const role = latestRole(notesOfType(history, 'program-reported').filter(({ node, event }) => node === fault.node && event < fault.event));
+  const place = isClient(fault.node) && fault.role === 'fault' ? awaitedRequest(evidence, fault) : null;
+  const action = notesOfType(history, 'acted').find(({ event }) => event === fault.event)?.note.action;
+  const sentences = [
+    ...(fault.role === 'fault' && role !== undefined ? [`${names.node(fault.node)}'s last reported role is ${role}.`] : []),
+    ...(place === null ? [] : [`${names.node(fault.node)} is waiting for a reply${atLine(place)}.`]),
+    ...(action?.type === 'recover' ? recoverySentences(evidence, fault.event, action.except) : []),
+  ];
+  return {
+    ...stepPosition(fault),
+    kind: fault.role === 'repair' ? 'recovery' : 'fault',
+    weight: fault.role === 'fault' ? STEP_WEIGHTS.subject : STEP_WEIGHTS.cause,
+    title: fault.clause,
+    sentences,
+    place,
+    clients: fault.nodes.filter(isClient),
+    servers: fault.nodes.filter((node) => node >= 0 && !isClient(node)),
+  };
+}
+
+/** Returns the line of the process's latest request, if the fault comes before its reply. */
+function awaitedRequest({ history }: ViolationEvidence, { node, event }: FaultDescription): SourceLine | null {
+  const request = latestNote(history, 'program-requested', node, event);
+  if (request === undefined || request.event < (latestNote(history, 'node-down', node, event - 1)?.event ?? 0)) return null;
+  const isAnswered = notesOfType(history, 'client-returned').some((each) => each.note.call === request.note.call && each.event < event);
+  return isAnswered ? null : request.note.place;
+}
+
+function recoverySentences({ ensemble, history, names }: ViolationEvidence, event: number, except: readonly number[]): string[] {
+  const calmed = notesOfType(history, 'calm').findLast((each) => each.event < event)?.event ?? 0;
+  return ensemble.world.nodes.flatMap(({ index: node }) => {
+    const [down = 0, up = 0, paused = 0, resumed = 0] = (['node-down', 'node-up', 'node-paused', 'node-resumed'] as const).map(
+      (type) => latestNote(history, type, node, event - 1)?.event,
+    );
+    if (down > Math.max(up, calmed)) return `${names.node(node)} ${except.includes(node) ? 'stays down' : 'restarts'}.`;
+    return paused > Math.max(resumed, down, calmed) ? `${names.node(node)} resumes.` : [];
+  });
+}
+
+function latestRole(reports: readonly RecordedNoteOf<'program-reported'>[]): string | undefined {
+  return reports.flatMap(({ note }) => note.values).findLast(([name]) => name === 'role')?.[1];
+}
+
+function expirySteps({ history, names }: ViolationEvidence): StepCandidate[] {
+  return notesOfType(history, 'session-expired').flatMap((expiry): StepCandidate[] => {
+    const { session } = expiry.note;
+    const node = clientOfSession(history, session);
+    if (node === null) return [];
+    const txn = notesOfType(history, 'broadcast').findLast(({ note }) => note.txn.session === session)?.note.txn;
+    const body = txn === undefined ? null : bodyOf(txn);
+    const paths = body?.type === 'closeSession' ? (body.paths2Delete ?? []) : [];
+    const isOld = latestNote(history, 'client-session', node, expiry.event)?.note.session !== session;
+    const title = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session expires`;
+    const sentences = paths.length === 0 ? [] : [`ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`];
+    const weight = paths.length > 0 ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
+    return [{ ...stepPosition(expiry), node, kind: 'fault', weight, title, sentences, clients: [node], paths }];
+  });
+}
+
+/** Each process's latest change of role, or of a value that the broken condition names. */
+function reportSteps(evidence: ViolationEvidence): StepCandidate[] {
+  const { history, violation } = evidence;
+  const named = 'condition' in violation.operands ? String(violation.operands.condition).split(/\s+/) : [];
+  const latest = (wanted: readonly string[], weight: number): StepCandidate[] => {
+    const reports = notesOfType(history, 'program-reported').filter(({ note }) => note.values.some(([name]) => wanted.includes(name)));
+    return [...new Map(reports.map((each) => [each.node, each])).values()].map((each) => noteStep(evidence, each, each.note.place, weight));
+  };
+  return [...latest(named, STEP_WEIGHTS.direct), ...latest(['role'], STEP_WEIGHTS.related - 1)];
+}
+
+/** The first error that each process gets from ZooKeeper after the faults begin, and each write that only seemed to fail. */
+function errorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
+  const errors = notesOfType(evidence.history, 'client-returned').filter(({ event, note }) => event >= since && note.error !== 'OK');
+  const firsts = new Map(errors.toReversed().map((each) => [each.node, each]));
+  const doubtful = errors.filter(({ note }) => note.error === 'CONNECTIONLOSS' && note.xid > 0).slice(0, 100);
+  return [
+    ...doubtful
+      .filter((each) => wasCommitted(evidence, each))
+      .slice(-2)
+      .map((each) => replyStep(evidence, each, STEP_WEIGHTS.direct + 1)),
+    ...[...firsts.values()].map((each) => replyStep(evidence, each, STEP_WEIGHTS.related)),
+  ];
+}
+
+function wasCommitted({ history }: ViolationEvidence, { note: { session, xid } }: RecordedNoteOf<'client-returned'>): boolean {
+  const txn = notesOfType(history, 'broadcast').find(({ note }) => note.txn.session === session && note.txn.cxid === xid)?.note.txn;
+  return (
+    txn !== undefined &&
+    classifyTxn(txn) === 'changes-nodes' &&
+    notesOfType(history, 'committed').some(({ note }) => note.zxid === txn.zxid)
+  );
+}
+
+/** The last two things that the failing process learned. */
+function culpritSteps(evidence: ViolationEvidence): StepCandidate[] {
+  const { history, clients } = evidence;
+  const [culprit = -1] = clients;
+  const started = latestNote(history, 'node-down', culprit)?.event ?? 0;
+  const own = <T extends RecordedNote>(all: readonly T[]): T[] =>
+    all.filter(({ node, event }) => node === culprit && event > started).slice(-2);
+  const sent = (call: number) => notesOfType(history, 'call-sent').findLast(({ note }) => note.call === call);
+  const callStep = ({ note }: RecordedNoteOf<'call-received' | 'call-ended'>): StepCandidate[] => {
+    const call = sent(note.call);
+    const sentences = note.type === 'call-ended' ? [`The result is ${describeCallOutcome(note.outcome)}.`] : [];
+    return call === undefined ? [] : [{ ...noteStep(evidence, call, call.note.place, STEP_WEIGHTS.direct + 1), sentences }];
+  };
+  const replies = own(notesOfType(history, 'client-returned')).map((each) => ({
+    ...each,
+    steps: [replyStep(evidence, each, STEP_WEIGHTS.direct + 1)],
+  }));
+  const calls = [...own(notesOfType(history, 'call-received')), ...own(notesOfType(history, 'call-ended'))];
+  const inputs = [...replies, ...calls.map((each) => ({ ...each, steps: callStep(each) }))].sort((a, b) => a.event - b.event);
+  // An assertion on a reply usually compares it with the one before, whatever the process's other tasks did in between.
+  return (inputs.at(-1) === replies.at(-1) ? replies : inputs.slice(-2)).flatMap(({ steps }) => steps);
+}
+
+function replyStep(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
+  const request = notesOfType(evidence.history, 'program-requested').findLast(({ note }) => note.call === reply.note.call);
+  const isDone = reply.note.error === 'CONNECTIONLOSS' && reply.note.xid > 0 && wasCommitted(evidence, reply);
+  return {
+    ...noteStep(evidence, reply, request?.note.place ?? null, weight),
+    sentences: isDone ? ['ZooKeeper commits the write anyway.'] : [],
+  };
+}
+
+function noteStep({ names }: ViolationEvidence, recorded: RecordedNote, place: SourceLine | null, weight: number): StepCandidate {
+  const { node, note } = recorded;
+  const words = `${names.node(node)}${note.type === 'client-returned' ? ':' : ''} ${truncateText(describeNote(note, names), 160)}`;
+  const title = place === null ? words : `${words} (${sourceLineText(place)})`;
+  return { ...stepPosition(recorded), kind: 'request', weight, title, sentences: [], clients: [node], place };
+}
