@@ -3,6 +3,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { withOption } from '../../src/scenario/programs/options.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
@@ -11,7 +13,7 @@ import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { cursorOf, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
+import { cursorOf, dropText, titled, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
 
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
 
@@ -40,9 +42,10 @@ suite('browser', findChromium(), (chromium) => {
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
     await found.getByText(/Caused by ZOOKEEPER-4643/).waitFor({ timeout: 120_000 });
     // Complete minimization would take too long for a test.
-    await found.getByText(/Minimizing: (\d+) of (?!\1 )/).waitFor({ timeout: 60_000 });
+    await found.getByText(/Minimizing: .* after [1-9]/).waitFor({ timeout: 60_000 });
     await found.getByRole('button', { name: 'Stop minimizing' }).click();
     await found.getByRole('listitem').first().waitFor({ timeout: 60_000 });
+    await found.getByText(/extended a broken rule/).waitFor();
     const reported = await found.locator('h2, li b').allTextContents();
     await saveScreenshot(page, 'hunt');
     expect(await accessibilityViolations(page)).toEqual([]);
@@ -55,6 +58,25 @@ suite('browser', findChromium(), (chromium) => {
     expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
     expect(problems).toEqual([]);
   }, 180_000);
+
+  test("a hunt of the open application finds its bug in the browser's workers", async () => {
+    const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
+    const page = await openAt(1, 'basics/first-steps');
+    await dropText(page, text);
+    await titled(page, 'Master failover').waitFor();
+    await page.getByRole('link', { name: 'Hunt' }).click();
+    await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
+    await page.getByRole('combobox', { name: 'Ensemble' }).selectOption({ label: 'Continue "Master failover"' });
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    const found = page.getByRole('listitem', { name: /^Counterexample/ });
+    await found.getByText(/The application broke its rule/).waitFor({ timeout: 150_000 });
+    await found.getByRole('button', { name: 'Open at the violation' }).click();
+    await page
+      .locator('.violation-tab')
+      .getByText(/Line \d+: zk.assert/)
+      .waitFor({ timeout: 60_000 });
+    expect(problems).toEqual([]);
+  }, 220_000);
 
   test('the fix can be switched into a run at its violation, and out again', async () => {
     const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');

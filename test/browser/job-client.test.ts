@@ -37,9 +37,9 @@ afterEach(() => void Object.assign(globalThis, before));
 test('a worker that dies is replaced, and its job is done again', async () => {
   doomed = 2;
   const helper = startJobClient();
-  expect(await helper.run('ensemble', { text: 'name: x' })).toEqual({ text: 'name: x' });
+  expect(await helper.run('explain', { text: 'name: x' })).toEqual({ text: 'name: x' });
   expect(ended).toEqual([1, 2]);
-  await helper.run('ensemble', { text: 'name: y' });
+  await helper.run('explain', { text: 'name: y' });
   expect(hired).toBe(3);
   helper.end();
   expect(ended).toEqual([1, 2, 3]);
@@ -47,6 +47,6 @@ test('a worker that dies is replaced, and its job is done again', async () => {
 
 test('a job that kills every worker is abandoned with the reason', async () => {
   doomed = Infinity;
-  await expect(startJobClient().run('ensemble', { text: 'name: x' })).rejects.toThrow('out of memory');
+  await expect(startJobClient().run('explain', { text: 'name: x' })).rejects.toThrow('out of memory');
   expect(hired).toBe(3);
 });

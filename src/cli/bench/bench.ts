@@ -9,6 +9,7 @@ import { formatTable, type Terminal } from '../io/terminal.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { VERSION } from '../../base/version.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
+import { measureClassicMistakes, measureFalseAlarms, measurePlantedMistakes, measureTimeGrowth } from './applications.ts';
 import type { BenchJson, FindRateJson, HuntBenchJson } from './bench-json.ts';
 import { measureFailoverCost, measureOutages, measurePaperDeviation } from './experiments.ts';
 import { measureStates } from './explore.ts';
@@ -36,7 +37,7 @@ export interface BenchFlags extends OutputFlags {
 }
 
 /** Parts of the benchmark that can be measured separately. */
-const BENCH_PARTS = ['simulator', 'scale', 'library', 'experiments', 'gateway', 'hunt', 'museum', 'releases'] as const;
+const BENCH_PARTS = ['simulator', 'scale', 'library', 'experiments', 'gateway', 'applications', 'hunt', 'museum', 'releases'] as const;
 type BenchPart = (typeof BENCH_PARTS)[number];
 
 interface BenchStep {
@@ -86,6 +87,16 @@ function experimentSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
   ];
 }
 
+function applicationSteps(isQuick: boolean, { atOnce }: Terminal): Omit<BenchStep, 'part'>[] {
+  const runs = isQuick ? 1 : 300;
+  return [
+    { what: 'classic mistakes', measure: () => atOnce(() => measureClassicMistakes(runs)) },
+    { what: 'planted mistakes', measure: () => atOnce(() => measurePlantedMistakes(runs)) },
+    { what: 'long runs', measure: () => atOnce(() => (isQuick ? measureTimeGrowth(1_000_000, 1) : measureTimeGrowth(60_000_000, 3))) },
+    { what: 'correct applications', measure: () => atOnce(() => measureFalseAlarms(isQuick ? 1 : 2000)) },
+  ];
+}
+
 /** A small load for `--quick`, which skips the idle sessions and the real ZooKeeper. */
 const QUICK_GATEWAY_SIZE = { starts: 1, warmUpMs: 0, durationMs: 100, crowds: [], idleMs: 0 };
 const FULL_GATEWAY_SIZE = { starts: 9, warmUpMs: 6000, durationMs: 4000, crowds: [1000, 10_000], idleMs: 15_000 };
@@ -110,6 +121,7 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
     ...librarySteps(isQuick).map((step) => ({ part: 'library', ...step }) as const),
     ...experimentSteps(isQuick).map((step) => ({ part: 'experiments', ...step }) as const),
     ...gatewaySteps(isQuick, real).map((step) => ({ part: 'gateway', ...step }) as const),
+    ...(part === 'applications' ? applicationSteps(isQuick, terminal).map((step) => ({ part, ...step })) : []),
   ];
   const steps = all.filter((step) => part === undefined || step.part === part);
   const figures: BenchmarkResult[] = [];

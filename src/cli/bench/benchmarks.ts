@@ -123,6 +123,17 @@ export const BENCHMARKS = {
     target: '<= 15',
     peers: '',
   },
+  'app-runs': { what: "most runs to find one of the five applications' mistakes", mode: null, unit: '', target: '<= 300', peers: '' },
+  'app-faults': { what: 'most faults in their minimized counterexamples', mode: null, unit: '', target: '<= 4', peers: '' },
+  'app-planted': { what: 'mistakes found, out of ten more that were planted', mode: null, unit: '', target: '', peers: '' },
+  'app-alarms': { what: 'alarms in the correct applications', mode: null, unit: '', target: '0', peers: '' },
+  'app-growth': {
+    what: "an application's CPU time for ten times the virtual time, relative",
+    mode: null,
+    unit: '',
+    target: '<= 12',
+    peers: '',
+  },
   'ready-call': {
     what: 'time from startEnsemble until 3 servers are serving',
     mode: 'coarse',

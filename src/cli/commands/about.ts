@@ -60,7 +60,10 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
   program
     .command('bench')
     .description("measure Zablab's speed on this machine")
-    .argument('[part]', 'simulator, scale, library, experiments, gateway, hunt, museum (every bug), or releases (default: the first five)')
+    .argument(
+      '[part]',
+      'simulator, scale, library, experiments, gateway, applications, hunt, museum (every bug), or releases (default: the first five)',
+    )
     .option('--quick', 'use short runs, for rough figures')
     .addOption(sharedOption('--level', "detail adds each figure's range, target, and peers"))
     .addOption(sharedOption('--json'))

@@ -73,6 +73,8 @@ Examples:
   hunt: `
 Examples:
   zablab hunt --bug ZOOKEEPER-2845              enable a known bug and find it
+  zablab hunt my-app.yaml --out found           find your application's bugs
+  zablab hunt my.yaml --from-script             continue your scenario at random
   zablab hunt --bug ./mine.ts                   test your own change to the protocol
   zablab hunt --preset 3.6.2 --budget 5min      search for bugs in a release
   zablab hunt --preset fixed --runs 10000       search for unknown bugs in ZooKeeper or Zablab

@@ -8,8 +8,17 @@ test('bench --quick --json prints every figure in the documented shape', async (
   expect({ code, err }).toEqual({ code: 0, err: '' });
   const { figures, quick, complete } = benchJson.parse(JSON.parse(out));
   expect({ quick, complete }).toEqual({ quick: true, complete: true });
-  const small = Object.keys(BENCHMARKS).filter((id) => !/-10{3,4}$/.test(id)); // --quick omits figures with thousands of sessions.
+  const small = Object.keys(BENCHMARKS).filter((id) => !/^app-|-10{3,4}$/.test(id)); // --quick omits figures with thousands of sessions.
   expect(figures.map(({ id }) => id).sort()).toEqual(small.sort());
+});
+
+test('bench applications prints its own figures', async () => {
+  const { figures } = benchJson.parse(JSON.parse((await zablab(['bench', 'applications', '--quick', '--json'])).out));
+  expect(figures.map(({ id }) => id).sort()).toEqual(
+    Object.keys(BENCHMARKS)
+      .filter((id) => id.startsWith('app-'))
+      .sort(),
+  );
 });
 
 test('Ctrl-C stops bench and prints the results so far', async () => {

@@ -113,6 +113,15 @@ suite('redis', findRedis(), () => {
     },
   );
 
+  test('a queued hunt of an application carries its source, and gives the same files', { timeout: 300_000 }, async () => {
+    const [here, there] = [newFolder(), newFolder()];
+    const hunt = 'hunt apps/lock --set findOwnZnode=false --runs 16 --no-shrink'.split(' ');
+    await work();
+    expect((await zablab([...hunt, '--queue', redis.url, '--out', there])).out).toContain('I-APP violated');
+    await zablab([...hunt, '--jobs', '1', '--out', here]);
+    expect(filesIn(there)).toEqual(filesIn(here));
+  });
+
   test('a queued experiment gives the same results as one in this process', { timeout: 300_000 }, async () => {
     await work();
     const [csv, plot] = [join(newFolder(), 'x.csv'), join(newFolder(), 'x.svg')];

@@ -1,0 +1,71 @@
+// `zablab hunt` from a scenario's script, and of an application.
+
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { huntJson } from '../../../src/cli/hunt/json.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { writeHuntedScript } from '../../../src/search/from-script/hunted-script.ts';
+import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
+import { readClicks } from '../../../src/simulation/parse-line.ts';
+import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
+
+/** No strategy sets a counter, so only a hunt that keeps the script and its workload can overflow it. */
+const NEAR_LIMIT = `name: Near the limit
+clients: [app]
+sites: { east: [s1, s2, app], west: [s3] }
+network: { between: { east - west: 5ms } }
+script:
+  - until: all serving
+  - app: create /q
+  - set-counter: { path: /q, sequence: 2147483640 }
+  - workload: { clients: app, do: create -s /q/n-, rate: 2/s }
+`;
+
+test('a hunt continues a passing script with its sites and workloads, and resumes only with the same script', async () => {
+  const bug = ['--bug', 'sequence-number-sticks'];
+  expect((await zablab(['run', '-', ...bug], { stdin: NEAR_LIMIT })).code).toBe(0);
+  const hunt = ['hunt', '-', '--from-script', ...bug, '--runs', '10', '--jobs', '1', '--json', '--out', newFolder()];
+  const [found] = huntJson.parse(JSON.parse((await zablab(hunt, { stdin: NEAR_LIMIT })).out)).found;
+  expect(found).toMatchObject({ mutations: ['sequence-number-sticks'], shrunk: true, repro: expect.stringContaining('sites:') as string });
+  expect((await zablab(['replay', '-'], { stdin: found?.repro ?? '' })).code).toBe(0);
+  expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain("can't resume");
+});
+
+test("the hunted script repeats a link's run, with its seed and clicks", () => {
+  const scenario = parseScenario(NEAR_LIMIT, 'link');
+  const clicks = [{ at: 1_000_000, after: 700, line: '{"kill":"leader"}' }];
+  const hunted = parseScenario(writeHuntedScript(scenario, { seed: '9' }, clicks), 'hunted');
+  expect(runToEnd(openRun(hunted)).traceHash).toBe(runToEnd(openRun(scenario, { seed: '9', entries: readClicks(clicks) })).traceHash);
+});
+
+test("an application's counterexample names the line, carries its source, and passes with the corrected file", async () => {
+  const folder = newFolder();
+  cpSync('scenarios/apps', folder, { recursive: true });
+  const program = join(folder, 'master-failover.ts');
+  const source = readFileSync(program, 'utf8');
+  writeFileSync(program, source.replace(/if \(fencing.*/, ''));
+  const out = join(folder, 'found');
+  const hunted = await zablab(['hunt', join(folder, 'master-failover.yaml'), '--runs', '60', '--jobs', '1', '--out', out]);
+  const line = source.split('\n').findIndex((each) => each.includes('zk.assert')) + 1;
+  expect(hunted.err).toMatch(/^After .* seed \d+ violates I-APP\.\nMinimizing took/);
+  expect(hunted.out).toContain(`I-APP violated: journal failed an assertion at master-failover.ts:${line}`);
+  expect(hunted.out).toMatch(/The application broke its rule[^]*ZooKeeper deletes \/active[^]*minimized to 1 fault/);
+  const file = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
+  expect(readFileSync(file, 'utf8')).toMatch(/until: journal reports[^]*recover: all/);
+  const unfixed = await zablab(['run', file, '--program', program]);
+  expect(unfixed).toMatchObject({ code: 1, out: expect.stringContaining(`--program ${program}`) as string });
+  writeFileSync(program, source);
+  expect((await zablab(['run', file, '--program', program])).code).toBe(0);
+  expect((await zablab(['replay', file])).code).toBe(0);
+});
+
+test.for([
+  ['hunt --from-script', 'needs a scenario'],
+  ['hunt apps/lock --strategy dense', "doesn't apply to an application"],
+  ['run apps/lock --program missing.ts', 'no such file'],
+  ['run basics/first-steps --program scenarios/apps/lock.ts', 'no program'],
+])('%s is refused', async ([command = '', message = '']) => {
+  expect(await zablab(command.split(' '))).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
+});

@@ -1,0 +1,42 @@
+// What I-APP demands and excuses after the verb `recover`.
+
+import { expect, test } from 'vitest';
+import { runProgram, runText } from '../programs/run-program.ts';
+
+const RECOVER = [{ wait: '2s' }, { recover: 'all' }];
+
+function run(work: string, { sleepMs = 500, script = RECOVER as readonly object[] } = {}) {
+  const source = `export async function app(zk) {
+    for (;;) {
+      await zk.measure('work', async () => { ${work} }).catch(() => {});
+      await zk.sleep(${sleepMs});
+    }
+  }`;
+  return runProgram(source, { script });
+}
+
+test('requests may fail until the timeouts have expired, but not in the final window', () => {
+  expect(run("if (zk.now < 15000) await zk.get('/none');").violation).toBeNull();
+  expect(run("if (zk.now < 20000) await zk.get('/none');").violation).toMatch(/"work" still failed with NONODE at app.ts:3/);
+});
+
+test('a live process must complete a request, but a spare that stays down need not', () => {
+  const hang = 'await zk.sessionEnd();';
+  expect(run(hang).violation).toMatch(/^app was completing no requests and waiting at app.ts:3/);
+  expect(run(hang, { script: [{ wait: '2s' }, { kill: 'app' }, { recover: 'all except app' }] }).violation).toBeNull();
+  expect(run(hang, { script: [{ wait: '2s' }, { kill: 'app' }, { recover: 'all' }] }).violation).not.toBeNull();
+});
+
+test.for([7000, 45_000, 200_000])('a program that works every %i ms gets the time that it needs', (sleepMs) => {
+  expect(run('', { sleepMs }).violation).toBeNull();
+});
+
+test('a later fault ends the recovery phase', () => {
+  expect(run('', { script: [...RECOVER, { pause: 'app' }, { wait: '1min' }] }).violation).toBeNull();
+});
+
+test('a client may still be named recover', () => {
+  expect(runText('{ name: old, clients: [recover], script: [until: all serving, { recover: create /a, expect: ok }] }').result.ok).toBe(
+    true,
+  );
+});
