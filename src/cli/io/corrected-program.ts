@@ -6,7 +6,7 @@ import { makeProgramReader } from '../../library/program-files.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { findProgramPaths, readProgram, withProgram } from '../../scenario/programs/embed.ts';
-import { replaceEntry } from '../../scenario/programs/replace-entry.ts';
+import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { readYaml, valueAt, type YamlPath } from '../../scenario/yaml-text.ts';
 
 const FLAG = { file: '--program', line: 0, column: 0 };
