@@ -1,7 +1,7 @@
 /** Edits an experiment's text for a form: its seeds, and which of its values are variables. Everything else stays as it was written. */
-import { readScenarioYaml, withValues, type ScenarioYaml, type SeedRange } from '../scenario/variables.ts';
+import { readScenarioYaml, withValues, parseSeedRange, type ScenarioYaml, type SeedRange } from '../scenario/variables.ts';
 import { isRecord, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
-import { setEntry } from '../scenario/edit-entry.ts';
+import { setEntry, withSeed } from '../scenario/edit-entry.ts';
 
 /** A number or a duration in the text that could become a variable. */
 export interface FixedValue {
@@ -16,6 +16,13 @@ const RESERVED_NAMES = ['client', 'n', 'it', 'seed'];
 
 export function withSeeds(text: string, { first, last }: SeedRange): string {
   return setEntry(text, 'seeds', `${first}..${last}`);
+}
+
+/** Returns the text of one of a setting's runs. With its whole range of seeds, `zablab run` would repeat them all. */
+export function asSingleRun(text: string, seed: string): string {
+  const { seeds } = readScenarioYaml(text, 'scenario');
+  const only = parseSeedRange(`${seed}..${seed}`)?.first ?? 1;
+  return withSeed(seeds === null ? text : withSeeds(text, { first: only, last: only }), seed);
 }
 
 export function listFixedValues(text: string): FixedValue[] {

@@ -13,7 +13,7 @@ import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from '../programs/client/arguments.ts';
 import type { ExperimentOptions, ExperimentResult } from './simulate-types.d.ts';
 import { loadPrograms } from '../programs/sandbox/load-programs.ts';
-import { withSeed } from '../scenario/edit-entry.ts';
+import { asSingleRun } from '../experiment/edit.ts';
 
 const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true, seeds: true, onProgress: true, signal: true };
 
@@ -38,7 +38,7 @@ export async function runExperiment(scenario: string, options: ExperimentOptions
   }
   const summary = summarize(experiment, outcomes);
   return {
-    ...buildResultsJson(summary, ({ setting, seed }) => ({ scenario: withSeed(settingAt(experiment, setting).text, seed) })),
+    ...buildResultsJson(summary, ({ setting, seed }) => ({ scenario: asSingleRun(settingAt(experiment, setting).text, seed) })),
     table: tabulate(summary),
     csv: () => formatCsv(summary),
     svg: (name = mainMeasurement(summary)) => {
