@@ -22,27 +22,33 @@ listenToDrops((dropped) => {
   void Promise.all([import('./shell/open-dropped.ts'), workbenchReady]).then(([{ openDroppedFiles }]) => openDroppedFiles(dropped));
 });
 
-async function showFirstPage(): Promise<void> {
-  const { openHomePage } = await import('./pages/home/open.tsx');
-  const close = openHomePage(place);
-  addEventListener(
-    'hashchange',
-    () => {
-      close();
-      void show();
-    },
-    { once: true },
-  );
-}
+let closeHomePage: (() => void) | null = null;
+let navigations = 0;
 
-async function showWorkbench(): Promise<void> {
-  const { openWorkbench } = await import('./workbench.tsx');
-  await openWorkbench(place);
+/** The home page stays until its successor has loaded. If that fails, public/load-failure.js says so. */
+async function show(): Promise<void> {
+  const navigation = ++navigations;
+  const page = await (isHomePage(location) ? loadHomePage() : loadWorkbench());
+  if (navigation !== navigations) return;
+  closeHomePage?.();
+  if ('openHomePage' in page) {
+    closeHomePage = page.openHomePage(place);
+    return;
+  }
+  removeEventListener('hashchange', navigate);
+  await page.openWorkbench(place);
   markReady();
 }
 
-function show(): Promise<void> {
-  return isHomePage(location) ? showFirstPage() : showWorkbench();
+const loadHomePage = () => import('./pages/home/open.tsx');
+const loadWorkbench = () => import('./workbench.tsx');
+
+function navigate(): void {
+  void show();
 }
 
-void show();
+// A sandboxed frame can't start workers, which load-failure.js also explains.
+if (window.origin !== 'null' || location.protocol === 'file:') {
+  addEventListener('hashchange', navigate);
+  navigate();
+}
