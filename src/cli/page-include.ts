@@ -11,6 +11,7 @@ import { readScenarioOrExperiment, wholeFileLocation } from './io/scenario-input
 import type { Terminal } from './io/terminal.ts';
 import { requireLab } from './lab/lab-directory.ts';
 import { findExperimentProblem } from './run/step-experiment.ts';
+import { SCRIPT_FILE } from '../programs/files.ts';
 
 const YAML_ENDING = /\.ya?ml$/i;
 
@@ -28,7 +29,7 @@ export async function readIncluded(directory: string, terminal: Terminal): Promi
   const skipped: string[] = [];
   for (const { path, isLab } of findContent(resolve(directory))) {
     if (!isLab && !YAML_ENDING.test(path)) {
-      skipped.push(relative(directory, path));
+      if (!SCRIPT_FILE.test(path)) skipped.push(relative(directory, path));
       continue;
     }
     const name = isLab ? basename(path) : basename(path).replace(YAML_ENDING, '');

@@ -92,7 +92,8 @@ function isWritable(folder: string): boolean {
 /** `index` replaces the built index.html, unless it's null. */
 function exportPage(built: string, folder: string, index: string | null): void {
   try {
-    cpSync(built, folder, { recursive: true });
+    // Without a filter, Node 22 takes a shortcut that garbles Windows paths outside ASCII (nodejs/node#54476).
+    cpSync(built, folder, { recursive: true, filter: () => true });
     if (index !== null) writeFileSync(join(folder, 'index.html'), index);
   } catch (error) {
     throw new InputError(

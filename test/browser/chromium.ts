@@ -24,14 +24,14 @@ const inPlaywrightFolder = [
   ['chrome-win64', 'chrome.exe'],
 ];
 
-/** Searches CHROME_PATH, then PATH, then Playwright's cache. */
+/** Searches CHROME_PATH, then PATH, then Chrome's usual places, then Playwright's cache. */
 export function findChromium(env: Environment = process.env, home = homedir()): Tool<string> {
   const path = env['CHROME_PATH'];
   if (path !== undefined && path !== '') {
     return existsSync(path) ? { found: path } : { install: `CHROME_PATH names ${path}, which does not exist` };
   }
   const wanted = env['ZABLAB_MEASURE'] === '1' ? names : [SHELL, ...names];
-  const found = inPath(env, wanted) ?? inPlaywrightCache(env, home);
+  const found = inPath(env, wanted) ?? installedChrome(env) ?? inPlaywrightCache(env, home);
   return found === null ? { install: `install chromium (on Debian: apt-get install ${SHELL}) or set CHROME_PATH` } : { found };
 }
 
@@ -40,6 +40,13 @@ function inPath(env: Environment, wanted: readonly string[]): string | null {
   const folders = (env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
   const candidates = wanted.flatMap((name) => folders.map((folder) => join(folder, name + suffix)));
   return candidates.find((path) => existsSync(path)) ?? null;
+}
+
+function installedChrome(env: Environment): string | null {
+  const onWindows = [env['ProgramFiles'], env['ProgramFiles(x86)'], env['LOCALAPPDATA']].flatMap((folder) =>
+    folder === undefined ? [] : [join(folder, 'Google', 'Chrome', 'Application', 'chrome.exe')],
+  );
+  return ['/Applications/Google Chrome.app/Contents/MacOS/Google Chrome', ...onWindows].find((path) => existsSync(path)) ?? null;
 }
 
 function inPlaywrightCache(env: Environment, home: string): string | null {

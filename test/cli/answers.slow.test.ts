@@ -22,7 +22,7 @@ async function shown(line: string, columns = 60): Promise<string> {
 }
 
 const tooWide = (text: string, columns: number): string[] =>
-  text.split('\n').filter((line) => line.length > columns && /\S\s+\S/.test(line));
+  text.split('\n').filter((line) => line.length > columns && /\S\s+\S/.test(line) && !/^\s*(?:[\w ]+: )?(?:npx )?zablab [a-z]/.test(line));
 
 const served = { out: '', err: '' };
 const ctrlC = new AbortController();

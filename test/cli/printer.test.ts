@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { wrapLines } from '../../src/cli/io/wrap-lines.ts';
 import { zablab } from '../support/command-line.ts';
+import { quoteForWindows } from '../../src/cli/io/run-options.ts';
 
 const wordsOf = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
 
@@ -33,4 +34,16 @@ test.for([
 test('JSON is never wrapped', async () => {
   const piped = await zablab(['list', 'invariants', '--json']);
   expect(await zablab(['list', 'invariants', '--json'], { isTerminal: true, columns: 40 })).toEqual(piped);
+});
+
+test('a word for Windows has forward slashes, and double quotes if it needs any', () => {
+  expect([String.raw`runs\a.yaml`, String.raw`C:\Zoë M\a.yaml`, 'x=1,2'].map(quoteForWindows)).toEqual([
+    'runs/a.yaml',
+    '"C:/Zoë M/a.yaml"',
+    '"x=1,2"',
+  ]);
+});
+
+test("run expands the wildcards that a shell hasn't", async () => {
+  expect((await zablab(['run', 'scenarios/bas*/first-s*.yaml', '--quiet'])).out).toContain('OK');
 });

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -13,13 +14,13 @@ const CACHE = join(PACKAGES, '.cache', 'stripped');
 const STRIP = { transforms: ['typescript'], disableESTransforms: true, keepUnusedImports: true };
 const OPTIONS = { '.ts': STRIP, '.tsx': { ...STRIP, transforms: ['typescript', 'jsx'], jsxRuntime: 'automatic', production: true } };
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
   const path = url.startsWith('file:') ? fileURLToPath(url) : '';
   if (!path.startsWith(ROOT) || path.startsWith(PACKAGES)) return next(url, context);
   const extension = extname(path);
   if (extension !== '.json' && !(extension in OPTIONS)) return next(url, context);
   const text = readFileSync(path, 'utf8');
-  const source = extension === '.json' ? moduleOfJson(text) : await stripped(text, OPTIONS[extension], path);
+  const source = extension === '.json' ? moduleOfJson(text) : stripped(text, OPTIONS[extension], path);
   return { format: 'module', source, shortCircuit: true };
 }
 
@@ -33,10 +34,10 @@ function moduleOfJson(text) {
   return [`const value = JSON.parse(${JSON.stringify(text)}); export default value;`, ...named].join('\n');
 }
 
-async function stripped(text, options, filePath) {
+function stripped(text, options, filePath) {
   const cached = join(CACHE, createHash('sha1').update(JSON.stringify(options)).update(text).digest('hex'));
   if (existsSync(cached)) return readFileSync(cached, 'utf8');
-  const { transform } = await import('sucrase');
+  const { transform } = createRequire(import.meta.url)('sucrase');
   const { code } = transform(text, { ...options, filePath });
   // The rename keeps other test processes from reading half a file.
   mkdirSync(CACHE, { recursive: true });

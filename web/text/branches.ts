@@ -1,4 +1,5 @@
 /** Names of branches, and the text of the branch menu. */
+import { MOD } from './modifier-key.ts';
 import type { BranchViewModel } from '../protocol/protocol.ts';
 
 export const BRANCH_TEXT = {
@@ -6,10 +7,10 @@ export const BRANCH_TEXT = {
   title: 'Branches',
   howToBranch: 'Acting in the past starts a new branch',
   undo: 'Undo',
-  undoKeys: 'Ctrl Z',
+  undoKeys: `${MOD} Z`,
   earlierRun: 'return to the previous run',
   redo: 'Redo',
-  redoKeys: 'Ctrl Shift Z',
+  redoKeys: `${MOD} Shift Z`,
   compare: 'Compare runs',
   rename: 'Rename this branch…',
   name: 'Branch name',

@@ -1,4 +1,5 @@
 /** Text of the scenario editor, its templates, and its files. */
+import { MOD } from './modifier-key.ts';
 import { pluralize } from '../../src/base/english.ts';
 import { truncateText } from '../../src/base/text.ts';
 import type { LineResult, LineStatus } from '../../src/simulation/line-results.ts';
@@ -8,9 +9,9 @@ import type { RecordingInfo } from '../protocol/protocol.ts';
 
 export const EDITOR_TEXT = {
   label: 'Scenario (YAML)',
-  wayOut: 'To leave the editor, press Escape and then Tab. Ctrl+Enter runs the text, and Ctrl+Space shows completions.',
+  wayOut: `To leave the editor, press Escape and then Tab. ${MOD}+Enter runs the text, and Ctrl+Space shows completions.`,
   keys: 'Ctrl+Space completes · Alt+Enter skips a line',
-  errorKeys: 'Ctrl+. uses the example',
+  errorKeys: `${MOD}+. uses the example`,
   create: 'New',
   createTitle: 'New scenario',
   insert: 'Insert',
@@ -18,7 +19,7 @@ export const EDITOR_TEXT = {
   open: 'Open',
   save: 'Save',
   run: 'Run',
-  runKeys: 'Ctrl Enter',
+  runKeys: `${MOD} Enter`,
   edited: 'Edited',
   errorAt: (line: number, count = 1): string => (count > 1 ? `${count} errors` : line === 0 ? 'Error' : `Error on line ${line}`),
   invalid: 'The panes show the last valid run.',

@@ -1,6 +1,7 @@
 /** Text of the help dialog. */
+import { MOD } from './modifier-key.ts';
 
-export const PALETTE_SHORTCUT = 'Ctrl K';
+export const PALETTE_SHORTCUT = `${MOD} K`;
 
 export const HELP_TEXT = {
   title: 'Help',
@@ -37,8 +38,8 @@ export const SHORTCUTS: readonly Group[] = [
       [['1–9'], 'Select a server'],
       [['Enter'], 'Open the focused server’s menu'],
       [['Shift Enter'], 'Select several servers'],
-      [['Ctrl Z'], 'Undo the last action'],
-      [['Ctrl Shift Z'], 'Redo it'],
+      [[`${MOD} Z`], 'Undo the last action'],
+      [[`${MOD} Shift Z`], 'Redo it'],
     ],
   },
   {
@@ -58,8 +59,8 @@ export const SHORTCUTS: readonly Group[] = [
   {
     title: 'Editor and presentations',
     rows: [
-      [['Ctrl Enter'], 'Run the scenario'],
-      [['Ctrl S'], 'Save the scenario'],
+      [[`${MOD} Enter`], 'Run the scenario'],
+      [[`${MOD} S`], 'Save the scenario'],
       [['F'], 'Start or stop presenting'],
       [['PgUp', 'PgDn'], 'Previous or next step'],
     ],

@@ -1,4 +1,5 @@
 /** Text of notices. It loads with the page, because a notice may have to report that nothing else loads. */
+import { MOD } from './modifier-key.ts';
 import { formatCount } from '../../src/base/english.ts';
 
 export const NOTICES_LABEL = 'Notices';
@@ -72,7 +73,7 @@ export const reportedViolationNotice = (says: string, event: number): NoticeText
 
 export const newBranchNotice = (branch: number, from: number): NoticeText => ({
   title: `Started branch ${branch}`,
-  text: `You changed an earlier point in the run, so a new branch starts after event ${from}. To go back, use the Branch menu or press Ctrl+Z.`,
+  text: `You changed an earlier point in the run, so a new branch starts after event ${from}. To go back, use the Branch menu or press ${MOD}+Z.`,
 });
 
 export const MEMBERSHIP_UNCHANGED_TITLE = 'The membership didn’t change';

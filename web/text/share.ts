@@ -1,4 +1,5 @@
 /** Text of the Share popover. */
+import { MOD } from './modifier-key.ts';
 
 /** Longest link, in characters, that other programs reliably accept. */
 const LINK_LENGTH_MAX = 8000;
@@ -7,7 +8,7 @@ export const SHARE_TEXT = {
   link: 'Link to this moment',
   linkHint: 'The link contains the scenario, the seed, your actions, and the current event. Nothing is uploaded.',
   copy: 'Copy',
-  copyByHand: 'Press Ctrl+C',
+  copyByHand: `Press ${MOD}+C`,
   embed: 'Embed in a page',
   panes: 'Panes to embed',
   present: 'Show on a projector',

@@ -1,4 +1,5 @@
 /** Text of the What if? gallery and of an experiment's page. */
+import { MOD } from './modifier-key.ts';
 import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 
 export const GALLERY_TEXT = {
@@ -19,7 +20,7 @@ export const EXPERIMENT_TEXT = {
   unknown: 'This link names no built-in experiment, or it was cut off or changed. Ask for it again, or start from this example.',
   edit: 'Edit scenario',
   editor: 'The experiment’s scenario',
-  editorHelp: 'List values under vary, and write $name where they belong. Ctrl+Enter runs it.',
+  editorHelp: `List values under vary, and write $name where they belong. ${MOD}+Enter runs it.`,
   manual: 'How to write an experiment',
   save: 'Save',
   share: 'Share',

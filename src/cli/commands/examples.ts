@@ -189,18 +189,18 @@ Examples:
   zablab serve failures/leader-crash            connect to a running scenario
   zablab serve --record session.ndjson          record the session for \`zablab replay session.ndjson\`
   zablab serve --app nn1=3181 --app nn2=4181    give two applications their own ports
-  zablab fault 'kill: leader'                   inject a fault from another terminal
+  zablab fault "kill: leader"                   inject a fault from another terminal
 ${EXIT_CODES}`,
   fault: `
 Examples:
   zablab fault                                  show the status of the servers and clients
-  zablab fault 'kill: leader'
-  zablab fault 'start: s3'
-  zablab fault 'cut-off: w'                     disconnect the application w (from serve --app w)
-  zablab fault 'partition: [[leader, w]]'
-  zablab fault 'lose-reply: {client: w, op: create}'
-  zablab fault 'heal: all'
-  zablab fault 'pause: leader'                  undo this with 'resume: s3'
+  zablab fault "kill: leader"
+  zablab fault "start: s3"
+  zablab fault "cut-off: w"                     disconnect the application w (from serve --app w)
+  zablab fault "partition: [[leader, w]]"
+  zablab fault "lose-reply: {client: w, op: create}"
+  zablab fault "heal: all"
+  zablab fault "pause: leader"                  undo this with "resume: s3"
 
 In a partition, whatever you don't list forms one more group, including real clients (\`outside\`).
 See docs/reference.md for the full list of verbs.

@@ -157,7 +157,14 @@ export function customMutationFlags(mutations: readonly string[]): string {
 
 /** Quotes the text as one shell word. Control characters are escaped in a form that bash decodes and a terminal does not execute. */
 export function shellQuote(text: string): string {
+  if (process.platform === 'win32') return quoteForWindows(text);
   if (/^[\w./:=@%+,-]+$/.test(text)) return text;
   if (escapeControlChars(text) !== text) return `$'${escapeControlChars(text.replace(/[\\']/g, String.raw`\$&`))}'`;
   return `'${text.replaceAll("'", String.raw`'\''`)}'`;
+}
+
+/** Only double quotes work in cmd, PowerShell, and Git Bash alike, and only forward slashes need none. PowerShell splits a word at its commas. */
+export function quoteForWindows(text: string): string {
+  const word = escapeControlChars(text.replaceAll('\\', '/'));
+  return /^[\w./:=+-]+$/.test(word) ? word : `"${word.replaceAll('"', '""')}"`;
 }

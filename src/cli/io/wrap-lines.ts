@@ -5,9 +5,6 @@ const COLOR = new RegExp(String.raw`${ESCAPE}\[\d+m`, 'g');
 const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF01-\uFF60\u{20000}-\u{3FFFD}\p{Emoji_Presentation}]/gu;
 /** A line that ends with a command to paste: the command alone, or after a label such as "To rerun:". */
 const COMMAND_LINE = /^\s*(?:[A-Z][\w ]*: )?(?:npx )?zablab [a-z]+ (?!.* {2})/;
-/** A shell word, whose quoted parts may contain spaces. */
-const SHELL_WORD = /\s*(?:\$'(?:\\.|[^'\\])*'|'[^']*'|\\.|\S)+/g;
-const CONTINUATION = ' \\';
 /** Least room for text beside a hanging indent. */
 const TEXT_COLUMNS_MIN = 24;
 
@@ -27,22 +24,22 @@ function displayWidth(text: string): number {
 
 function wrapLine(line: string, width: number): string {
   const plain = line.replace(COLOR, '');
-  const isCommand = COMMAND_LINE.test(plain);
-  const end = isCommand ? CONTINUATION : '';
+  // No way of continuing a line works in every shell.
+  if (COMMAND_LINE.test(plain)) return line;
   const indent = ' '.repeat(hangingColumn(plain, width));
-  const [first = '', ...words] = line.match(isCommand ? SHELL_WORD : /\s*\S+/g) ?? [];
+  const [first = '', ...words] = line.match(/\s*\S+/g) ?? [];
   const lines: string[] = [];
   let [current, used] = [first, displayWidth(first)];
   for (const word of words) {
     const size = displayWidth(word);
-    if (used + size + end.length <= width) {
+    if (used + size <= width) {
       current += word;
       used += size;
       continue;
     }
-    lines.push(current + end);
+    lines.push(current);
     const bare = word.trimStart();
-    current = indent.slice(0, Math.max(2, width - end.length - displayWidth(bare))) + bare;
+    current = indent.slice(0, Math.max(2, width - displayWidth(bare))) + bare;
     used = displayWidth(current);
   }
   return [...lines, current].join('\n');

@@ -3,7 +3,7 @@
  * threads.
  */
 import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import module from 'node:module';
 import { parse, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
@@ -20,7 +20,7 @@ export async function loadCustomMutations(file: string): Promise<string[]> {
   let code: string;
   try {
     code = readFileSync(path, 'utf8');
-    if (path.endsWith('ts')) enableTypeScriptImports();
+    if (path.endsWith('ts')) await enableTypeScriptImports();
     exported = (await import(/* @vite-ignore */ pathToFileURL(path).href)) as object;
   } catch (error) {
     throw inputError(`can't load this module (${error instanceof Error ? error.message : String(error)}).`);
@@ -69,8 +69,12 @@ export function customMutationFiles(): string[] {
 
 let isTypeScriptEnabled = false;
 
-function enableTypeScriptImports(): void {
-  if (!isTypeScriptEnabled) register('./typescript-hooks.js', import.meta.url);
+async function enableTypeScriptImports(): Promise<void> {
+  if (isTypeScriptEnabled) return;
+  // Node 20 has only `register`, and Node 26 warns about it.
+  const { registerHooks } = module as { readonly registerHooks?: (hooks: object) => void };
+  if (registerHooks === undefined) module.register('./typescript-hooks.js', import.meta.url);
+  else registerHooks({ load: (await import('./typescript-hooks.ts')).load });
   isTypeScriptEnabled = true;
 }
 

@@ -5,7 +5,7 @@
  * A process ID means nothing in another container, so each process also holds a kernel lock on its file, which ends when the process does.
  */
 import { spawnSync } from 'node:child_process';
-import { closeSync, ftruncateSync, openSync, readdirSync, readFileSync, readlinkSync, rmSync, writeSync } from 'node:fs';
+import { closeSync, constants, ftruncateSync, openSync, readdirSync, readFileSync, readlinkSync, rmSync, writeSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { dataDirectoryError } from './errors.ts';
@@ -26,7 +26,8 @@ export function lockDirectory(dir: string): () => void {
   const name = `.lock.${process.pid}.${readProcessStartTime(process.pid) ?? 0}.${HOST}`;
   const path = join(dir, name);
   if (ownLockFiles.has(path)) throw dataDirectoryError(`${dir} is already being served by this process.`);
-  const handle = openSync(path, 'a');
+  // Windows can't truncate a file that was opened for appending.
+  const handle = openSync(path, constants.O_RDWR | constants.O_CREAT);
   const lock = tryKernelLock(handle);
   if (lock === 'busy') {
     closeSync(handle);
