@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { runProgram, runText } from '../programs/run-program.ts';
 
-const RECOVER = [{ wait: '2s' }, { recover: 'all' }];
+const RECOVER: readonly object[] = [{ wait: '2s' }, { recover: 'all' }];
 
-function run(work: string, { sleepMs = 500, script = RECOVER as readonly object[] } = {}) {
+function run(work: string, { sleepMs = 500, script = RECOVER } = {}) {
   const source = `export async function app(zk) {
     for (;;) {
       await zk.measure('work', async () => { ${work} }).catch(() => {});

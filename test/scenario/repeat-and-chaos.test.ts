@@ -172,7 +172,7 @@ test('the editor completes workloads, groups, and the lines under repeat', () =>
 test.for(ALL_CHAOS_KINDS)('the lines of a %s fault mean the same with and without the parser', (kind) => {
   const { ensemble } = openRun(parseScenario('name: Five\nensemble: { servers: 5 }\nclients: [alice]\n', 'five.yaml'));
   const lines = Array.from({ length: 10 }, (_, nth) => faultLines(ensemble, { kinds: [kind], everyUs: 1_000_000 }, nth)).flat();
-  expect(lines).toHaveLength(['disconnect', 'expire', 'lose-reply'].includes(kind) ? 10 : 20);
+  expect(lines).toHaveLength(['disconnect', 'expire', 'lose-reply', 'lose-request'].includes(kind) ? 10 : 20);
   for (const { written, parsed } of lines) {
     const { verb, value } = parseScriptLine(ensemble, JSON.stringify(written), 'chaos') as typeof parsed;
     expect({ verb, value }).toEqual(parsed);

@@ -26,10 +26,7 @@ export const recoverVerb = defineActionVerb({
     return except.every((node) => ensemble.clients.some((client) => client.node === node)) ? [{ except }] : [];
   },
   written: ({ except }, nameOf) => ['all', ...except.map(nameOf)].join(' except '),
-  act: (world, { except }) => {
-    endFaults(world, except);
-    return 'done';
-  },
+  act: (world, { except }) => endFaults(world, except),
   notes: () => [{ type: 'calm' }],
   sentence: ({ except }, w) =>
     `the recovery phase begins: all faults are cleared and all processes are started${except.length === 0 ? '' : `, except ${joinWithAnd(except.map(w.node))}`}`,

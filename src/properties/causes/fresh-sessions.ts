@@ -1,6 +1,6 @@
 /** Tracks the sessions that were opened after the ensemble had settled, and the recipes that clients are running. */
 import { faultEffectOf } from '../../actions/action-effect.ts';
-import type { ActionNote, EventNote } from '../../actions/note.ts';
+import { endsAllFaults, type ActionNote, type EventNote } from '../../actions/note.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import type { ClientGhost, GhostState, ServerGhost } from '../ghost/ghost.ts';
@@ -146,7 +146,7 @@ function learnAction(fresh: FreshSessions, { faults }: GhostState, { action, app
   const session = applied && action.type === 'invoke' ? findFreshSession(fresh, node) : undefined;
   if (session !== undefined) session.submittedAt = Math.min(session.submittedAt, at);
   // Counterexamples omit actions that had no effect, except for `calm`.
-  const effect = applied || action.type === 'calm' ? faultEffectOf(action) : null;
+  const effect = applied || endsAllFaults(action) ? faultEffectOf(action) : null;
   if (effect === 'fault' || (effect === 'heal' && fresh.quietAt > at)) unsettle(fresh, Math.max(faults.any, at));
 }
 

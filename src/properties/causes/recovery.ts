@@ -3,7 +3,7 @@
  * application must work. Its times come from the run alone, so they also fit a minimized run or an edited program.
  */
 import { faultEffectOf } from '../../actions/action-effect.ts';
-import { notesOf, type EventNote } from '../../actions/note.ts';
+import { affectsRun, notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { programStateAt } from '../../ensemble/with-program.ts';
 import { isUp } from '../../kernel/node.ts';
@@ -59,7 +59,7 @@ export function followRecovery(recovery: Recovery, check: CheckState, ensemble: 
 
 function observeNote(recovery: Recovery, note: EventNote, { ghost }: CheckState, { world, spec }: Ensemble): RecoveryOutcome | null {
   const { node } = world.record;
-  if (note.type === 'acted' && note.applied) {
+  if (note.type === 'acted' && affectsRun(note)) {
     if (note.action.type === 'recover') Object.assign(recovery, { phase: 'settling', beganAt: world.now, since: world.now });
     else if (faultEffectOf(note.action) === 'fault') recovery.phase = 'none';
   } else if (note.type === 'client-session') {

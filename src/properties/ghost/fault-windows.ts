@@ -4,7 +4,7 @@
  */
 import type { Action } from '../../actions/action.ts';
 import { faultEffectOf, faultTraitsOf } from '../../actions/action-effect.ts';
-import type { ActionNote } from '../../actions/note.ts';
+import { endsAllFaults, type ActionNote } from '../../actions/note.ts';
 import type { ActiveFaults } from '../fact.ts';
 import type { GhostState } from './ghost.ts';
 
@@ -31,7 +31,7 @@ const UNKNOWN_FAULTS: ActiveFaults = { network: Infinity, nodes: [], delays: Inf
 export function updateFaultWindows(ghost: GhostState, { action, applied }: ActionNote, at: number): void {
   const { faults, reader, servers } = ghost;
   // Ignore actions that had no effect, because counterexamples omit them. The exception is `calm`, which is always kept.
-  const effect = applied || action.type === 'calm' ? faultEffectOf(action) : null;
+  const effect = applied || endsAllFaults(action) ? faultEffectOf(action) : null;
   if (effect === null || (effect === 'heal' && faults.any <= at)) return;
   const active = reader?.activeFaults() ?? UNKNOWN_FAULTS;
   const target = effect === 'fault' ? faultTarget(ghost, action) : null;

@@ -52,8 +52,11 @@ interface Attempt extends Pick<HuntRunOptions, 'onEvent'> {
 }
 
 /** Yields after each run: a counterexample that shows harm, or null. The sequence depends only on the arguments. */
-export function* searchForHarm(find: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
-  if (settings.script !== undefined) return yield* searchFromScript(find, settings);
+export function searchForHarm(find: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
+  return settings.script === undefined ? searchFromPlan(find, settings) : searchFromScript(find, settings);
+}
+
+function* searchFromPlan(find: Counterexample, settings: HuntSettings): Generator<Counterexample | null> {
   const { mutations } = find;
   const decisions = decisionsForBugs({ preset: 'fixed', mutations, without: [] });
   for (const { seed, plan, ...redirect } of attempts(find, settings)) {

@@ -114,7 +114,12 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
     events: 0,
     broke: null,
   };
-  return { scenario, shrinking, from: countSteps(best), passes: allPasses(shrinking) };
+  return {
+    scenario,
+    shrinking,
+    from: countSteps(best),
+    passes: keepsSetup ? runToFixpoint(shrinking, [shrinkMutations, shrinkClicks]) : allPasses(shrinking),
+  };
 }
 
 /** Returns the first expected violation that the run shows, or null. */
@@ -153,7 +158,6 @@ function stripInessentials(plain: PlainMapping, { property }: WantedViolation): 
 }
 
 function* allPasses(shrinking: ShrinkState): Generator<void> {
-  if (shrinking.isApplication) return yield* runToFixpoint(shrinking, [shrinkMutations, shrinkClicks]);
   yield* runToFixpoint(shrinking, REDUCING_PASSES);
   for (let round = 0; round < ROUNDS_MAX; round++) {
     yield* runToFixpoint(shrinking, [...SIMPLIFYING_PASSES, ...REDUCING_PASSES]);
