@@ -26,7 +26,6 @@ import { makeVirtualNetwork } from './virtual-network.ts';
 import { clearVirtualTimers } from './timer.ts';
 import { trackThreadPool } from './thread-pool.ts';
 import type { forSeeds as promisedSeeds, TakenOver, takeOver as promised, TakeOverOptions } from './take-over-types.d.ts';
-import { endsAllFaults } from '../actions/note.ts';
 
 /** Simulation that currently provides this process's timers and sockets; null if there is none. */
 let activeSimulation: AppSimulation | null = null;
