@@ -140,25 +140,40 @@ function wasCommitted({ history }: ViolationEvidence, { note: { session, xid } }
 
 /** The last two things that the failing process learned. */
 function culpritSteps(evidence: ViolationEvidence): StepCandidate[] {
-  const { history, clients } = evidence;
-  const [culprit = -1] = clients;
-  const started = latestNote(history, 'node-down', culprit)?.event ?? 0;
-  const own = <T extends RecordedNote>(all: readonly T[]): T[] =>
-    all.filter(({ node, event }) => node === culprit && event > started).slice(-2);
-  const sent = (call: number) => notesOfType(history, 'call-sent').findLast(({ note }) => note.call === call);
-  const callStep = ({ note }: RecordedNoteOf<'call-received' | 'call-ended'>): StepCandidate[] => {
-    const call = sent(note.call);
-    const sentences = note.type === 'call-ended' ? [`The result is ${describeCallOutcome(note.outcome)}.`] : [];
-    return call === undefined ? [] : [{ ...noteStep(evidence, call, call.note.place, STEP_WEIGHTS.direct + 1), sentences }];
-  };
-  const replies = own(notesOfType(history, 'client-returned')).map((each) => ({
-    ...each,
-    steps: [replyStep(evidence, each, STEP_WEIGHTS.direct + 1)],
-  }));
-  const calls = [...own(notesOfType(history, 'call-received')), ...own(notesOfType(history, 'call-ended'))];
-  const inputs = [...replies, ...calls.map((each) => ({ ...each, steps: callStep(each) }))].sort((a, b) => a.event - b.event);
+  const { history, clients, violation } = evidence;
+  const failure = { node: clients[0] ?? -1, event: violation.event };
+  const replies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
+  const calls = lastTwo(evidence, [...notesOfType(history, 'call-received'), ...notesOfType(history, 'call-ended')], failure);
+  const latest = lastTwo<RecordedNote>(evidence, [...replies, ...calls], failure);
   // An assertion on a reply usually compares it with the one before, whatever the process's other tasks did in between.
-  return (inputs.at(-1) === replies.at(-1) ? replies : inputs.slice(-2)).flatMap(({ steps }) => steps);
+  const shown = latest.at(-1) === replies.at(-1) ? replies : latest;
+  const isShown = ({ event }: RecordedNote): boolean => shown.some((each) => each.event === event);
+  return [
+    ...replies.filter(isShown).map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 1)),
+    ...calls.filter(isShown).flatMap((call) => callSteps(evidence, call)),
+  ];
+}
+
+/** Returns the last two of these notes that a process had before an event. */
+function lastTwo<T extends RecordedNote>(
+  { history }: ViolationEvidence,
+  notes: readonly T[],
+  { node, event }: Pick<RecordedNote, 'node' | 'event'>,
+): T[] {
+  const started = latestNote(history, 'node-down', node, event)?.event ?? 0;
+  const own = notes.filter((each) => each.node === node && each.event > started && each.event <= event);
+  return own.sort((a, b) => a.event - b.event).slice(-2);
+}
+
+/** A call that was received comes with the replies on which its caller acted, if there's room. */
+function callSteps(evidence: ViolationEvidence, { note }: RecordedNoteOf<'call-received' | 'call-ended'>): StepCandidate[] {
+  const call = notesOfType(evidence.history, 'call-sent').findLast((each) => each.note.call === note.call);
+  if (call === undefined) return [];
+  const step = noteStep(evidence, call, call.note.place, STEP_WEIGHTS.direct + 1);
+  if (note.type === 'call-ended') return [{ ...step, sentences: [`The result is ${describeCallOutcome(note.outcome)}.`] }];
+  const previous = latestNote(evidence.history, 'call-sent', call.node, call.event - 1)?.event ?? 0;
+  const replies = lastTwo(evidence, notesOfType(evidence.history, 'client-returned'), call).filter(({ event }) => event > previous);
+  return [step, ...replies.map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.background))];
 }
 
 function replyStep(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {

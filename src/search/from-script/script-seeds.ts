@@ -21,7 +21,9 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
   const { strategy, properties } = settings;
   const scenario = parseScenario(text, 'scenario');
   const bugs = selectedMutations(settings).map(({ id }) => id);
-  const options = { preset: 'fixed', mutations: bugs, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
+  // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
+  const { preset, mutations: added } = settings.without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
+  const options = { preset, mutations: added, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
   const withStart = shareStartingPoint();
   return (seed, onProgress = () => undefined) => {
     const onEvent = reportProgress(onProgress);
@@ -31,7 +33,7 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
     );
     const { violation } = result;
     if (violation === null) return { seed, result, find: null };
-    const whole = withMutations(counterexampleDocument(scenario, result, violation), bugs);
+    const whole = { ...withMutations(counterexampleDocument(scenario, result, violation), added), preset };
     const blaming = findResponsibleBugs(toScenario(whole), {}, violation);
     let step = blaming.next();
     for (; step.done !== true; step = blaming.next()) onProgress();
@@ -44,7 +46,9 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
       seed,
       eventsInRun: violation.event,
       deviations: countSteps(whole),
-      repro: writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation, onEvent),
+      repro:
+        writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation, onEvent) ??
+        writeIfReproduced(whole, violation, onEvent),
     };
     return { seed, result, find };
   };

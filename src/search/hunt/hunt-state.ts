@@ -268,7 +268,8 @@ export interface CanaryResult {
   readonly runs: number;
 }
 
-export function canaryTask({ settings: { script: _, ...settings } }: HuntParameters): ChunkTask {
+export function canaryTask(order: HuntParameters): ChunkTask {
+  const { script: _, ...settings } = order.settings;
   // A single server is its own majority, so this mutation has no effect there.
   const ensemble = settings.ensemble?.voters === 1 ? null : settings.ensemble;
   const canary = { ...settings, preset: 'fixed', mutations: [CANARY_MUTATION], without: [], properties: [], ensemble };

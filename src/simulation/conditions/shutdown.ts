@@ -3,13 +3,14 @@ import type { Action } from '../../actions/action.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { endsAllFaults } from '../../actions/note.ts';
 
 export function awaitsShutdown({ world, servers }: Ensemble, actions: readonly Action[]): boolean {
   return actions.some((action) => servers.some(({ node }) => needsDown(action, node) && isShuttingDown(world, node)));
 }
 
 function needsDown(action: Action, node: number): boolean {
-  return action.type === 'calm' || ((action.type === 'start' || action.type === 'wipe') && action.node === node);
+  return endsAllFaults(action) || ((action.type === 'start' || action.type === 'wipe') && action.node === node);
 }
 
 /** Whether scripts ran without this wait in the version of Zablab that wrote a file. */

@@ -148,7 +148,7 @@ export function describeActionNote({ action, upshot: result, packets }: ActionNo
   const words = describeAction(action, w);
   if (result === 'already' && action.type === 'move-session')
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
-  if (result === 'already')
+  if (result === 'already' && action.type !== 'recover')
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
   if (packets === undefined || action.type !== 'packets') return words;
   const some = action.times === 1 ? '' : ` (${packets.done} of up to ${action.times})`;
