@@ -2,7 +2,7 @@
 import { formatCount, joinFirstFew, pluralize } from '../base/english.ts';
 import { isUnrepresentative } from '../measurements/limits.ts';
 import { formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
-import { describeSettings, emphasize, type AnswerPart, type Sentence } from './describe-runs.ts';
+import { describeRuns, describeSettings, emphasize, type AnswerPart, type Sentence } from './describe-runs.ts';
 import { listCommandMeasurements, type Experiment } from './experiment.ts';
 import { describeHarm } from './harm.ts';
 import { compareSpreads, splitIntoGroups, type Comparison } from './statistics.ts';
@@ -19,9 +19,18 @@ export function composeAnswer(summary: Summary, name: string): AnswerPart[] {
   const { experiment, runs, isComplete } = summary;
   const ranked = rankSettings(summary, name);
   const commands = ranked.length === 0 ? [] : listCommandMeasurements(experiment, name);
+  const unwaited = ranked.flatMap(({ figures }) => figures).filter(({ value, measured }) => measured.kind === 'wait' && value === 0);
   const sentences = [
     ...describeHarm(summary, computeSpread(runs, name)?.median.measured.kind ?? 'count'),
     describeMedians(experiment, ranked, name),
+    unwaited.length === 0
+      ? []
+      : [
+          `its condition already held when the line began, ${describeRuns(
+            summary,
+            unwaited.map(({ run }) => run),
+          )}`,
+        ],
     describeGroups(experiment, ranked),
     describeCertainty(ranked),
     commands.length === 0 ? [] : [`this pools ${joinFirstFew(commands)}`],

@@ -16,6 +16,8 @@ import {
 } from '../scenario/variables.ts';
 import { openRun } from '../simulation/run-scenario.ts';
 import { listShownMetrics } from '../simulation/shown-metrics.ts';
+import { misreadVariables } from '../simulation/warnings/misread-values.ts';
+import type { RunWarning } from '../simulation/warnings/warning.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import { valueAt } from '../scenario/yaml-text.ts';
 import { expectedCondition } from '../scenario/document.ts';
@@ -51,6 +53,8 @@ export interface Experiment {
   readonly shown: readonly string[];
   /** Whether the file chose them. */
   readonly hasShow: boolean;
+  /** Warnings about `vary`, which no single run sees. */
+  readonly warnings: readonly RunWarning[];
 }
 
 export interface ExperimentOverrides {
@@ -107,6 +111,7 @@ export function parseExperiment(text: string, file: string, overrides: Experimen
     seeds: listSeeds(seeds ?? (typeof ownSeed === 'string' ? ownSeed : '1')),
     units,
     shown: checkShown(yaml, units),
+    warnings: misreadVariables(text, yaml),
     hasShow: yaml.shown !== null,
   };
 }

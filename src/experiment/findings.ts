@@ -1,6 +1,7 @@
 /** Reports what went wrong in an experiment's runs, and what held in all of them. */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { propertyTitle } from '../properties/catalog.ts';
+import { formatWarning, NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
 import { formatMeasurement } from '../text/measurements.ts';
 import { settingAt } from './experiment.ts';
 import type { RunOutcome } from './outcome.ts';
@@ -16,14 +17,14 @@ export interface Occurrence {
 }
 
 export interface Finding {
-  readonly status: 'passed' | 'failed' | 'excused' | 'inconclusive';
+  readonly status: 'passed' | 'failed' | 'excused' | 'inconclusive' | 'warning';
   /** Such as `Not met: app has outage below 10s`, or `Invariants held in all 120 runs.` */
   readonly text: string;
   /** The runs that have this finding, grouped by setting. Empty for an expectation or invariant that held. */
   readonly occurrences: readonly Occurrence[];
 }
 
-/** Lists expectations first, then invariants. */
+/** Lists warnings first, then expectations, and then invariants. */
 export function listFindings(summary: Summary): Finding[] {
   const unmet = groupRuns(summary, 'failed', (run) =>
     run.unmet.filter((text) => !run.excused.includes(text)).map((text) => `Not met: ${text}`),
@@ -34,6 +35,8 @@ export function listFindings(summary: Summary): Finding[] {
     .filter((text) => !checked.some((run) => run.unmet.includes(text)))
     .map((text): Finding => ({ status: 'passed', text: `${summary.isComplete ? 'Met' : 'Met so far'}: ${text}`, occurrences: [] }));
   return [
+    ...summary.experiment.warnings.map((each): Finding => ({ status: 'warning', text: describeWarning(each), occurrences: [] })),
+    ...groupRuns(summary, 'warning', ({ warnings }) => [...new Set(warnings.map(describeWarning))]),
     ...met,
     ...unmet,
     ...groupRuns(summary, 'excused', ({ excused }) => excused.map((text) => `Not met, which the experiment allows: ${text}`)),
@@ -46,6 +49,17 @@ export function listFindings(summary: Summary): Finding[] {
     ...groupRuns(summary, 'inconclusive', describeUnfinished),
     ...describeHeld(summary.runs),
   ];
+}
+
+/** Each distinct warning of the experiment and its runs. */
+export function listDistinctWarnings({ experiment, runs }: Summary): RunWarning[] {
+  const all = [...experiment.warnings, ...runs.flatMap(({ warnings }) => warnings)];
+  return [...new Map(all.map((warning) => [describeWarning(warning), warning])).values()];
+}
+
+/** Leaves out the file's name, which the library and the web UI don't have. */
+export function describeWarning({ text, place }: RunWarning): string {
+  return `${formatWarning({ text, place: NO_PLACE })}${place.line === 0 ? '' : ` (line ${place.line})`}`;
 }
 
 function groupRuns({ rows }: Summary, status: Finding['status'], describe: (run: RunOutcome) => readonly string[]): Finding[] {

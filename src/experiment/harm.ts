@@ -1,4 +1,4 @@
-/** What an answer says before its measurement, whatever `show` lists: lost data first, and then requests that weren't served. */
+/** What an answer says before its measurement, whatever `show` lists: lost data, a script that failed, and requests that weren't served. */
 import { formatCount, joinFirstFew, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
 import { STUCK_US } from '../measurements/outages.ts';
@@ -44,6 +44,7 @@ export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[
   const isAboutSpeed = kind === 'latency' || kind === 'throughput';
   return [
     ...describeLoss(summary),
+    ...describeFailedLine(summary),
     ...about(
       ({ succeeded }) => succeeded === 0,
       (who, where, own) => [withNotes(`no request succeeded for ${who} ${where.replace(/^in every/, 'in any')}`, listErrors(own))],
@@ -55,16 +56,16 @@ export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[
       ],
     ),
     ...about(
-      ({ succeeded, isStopped, outageUs }) => isAboutSpeed && succeeded > 0 && !isStopped && outageUs >= STUCK_US,
+      (each) => isAboutSpeed && each.succeeded > 0 && !each.isStopped && wasInterrupted(each),
       (who, where, own) => {
         const longest = formatAmount(
           'us',
           own.reduce((most, { outageUs }) => Math.max(most, outageUs), 0),
         );
         return [
-          `${where}, the longest outage for ${who} was `,
+          `${where}, ${who} had an outage of up to `,
           emphasize(longest),
-          own.some((each) => each.isUnfinished) ? ' or more' : '',
+          own.some((each) => each.isUnfinished) ? ' before measuring ended' : '',
         ];
       },
     ),
@@ -89,6 +90,17 @@ function describeLoss(summary: Summary): Sentence[] {
     ...(losing.length === 0 ? [] : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
     ...(violating.length === 0 ? [] : [[`${harm} ${describeRuns(summary, violating)} (${joinFirstFew(ids)})`]]),
   ];
+}
+
+function describeFailedLine(summary: Summary): Sentence[] {
+  const line = summary.runs.find(({ failedLine }) => failedLine !== null)?.failedLine;
+  const runs = summary.runs.filter(({ failedLine }) => failedLine === line);
+  return runs.length === 0 ? [] : [[`the line "${line}" failed ${describeRuns(summary, runs)}`]];
+}
+
+/** A wait of a second or two without any failure is only a slow request. */
+function wasInterrupted({ outageUs, failed, rejected }: Service): boolean {
+  return outageUs >= (failed > rejected ? STUCK_US : 3 * STUCK_US);
 }
 
 function workloadsOf(services: readonly Service[]): string[] {

@@ -1,7 +1,9 @@
 /** An experiment's results as plain data, for `zablab run --json` and the library. Times are in milliseconds. */
 import { listWorkloads, type Measurement } from '../measurements/measure.ts';
+import { exportWarning } from '../simulation/warnings/warning.ts';
 import { formatAnswer } from './answer.ts';
 import { settingAt, type Experiment } from './experiment.ts';
+import { listDistinctWarnings } from './findings.ts';
 import { hasPassed, type RunOutcome } from './outcome.ts';
 import { computeSpread, findUnit, mainMeasurement, type Figure, type Summary } from './summary.ts';
 import { exportValue, listMeasurements } from './table.ts';
@@ -34,7 +36,9 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
       traceHash: run.traceHash,
       ...extend(run),
       ...exportBasis(run.measurements),
+      warnings: run.warnings.map(exportWarning),
     })),
+    warnings: listDistinctWarnings(summary).map(exportWarning),
   };
 }
 

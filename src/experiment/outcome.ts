@@ -1,6 +1,7 @@
 /** What an experiment keeps of each run. It's small plain data, so it can cross threads and queues, and memory doesn't depend on a run's length. */
 import type { Measurement } from '../measurements/measure.ts';
 import { runToEnd, type Run } from '../simulation/run-scenario.ts';
+import type { RunWarning } from '../simulation/warnings/warning.ts';
 import type { RunKey } from './experiment.ts';
 import { failsRun } from '../simulation/outcome.ts';
 
@@ -10,6 +11,9 @@ export interface RunOutcome extends RunKey {
   readonly unmet: readonly string[];
   /** The entries of `unmet` that don't fail the run, because the scenario lists them only under `may-miss`. */
   readonly excused: readonly string[];
+  /** The first entry of `unmet` that's a script line; null if none is. */
+  readonly failedLine: string | null;
+  readonly warnings: readonly RunWarning[];
   /** IDs of violated invariants, apart from those that the scenario expects. */
   readonly violated: readonly string[];
   /** IDs of invariants that were violated as the scenario expects. */
@@ -24,7 +28,7 @@ export interface RunOutcome extends RunKey {
 
 /** Runs a scenario to its end. */
 export function measureRun(setting: number, run: Run, onEvent?: () => void): RunOutcome {
-  const { seed, measurements, expectations, properties, unexpected, events, traceHash } = runToEnd(run, onEvent);
+  const { seed, measurements, expectations, properties, unexpected, warnings, events, traceHash } = runToEnd(run, onEvent);
   const violated = unexpected.map(({ id }) => id);
   const unmet = [...new Set(expectations.flatMap(({ ok, text }) => (ok ? [] : [text])))];
   const failing = new Set(expectations.filter(failsRun).map(({ text }) => text));
@@ -34,6 +38,8 @@ export function measureRun(setting: number, run: Run, onEvent?: () => void): Run
     measurements,
     unmet,
     excused: unmet.filter((text) => !failing.has(text)),
+    failedLine: expectations.find(({ ok, place }) => !ok && run.scenario.lines.some((line) => line.place === place))?.text ?? null,
+    warnings,
     violated,
     reproduced: properties.flatMap(({ id, status }) => (status === 'violated' && !violated.includes(id) ? [id] : [])),
     inconclusive: properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : [])),
@@ -43,18 +49,23 @@ export function measureRun(setting: number, run: Run, onEvent?: () => void): Run
   };
 }
 
-export function crashedOutcome({ setting, seed }: RunKey, error: unknown): RunOutcome {
-  const crash = error instanceof Error ? error.message : String(error);
+export function crashedOutcome(key: RunKey, error: unknown): RunOutcome {
+  return { ...emptyOutcome(key), crash: error instanceof Error ? error.message : String(error) };
+}
+
+export function emptyOutcome({ setting, seed }: RunKey): RunOutcome {
   return {
     setting,
     seed,
     measurements: [],
     unmet: [],
     excused: [],
+    failedLine: null,
+    warnings: [],
     violated: [],
     reproduced: [],
     inconclusive: [],
-    crash,
+    crash: null,
     events: 0,
     traceHash: '',
   };

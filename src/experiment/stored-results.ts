@@ -2,7 +2,7 @@
 import type { MeasuredValue, MeasurementKind, MeasurementUnit } from '../text/measurements.ts';
 import type { Variable } from '../scenario/variables.ts';
 import type { Experiment } from './experiment.ts';
-import type { RunOutcome } from './outcome.ts';
+import { emptyOutcome, type RunOutcome } from './outcome.ts';
 import { summarize, type Summary } from './summary.ts';
 
 export interface StoredResults {
@@ -24,13 +24,21 @@ export function restoreResults({ measurement: name, unit, kind, variables, rows 
   const units = new Map([[name, unit]]);
   const settings = rows.map(({ values }) => ({ values, text: '', units, expectations: [], thresholds: [] }));
   const seeds = (rows[0]?.figures ?? []).map((_, i) => String(i + 1));
-  const experiment: Experiment = { file: '', name: '', about: '', variables, settings, seeds, units, shown: [name], hasShow: true };
-  const blank = { unmet: [], excused: [], violated: [], reproduced: [], inconclusive: [], crash: null, events: 0, traceHash: '' };
+  const experiment: Experiment = {
+    file: '',
+    name: '',
+    about: '',
+    variables,
+    settings,
+    seeds,
+    units,
+    shown: [name],
+    hasShow: true,
+    warnings: [],
+  };
   const outcomes = rows.flatMap(({ figures }, setting) =>
     figures.map((value, i): RunOutcome => ({
-      ...blank,
-      setting,
-      seed: String(i + 1),
+      ...emptyOutcome({ setting, seed: String(i + 1) }),
       measurements: [{ name, unit, kind, ...(typeof value === 'number' ? { value } : value) }],
     })),
   );

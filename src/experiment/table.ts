@@ -37,7 +37,7 @@ export function formatCsv(summary: Summary): string {
   const late = names.filter((name) => isCommandMeasurement(experiment, name) && !experiment.shown.includes(name));
   const early = names.filter((name) => !late.includes(name));
   const titleOf = (name: string): string => name + CSV_UNITS[findUnit(summary, name)];
-  const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names'];
+  const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names', 'warnings'];
   const header = [...variableNames(experiment), 'seed', ...early.map(titleOf), ...verdict, ...late.map(titleOf)];
   const body = runs.map((run) => [
     ...settingAt(experiment, run.setting).values,
@@ -50,6 +50,7 @@ export function formatCsv(summary: Summary): string {
     listWorkloads(run.measurements)
       .flatMap(({ workload, requests }) => Object.entries(requests.errors).map(([error, count]) => `${workload} ${error} ${count}`))
       .join('; '),
+    run.warnings.map(({ text }) => text).join('; '),
     ...late.map((name) => formatCsvCell(run, name)),
   ]);
   return formatCsvRows([header, ...body]);

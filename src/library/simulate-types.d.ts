@@ -400,6 +400,8 @@ export interface ExperimentResult {
   readonly settings: readonly ExperimentSetting[];
   /** Ordered by setting, then by seed. */
   readonly runs: readonly ExperimentRun[];
+  /** Each distinct warning of any run. */
+  readonly warnings: readonly Warning[];
   /** The cells that `zablab run` prints, starting with the header. */
   readonly table: readonly (readonly string[])[];
   /** Returns one row per run, as `--csv` writes it. */
@@ -432,6 +434,7 @@ export interface ExperimentRun {
   readonly atLeast: Readonly<Record<string, number>>;
   /** By workload. `stopped` means that its requests hadn't resumed by the end. */
   readonly requests: Readonly<Record<string, { succeeded: number; rejected: number; errors: Record<string, number>; stopped: boolean }>>;
+  readonly warnings: readonly Warning[];
   /** Expectations that weren't met. */
   readonly unmet: readonly string[];
   /** IDs of the invariants that were violated, unless the scenario expects that. */

@@ -208,7 +208,8 @@ function substituteText({ written, variables, uses }: Substitution, text: string
 
 function describeUndefined(name: string, variables: readonly Variable[]): string {
   const names = variables.map((variable) => variable.name);
-  const prefix = names.find((each) => name.startsWith(each));
+  // One extra letter is a typo, unless it's a unit.
+  const prefix = names.find((each) => name.startsWith(each) && !/^(?![sh]$)[a-z]$/.test(name.slice(each.length)));
   const near = closestMatch(name, names);
   const guess = prefix === undefined ? (near === null ? null : `$${near}`) : `"\${${prefix}}${name.slice(prefix.length)}"`;
   const advice = guess === null ? `Add it there, or write $$${name} for the literal text` : `Did you mean ${guess}?`;

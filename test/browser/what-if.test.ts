@@ -36,7 +36,9 @@ suite('browser', findChromium(), (chromium) => {
   test('the gallery shows every built-in experiment, and a card runs it until it is stopped', async () => {
     const page = await open('#what-if');
     await page.locator('.gallery-image').first().waitFor();
-    expect(await page.locator('.gallery-cards li:has(.plot-points path)').count()).toBe(readdirSync('scenarios/experiments').length);
+    expect(await page.locator('.gallery-cards li:has(.plot-points path)').count()).toBe(
+      readdirSync('scenarios/experiments').filter((file) => file.endsWith('.yaml')).length,
+    );
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.setViewportSize({ width: 840, height: 768 });
     expect(await page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);

@@ -59,3 +59,9 @@ test('--max-data sets that limit', async () => {
   expect(await zablab(['run', '-', '--max-data', '2'], { stdin })).toMatchObject({ code: 2 });
   expect(await zablab(['run', '-', '--max-data', '3'], { stdin })).toMatchObject({ code: 0 });
 });
+
+test('a run that fills the heap stops with a message', async () => {
+  const workload = 'workload: { clients: app, do: set / $n, size: 900KB, outstanding: 10 }';
+  const { code, err } = await capped(['run', '-'], [`name: Large\nclients: [app]\nscript:\n  - ${workload}\n  - wait: 30s\n`]);
+  expect([code, err]).toEqual([2, expect.stringContaining('filled its 128 MB of memory')]);
+});

@@ -85,3 +85,14 @@ test('a link from 0.4.0 opens the text that a built-in experiment had then', () 
   const names = ['&v=1-0.4.0', '&v=1-0.5.0', ''].map((version) => readPackedLink(`#s=experiments/failover${version}`)?.scenario);
   expect(names).toEqual(['earlier/failover-experiment', 'experiments/failover', 'experiments/failover'].map((name) => ({ name })));
 });
+
+test("the answer says when a time isn't what the script meant to measure", async () => {
+  const { answer } = await ask([], ['wipe: s1', '{ until: s1 serving, measure: recovery }']);
+  expect(answer).toMatch(/^The line "wipe: s1" failed in the one run\..* already held when the line began/);
+});
+
+test('every output has the warnings of the runs, and those about the variables', async () => {
+  const result = await ask(['vary: { n: [1,000] }'], ['say: $n', 'wait: 2s'], '[admin, { name: app, timeout: 5min }]');
+  expect(result.warnings.map(({ kind }) => kind)).toEqual(['misread', 'timeout-changed']);
+  for (const text of [result.csv(), result.svg()]) expect(text).toContain('maxSessionTimeout');
+});

@@ -196,7 +196,9 @@ describe('the results', () => {
     const summary = summarize(experiment, [
       { ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }] },
     ]);
-    expect(formatCsv(summary)).toBe(`x,seed,elections,passed,problems,trace hash,unfinished,error names\n"'=1+1, ""<i>""",1,2,true,,,,\n`);
+    expect(formatCsv(summary)).toBe(
+      `x,seed,elections,passed,problems,trace hash,unfinished,error names,warnings\n"'=1+1, ""<i>""",1,2,true,,,,,\n`,
+    );
     const svg = formatExperimentSvg(summary, 'elections', null);
     expect(svg).toContain('a &lt;b&gt; &amp; c');
     expect(svg).not.toMatch(/<[bi]>/);

@@ -5,6 +5,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { countRuns, parseExperiment, runKeyAt, settingAt } from '../../src/experiment/experiment.ts';
+import { listFindings } from '../../src/experiment/findings.ts';
 import { findMeasurement, measureRun, type RunOutcome } from '../../src/experiment/outcome.ts';
 import type { StoredResults } from '../../src/experiment/stored-results.ts';
 import { findUnit, mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
@@ -65,6 +66,7 @@ test.for(namesIn('scenarios/experiments'))('the stored results of %s are current
   }
   const outcomes = Array.from({ length: countRuns(experiment) }, (_, i) => measure(i));
   const summary = summarize(experiment, outcomes);
+  expect(listFindings(summary).filter(({ status }) => status === 'warning' || status === 'failed')).toEqual([]);
   const main = storeResults(summary, mainMeasurement(summary));
   const others = [...wanted].filter((each) => each !== main.measurement).map((each) => storeResults(summary, each));
   await expect(`${JSON.stringify({ fingerprint, ...main, ...(others.length > 0 && { others }) })}\n`).toMatchFileSnapshot(`../../${file}`);

@@ -18,6 +18,10 @@ export const basisFields = {
   ),
 };
 
+export const warningsJson = z.array(
+  z.strictObject({ kind: z.string(), text: z.string(), line: z.int().nonnegative(), column: z.int().nonnegative() }),
+);
+
 export const experimentJson = z.strictObject({
   formatVersion: z.literal(1),
   /** The experiment's name. */
@@ -50,8 +54,11 @@ export const experimentJson = z.strictObject({
       /** Command that narrates the run. */
       replay: z.string(),
       ...basisFields,
+      warnings: warningsJson,
     }),
   ),
+  /** Each distinct warning of any run. */
+  warnings: warningsJson,
 });
 
 export type ExperimentJson = z.output<typeof experimentJson>;

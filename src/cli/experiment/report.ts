@@ -52,7 +52,7 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
   const name = mainMeasurement(summary);
   const findings = listFindings(summary);
   const example = findings.some(({ occurrences }) => occurrences.length > 0) ? null : pickExampleRun(summary, name);
-  const paints = { passed: String, failed: colors.red, excused: colors.yellow, inconclusive: colors.yellow };
+  const paints = { passed: String, failed: colors.red, excused: colors.yellow, inconclusive: colors.yellow, warning: colors.yellow };
   const lines = [
     '',
     `${escapeControlChars(describeSize(summary))}${experiment.seeds.length > 1 ? ': median (lowest to highest)' : ''}`,
@@ -66,9 +66,11 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
     ...[flags.csv, flags.plot].flatMap((path) => (path === undefined ? [] : [`Saved ${escapeControlChars(path)}`])),
   ];
   const answer = escapeControlChars(formatAnswer(summary, name) || 'No run has a result.');
+  // Without --quiet, the warnings are among the findings.
+  const warnings = findings.flatMap(({ status, text }) => (status === 'warning' && flags.quiet === true ? `${colors.yellow(text)}\n` : []));
   printResult(terminal, flags, {
     json: flags.json === true ? buildExperimentJson(executed, replay) : null,
-    answer: `${colors.bold(escapeControlChars(experiment.name))}\n${answer}\n`,
+    answer: `${colors.bold(escapeControlChars(experiment.name))}\n${answer}\n${warnings.join('')}`,
     rest: `${lines.join('\n')}\n`,
   });
   return exitCodeForExperiment(summary);

@@ -4,7 +4,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { violationStepsJson } from '../explain/steps.ts';
 import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
-import { basisFields, experimentJson } from '../experiment/experiment-json.ts';
+import { basisFields, experimentJson, warningsJson } from '../experiment/experiment-json.ts';
 import type { ExecutedRun } from './execute.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { violationSentence } from './run-report.ts';
@@ -78,7 +78,7 @@ export const runJson = z.strictObject({
   /** Command that repeats the run. */
   replay: z.string(),
   /** What didn't happen as the scenario was written. `line` is 0 if the cause isn't in the file. */
-  warnings: z.array(z.strictObject({ kind: z.string(), text: z.string(), line: z.int().nonnegative(), column: z.int().nonnegative() })),
+  warnings: warningsJson,
 });
 
 export type RunJson = z.output<typeof runJson>;

@@ -1,6 +1,7 @@
 /** The picture of an experiment: its question and answer, the spread over the seeds, and the requests of one run. */
 import { formatAnswer } from '../answer.ts';
 import { describeRun } from '../experiment.ts';
+import { describeWarning, listDistinctWarnings } from '../findings.ts';
 import type { RunOutcome } from '../outcome.ts';
 import type { Summary } from '../summary.ts';
 import { describeSize } from '../table.ts';
@@ -10,6 +11,7 @@ import { layOutSpread } from './spread-plot.ts';
 import { formatSvg, type SvgPanel } from './svg.ts';
 
 const WIDTH = 852;
+const WARNINGS_MAX = 3;
 
 /** `example` adds the lower panel, unless that run made no requests. */
 export function formatExperimentSvg(
@@ -30,5 +32,9 @@ export function formatExperimentSvg(
     const note = `${describeRun(experiment, shown.run)}. Each mark is a request, at the time it was due. Faults are shaded.`;
     panels.push({ title: 'Latency in the circled run', note, plot: layOutLatencies(shown.data, { width: WIDTH, height: 280 }) });
   }
-  return formatSvg({ title: experiment.name, notes: [formatAnswer(summary, name)], panels });
+  return formatSvg({
+    title: experiment.name,
+    notes: [formatAnswer(summary, name), ...listDistinctWarnings(summary).slice(0, WARNINGS_MAX).map(describeWarning)],
+    panels,
+  });
 }

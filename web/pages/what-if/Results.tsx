@@ -28,7 +28,7 @@ interface Props {
 /** The measurement that the user chose to plot. It's kept here so that it survives a visit to one of the runs. */
 const choice = createStore<{ readonly name: string | null }>({ name: null });
 
-const STATUS_ICONS = { passed: 'ok', failed: 'bad', excused: 'bad', inconclusive: 'help' } as const;
+const STATUS_ICONS = { passed: 'ok', failed: 'bad', excused: 'bad', inconclusive: 'help', warning: 'warning' } as const;
 
 export function Results({ summary }: Props): ReactElement {
   const { experiment, runs, rows } = summary;
