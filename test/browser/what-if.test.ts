@@ -65,7 +65,7 @@ suite('browser', findChromium(), (chromium) => {
     await dot.press('Enter');
     await page.locator('.metrics-sentence', { hasText: `The longest outage for a client was ${outage}` }).waitFor();
     const row = csv.split('\n').find((line) => line.startsWith(`stop,${seed},`))!;
-    expect((await cursorOf(page)).hash).toBe(row.split(',').at(-1));
+    expect((await cursorOf(page)).hash).toBe(row.split(',')[csv.split(',').indexOf('trace hash')]);
     expect(await accessibilityViolations(page, '[data-pane=metrics]')).toEqual([]);
     expect(await download(page, 'CSV')).toMatch(/^client,request,.*\napp\d,set \/ x,/);
 

@@ -92,7 +92,7 @@ test("the answer says when a time isn't what the script meant to measure", async
 });
 
 test('every output has the warnings of the runs, and those about the variables', async () => {
-  const result = await ask(['vary: { n: [1,000] }'], ['say: $n', 'wait: 2s'], '[admin, { name: app, timeout: 5min }]');
+  const result = await ask(['vary: { size: [1,000] }'], ['say: $size', 'wait: 2s'], '[admin, { name: app, timeout: 5min }]');
   expect(result.warnings.map(({ kind }) => kind)).toEqual(['misread', 'timeout-changed']);
   for (const text of [result.csv(), result.svg()]) expect(text).toContain('maxSessionTimeout');
 });

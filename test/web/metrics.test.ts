@@ -2,6 +2,9 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
+import { advanceSimulation } from '../../src/simulation/simulation.ts';
+import { impactText } from '../../web/text/fault-result.ts';
+import { firstViolationOf } from '../../web/worker/violation.ts';
 import { currentMeasurements } from '../../src/measurements/measure.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';
@@ -147,4 +150,23 @@ test('a session that only an isolated leader expired is not shown as lost', asyn
   performClick(session, '{"partition":[["leader"]]}', session.time);
   playUntil(session, 40);
   expect((await QUERIES.metrics(session)).lanes.clients.map(({ expired }) => expired)).toEqual([[], []]);
+});
+
+test('after every disk is wiped, the loss leads the sentence, the card, and the violations', async () => {
+  const lines = [
+    'until: app is connected',
+    'workload: { clients: app, do: set / x, rate: 2/s }',
+    'wait: 2.2s',
+    'kill: all',
+    'wipe: all',
+    'start: all',
+  ];
+  const text = `name: Wiped\nclients: [app]\nscript:\n${[...lines, 'wait: 1min'].map((line) => `  - ${line}\n`).join('')}`;
+  const session = openSession({ text, file: 'mine' });
+  advanceSimulation(activeBranch(session).simulation);
+  const { report, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
+  expect(summarizeRequests(report, kind).join('')).toMatch(/^5 confirmed writes were lost\. The longest outage for a client was at least/);
+  const { eventLog, simulation } = activeBranch(session);
+  expect(impactText(eventLog.live.faults.results[0]!).join('')).toMatch(/^5 confirmed writes were lost/);
+  expect(firstViolationOf(simulation)?.property).toBe('I-LOSS');
 });

@@ -73,7 +73,7 @@ function serviceText({ impact, at }: FaultResult): Emphasized {
     case 'still-stopped':
       return [`Writes are still stopped. ${conditionText(impact.condition, at)}`, '', ''];
     case 'stopped':
-      return ['Writes stopped for ', timeSpanText(impact.durationUs), '.'];
+      return [`Writes stopped for ${impact.hasResumed ? '' : 'at least '}`, timeSpanText(impact.durationUs), '.'];
     case 'interrupted': {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
       return [impact.didOthersWrite ? `${who}, but other writes continued.` : `${who}.`, '', ''];

@@ -60,7 +60,10 @@ export function paceText({ factor, step }: Pace): string {
 }
 
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
-export const stallLabels = (us: number): readonly string[] => [`No writes for ${secondsText(us)}`, secondsText(us)];
+export function stallLabels(us: number, hasResumed: boolean): readonly string[] {
+  const length = `${hasResumed ? '' : 'at least '}${secondsText(us)}`;
+  return [`No writes for ${length}`, length];
+}
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
 
 export function requestText({ outcome, isWrite, latencyUs }: RequestMark, client: string): string {

@@ -43,7 +43,7 @@ export interface FaultAction {
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
   | { readonly kind: 'still-stopped'; readonly condition: Condition }
-  | { readonly kind: 'stopped'; readonly durationUs: number }
+  | { readonly kind: 'stopped'; readonly durationUs: number; readonly hasResumed: boolean }
   | { readonly kind: 'interrupted'; readonly clients: readonly string[]; readonly didOthersWrite: boolean }
   | { readonly kind: 'slowed'; readonly slowestUs: number }
   | { readonly kind: 'unnoticed' }
@@ -212,7 +212,7 @@ function buildResult(
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : durationUs > 0
-        ? { kind: 'stopped', durationUs }
+        ? { kind: 'stopped', durationUs, hasResumed: stalls.at(-1)?.hasResumed === true }
         : milderImpact(eventLog, ensemble, first, ended),
     elected: hasElected ? { name: names.node(winner.node), isAgain: winner.node === former?.node } : null,
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),

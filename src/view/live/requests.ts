@@ -43,6 +43,8 @@ export interface Stall {
   readonly from: number;
   readonly to: number;
   readonly isOver: boolean;
+  /** Whether an answer ended it. Otherwise, its length is a lower bound. */
+  readonly hasResumed: boolean;
 }
 
 export interface RequestHistory {
@@ -141,7 +143,7 @@ export function stallsSince(history: RequestHistory, since: number, id: number, 
 function latestStall({ stalledSince, waitingWrites, lastWriteAt }: Tally, time: number): [Stall] | null {
   if (stalledSince === null) return null;
   const isOver = waitingWrites === 0 && time - lastWriteAt > GIVEN_UP_US;
-  return [{ from: stalledSince, to: isOver ? lastWriteAt : time, isOver }];
+  return [{ from: stalledSince, to: isOver ? lastWriteAt : time, isOver, hasResumed: false }];
 }
 
 /** Records what the latest event changed, and returns the requests that it ended. */
@@ -178,8 +180,8 @@ function addTally({ tallies }: RequestHistory, tally: Tally): void {
   tallies.push(tally);
 }
 
-function endStall({ stalls }: RequestHistory, event: number, from: number | null, to: number): void {
-  if (from !== null && to - from >= STALL_MIN_US) stalls.push({ event, from, to, isOver: true });
+function endStall({ stalls }: RequestHistory, event: number, from: number | null, to: number, hasResumed: boolean): void {
+  if (from !== null && to - from >= STALL_MIN_US) stalls.push({ event, from, to, isOver: true, hasResumed });
 }
 
 function begin(history: RequestHistory, { workload, client: node, call, isWrite, dueAt }: RequestSample, { event, at }: Moment): void {
@@ -210,7 +212,7 @@ function startWaiting(history: RequestHistory, request: RequestRecord, { event, 
   const next = { ...last, event, waiting: last.waiting + 1 };
   if (!request.isWrite) return addTally(history, next);
   const [stall] = latestStall(last, at) ?? [];
-  if (stall?.isOver === true) endStall(history, event, stall.from, stall.to);
+  if (stall?.isOver === true) endStall(history, event, stall.from, stall.to, false);
   const stalledSince = stall === undefined || stall.isOver ? at : stall.from;
   addTally(history, { ...next, waitingWrites: last.waitingWrites + 1, stalledSince, lastWriteAt: at });
 }
@@ -219,7 +221,7 @@ function stopWaiting(history: RequestHistory, request: RequestRecord, { event, a
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting - 1 };
   if (!request.isWrite) return addTally(history, next);
-  if (isAnswered) endStall(history, event, last.stalledSince, at);
+  if (isAnswered) endStall(history, event, last.stalledSince, at, true);
   const stalledSince = isAnswered ? null : last.stalledSince;
   addTally(history, { ...next, waitingWrites: last.waitingWrites - 1, stalledSince, lastWriteAt: at });
 }

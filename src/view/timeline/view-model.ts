@@ -52,7 +52,7 @@ export interface TimelineViewModel extends AxisRange {
   /** Null if no client has made a request. */
   readonly requests: readonly RequestMark[] | null;
   /** Stretches of a second or more in which writes waited and none was answered. */
-  readonly stalls: readonly AxisRange[];
+  readonly stalls: readonly (AxisRange & { readonly hasResumed: boolean })[];
   /** Each span lists the network faults that are active throughout it. */
   readonly network: readonly (AxisRange & { readonly faults: readonly OngoingFault[] })[];
   /** Faults in neighboring cells are grouped. */
@@ -84,7 +84,7 @@ export function timelineViewModel(source: TimelineSource, time: number, { view, 
   const marks = marksIn(eventLog.lanes.marks, window);
   const stalls = stallsSince(history, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
-    .map((stall) => ({ from: stall.from, to: stall.to }));
+    .map((stall) => ({ from: stall.from, to: stall.to, hasResumed: stall.hasResumed }));
   return {
     from,
     to,

@@ -85,7 +85,8 @@ test.for([
   ['run - --level detail', 'Pick one with just --set fault=kill --seed 1'],
   ['run basics/watch --set a=1', 'this scenario has no "vary"'],
   ['explain -', 'has 2 settings, but this command takes only one. Pick one with --set fault=kill'],
-  ...['hunt -', 'shrink -', 'explore -', 'replay -', 'serve -'].map((command) => [command, 'keep one value for each variable']),
+  ['hunt -', 'Pick one with --set fault=kill'],
+  ...['shrink -', 'explore -', 'replay -', 'serve -'].map((command) => [command, 'keep one value for each variable']),
 ])('%s says what to do', async ([command, advice]) => {
   const { code, out, err } = await zablab(command!.split(' '), { stdin: TEXT });
   expect(err).toContain(advice);

@@ -48,9 +48,9 @@ export function RequestLane({ layout, zxid }: { readonly layout: LaneLayout; rea
           />
         )),
       )}
-      {(clients.height < 28 ? [] : viewModel.stalls).map(({ from, to }) => (
+      {(clients.height < 28 ? [] : viewModel.stalls).map(({ from, to, hasResumed }) => (
         <text key={from} className="lanes-stall" x={(x(from) + x(to)) / 2} y={bottom - 4}>
-          {stallLabels(to - from).find((each) => textWidth(each) <= x(to) - x(from))}
+          {stallLabels(to - from, hasResumed).find((each) => textWidth(each) <= x(to) - x(from))}
         </text>
       ))}
       {chosen !== undefined && <circle className="lanes-chosen" cx={xOf(chosen)} cy={latencyY(layout, chosen.latencyUs)} r={6} />}
