@@ -110,3 +110,9 @@ test('a restarting server accepts and closes connections for a while, like a rea
   await serving.play('- check: s1 is LOOKING\n- unstall: { server: s1, thread: QuorumPeer }\n- until: s1 serving\n');
   expect((await (await tcpClient(port)).handshake()).timeoutMs).toBeGreaterThan(0);
 });
+
+test("a script's start waits for its stop", async () => {
+  const ensemble = await start();
+  const { did, missed } = await ensemble.script([{ stop: 's1' }, { start: 's1' }, { until: 's1 serving' }]);
+  expect([did[1], missed]).toEqual(['s1 is started', []]);
+});

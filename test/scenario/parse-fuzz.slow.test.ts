@@ -58,7 +58,9 @@ function check(text: string): 'run' | 'refused' {
     return 'run';
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const { line, column } = error.place;
+    const { file, line, column } = error.place;
+    // An error in an embedded program points into that program's file.
+    if (file.endsWith('.ts') && text.includes(file)) return 'refused';
     const lines = text.split(/\r\n?|\n/);
     expect(line).toBeLessThanOrEqual(lines.length + 1);
     expect(column).toBeLessThanOrEqual((lines[line - 1]?.length ?? 0) + 2);

@@ -160,3 +160,11 @@ test('a script says that "&&" joins nothing there', () => {
   const { expectations } = runToEnd(open(scenarioWith('check: /a = 1 on s1 && /b = 2 on s1')));
   expect(expectations.at(-1)?.found).toContain(`the expected data is "1 on s1 && /b = 2". "&&" doesn't join`);
 });
+
+test("a lesson's start waits for its stop", () => {
+  const lesson = `
+name: restart
+begin: all serving
+beats: [{ say: One., do: [stop: s1, start: s1], until: 5s, ask: Up?, answers: { up: s1 serving, down: otherwise } }]`;
+  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})]).toEqual([{ answer: 'up', problem: null }]);
+});

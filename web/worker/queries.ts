@@ -16,6 +16,7 @@ import { previewBranch } from './preview.ts';
 import type { EventSearchRequest } from './search-events.ts';
 import { activeBranch, cursorEvent, headEnsemble, type Session } from './session.ts';
 import { invariantReports } from './violation.ts';
+import { currentWarnings } from './warnings.ts';
 
 export type QueryName = keyof typeof QUERIES;
 /** The arguments of a query; null if it takes none. */
@@ -143,9 +144,8 @@ export const QUERIES = {
     return searchEvents(session, request);
   },
 
-  async warnings(session: Session, _: null) {
-    const { currentWarnings } = await import('./warnings.ts');
-    return currentWarnings(session);
+  warnings(session: Session) {
+    return Promise.resolve(currentWarnings(session));
   },
 
   /** The error in a stop condition, if any, and its completions. */

@@ -8,7 +8,7 @@ import type { RequestBasis } from '../../text/measurements.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
-import { misreadValues } from './misread-values.ts';
+import { misreadSeed } from './misread-values.ts';
 import { isRepeat } from './script-account.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
 import { hasOwnMutations } from '../verdict.ts';
@@ -26,7 +26,7 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   const happened = isDemonstration(run, simulation, isOver)
     ? []
     : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : [])];
-  const found = [...misreadValues(scenario, seed), ...happened];
+  const found = [...misreadSeed(scenario, seed), ...account.misread, ...happened];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
   for (const warning of found) if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);

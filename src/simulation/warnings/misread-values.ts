@@ -16,11 +16,11 @@ const SHORT_TIMES: readonly unknown[] = ['latency', 'between', 'fsync', 'tickTim
 
 const misread = (text: string, place: SourceLocation): RunWarning => ({ kind: 'misread', text, place });
 
-export function misreadValues(scenario: Scenario, seed: string): RunWarning[] {
-  return [...misreadSeed(scenario, seed), ...unreplacedVariables(scenario), ...misreadText(scenario), ...unusedOptions(scenario)];
+export function misreadValues(scenario: Scenario): RunWarning[] {
+  return [...unreplacedVariables(scenario), ...misreadText(scenario), ...unusedOptions(scenario)];
 }
 
-function misreadSeed({ document, placeOf }: Scenario, seed: string): RunWarning[] {
+export function misreadSeed({ document, placeOf }: Scenario, seed: string): RunWarning[] {
   const [, first, last] = /^(\d+)(?: *(?:\.{2,3}|-) *|(?:, *\d+)*, *)([1-9]\d*)$/.exec(seed) ?? [];
   if (!(Number(first) < Number(last))) return [];
   const isInFile = document.seed === seed;

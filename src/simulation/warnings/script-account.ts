@@ -18,6 +18,7 @@ import type { ExpectationState } from '../outcome.ts';
 import { changedTimeoutWarning, unknownPeerWarning } from './client-warnings.ts';
 import type { RunWarning } from './warning.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
+import { misreadValues } from './misread-values.ts';
 
 /** A fault that waits for a matching packet. */
 interface ArmedRule {
@@ -39,6 +40,7 @@ interface EnteredLine {
 
 /** Every field is replaced instead of changed, so a shallow copy is independent. */
 export interface ScriptAccount {
+  readonly misread: readonly RunWarning[];
   script: ScriptState | null;
   current: EnteredLine | null;
   previous: EnteredLine | null;
@@ -70,8 +72,17 @@ const ENDED_FAULTS: Readonly<Record<string, readonly string[]>> = {
   calm: ['pause', 'partition', 'isolate', 'cut', 'cut-off'],
 };
 
-export function makeScriptAccount(): ScriptAccount {
-  return { script: null, current: null, previous: null, unfired: [], warnings: [], startedPrograms: [], reportedNames: [] };
+export function makeScriptAccount(scenario: Scenario): ScriptAccount {
+  return {
+    misread: misreadValues(scenario),
+    script: null,
+    current: null,
+    previous: null,
+    unfired: [],
+    warnings: [],
+    startedPrograms: [],
+    reportedNames: [],
+  };
 }
 
 /** Call this before the expectations see the event, because they forget a call once it has returned. */

@@ -1,0 +1,33 @@
+// Dropped files: their warnings, and what they open as.
+
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { findChromium } from './chromium.ts';
+import { dropText, workbench } from './workbench.ts';
+
+const SLIPS = `name: Two slips
+clients: [alice, { name: bob, servers: s4 }]
+script:
+  - alice: create /lock
+  - lose-reply: { client: alice, op: create, path: /lock }
+  - wait: 3s
+  - add: s4
+`;
+
+suite('browser', findChromium(), (chromium) => {
+  const bench = workbench(chromium);
+
+  test('warnings appear beside the verdict', async () => {
+    const page = await bench.openAt(100);
+    await dropText(page, SLIPS);
+    await page.getByRole('button', { name: '2 warnings' }).click();
+    await page.getByRole('dialog').getByText('never fired').waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test('an experiment in JSON opens as an experiment', async () => {
+    const page = await bench.openAt(100);
+    await dropText(page, JSON.stringify({ name: 'JSON', seeds: '1..2', script: [{ until: 'all serving', measure: 'startup' }] }));
+    await expect.poll(() => page.url(), { timeout: 10_000 }).toContain('#experiment=');
+  });
+});
