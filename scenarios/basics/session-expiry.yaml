@@ -67,4 +67,4 @@ watch:
     why: Only the ensemble knows whether a session is still alive.
 try:
   Pause Alice again: { pause: alice }
-next: [lessons/10-bobs-chair, services/lock]
+next: [lessons/10-bobs-chair, apps/lock]

@@ -52,4 +52,4 @@ watch:
     why: A watch is removed when it fires.
 try:
   Set a watch, then write twice: [{ bob: create /config again }, { alice: get -w /config }, { bob: set /config once }, { bob: set /config twice }]
-next: [lessons/09-a-flag-that-flies-once, services/configuration]
+next: [lessons/09-a-flag-that-flies-once, apps/configuration]

@@ -239,4 +239,4 @@ beats:
 try:
   Change both in one multi: { carol: 'multi { set /menu/soup tomato; set /menu/allergens none }' }
   Crash Carol in the middle of a change: [{ carol: delete /menu/ready }, { kill: carol }]
-next: [lessons/11-the-table-by-the-window, services/configuration]
+next: [lessons/11-the-table-by-the-window, apps/configuration]

@@ -173,4 +173,4 @@ beats:
 try:
   Let Alice take the soup too: [{ alice: delete /party/dishes/soup/cook }, { alice: create /party/dishes/soup/cook alice }]
   Cancel the party: { carol: deleteall /party }
-next: [lessons/08-bob-in-the-rain, services/naming]
+next: [lessons/08-bob-in-the-rain, apps/service-registry]

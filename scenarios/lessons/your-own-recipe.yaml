@@ -265,4 +265,4 @@ beats:
 try:
   Let Carol resign: { carol: delete /dj/carol-0000000002 }
   Cut off the DJ: { partition: [[carol]] }
-next: [lessons/three-more-recipes, services/leader-election]
+next: [lessons/three-more-recipes, apps/master-failover]

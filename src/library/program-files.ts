@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SCRIPT_FILE } from '../programs/files.ts';
+import { normalizeSource, SCRIPT_FILE } from '../programs/files.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { embedPrograms, type ProgramReader } from '../scenario/programs/embed.ts';
 import { decodeTextFile } from '../scenario/share/decode-text.ts';
@@ -25,10 +25,7 @@ export function makeProgramReader(directory: string): ProgramReader {
         "this is a link to something other than a script under the scenario's directory. Copy the script there instead.",
       );
     if (statSync(file).size > PROGRAM_BYTES_MAX) throw fileError(file, `a program's file can have at most ${PROGRAM_BYTES_MAX} bytes.`);
-    const source = readText(file)
-      .replace(/^\ufeff/, '')
-      .replace(/\r\n?/g, '\n');
-    return `${source.trimEnd()}\n`;
+    return normalizeSource(readText(file));
   };
 }
 

@@ -41,3 +41,9 @@ export function collectFiles(main: string, source: string, read: (name: string) 
   }
   return Object.fromEntries(files);
 }
+
+/** Gives a file the same text however it was saved. */
+export function normalizeSource(text: string): string {
+  const source = text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n');
+  return `${source.trimEnd()}\n`;
+}

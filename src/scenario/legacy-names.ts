@@ -16,3 +16,10 @@ export function resolveLinkedName(id: string, version: string | null): string {
   const changed = CHANGED_AFTER_0_4.find((name) => id === `experiments/${name}`);
   return changed !== undefined && /^0\.[0-4]\./.test(version ?? '') ? `${LEGACY_DIRECTORY}/${changed}-experiment` : id;
 }
+
+const REPLACED_SERVICES = ['configuration', 'group-membership', 'leader-election', 'lock', 'naming'].map((name) => `services/${name}`);
+
+/** Whether menus leave a built-in scenario out, because a newer lesson or an application has replaced it. It still runs by its name. */
+export function isSuperseded(id: string): boolean {
+  return id.startsWith(`${LEGACY_DIRECTORY}/`) || REPLACED_SERVICES.includes(id);
+}

@@ -10,6 +10,7 @@ import { ALL, NOTHING, sessionAt } from './moment.ts';
 const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   spaceTime: { axis: 'time', from: -5, to: 900.5, step: 0 },
   quorumRound: { begun: 0, zxid: 0 },
+  codeMarks: null,
   causalCone: { event: 7 },
   resultCauses: { event: 0 },
   unfoldedEvents: { first: 1, last: 300, isTraffic: false },

@@ -23,6 +23,14 @@ export interface ScenarioError {
   readonly message: string;
   readonly choices: readonly string[];
   readonly example: FixExample | null;
+  /** The same error by its own file, which may be a program inside the text. */
+  readonly source: SourceError;
+}
+
+export interface SourceError {
+  readonly file: string;
+  readonly line: number;
+  readonly message: string;
 }
 
 export interface ScenarioCheckResult {

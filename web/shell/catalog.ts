@@ -22,6 +22,8 @@ export const PANE_COMPONENTS: Readonly<Record<PaneName, PreloadableComponent>> =
 
   editor: lazyWithPreload(async () => (await import('../panes/editor/EditorPane.tsx')).EditorPane),
 
+  code: lazyWithPreload(async () => (await import('../panes/code/CodePane.tsx')).CodePane),
+
   messages: lazyWithPreload(async () => (await import('../panes/messages/MessagesPane.tsx')).MessagesPane),
 
   metrics: lazyWithPreload(async () => (await import('../panes/metrics/MetricsPane.tsx')).MetricsPane),

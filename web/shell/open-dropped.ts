@@ -2,6 +2,7 @@
 import { isTraceFile } from '../../src/lab/trace/format.ts';
 import { configFileKind } from '../../src/zoocfg/file-kind.ts';
 import type { DroppedItems } from '../site/drop.ts';
+import { SCRIPT_FILE } from '../../src/programs/files.ts';
 
 const SCENARIO_NAME = /\.(ya?ml|ndjson)$/i;
 const SERVER_NAME = /^(log|snapshot)\.[0-9a-f]+|^(current|accepted)Epoch$|\.(log|out|gz|tgz|zip|tar)(\.|$)/i;
@@ -17,7 +18,7 @@ export async function openDroppedFiles({ files, entries }: DroppedItems): Promis
 
 /** Checks the content if the file name is inconclusive, because logs are often saved as `s1.txt`. */
 async function isFromServer(file: File): Promise<boolean> {
-  if (isTraceFile(file.name, '')) return false;
+  if (isTraceFile(file.name, '') || SCRIPT_FILE.test(file.name)) return false;
   if (SERVER_NAME.test(file.name) && !SCENARIO_NAME.test(file.name)) return true;
   // Read errors are ignored here and reported when the file is opened. Removing NUL bytes lets the patterns match UTF-16 too.
   const start = (

@@ -8,6 +8,7 @@ import type { State } from './state.ts';
 /** The condition under which each conditional tab exists. */
 const CONDITIONS: Partial<Record<PaneName, (state: State) => boolean>> = {
   guide: ({ run }) => run !== null && run.points.length > 0,
+  code: ({ run }) => run?.hasPrograms === true,
   violation: ({ light, explanation }) => light.first !== null || explanation !== null,
 };
 
@@ -20,9 +21,13 @@ export function hasRunBar({ route: { page }, guide, isProjecting }: State): bool
   return page === 'compare' || (page === 'workbench' && guide === null && !isProjecting);
 }
 
-export function currentLayout({ isNarrow, isBroad, isEditing, stage }: State): PaneSplit {
+export function currentLayout({ isNarrow, isBroad, isEditing, stage, run }: State): PaneSplit {
   // An embedded editor can't be closed, so it must leave room for the other panes at any width.
   if (isEditing) return isNarrow && EMBEDDED === null ? LAYOUTS.narrowEditing : LAYOUTS.editing;
+  if (run?.hasPrograms === true) {
+    if (isNarrow) return LAYOUTS.narrowApplication;
+    return isBroad ? LAYOUTS.broadApplication : LAYOUTS.mediumApplication;
+  }
   if (isNarrow) return stage.sites.length > 0 ? LAYOUTS.narrowSites : LAYOUTS.narrow;
   if (isBroad && stage.sites.length > 0) return LAYOUTS.broadSites;
   return isBroad ? LAYOUTS.broad : LAYOUTS.medium;
@@ -36,9 +41,11 @@ export function tabGroups(state: State): readonly (readonly PaneName[])[] {
   return all.filter((tabs) => tabs.length > 0 && (large === undefined || tabs === large || tabs.includes('timeline')));
 }
 
-/** The selected tab of a group: the one that was opened last, or else its first permanent tab. */
+/** The selected tab of a group: the one that was opened last, or else its first tab that lasts for the whole run. */
 export function selectedTab(tabs: readonly PaneName[], recentPanes: readonly PaneName[]): PaneName | undefined {
-  return recentPanes.find((pane) => tabs.includes(pane)) ?? tabs.find((pane) => !CONDITIONAL_PANES.includes(pane)) ?? tabs[0];
+  return (
+    recentPanes.find((pane) => tabs.includes(pane)) ?? tabs.find((pane) => pane === 'code' || !CONDITIONAL_PANES.includes(pane)) ?? tabs[0]
+  );
 }
 
 export function isPaneVisible(state: State, pane: PaneName): boolean {

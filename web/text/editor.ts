@@ -169,6 +169,8 @@ export const describeDivergence = (after: number, upTo: number): string =>
 
 export const FILE_ERROR_TEXT = {
   title: "Zablab couldn't open this file",
+  onlyPrograms: 'A program needs a scenario that says who runs it. Open both files together.',
+  missingProgram: (message: string) => `${message} Select or drop the scenario together with its programs.`,
   several: 'Open one scenario, recorded session, or lab trace at a time.',
   tooBig: (name: string, size: number, max: number): string =>
     `${name} is ${Math.ceil(size / 1000)} kB, but the limit is ${max / 1000} kB.`,

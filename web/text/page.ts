@@ -38,6 +38,7 @@ export const PANE_TITLES = {
   inspect: 'Inspect',
   invariants: 'Invariants',
   console: 'Console',
+  code: 'Code',
   editor: 'Scenario',
 } as const;
 

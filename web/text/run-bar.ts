@@ -45,10 +45,11 @@ export const LIBRARY_TEXT = {
 
 /** Titles of the folders in `scenarios`, in menu order. */
 export const FOLDERS: Readonly<Record<string, string>> = {
+  apps: 'Applications',
   basics: 'Basics',
   failures: 'Failures',
   sync: 'Synchronization',
-  services: 'Locks, queues, and other recipes',
+  services: 'Recipes and operations',
   experiments: 'Experiments',
   bugs: 'Bugs',
   releases: 'Releases',

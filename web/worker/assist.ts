@@ -5,8 +5,10 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { listScriptSteps } from '../../src/scenario/steps.ts';
 import { lineResults } from '../../src/simulation/line-results.ts';
 import { openRun, type Run } from '../../src/simulation/run-scenario.ts';
-import type { EditorRequest, EditorResult, ScenarioCheckResult } from '../protocol/assist.ts';
+import type { EditorRequest, EditorResult, ScenarioCheckResult, ScenarioError } from '../protocol/assist.ts';
 import { errorsAfter } from './all-errors.ts';
+import { SCRIPT_FILE } from '../../src/programs/files.ts';
+import { readYaml } from '../../src/scenario/yaml-text.ts';
 
 /** Length of the dry run after each edit. It shares the worker with playback, so it must be short. */
 const EVENTS_MAX = 20_000;
@@ -29,13 +31,16 @@ function check({ text, seed, overrides }: Extract<EditorRequest, { readonly kind
     return { errors: [], results: lineResults(open(text), EVENTS_MAX) };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const errors = [error, ...errorsAfter(error, text, open)].map(({ place, what, choices, example }) => ({
-      line: place.line,
-      column: place.column,
-      message: what,
-      choices,
-      example,
-    }));
+    const errors = [error, ...(error.place.file === 'scenario' ? errorsAfter(error, text, open) : [])].map((each) =>
+      locateError(each, text),
+    );
     return { errors: errors.sort((a, b) => a.line - b.line), results: [] };
   }
+}
+
+/** An error in a program is shown at the program, with its own file and line in the message. */
+function locateError({ place, what, message, choices, example }: InputError, text: string): ScenarioError {
+  const isInProgram = SCRIPT_FILE.test(place.file);
+  const { line, column } = isInProgram ? readYaml(text, 'scenario').keyPlaceOf(['program', place.file]) : place;
+  return { line, column, message: isInProgram ? message : what, choices, example, source: { ...place, message: what } };
 }

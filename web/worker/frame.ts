@@ -25,6 +25,7 @@ import { previewBranch } from './preview.ts';
 import { activeBranch, isAtHead, isStuck, eventCount, type Session } from './session.ts';
 import { nextStepTime } from './live/steps.ts';
 import { invariantReports } from './violation.ts';
+import { runsPrograms } from '../../src/scenario/programs/client-programs.ts';
 
 export function frameAt(session: Session, request: FrameRequest): Frame {
   return buildFrame(frameInputAtCursor(session), request);
@@ -95,6 +96,7 @@ export function runInfo(session: Session): RunInfo {
   return {
     name: scenario.document.name,
     about: (scenario.document.about ?? '').trim(),
+    hasPrograms: runsPrograms(scenario.document),
     ask: scenario.document.ask ?? null,
     answer: scenario.document.answer ?? null,
     seed,

@@ -77,6 +77,11 @@ export const QUERIES = {
     return inspectSelection(session, request);
   },
 
+  async codeMarks(session: Session) {
+    const { listCodeMarks } = await import('./code-marks.ts');
+    return listCodeMarks(session);
+  },
+
   async tree(session: Session, request: TreeRequest) {
     const { treeViewModel } = await import('../../src/view/znodes/view-model.ts');
     return treeViewModel(session.cursor.ensemble, activeBranch(session).eventLog, request);

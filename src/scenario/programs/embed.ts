@@ -53,16 +53,28 @@ export function readProgram(path: string, place: SourceLocation, read: ProgramRe
   return collectFiles(name, source, read);
 }
 
+function listEmbedded(text: string): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
+  const plain = tryReading(text);
+  return findProgramPaths(text).flatMap((path) => {
+    const files = valueAt(plain, path);
+    return isRecord(files) ? [{ path, files: Object.entries(files).map(([name, source]) => [name, String(source)] as const) }] : [];
+  });
+}
+
+/** Returns the embedded files without parsing the rest of the scenario. Its own main file comes first. */
+export function readProgramFiles(text: string): ProgramFiles {
+  return Object.fromEntries(
+    listEmbedded(text)
+      .toSorted((a, b) => a.path.length - b.path.length)
+      .flatMap(({ files }) => files),
+  );
+}
+
 /** Replaces the source of these files in every embedded program that has them. */
 export function withEditedFiles(text: string, edited: ProgramFiles): string {
-  return findProgramPaths(text).reduce((changed, path) => {
-    const files = valueAt(tryReading(text), path);
-    if (!isRecord(files)) return changed;
-    return withProgram(
-      changed,
-      path,
-      Object.fromEntries(Object.entries(files).map(([name, source]) => [name, edited[name] ?? String(source)])),
-    );
+  return listEmbedded(text).reduce((changed, { path, files }) => {
+    if (files.every(([name, source]) => (edited[name] ?? source) === source)) return changed;
+    return withProgram(changed, path, Object.fromEntries(files.map(([name, source]) => [name, edited[name] ?? source])));
   }, text);
 }
 

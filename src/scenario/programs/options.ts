@@ -26,6 +26,14 @@ export function listOptions(plain: unknown): (readonly [name: string, value: str
   );
 }
 
+/** Returns the options that are written as true or false. */
+export function listSwitches(text: string): { readonly name: string; readonly isOn: boolean }[] {
+  return listOptions(readYaml(text, 'scenario').plain).flatMap(([name, value]) => {
+    const isOn = typeValue(value);
+    return typeof isOn === 'boolean' ? [{ name, isOn }] : [];
+  });
+}
+
 /** Returns the text with another value for one of its options. Throws InputError if that would change its type, because "no" is truthy. */
 export function withOption(text: string, name: string, value: string): string {
   const type = typeof typeValue(valueAt(readYaml(text, 'scenario').plain, ['options', name]));

@@ -6,7 +6,7 @@ import { readClicks } from '../../simulation/parse-line.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, forkSimulation, scheduleInputs } from '../../simulation/simulation.ts';
 import { continueAtRandom } from '../from-script/random-continuation.ts';
-import { playToEvent, shareStartingPoint, type StartingPoint } from '../from-script/starting-point.ts';
+import { playScript, playToEvent, shareStartingPoint, type StartingPoint } from '../from-script/starting-point.ts';
 import { minimizeClicks } from '../shrink/clicks.ts';
 import { withKey, type PlainMapping } from '../shrink/document.ts';
 import { timeOf } from '../shrink/inline-clicks.ts';
@@ -24,6 +24,7 @@ export interface FaultSearchResult {
 /** Progress of a search. */
 export interface FaultSearchProgress {
   tries: number;
+  isMinimizing: boolean;
   found: FaultSearchResult | null;
 }
 
@@ -36,10 +37,11 @@ export interface RunningFaultSearch {
   readonly steps: Generator<void>;
 }
 
-/** Starts a search from the moment after event number `event`. Several workers divide the seeds: each begins at `first` and advances by `every`. */
-export function startFaultSearch(scenario: Scenario, options: RunOptions, event: number, first = 1, every = 1): RunningFaultSearch {
-  const search: FaultSearchProgress = { tries: 0, found: null };
-  return { search, steps: searchForks(search, () => playToEvent(scenario, options, event), first, every) };
+/** Starts a search after event number `event`, or with null, after the script. Each worker begins at seed `first` and advances by `every`. */
+export function startFaultSearch(scenario: Scenario, options: RunOptions, event: number | null, first = 1, every = 1): RunningFaultSearch {
+  const search: FaultSearchProgress = { tries: 0, isMinimizing: false, found: null };
+  const play = (): StartingPoint => (event === null ? playScript(scenario, options) : playToEvent(scenario, options, event));
+  return { search, steps: searchForks(search, play, first, every) };
 }
 
 function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, first: number, every: number): Generator<void> {
@@ -47,6 +49,7 @@ function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, fi
   for (let seed = first; search.found === null; seed += every) {
     const { clicks, violation } = withStart(play, (start) => continueAtRandom(start, seed, { strategy: 'episodes', properties: [] }));
     search.tries += 1;
+    search.isMinimizing = violation !== null;
     yield;
     if (violation === null) continue;
     const start = play();

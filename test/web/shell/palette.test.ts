@@ -6,6 +6,7 @@ import { searchLibrary } from '../../../web/shell/palette/library-search.ts';
 import { frameAt, runInfo } from '../../../web/worker/frame.ts';
 import { NOTHING, sessionAt } from '../moment.ts';
 import { SHIPPED } from '../../support/shipped-scenarios.ts';
+import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
 
 // These modules read the page's address when they load.
 vi.stubGlobal('location', { search: '', hash: '' });
@@ -18,7 +19,7 @@ const session = sessionAt('failures/leader-crash', 400);
 const state = { ...INITIAL_STATE, run: runInfo(session), stage: frameAt(session, NOTHING).stage };
 
 test('every scenario and lesson is the first result for its title', () => {
-  const current = libraryScenarios().filter(({ folder }) => folder !== 'earlier');
+  const current = libraryScenarios().filter(({ id }) => !isSuperseded(id));
   expect(current.length).toBeGreaterThan(150);
   expect(current.filter(({ id, title }) => searchLibrary(title)[0]?.scenario !== id).map(({ id }) => id)).toEqual([]);
 });

@@ -59,7 +59,7 @@ function IntroText({ friend }: { readonly friend: readonly DataLossAttempt[] }):
       </p>
       {friend.length === 0 ? (
         <p className="front-fine">
-          <RichText text={HOME_TEXT.below} />
+          <RichText text={HOME_TEXT.below} /> <a href="#s=apps/master-failover">{HOME_TEXT.toApplication}</a>
         </p>
       ) : (
         <div className="front-friend">

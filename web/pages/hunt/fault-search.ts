@@ -1,7 +1,7 @@
 /** Runs workers that search for a violation in continuations of the run from the cursor (src/search/hunt/fault-search.ts). */
 import type { FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { jobFailureMessage, searchWorkerCount, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
+import { searchInWorkers } from '../../run/fault-search-workers.ts';
 import { runJobInput, runKey } from '../../run/job-input.ts';
 import { sendRequest } from '../../run/controller.ts';
 import { showPage } from '../../run/navigate.ts';
@@ -24,37 +24,22 @@ const INITIAL_STATE: FaultSearchView = { event: null, run: '', isRunning: false,
 const searchStore = createStore(INITIAL_STATE);
 export const useFaultSearch = searchStore.use;
 
-let workers: readonly JobClient[] = [];
+let stopWorkers: (() => void) | null = null;
 
 export function startFaultSearch(): void {
   stopFaultSearch();
   const { event } = getState().cursor;
   const run = runJobInput(getState(), event);
   searchStore.set({ ...INITIAL_STATE, event, run: runKey(getState(), event), isRunning: true });
-  const mine = Array.from({ length: searchWorkerCount() }, startJobClient);
-  workers = mine;
-  const tries = mine.map(() => 0);
-  mine.forEach((helper, i) => {
-    const requested = { ...run, event, first: i + 1, every: mine.length };
-    const onSign = (sign: { readonly tries: number }): void => {
-      tries[i] = sign.tries;
-      searchStore.set({ tries: tries.reduce((sum, each) => sum + each, 0) });
-    };
-    const end = (change: Partial<FaultSearchView>): void => {
-      if (workers !== mine) return;
-      searchStore.set(change);
-      stopFaultSearch();
-    };
-    helper.run('faultSearch', requested, onSign).then(
-      (found) => end({ found }),
-      (error: unknown) => end({ problem: jobFailureMessage(error) }),
-    );
-  });
+  stopWorkers = searchInWorkers(
+    { ...run, event, first: 1 },
+    ({ tries }) => searchStore.set({ tries }),
+    (end) => searchStore.set({ ...end, isRunning: false }),
+  );
 }
 
 export function stopFaultSearch(): void {
-  for (const helper of workers) helper.end();
-  workers = [];
+  stopWorkers?.();
   searchStore.set({ isRunning: false });
 }
 

@@ -13,7 +13,7 @@ import { lessonAddress, lessonNumber, readProgress, solvedChallenges, type Cours
 import { COURSE, type LessonId } from '../../text/course-order.ts';
 import { addressOf, HOME_PAGE } from '../../store/route.ts';
 import { readSetting } from '../../store/saved-settings.ts';
-import { LEARN_TEXT, COURSE_PARTS, LESSON_SUMMARIES } from '../../text/learn.ts';
+import { APPLICATION_LINKS, LEARN_TEXT, COURSE_PARTS, LESSON_SUMMARIES } from '../../text/learn.ts';
 import cards from './cards.json';
 import './learn.css';
 
@@ -40,7 +40,12 @@ export function LearnPage(): ReactElement {
       <div className="course-top">
         <div className="gap">
           <h1 className="display">{LEARN_TEXT.title}</h1>
-          <p className="lede">{LEARN_TEXT.lede}</p>
+          <p className="lede">
+            {LEARN_TEXT.lede}{' '}
+            <a className="link" href={APPLICATION_LINKS.cards[0].address}>
+              {APPLICATION_LINKS.invitation}
+            </a>
+          </p>
         </div>
         <div className="course-progress">
           <b className="small">{LEARN_TEXT.complete(finished.length, COURSE.length)}</b>

@@ -1,4 +1,4 @@
-/** Lists the lessons and labs that were included in this site, beside the built-in course. */
+/** Lists what Learn has beside the course: the live applications, and the lessons and labs that were included in this site. */
 import type { ReactElement } from 'react';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { INCLUDED_FOLDER, readIncludedLabs, readIncludedScenarios } from '../../store/included.ts';
@@ -6,6 +6,7 @@ import { lessonAddress } from '../../store/course.ts';
 import { addressOf } from '../../store/route.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { smartQuotes } from './lesson/step.ts';
+import { APPLICATION_LINKS } from '../../text/learn.ts';
 import './own-lessons.css';
 
 interface Card {
@@ -23,6 +24,7 @@ export function OwnLessons(): ReactElement {
   const labs = readIncludedLabs().map(({ name, title, about }): Card => ({ address: addressOf('labs', name), title, about }));
   return (
     <>
+      <Cards heading={APPLICATION_LINKS.heading} cards={APPLICATION_LINKS.cards} />
       <Cards heading={GUIDE_TEXT.own} cards={lessons} />
       <Cards heading={GUIDE_TEXT.ownLabs} cards={labs} />
     </>

@@ -7,6 +7,7 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
 import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { scenarioKind } from '../../../src/scenario/header.ts';
+import { normalizeSource, SCRIPT_FILE } from '../../../src/programs/files.ts';
 
 const BYTES_MAX = 1_000_000;
 /** Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a tenth. */
@@ -17,24 +18,45 @@ const TRACE_BYTES_MAX = 100_000_000;
 export function pickFile(): void {
   const input = document.createElement('input');
   input.type = 'file';
-  input.accept = '.yaml,.yml,.ndjson,.json,application/yaml,text/yaml,text/plain,application/x-ndjson';
+  input.multiple = true;
+  input.accept = '.yaml,.yml,.js,.mjs,.ts,.mts,.ndjson,.json,application/yaml,text/yaml,text/plain,application/x-ndjson';
   input.addEventListener('change', () => void openFiles(input.files));
   input.click();
 }
 
 export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
-  const file = files?.[0];
-  if (file === undefined) return;
-  if (files !== null && files.length > 1) return reportFileError(FILE_ERROR_TEXT.several);
+  const scripts = Array.from(files ?? []).filter(({ name }) => SCRIPT_FILE.test(name));
+  const [file, another] = Array.from(files ?? []).filter((each) => !scripts.includes(each));
+  if (file === undefined) return scripts.length === 0 ? undefined : reportFileError(FILE_ERROR_TEXT.onlyPrograms);
+  if (another !== undefined) return reportFileError(FILE_ERROR_TEXT.several);
   const beginning = await readFileStart(file);
   const isTrace = isTraceFile(file.name, beginning);
   const max = isTrace ? TRACE_BYTES_MAX : isRecordingFile(beginning) ? SESSION_BYTES_MAX : BYTES_MAX;
   if (file.size > max) return reportFileError(FILE_ERROR_TEXT.tooBig(file.name, file.size, max));
-  const text = await readFileText(file);
+  const written = await readFileText(file);
+  const text = written === null || isTrace ? written : await addPrograms(written, file.name, scripts);
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
   if (!isRecordingFile(text) && scenarioKind(text) === 'experiment') return openExperiment(text);
   await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
+}
+
+/** Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an error. */
+async function addPrograms(text: string, name: string, scripts: readonly File[]): Promise<string | null> {
+  const sources = new Map<string, string>();
+  for (const script of scripts) {
+    if (script.size > BYTES_MAX) reportFileError(FILE_ERROR_TEXT.tooBig(script.name, script.size, BYTES_MAX));
+    const source = script.size > BYTES_MAX ? null : await readFileText(script);
+    if (source === null) return null;
+    sources.set(script.name, normalizeSource(source));
+  }
+  const { embedPrograms } = await import('../../../src/scenario/programs/embed.ts');
+  try {
+    return embedPrograms(text, name, (path) => sources.get(path.replace(/^.*\//, '')) ?? null);
+  } catch (error) {
+    reportFileError(FILE_ERROR_TEXT.missingProgram(error instanceof Error ? error.message : String(error)));
+    return null;
+  }
 }
 
 /** Start of the file; '' if it cannot be read. The error is then reported when the whole file is read. */

@@ -4,15 +4,16 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Pane } from '../../browser/ui/Pane.tsx';
 import { closeEditor, maximize, showPane } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
-import { pruneLayout, type TabGroup } from '../../store/layout.ts';
+import { LAYOUTS, pruneLayout, type TabGroup } from '../../store/layout.ts';
 import { PANES, regionOf, type PaneName } from '../../store/panes.ts';
-import { currentLayout, selectedTab, tabGroups } from '../../store/visible-panes.ts';
+import { currentLayout, isPaneVisible, selectedTab, tabGroups } from '../../store/visible-panes.ts';
 import { useStore } from '../../store/store.ts';
 import { WORKBENCH_TEXT } from '../../text/page.ts';
 import { PANE_COMPONENTS } from '../catalog.ts';
 import { ResultCards } from '../../panes/result/ResultCards.tsx';
 import { SplitLayout } from '../../panes/SplitLayout.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
+import type { State } from '../../store/state.ts';
 
 export function Workbench(): ReactElement | null {
   const layout = useStore(currentLayout);
@@ -25,6 +26,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const { id, panes } = group;
   const pane = useStore((state) => selectedTab(panes, state.recentPanes)) ?? 'ensemble';
   const isBroad = useStore((state) => state.isBroad && !state.isEditing);
+  const hasCards = useStore((state) => showsCards(state, group, pane));
   if (pane === 'timeline') return <TimelinePane />;
   const tabs = panes.map((each) => ({ id: each, label: PANES[each].title, isBad: each === 'violation' }));
   return (
@@ -35,11 +37,18 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
       value={pane}
       onChange={showPane}
       corner={<PaneCornerButton pane={pane} group={group} />}
-      footer={panes.includes('events') && (!isBroad || pane !== 'events') && <ResultCards shows={isBroad ? 'all' : 'overlay'} />}
+      footer={hasCards && <ResultCards shows={isBroad ? 'all' : 'overlay'} />}
     >
       <Content key={pane} pane={pane} />
     </Pane>
   );
+}
+
+/** Result cards go below the Events tab's group, or beside an application's code. In a wide window, Events shows them itself. */
+function showsCards(state: State, { id, panes }: TabGroup, pane: PaneName): boolean {
+  if (state.isBroad && !state.isEditing && isPaneVisible(state, 'events')) return false;
+  if (currentLayout(state) === LAYOUTS.broadApplication) return id === 'outcome' && pane !== 'violation';
+  return panes.includes('events') && !(state.isNarrow && pane === 'code');
 }
 
 export function TimelinePane(): ReactElement {

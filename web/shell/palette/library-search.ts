@@ -1,7 +1,7 @@
 /** Finds scenarios, lessons, bugs, and labs. The search understands symptoms, issue numbers, and release numbers as well as titles. */
 import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
-import { LEGACY_DIRECTORY } from '../../../src/scenario/legacy-names.ts';
+import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
 import { readHeaderField, scenarioKind } from '../../../src/scenario/header.ts';
 import { makeBugCatalogEntry, bugScenarioId } from '../../../src/text/bugs/entry.ts';
 import { bugDocument, scenarioDocument } from '../../../src/text/search/documents.ts';
@@ -30,7 +30,7 @@ function entries(): LibraryEntry[] {
     return { ...bugDocument(makeBugCatalogEntry(mutation, summary)), kind: 'bug', scenario: scenario?.id ?? null };
   });
   const scenarios = libraryScenarios()
-    .filter(({ id, folder }) => folder !== LEGACY_DIRECTORY && !bugs.some(({ scenario }) => scenario === id))
+    .filter(({ id }) => !isSuperseded(id) && !bugs.some(({ scenario }) => scenario === id))
     .map(({ id, folder, title, text }): LibraryEntry => ({
       ...scenarioDocument(id, title, readHeaderField(text, 'about')),
       kind: folder === 'lessons' || (folder === INCLUDED_FOLDER && scenarioKind(text) === 'lesson') ? 'lesson' : 'scenario',

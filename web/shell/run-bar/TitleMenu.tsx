@@ -1,7 +1,7 @@
 /** The scenario's name. Its menu opens another scenario, from the library or from a file. */
 import type { ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
-import { LEGACY_DIRECTORY } from '../../../src/scenario/legacy-names.ts';
+import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import { libraryScenarios } from '../../run/scenarios.ts';
@@ -36,7 +36,7 @@ export function TitleMenu(): ReactElement {
 
 function Directories(): ReactElement {
   const open = useStore((state) => state.scenario.id);
-  const all = libraryScenarios().filter(({ folder }) => folder !== LEGACY_DIRECTORY && folder !== 'lessons');
+  const all = libraryScenarios().filter(({ id, folder }) => !isSuperseded(id) && folder !== 'lessons');
   const folders = [...new Set([...Object.keys(FOLDERS), ...all.map(({ folder }) => folder)])];
   return (
     <MenuSection title={LIBRARY_TEXT.builtIn}>

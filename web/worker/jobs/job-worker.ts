@@ -90,8 +90,9 @@ async function faultSearch(
   const { event, first, every } = requested;
   const { scenario, options } = readRun(requested, 'scenario');
   const { search, steps } = startFaultSearch(scenario, options, event, first, every);
-  await runSteps(steps, () => sign({ tries: search.tries }));
-  sign({ tries: search.tries });
+  const report = (): void => sign({ tries: search.tries, isMinimizing: search.isMinimizing });
+  await runSteps(steps, report);
+  report();
   return search.found;
 }
 

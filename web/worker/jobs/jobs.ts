@@ -34,7 +34,8 @@ export interface RunJobInput {
 
 /** A run, and the event after which to search for faults that break it. `first` and `every` divide the seeds among several workers. */
 export interface FaultSearchInput extends RunJobInput {
-  readonly event: number;
+  /** Null for the end of the script. */
+  readonly event: number | null;
   readonly first: number;
   readonly every: number;
 }
@@ -65,7 +66,7 @@ export interface Jobs {
   /** Explains a scenario's first violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */
-  readonly faultSearch: Job<FaultSearchInput, { readonly tries: number }, FaultSearchResult | null>;
+  readonly faultSearch: Job<FaultSearchInput, { readonly tries: number; readonly isMinimizing: boolean }, FaultSearchResult | null>;
   /** Finds the point at which a violation becomes likely. The result is null if the run violates no invariant. */
   readonly onset: Job<RunJobInput, OnsetAnalysisProgress, OnsetSummary | null>;
   /** Grades a student's program for a lab. */

@@ -1,0 +1,69 @@
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { findChromium } from './chromium.ts';
+import { saveScreenshot, titled, workbench } from './workbench.ts';
+
+const FAILOVER = '#s=apps/master-failover&seed=1&e=700';
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const line = (page: Page, text: string) => page.locator('.cm-line', { hasText: text });
+const status = (page: Page, text: string) => page.locator('.code-status', { hasText: text }).waitFor({ timeout: 100_000 });
+
+suite('browser', findChromium(), (chromium) => {
+  const bench = workbench(chromium);
+
+  test('deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails', async () => {
+    const page = await bench.open(FAILOVER, LAPTOP);
+    expect(await line(page, 'await own').and(page.locator('[data-who]')).getAttribute('data-who')).toBe('master2');
+    await line(page, 'if (fencing').click();
+    await page.keyboard.press('ControlOrMeta+Shift+K');
+    await button(page, 'Replay with my changes').waitFor();
+    await page.reload();
+    await button(page, 'Find a bug').click();
+    await status(page, 'This run shows it');
+    expect(await page.locator('.cm-failed[data-who=journal]').textContent()).toContain('was overwritten');
+    await page.locator('.violation-steps').waitFor();
+    await saveScreenshot(page, 'code-violation');
+
+    await line(page, 'Fencing:').click();
+    await page.keyboard.press('End');
+    await page.keyboard.insertText('\nif (fencing && token < newest) throw 1;');
+    await button(page, 'Replay with my changes').click();
+    await status(page, 'Replayed with the same faults: no violation');
+    await page.locator('.code-tools .ui-switch').click();
+    await page.locator('.cm-failed').waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test('on a phone, Code completes the API and marks a syntax error', async () => {
+    const page = await bench.open(FAILOVER, { viewport: { width: 390, height: 664 }, colorScheme: 'dark' });
+    await page.getByRole('tab', { name: 'Code' }).click();
+    await line(page, 'import type').click();
+    await page.keyboard.press('End');
+    await page.keyboard.type(' zk.sessionE');
+    await page.getByRole('option', { name: 'sessionEnd' }).waitFor();
+    await saveScreenshot(page, 'code-completion');
+    await page.keyboard.type(' = ;');
+    await button(page, 'Replay with my changes').click();
+    await status(page, 'master-failover.ts, line 3: syntax error');
+    await saveScreenshot(page, 'code-error');
+    await button(page, 'Discard my changes').click();
+    await line(page, 'sessionE').waitFor({ state: 'detached' });
+  });
+
+  test('a scenario dropped with its program runs, and an endless built-in call leaves the page usable', async () => {
+    const page = await bench.open(FAILOVER, LAPTOP);
+    const files = {
+      'mine.yaml': 'name: Mine\nprogram: mine.js\nclients: [{ name: a, run: a }]',
+      'mine.js': 'export function a() {\n  for (;;) [].indexOf.call({ length: 2 ** 50 }, 1);\n}',
+    };
+    await page.evaluate((texts) => {
+      const dataTransfer = new DataTransfer();
+      for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
+      document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+    }, files);
+    await titled(page, 'Mine').waitFor();
+    expect(await page.locator('.cm-failed').textContent({ timeout: 100_000 })).toContain('indexOf');
+  });
+});

@@ -1,0 +1,134 @@
+/** An application's code: where each process waits, and buttons that run it with the reader's edits. */
+import { useEffect, useMemo, useState, type ReactElement } from 'react';
+import { MenuTrigger } from 'react-aria-components';
+import { mainFileOf, type SourceLine } from '../../../src/programs/program.ts';
+import { readProgramFiles } from '../../../src/scenario/programs/embed.ts';
+import { listSwitches, withOption } from '../../../src/scenario/programs/options.ts';
+import { Button } from '../../browser/ui/Button.tsx';
+import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { Switch } from '../../browser/ui/Switch.tsx';
+import { openedRunCount } from '../../run/controller.ts';
+import { useQuery } from '../../run/use-query.ts';
+import { useStore } from '../../store/store.ts';
+import { CODE_TEXT } from '../../text/code.ts';
+import { EditorContainer } from '../editor/Editor.tsx';
+import { completeClient } from './client-completion.ts';
+import { CodeEditor } from './code-editor.ts';
+import { applyDrafts, discardDrafts, draftStore, saveProgramDraft } from './drafts.ts';
+import { placeMarks } from './line-marks.ts';
+import { findBug, replayWithEdits, showStatus, statusStore, stopSearching } from './run-edits.ts';
+import './code-pane.css';
+
+const editor = new CodeEditor(() => void replayWithEdits(), completeClient);
+
+export function CodePane(): ReactElement {
+  const text = useStore((state) => state.scenario.text);
+  const { drafts } = draftStore.use();
+  const files = useMemo(() => readProgramFiles(text), [text]);
+  const edited = useMemo(() => applyDrafts(files, drafts), [files, drafts]);
+  const { message, error } = useStatus();
+  const marks = useQuery('codeMarks', null);
+  const step = useStore(({ explanation, cursor }) => explanation?.steps.find(({ event }) => event === cursor.event)?.place);
+  const focus = error ?? step ?? marks?.find(({ isViolation }) => isViolation) ?? null;
+  const [wanted, chooseFile] = useFocusedFile(focus);
+  const file = Object.hasOwn(files, wanted) ? wanted : mainFileOf(files);
+  const [original = '', source = ''] = [files[file], edited[file]];
+  const focusedLine = focus?.file === file ? focus.line : 0;
+
+  useEffect(() => {
+    const onChange = (changed: string): void => {
+      saveProgramDraft(file, original, changed);
+      if (statusStore.get().error !== null) showStatus('');
+    };
+    editor.show({ name: file, source, onChange });
+  }, [file, original, source]);
+  useEffect(() => {
+    const inFile = (marks ?? []).filter((mark) => mark.file === file);
+    editor.mark(
+      error?.file === file ? [{ line: error.line, label: '', title: error.message, isBad: true }] : placeMarks(inFile, original, source),
+    );
+  }, [marks, error, file, original, source]);
+  useEffect(() => editor.reveal(focusedLine), [focusedLine]);
+
+  const isEdited = Object.keys(files).some((name) => files[name] !== edited[name]);
+  return (
+    <div className="code-pane">
+      <div className="code-tools">
+        <FileMenu names={Object.keys(files)} file={file} onChoose={chooseFile} />
+        <OptionSwitches text={text} />
+        <FindBugButton />
+      </div>
+      <EditorContainer mount={editor.mount} />
+      <output className="code-status" data-bad={error !== null}>
+        {error === null ? message : CODE_TEXT.error(error.file, error.line, error.message)}
+      </output>
+      {isEdited && <EditButtons onDiscard={() => discardDrafts(files)} />}
+    </div>
+  );
+}
+
+/** "No violation so far" stops being true when playback reaches one, and every message does when another run opens. */
+function useStatus(): Pick<ReturnType<typeof statusStore.get>, 'message' | 'error'> {
+  const status = statusStore.use();
+  const isCurrent = useStore(({ light }) => status.run === openedRunCount() && status.isViolated === (light.first !== null));
+  return isCurrent ? status : { message: '', error: null };
+}
+
+/** The reader's choice of file holds until another line comes into focus. */
+function useFocusedFile(focus: SourceLine | null): readonly [string, (file: string) => void] {
+  const key = focus === null ? '' : `${focus.file}:${focus.line}`;
+  const [chosen, setChosen] = useState({ key: '', file: '' });
+  if (chosen.key !== key) setChosen({ key, file: focus?.file ?? chosen.file });
+  return [chosen.file, (file) => setChosen({ key, file })];
+}
+
+interface FileMenuProps {
+  readonly names: readonly string[];
+  readonly file: string;
+  readonly onChoose: (file: string) => void;
+}
+
+function FileMenu({ names, file, onChoose }: FileMenuProps): ReactElement {
+  return (
+    <MenuTrigger>
+      <Button variant="plain" className="code-file" hasMenu>
+        <span>{file}</span>
+      </Button>
+      <Menu title={CODE_TEXT.files}>
+        {names.map((name) => (
+          <MenuItem key={name} label={name} isChecked={name === file} onAction={() => onChoose(name)} />
+        ))}
+      </Menu>
+    </MenuTrigger>
+  );
+}
+
+function OptionSwitches({ text }: { readonly text: string }): ReactElement[] {
+  return useMemo(() => listSwitches(text), [text]).map(({ name, isOn }) => (
+    <Switch key={name} className="btn" isSelected={isOn} onChange={(on) => void replayWithEdits(withOption(text, name, String(on)))}>
+      {name}
+    </Switch>
+  ));
+}
+
+function FindBugButton(): ReactElement {
+  const isSearching = statusStore.use().stopSearch !== null;
+  return (
+    <Button icon={isSearching ? 'x' : 'find'} onPress={() => (isSearching ? stopSearching() : void findBug())}>
+      {isSearching ? CODE_TEXT.stop : CODE_TEXT.find}
+    </Button>
+  );
+}
+
+function EditButtons({ onDiscard }: { readonly onDiscard: () => void }): ReactElement {
+  return (
+    <div className="code-tools">
+      <Button variant="primary" icon="play" onPress={() => void replayWithEdits()}>
+        {CODE_TEXT.replay}
+      </Button>
+      <Button variant="plain" onPress={onDiscard}>
+        {CODE_TEXT.revert}
+      </Button>
+    </div>
+  );
+}

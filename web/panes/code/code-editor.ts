@@ -1,0 +1,83 @@
+/** An editor for several source files, with labeled lines. Each file keeps its selection and its undo history while it's out of view. */
+import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
+import { javascript, localCompletionSource } from '@codemirror/lang-javascript';
+import { Compartment, EditorState } from '@codemirror/state';
+import { Decoration, EditorView } from '@codemirror/view';
+import { CODE_TEXT } from '../../text/code.ts';
+import { baseExtensions } from '../editor/editor-base.ts';
+
+export interface LineMark {
+  readonly line: number;
+  readonly label: string;
+  readonly title: string;
+  readonly isBad: boolean;
+}
+
+interface ShownFile {
+  readonly name: string;
+  readonly source: string;
+  readonly onChange: (source: string) => void;
+}
+
+export class CodeEditor {
+  readonly #states = new Map<string, EditorState>();
+  readonly #marks = new Compartment();
+  readonly #onRun: () => void;
+  readonly #complete: CompletionSource;
+  #view: EditorView | null = null;
+  #file: ShownFile | null = null;
+
+  constructor(onRun: () => void, complete: CompletionSource) {
+    this.#onRun = onRun;
+    this.#complete = complete;
+  }
+
+  readonly mount = (root: ShadowRoot): (() => void) => {
+    const view = new EditorView({ root, parent: root });
+    this.#view = view;
+    return () => view.destroy();
+  };
+
+  show(file: ShownFile): void {
+    this.#file = file;
+    const state = this.#states.get(file.name) ?? this.#createState(file);
+    this.#states.set(file.name, state);
+    if (this.#view?.state !== state) this.#view?.setState(state);
+    if (state.doc.toString() !== file.source) this.#view?.dispatch({ changes: { from: 0, to: state.doc.length, insert: file.source } });
+  }
+
+  mark(marks: readonly LineMark[]): void {
+    const decorations = EditorView.decorations.compute(['doc'], ({ doc }) => {
+      const ranges = marks
+        .filter(({ line }) => line >= 1 && line <= doc.lines)
+        .map((mark) => decorate(mark).range(doc.line(mark.line).from));
+      return Decoration.set(ranges, true);
+    });
+    this.#view?.dispatch({ effects: this.#marks.reconfigure(decorations) });
+  }
+
+  reveal(line: number): void {
+    const doc = this.#view?.state.doc;
+    if (doc === undefined || line < 1 || line > doc.lines) return;
+    this.#view?.dispatch({ effects: EditorView.scrollIntoView(doc.line(line).from, { y: 'center' }) });
+  }
+
+  #createState({ name, source }: ShownFile): EditorState {
+    const extensions = [
+      baseExtensions(CODE_TEXT.editor, this.#onRun),
+      javascript({ typescript: true }),
+      autocompletion({ icons: false, positionInfo: () => ({}), override: [this.#complete, localCompletionSource] }),
+      EditorView.editorAttributes.of({ class: 'cm-program' }),
+      this.#marks.of([]),
+      EditorView.updateListener.of(({ state, docChanged }) => {
+        this.#states.set(name, state);
+        if (docChanged) this.#file?.onChange(state.doc.toString());
+      }),
+    ];
+    return EditorState.create({ doc: source, extensions });
+  }
+}
+
+function decorate({ label, title, isBad }: LineMark): Decoration {
+  return Decoration.line({ class: isBad ? 'cm-failed' : 'cm-waiting', attributes: { title, ...(label !== '' && { 'data-who': label }) } });
+}

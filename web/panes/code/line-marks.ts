@@ -1,0 +1,21 @@
+/** Places a run's marks on the lines of a file that may have been edited since. */
+import { CODE_TEXT } from '../../text/code.ts';
+import type { CodeMark } from '../../worker/code-marks.ts';
+import type { LineMark } from './code-editor.ts';
+
+export function placeMarks(marks: readonly CodeMark[], original: string, edited: string): LineMark[] {
+  const [before, after] = [original.split('\n'), edited.split('\n')];
+  return [...new Set(marks.map(({ line }) => line))].map((line) => {
+    const here = marks.filter((mark) => mark.line === line);
+    const isBad = here.some(({ isViolation }) => isViolation);
+    const label = CODE_TEXT.names(here.filter(({ isViolation }) => isViolation === isBad).map(({ client }) => client));
+    return { line: followLine(before, after, line), label, isBad, title: isBad ? CODE_TEXT.failedHere : CODE_TEXT.waitsHere };
+  });
+}
+
+/** Returns a line's new number; 0 if it was changed, or if a line just like it was added or removed. */
+function followLine(before: readonly string[], after: readonly string[], line: number): number {
+  const findCopies = (lines: readonly string[]): number[] => lines.flatMap((text, i) => (text === before[line - 1] ? [i + 1] : []));
+  const [old, now] = [findCopies(before), findCopies(after)];
+  return old.length === now.length ? (now[old.indexOf(line)] ?? 0) : 0;
+}

@@ -1,0 +1,113 @@
+/** Runs the edited application: with the open run's faults, or with random ones until it breaks. Back returns to the run that it replaces. */
+import type { ManualAction } from '../../../src/scenario/click.ts';
+import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
+import { createStore } from '../../browser/create-store.ts';
+import type { SourceError } from '../../protocol/assist.ts';
+import { openedRunCount, pause, sendRequest } from '../../run/controller.ts';
+import { searchInWorkers, type FaultSearchEnd } from '../../run/fault-search-workers.ts';
+import { buildFrameRequest } from '../../run/frame-request.ts';
+import { runJobInput } from '../../run/job-input.ts';
+import { replaceOpenRun } from '../../run/open-run.ts';
+import { play } from '../../run/play.ts';
+import { libraryScenarios } from '../../run/scenarios.ts';
+import { showViolation } from '../../run/violation.ts';
+import { getState } from '../../store/store.ts';
+import { CODE_TEXT } from '../../text/code.ts';
+import { checkScenarioText } from '../editor/worker-requests.ts';
+import { applyDrafts, draftStore, rebaseDrafts } from './drafts.ts';
+
+interface EditStatus {
+  /** The number of the opened run that the message and the error are about. */
+  readonly run: number;
+  readonly isViolated: boolean;
+  readonly message: string;
+  readonly error: SourceError | null;
+  /** Null unless a search is running. */
+  readonly stopSearch: (() => void) | null;
+}
+
+const RUNS_PER_SEARCH = 300;
+
+export const statusStore = createStore<EditStatus>({ run: 0, isViolated: false, message: '', error: null, stopSearch: null });
+
+/** Searching the same text again continues with new seeds. */
+let searched = { text: '', runs: 0 };
+
+export function showStatus(message: string, error: SourceError | null = null): void {
+  statusStore.set({ run: openedRunCount(), isViolated: getState().light.first !== null, message, error });
+}
+
+export function stopSearching(message = ''): void {
+  statusStore.get().stopSearch?.();
+  statusStore.set({ stopSearch: null });
+  showStatus(message);
+}
+
+/** Returns the scenario with the drafts in it. If that can't run, shows the error and returns null. */
+async function checkEdits(scenario: string): Promise<string | null> {
+  const text = withEditedFiles(scenario, applyDrafts(readProgramFiles(scenario), draftStore.get().drafts));
+  const error = (await checkScenarioText(text))?.errors[0]?.source ?? null;
+  stopSearching();
+  showStatus('', error);
+  return error === null ? text : null;
+}
+
+async function openEdited(text: string, clicks: readonly ManualAction[], event: number | null): Promise<boolean> {
+  const { scenario, run } = getState();
+  const id = libraryScenarios().find((each) => each.text === text)?.id ?? null;
+  const outcome = await replaceOpenRun({ ...scenario, id, text, seed: run?.seed ?? null, clicks, event, plays: false });
+  if (outcome === 'open') rebaseDrafts(readProgramFiles(scenario.text), readProgramFiles(text));
+  return outcome === 'open';
+}
+
+/** Repeats the open run's actions up to the same time. `scenario` is its text, or that with another option. */
+export async function replayWithEdits(scenario = getState().scenario.text): Promise<void> {
+  const { clicks, cursor, isPlaying } = getState();
+  const text = await checkEdits(scenario);
+  if (text === null || !(await openEdited(text, clicks, null))) return;
+  const run = openedRunCount();
+  await runThrough(Math.max(cursor.time, clicks.at(-1)?.at ?? 0));
+  if (run !== openedRunCount()) return;
+  const isViolated = getState().light.first !== null;
+  showStatus(CODE_TEXT.replayed(clicks.length > 0, isViolated));
+  if (isViolated) await showViolation();
+  // An edit shifts the timing a little, so a violation may come just after the old one's time.
+  else if (isPlaying || clicks.length > 0) play();
+}
+
+/** A distant time takes several requests. */
+async function runThrough(time: number): Promise<void> {
+  for (let event = -1; event !== getState().cursor.event && getState().cursor.time <= time;) {
+    ({ event } = getState().cursor);
+    if ((await sendRequest({ type: 'frame', to: { time }, frameRequest: buildFrameRequest(getState()) })) === null) return;
+  }
+}
+
+export async function findBug(): Promise<void> {
+  const text = await checkEdits(getState().scenario.text);
+  if (text === null) return;
+  pause();
+  const run = openedRunCount();
+  const earlierRuns = searched.text === text ? searched.runs : 0;
+  let runs = earlierRuns;
+  const onEnd = async ({ found, problem }: FaultSearchEnd): Promise<void> => {
+    stopSearching(problem);
+    if (found === null || run !== openedRunCount() || !(await openEdited(text, found.clicks, found.event))) return;
+    await showViolation();
+    showStatus(CODE_TEXT.found(runs));
+  };
+  const stopSearch = searchInWorkers(
+    { ...runJobInput(getState()), text, clicks: [], event: null, first: earlierRuns + 1 },
+    ({ tries, isMinimizing }) => {
+      runs = earlierRuns + tries;
+      if (run !== openedRunCount()) return stopSearching();
+      if (isMinimizing) return showStatus(CODE_TEXT.minimizing);
+      if (tries < RUNS_PER_SEARCH) return showStatus(CODE_TEXT.searching(runs));
+      searched = { text, runs };
+      stopSearching(CODE_TEXT.nothingFound(runs));
+    },
+    (end) => void onEnd(end),
+  );
+  statusStore.set({ stopSearch });
+  showStatus(CODE_TEXT.searching(runs));
+}

@@ -1,0 +1,40 @@
+/** Divides a search for a violation (src/search/hunt/fault-search.ts) among workers. */
+import type { FaultSearchResult } from '../../src/search/hunt/fault-search.ts';
+import { jobFailureMessage, searchWorkerCount, startJobClient } from '../worker/jobs/job-client.ts';
+import type { FaultSearchInput, Jobs } from '../worker/jobs/jobs.ts';
+
+type Progress = Jobs['faultSearch']['sign'];
+
+export interface FaultSearchEnd {
+  readonly found: FaultSearchResult | null;
+  /** Why the search failed; '' if it didn't. */
+  readonly problem: string;
+}
+
+/** Returns a function that stops the search, after which neither listener is called. */
+export function searchInWorkers(
+  input: Omit<FaultSearchInput, 'every'>,
+  onProgress: (progress: Progress) => void,
+  onEnd: (end: FaultSearchEnd) => void,
+): () => void {
+  const workers = Array.from({ length: searchWorkerCount() }, startJobClient);
+  const progress = workers.map((): Progress => ({ tries: 0, isMinimizing: false }));
+  const stop = (): void => {
+    for (const worker of workers) worker.end();
+  };
+  const end = (found: FaultSearchResult | null, problem: string): void => {
+    stop();
+    onEnd({ found, problem });
+  };
+  for (const [i, worker] of workers.entries()) {
+    const onSign = (sign: Progress): void => {
+      progress[i] = sign;
+      onProgress({ tries: progress.reduce((sum, { tries }) => sum + tries, 0), isMinimizing: progress.some((each) => each.isMinimizing) });
+    };
+    worker.run('faultSearch', { ...input, first: input.first + i, every: workers.length }, onSign).then(
+      (found) => end(found, ''),
+      (error: unknown) => end(null, jobFailureMessage(error)),
+    );
+  }
+  return stop;
+}

@@ -1,0 +1,22 @@
+/** Text of the Code pane. */
+import { formatCount, pluralize } from '../../src/base/english.ts';
+
+export const CODE_TEXT = {
+  editor: "The application's code",
+  files: 'Files',
+  revert: 'Discard my changes',
+  replay: 'Replay with my changes',
+  find: 'Find a bug',
+  stop: 'Stop',
+  searching: (runs: number) => `Trying random faults: ${pluralize(runs, 'run')} so far.`,
+  minimizing: 'Found a bug. Removing the faults that it doesn’t need…',
+  nothingFound: (runs: number) =>
+    `No bug in ${pluralize(runs, 'run')}. That doesn’t prove that there’s none; press again for other faults.`,
+  found: (runs: number) => `Found a bug after ${pluralize(runs, 'run')}. This run shows it.`,
+  replayed: (hasActions: boolean, isViolated: boolean) =>
+    `Replayed${hasActions ? ' with the same faults' : ''}: ${isViolated ? 'there’s a violation.' : 'no violation so far.'}`,
+  error: (file: string, line: number, message: string) => `${file}${line === 0 ? '' : `, line ${line}`}: ${message}`,
+  names: (names: readonly string[]) => (names.length > 3 ? `${names[0]} +${formatCount(names.length - 1)}` : names.join(', ')),
+  waitsHere: 'Waiting at this line',
+  failedHere: 'The violation happened at this line',
+} as const;
