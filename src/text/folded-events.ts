@@ -14,6 +14,8 @@ export const TRAFFIC_COUNT_TEXT = {
   unknown: (n: number): string => `${count(n, 'write')} unknown`,
   reads: (n: number): string => `${count(n, 'read')} answered`,
   failedReads: (n: number): string => `${count(n, 'read')} failed`,
+  measured: (n: number): string => `${count(n, 'measured request')} succeeded`,
+  failedMeasured: (n: number): string => `${count(n, 'measured request')} failed`,
   drops: (n: number): string => `${count(n, 'packet')} dropped`,
 } as const;
 
@@ -36,6 +38,7 @@ export const FOLDED_TEXT = {
 
 export const WRITE_LIST_TEXT = {
   abandoned: (operation: string): string => `${operation} → no reply before the client went down`,
+  measured: (workload: string, error: string): string => `${workload} → ${error === 'OK' ? 'ok' : error}`,
   unsent: (operation: string, error: string): string => `${operation} → ${error} (never sent)`,
   lost: (result: string): string => `${result}, but a later leader doesn't have it`,
 } as const;

@@ -17,6 +17,7 @@ const SECONDS = 10;
 /** Number of visits to the home page. */
 const VISITS = 5;
 const ZNODES = 10_000;
+const COMPARED_EVENTS = 10_000;
 const MILLION = 1_000_000;
 
 /** One write each millisecond, with a latency of ten milliseconds between servers. About 250 messages are in flight at any time. */
@@ -130,6 +131,28 @@ suite('browser', findChromium(), (chromium) => {
     const traffic = await framesOf(page, SECONDS);
     const writesPerSecond = ((await confirmedWrites(page)) - before) / SECONDS;
     keepFigures('traffic', { script, traffic, ratio: traffic.perSecond / script.perSecond, writesPerSecond });
+  });
+
+  test('frame rate and seek time of an application, relative to the live ensemble', { timeout: 600_000 }, async () => {
+    const measure = async (scenario: string) => {
+      const page = await bench.openWindow(`#s=${scenario}&seed=1&e=${COMPARED_EVENTS}`);
+      await page.setViewportSize({ width: 1440, height: 900 });
+      await atEvent(page, COMPARED_EVENTS);
+      await play(page);
+      const playing = await framesOf(page, SECONDS);
+      await pause(page);
+      const seekMs = (await seekTimes(page, 100, COMPARED_EVENTS))[49]!;
+      await page.close();
+      return { playing, seekMs };
+    };
+    const ensemble = await measure('basics/live-ensemble');
+    const application = await measure('apps/master-failover');
+    keepFigures('application', {
+      ensemble,
+      application,
+      frameRatio: application.playing.perSecond / ensemble.playing.perSecond,
+      seekRatio: application.seekMs / ensemble.seekMs,
+    });
   });
 
   test('memory during an hour of the default traffic', { timeout: 1_200_000 }, async () => {

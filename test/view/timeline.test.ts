@@ -94,7 +94,14 @@ test('the selected write keeps its mark beside slower ones', () => {
 test('a million events produce no more marks than there are cells', () => {
   const eventLog = makeEventLog();
   for (let event = 10; event < 1_000_000; event += 10) eventLog.lanes.marks.push({ event, at: event, node: 0, kind: 'drop' });
-  const source = { eventLog, events: 1_000_000, violations: [], timeOf: (event: number) => event, servers: [{ node: 0, name: 's1' }] };
+  const source = {
+    ensemble: partitioned.cursor.ensemble,
+    eventLog,
+    events: 1_000_000,
+    violations: [],
+    timeOf: (event: number) => event,
+    servers: [{ node: 0, name: 's1' }],
+  };
   expect(timelineViewModel(source, 0, WHOLE).lanes[0]!.marks.length).toBeLessThanOrEqual(WHOLE.cells);
 });
 

@@ -19,9 +19,9 @@ export function lastKnownEvent({ cursor, outline, timeline }: State): number {
   return Math.max(cursor.head, timeline?.end ?? 0, outline?.end ?? 0);
 }
 
-/** The end of the script, where playback stops; null if it plays on, as it does after any action of the user. */
-export function stoppingPoint({ outline, clicks, guide }: State): Outline | null {
-  return clicks.length === 0 && guide === null ? outline : null;
+/** The end of the script, where playback stops; null if it plays on, as it does with programs or after any action of the user. */
+export function stoppingPoint({ outline, clicks, guide, live }: State): Outline | null {
+  return clicks.length === 0 && guide === null && live.application?.hasPrograms !== true ? outline : null;
 }
 
 /** Limits a time to the stopping point, unless the run is already past it. */

@@ -6,8 +6,9 @@ import * as words from '../text/notices.ts';
 import { shownTime } from './clock.ts';
 import { sendExclusive, cancelSearch, waitUntilIdle } from './controller.ts';
 import { notify } from './notify.ts';
-import { playOutAction } from './play.ts';
+import { play, playOutAction } from './play.ts';
 import { buildFrameRequest } from './frame-request.ts';
+import type { SuggestedAction } from '../protocol/protocol.ts';
 
 /** Performs a script line now. Resolves to the error message, or null on success. */
 export async function performAction(verb: string, value: unknown): Promise<string | null> {
@@ -35,4 +36,9 @@ export async function performAction(verb: string, value: unknown): Promise<strin
 export async function actOrNotify(verb: string, value: unknown): Promise<void> {
   const problem = await performAction(verb, value);
   if (problem !== null) notify({ id: 'act', of: 'branch', kind: 'info', title: words.ACTION_FAILED_TITLE, text: problem, offers: [] });
+}
+
+export async function performSuggestion({ lines }: SuggestedAction): Promise<void> {
+  for (const { verb, value } of lines) await actOrNotify(verb, value);
+  play();
 }

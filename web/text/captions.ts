@@ -10,6 +10,7 @@ import type { Step, StepFacts, VoteSwitch } from '../../src/view/live/steps.ts';
 import type { LiveViewModel } from '../../src/view/live/view-model.ts';
 import type { Narration } from '../../src/view/timeline/event-list.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
+import { applicationStateText, applicationStepText, staleText } from './application.ts';
 
 export interface Caption {
   /** Stays the same while only a figure in the text changes. */
@@ -60,6 +61,8 @@ export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cur
   });
   const aboutClients = (sentence: string): Caption => ({ ...captionOf(sentence), key: `${prefix}reconnecting`, isCounting: true });
   const plain = conditionText(condition, cursor.time);
+  const stale = live.application === null ? null : staleText(live.application);
+  if (stale !== null) return [captionOf(stale), captionOf(plain)];
   if (condition.kind === 'reconnecting') return [aboutClients(plain)];
   const isRecovered = condition.kind === 'working' && condition.areClientsConnected;
   return [
@@ -70,7 +73,8 @@ export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cur
 }
 
 /** Adds what the writes are doing to `plain`, which describes the condition. */
-function stateText({ condition, flow, latencyUs, isLeaderNew }: LiveViewModel, plain: string): string {
+function stateText({ condition, flow, latencyUs, isLeaderNew, application }: LiveViewModel, plain: string): string {
+  if (application?.hasPrograms === true) return condition.kind === 'working' ? applicationStateText(application) : plain;
   if (flow === 'stuck') return `Writes are stuck. ${plain}`;
   if (condition.kind !== 'working')
     return condition.kind === 'countdown' && flow === 'flowing' ? `The ensemble still has a quorum. ${plain}` : plain;
@@ -161,6 +165,10 @@ export function stepCaption({ event, facts, sequence }: Step, source: CaptionSou
 
 function stepText(facts: Exclude<StepFacts, { readonly kind: 'event' }>, isAlone: boolean): string {
   switch (facts.kind) {
+    case 'application':
+      return applicationStepText(facts.what);
+    case 'off-course':
+      return `The script has gone off course: “${facts.line}” ${facts.hasTimedOut ? 'timed out' : 'was skipped'}.`;
     case 'trigger':
       return triggerText(facts);
     case 'vote':

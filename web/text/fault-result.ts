@@ -5,6 +5,7 @@ import type { FaultAction, FaultResult } from '../../src/view/live/fault-results
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
 import type { RequestOutcome } from '../../src/measurements/samples.ts';
 import { conditionText, listText } from './captions.ts';
+import { costText, handoverText, type Emphasized } from './application.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
@@ -56,13 +57,10 @@ export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 
   return isByUser && faultCount === faults.length ? `You injected ${faultCount} faults.` : `${faultCount} faults were injected.`;
 }
 
-/** A sentence with a figure to emphasize. */
-export type Emphasized = readonly [before: string, figure: string, after: string];
-
 /** Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
   const { lost } = result.writes;
-  const service = serviceText(result);
+  const service = (result.application && costText(result.application)) ?? serviceText(result);
   if (lost === 0) return service;
   const rest = result.impact.kind === 'unnoticed' ? '' : ` ${service.join('')}`;
   return ['', pluralize(lost, 'confirmed write'), ` ${lost === 1 ? 'was' : 'were'} lost.${rest}`];
@@ -88,7 +86,16 @@ function serviceText({ impact, at }: FaultResult): Emphasized {
 }
 
 /** `violated` is the first invariant that was violated by then. Without a new leader's word, nobody knows what was lost. */
-export function outcomeText({ elected, writes, impact, canDetectLoss }: FaultResult, violated: string | null): string {
+export function outcomeText({ elected, writes, impact, canDetectLoss, application, at }: FaultResult, violated: string | null): string {
+  if (application !== null) {
+    const isDown = application.hasPrograms && impact.kind === 'still-stopped' && impact.condition.kind === 'no-quorum';
+    return [
+      ...(application.handover === null ? [] : [handoverText(application.handover)]),
+      ...(elected === null ? [] : [`ZooKeeper elected ${elected.name}.`]),
+      ...(isDown ? [conditionText(impact.condition, at)] : []),
+      ...(violated === null ? [] : [`${violated} was violated.`]),
+    ].join(' ');
+  }
   const leader = elected === null ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
   if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');

@@ -102,7 +102,7 @@ export function faultEventsText(group: readonly FaultEvent[], nameOf: (node: num
   return [...new Set(group.map(({ label }) => label))]
     .map((label) => {
       const names = [...new Set(group.flatMap((fault) => (fault.label === label && fault.node !== -1 ? [nameOf(fault.node)] : [])))];
-      const who = names.length > 3 ? `${names.length} servers` : names.join(names.length === 2 ? ' and ' : ', ');
+      const who = names.length > 3 ? `${names.length} machines` : names.join(names.length === 2 ? ' and ' : ', ');
       return `${label} ${who}`.trim();
     })
     .join(' · ');

@@ -4,6 +4,7 @@ import { currentPropertyReports, finalPropertyReports, type PropertyReport } fro
 import { leadingViolation } from '../../src/properties/violation-order.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { activeBranch, EVENTS_PER_REQUEST, goTo, cursorEvent, eventCount, extendBranch, type Session } from './session.ts';
+import { expectedViolations } from '../../src/simulation/outcome.ts';
 
 /** Violations that only the end of a scenario reveals, such as a watch event that never came. */
 const atEnd = new WeakMap<ScenarioSimulation, Violation>();
@@ -14,10 +15,14 @@ export function firstViolationOf(simulation: ScenarioSimulation): Violation | nu
 
 /** Runs to the first violation, or else to the end of the scenario. One call runs at most EVENTS_PER_REQUEST events. */
 export function moveToViolation(session: Session): void {
-  const { simulation } = activeBranch(session);
+  const { simulation, run } = activeBranch(session);
+  // An application runs until it's stopped, so it has an end to judge only in a counterexample.
+  const isDue = ({ id }: PropertyReport): boolean => id !== 'I-APP' || expectedViolations(run.scenario).includes(id);
   const isViolated = (): boolean => firstViolationOf(simulation) !== null;
   if (!isViolated() && extendBranch(session, null, EVENTS_PER_REQUEST, isViolated) < EVENTS_PER_REQUEST && !isViolated()) {
-    const [violation] = finalPropertyReports(simulation.monitor.checker, simulation.ensemble).flatMap((each) => each.violation ?? []);
+    const [violation] = finalPropertyReports(simulation.monitor.checker, simulation.ensemble)
+      .filter(isDue)
+      .flatMap((each) => each.violation ?? []);
     if (violation !== undefined) atEnd.set(simulation, violation);
   }
   goTo(session, firstViolationOf(activeBranch(session).simulation)?.event ?? eventCount(session));

@@ -9,6 +9,7 @@ export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   return [
     ...comparedCallSteps(evidence),
     ...expirySteps(evidence),
+    ...overwrittenSteps(evidence),
     ...evidence.clients.flatMap((client) => [
       ...watchSteps(evidence, client),
       ...reconnectSteps(evidence, client),
@@ -135,6 +136,27 @@ function recipeSteps({ history, names, violation }: ViolationEvidence, client: n
     }
   }
   return steps;
+}
+
+/** Returns a step for the lock's next holder, if the former holder's late write replaced its data. */
+function overwrittenSteps({ history, names, violation }: ViolationEvidence): StepCandidate[] {
+  if (violation.kind !== 'written-after-loss') return [];
+  const { client, path, zxid, lost } = violation.operands;
+  const write = notesOfType(history, 'client-sequence-done').findLast(({ note }) =>
+    note.output.some((line) => line.key === 'written' && line.path === path && line.zxid > lost && line.zxid < zxid),
+  );
+  if (write === undefined || names.node(write.node) === client) return [];
+  return [
+    {
+      ...stepPosition(write),
+      kind: 'request',
+      weight: STEP_WEIGHTS.subject,
+      title: `${names.node(write.node)} has taken the lock and writes ${truncateText(path, 40)}`,
+      sentences: [`${client} will overwrite that znode.`],
+      clients: [write.node],
+      paths: [path],
+    },
+  ];
 }
 
 /** Returns a step for the client's latest call that got no reply from a server. */

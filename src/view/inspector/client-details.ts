@@ -30,6 +30,8 @@ import {
 } from './details.ts';
 import { threadSections, formatTimeUntil } from './thread-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
+import { reportAt } from '../../ensemble/with-program.ts';
+import type { Role } from '../application/roles.ts';
 
 const { rows: NAMES, sections: TITLES } = WORDS;
 
@@ -39,6 +41,7 @@ export function clientDetails(
   node: number,
   names: NameLookup,
   hearings: readonly SessionContact[],
+  role: Role | null = null,
 ): InspectorDetails | null {
   const handle = ensemble.clients.find((client) => client.node === node);
   if (handle === undefined) {
@@ -49,6 +52,10 @@ export function clientDetails(
   }
   const { state, power } = clientView(ensemble, node);
   return makeDetails(handle.name, power === 'up' ? state : WORDS.power[power], [
+    detailSection('application', TITLES.application, [
+      role === null || role.recipe === null ? null : detailRow('recipe', NAMES.role, `${role.name} (${role.recipe})`),
+      ...reportAt(ensemble.world, node).map(([name, value]) => detailRow(`report ${name}`, name, value)),
+    ]),
     ...clientSections(ensemble, node, names),
     ...(power === 'up' ? threadSections(ensemble, node, names) : []),
   ]);

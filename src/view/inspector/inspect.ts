@@ -28,6 +28,7 @@ import { explainStaleRead } from '../causes/stale-read.ts';
 import { causalSteps, walkCauses, type ChainOrigin } from '../causes/causal-chain.ts';
 import { znodeDetails } from './znode-details.ts';
 import { zxidDetails } from './zxid-details.ts';
+import { latestAt } from '../application/history.ts';
 
 /** Changes that an event made to one server or client, as rows of its details. */
 export interface NodeChange {
@@ -75,7 +76,13 @@ export function inspectObject(
     case 'server':
       return serverDetails(ensemble, selection.node, names);
     case 'client':
-      return clientDetails(ensemble, selection.node, names, hearings);
+      return clientDetails(
+        ensemble,
+        selection.node,
+        names,
+        hearings,
+        latestAt(eventLog.live.application.processes.get(selection.node), ensemble.world.events)?.role ?? null,
+      );
     case 'message':
       return messageDetails(ensemble, selection, names);
     case 'session':

@@ -12,7 +12,7 @@ import type { LeaderState, LearnerHandlerState } from '../../zookeeper/zab/leade
 import { isWithinLimit } from '../../zookeeper/zab/sync-limit-check.ts';
 import { LEARNER_HANDLER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import { isQuorum, isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
-import type { RequestRecord } from './requests.ts';
+import { isMeasured, type RequestRecord } from './requests.ts';
 
 /**
  * follower: a learner gives up on its leader (syncLimit).
@@ -147,7 +147,8 @@ function connectionCountdown(ensemble: Ensemble, handle: ClientHandle, waiting: 
   const silenceUs = localTimeAt(clock, time) - client.lastHeardAt;
   // An idle client pings after half of its read timeout.
   const isOverdue =
-    silenceUs > lengthUs / 2 + UNANSWERED_US || waiting.some((each) => each.node === node && time - each.at > UNANSWERED_US);
+    silenceUs > lengthUs / 2 + UNANSWERED_US ||
+    waiting.some((each) => each.node === node && !isMeasured(each) && time - each.at > UNANSWERED_US);
   if (silenceUs <= UNANSWERED_US || !isOverdue) return null;
   const peer = makeNameLookup(ensemble).node(client.server);
   return { kind: 'connection', node, name, peer, ...inWorldTime(clock, timesOutAt(client), lengthUs) };

@@ -3,6 +3,7 @@ import type { LiveViewModel } from './view-model.ts';
 
 export const EMPTY_LIVE: LiveViewModel = {
   score: { confirmed: 0, failed: 0, unknown: 0, lost: 0 },
+  application: null,
   flow: 'none',
   latencyUs: null,
   condition: { kind: 'not-started' },

@@ -20,8 +20,19 @@ import { outageParts, type OutagePart } from './outage-parts.ts';
 import { listWaits, longestWaitSince } from './request-totals.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
-import { canDetectLoss, medianLatency, stallsSince, tallyAt, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
+import {
+  canDetectLoss,
+  isMeasured,
+  medianLatency,
+  stallsSince,
+  tallyAt,
+  waitingRequests,
+  type RequestRecord,
+  type Stall,
+} from './requests.ts';
 import { findCondition, type Condition } from './status.ts';
+import { applicationCost, haveProgramsSettled, type ApplicationCost } from '../application/cost.ts';
+import { hasPrograms } from '../application/history.ts';
 
 /** An action that began or ended a fault. */
 export interface FaultAction {
@@ -59,6 +70,7 @@ export interface FaultResult {
   readonly faults: readonly [FaultAction, ...FaultAction[]];
   readonly faultCount: number;
   readonly impact: ClientImpact;
+  readonly application: ApplicationCost | null;
   /** The winner of the last election since the first fault; null if there was none. */
   readonly elected: { readonly name: string; readonly isAgain: boolean } | null;
   readonly parts: readonly OutagePart[];
@@ -83,6 +95,8 @@ export interface FaultHistory {
 const SETTLED_US = 2_000_000;
 /** A result is due this long after the last fault or repair, even if nothing has settled. */
 const OVERDUE_US = 30_000_000;
+/** An application may never settle while one of its processes is cut off, so its result is due sooner. */
+const PROGRAMS_OVERDUE_US = 15_000_000;
 const FAULTS_KEPT = 4;
 /** Writes count as slowed if the slowest took this long, and several times longer than was usual before the fault. */
 const SLOW_US = 50_000;
@@ -114,8 +128,9 @@ export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: Run
   if (last === undefined || record.at - last.at < SETTLED_US || (previous?.isSettled === true && previous.event > last.event)) return;
   const [first, ...rest] = unsettledActions(eventLog.live.faults);
   if (first === undefined) return;
-  const isSettled = hasSettled(eventLog, ensemble);
-  const isOverdue = record.at - last.at >= OVERDUE_US && (previous?.event ?? 0) < last.event;
+  const isSettled = hasSettled(eventLog, ensemble, checks);
+  const isOverdue =
+    record.at - last.at >= (hasPrograms(ensemble) ? PROGRAMS_OVERDUE_US : OVERDUE_US) && (previous?.event ?? 0) < last.event;
   if (isSettled || isOverdue) results.push(buildResult(eventLog, ensemble, checks, [first, ...rest], isSettled));
 }
 
@@ -156,20 +171,26 @@ function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble):
 
 const RESTORING_VERBS: readonly Action['type'][] = ['link', 'network', 'disk', 'clock'];
 
-function hasSettled({ lanes, live }: EventLog, ensemble: Ensemble): boolean {
+function hasSettled(eventLog: EventLog, ensemble: Ensemble, { measurements }: RunChecks): boolean {
+  const { lanes, live } = eventLog;
   const { world, clients } = ensemble;
   const { id, at } = world.record;
   const stableSince = at - SETTLED_US;
   // The ensemble isn't settled if any role changed recently. A server without a quorum stays LOOKING, so it causes no delay here.
   if ((lanes.phases.at(-1)?.at ?? 0) > stableSince) return false;
-  if (stallsSince(live.requests, stableSince, id, at).some(({ from, to }) => to - from >= STUCK_US)) return false;
+  // The others need a moment to react to the znodes that an expiry deletes.
+  if (live.application.expiries.some((each) => each.at > stableSince && each.deleted.length > 0)) return false;
+  if (!hasPrograms(ensemble) && stallsSince(live.requests, stableSince, id, at).some(({ from, to }) => to - from >= STUCK_US)) return false;
   const quorum = findWorkingQuorum(ensemble);
   if (quorum === null || absentServers(ensemble, quorum).some(({ why }) => why === 'cut-off' || why === 'joining')) return false;
-  const open = waitingRequests(live.requests, id);
+  if (hasPrograms(ensemble) && !haveProgramsSettled(eventLog, ensemble, measurements, quorum, stableSince)) return false;
+  const open = waitingRequests(live.requests, id).filter((request) => !isMeasured(request));
   const isClientSettled = (handle: (typeof clients)[number]): boolean => {
-    const { phase, server } = peek(world.parts, handle.client);
+    const { phase, server, session } = peek(world.parts, handle.client);
     const canReach = (node: number): boolean => isRunning(world, handle.node) && canRoundTrip(world, handle.node, node);
-    if (phase !== 'ESTABLISHED' || !canReach(server)) return sessionDeadline(ensemble, handle, quorum) === null;
+    // A session has no deadline once the leader has decided to expire it, but it lasts until that's committed.
+    const isExpiring = measurements.expiries.get(session) === 'proposed' || peek(world.parts, quorum.leader.refs.ephemerals).has(session);
+    if (phase !== 'ESTABLISHED' || !canReach(server)) return !isExpiring && sessionDeadline(ensemble, handle, quorum) === null;
     const isWaiting = open.some(({ node, at: sent }) => node === handle.node && at - sent > STUCK_US);
     return !isWaiting && quorum.members.some(({ node }) => node === server);
   };
@@ -209,6 +230,7 @@ function buildResult(
     isSettled,
     faults: [first, ...others.slice(0, FAULTS_KEPT - 1)],
     faultCount: 1 + others.length,
+    application: applicationCost(eventLog, ensemble, measurements, first),
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : durationUs > 0

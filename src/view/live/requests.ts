@@ -123,6 +123,11 @@ export function latencyOf({ dueAt, end }: RequestRecord, now: number): number {
   return end?.latencyUs ?? now - dueAt;
 }
 
+/** Whether it's a program's measured work, which may wait for other things than ZooKeeper. */
+export function isMeasured({ workload, call }: RequestRecord): boolean {
+  return workload !== NO_WORKLOAD && !isWorkloadCall(call);
+}
+
 /** Whether a loss of any of these writes would be noticed. A program's measured work has no transaction to look for. */
 export function canDetectLoss(requests: readonly RequestRecord[]): boolean {
   return requests.every(({ call, end }) => end?.outcome !== 'confirmed' || end.xid !== 0 || isWorkloadCall(call));

@@ -17,6 +17,9 @@ import type { LeaveReason, VoteOperands } from '../../zookeeper/zab/note.ts';
 import { isParticipant } from '../../zookeeper/zab/quorum-config.ts';
 import { findWorkingQuorum, isQuorum, isRunning } from '../../ensemble/health.ts';
 import { endingOf, type RequestEnding } from '../../measurements/requests.ts';
+import { hasPrograms } from '../application/history.ts';
+import type { ApplicationFacts } from '../application/steps.ts';
+import { isNarrated } from '../../text/narration/narrate.ts';
 
 export interface VoteSwitch {
   readonly voter: string;
@@ -29,7 +32,10 @@ export interface VoteSwitch {
 
 export type StepFacts =
   /** The event's narration says it all. */
-  | { readonly kind: 'event' }
+  | { readonly kind: 'event'; readonly isSaid?: boolean }
+  | { readonly kind: 'application'; readonly what: ApplicationFacts }
+  /** The first line of the script that timed out or was skipped. */
+  | { readonly kind: 'off-course'; readonly line: string; readonly hasTimedOut: boolean }
   /** `why` is null if the server had no role to leave. `leader` is the one that it had, or itself. */
   | { readonly kind: 'trigger'; readonly server: string; readonly leader: string; readonly why: LeaveReason | null }
   | ({ readonly kind: 'vote' } & VoteSwitch)
@@ -80,8 +86,12 @@ const COMMAND_LENGTH_MAX = 48;
 type NextStep = Pick<Step, 'sequence' | 'index' | 'facts'>;
 
 /** Records the playback steps of the latest event. Under chaos (random faults), only each new leader is shown. */
-export function recordSteps(steps: Step[], ensemble: Ensemble, isChaosOn: boolean): void {
+export function recordSteps(steps: Step[], ensemble: Ensemble, isChaosOn: boolean, what: ApplicationFacts | null = null): void {
   const { record } = ensemble.world;
+  if (what !== null && (!isChaosOn || what.kind === 'failure')) {
+    steps.push({ event: record.id, at: record.at, ...singleStep(record.id, { kind: 'application', what }) });
+    return;
+  }
   for (const note of notesOf(record)) {
     const step =
       electionStep(steps, ensemble, note, isChaosOn) ??
@@ -95,9 +105,24 @@ export function recordSteps(steps: Step[], ensemble: Ensemble, isChaosOn: boolea
 
 function eventStep(steps: readonly Step[], ensemble: Ensemble, note: EventNote): NextStep | null {
   const { id, at } = ensemble.world.record;
+  const hasFailed = note.type === 'script' && isNarrated(note, 'story');
+  if ((hasFailed || note.type === 'said') && isOffCourse(steps)) return null;
+  if (hasFailed) return singleStep(id, { kind: 'off-course', line: truncateText(note.text), hasTimedOut: note.what === 'timed-out' });
+  // Programs have steps of their own, and ZooKeeper's inner workings would crowd them out.
+  if (!isNotable(ensemble, note) || (note.type !== 'acted' && note.type !== 'said' && hasPrograms(ensemble))) return null;
+  const last = steps.at(-1);
   // A line with several targets is one step.
-  if (!isNotable(ensemble, note) || (steps.at(-1)?.at === at && steps.at(-1)?.facts.kind === 'event')) return null;
-  return { sequence: { topic: 'event', first: id, count: 1, isBrief: false }, index: 1, facts: { kind: 'event' } };
+  if (last?.at === at && last.facts.kind === 'event' && last.facts.isSaid !== true) return null;
+  return singleStep(id, { kind: 'event', isSaid: note.type === 'said' });
+}
+
+/** Once a line has failed, what the script says may no longer be true. */
+export function isOffCourse(steps: readonly Step[]): boolean {
+  return steps.some(({ facts }) => facts.kind === 'off-course');
+}
+
+function singleStep(event: number, facts: StepFacts): NextStep {
+  return { sequence: { topic: 'event', first: event, count: 1, isBrief: false }, index: 1, facts };
 }
 
 function isNotable(ensemble: Ensemble, note: EventNote): boolean {
@@ -147,7 +172,12 @@ function electionStep(steps: readonly Step[], ensemble: Ensemble, note: EventNot
     const hasSeenOne = steps.filter(({ facts }) => facts.kind === 'established').length > 1;
     const isLearner = note.type === 'left-role' && note.role !== 'LEADING';
     const leader = isLearner ? names.server(peek(world.parts, server.refs.learner).leader) : server.name;
-    const sequence = { topic: 'election', first: world.record.id, count: 4, isBrief: isChaosOn || hasSeenOne } as const;
+    const sequence = {
+      topic: 'election',
+      first: world.record.id,
+      count: 4,
+      isBrief: isChaosOn || hasSeenOne || hasPrograms(ensemble),
+    } as const;
     return { sequence, index: 1, facts: { kind: 'trigger', server: server.name, leader, why } };
   }
   const isDragging = steps.filter((step) => step.sequence.first === last.sequence.first).length >= ELECTION_STEPS_MAX;
@@ -224,7 +254,7 @@ function firstRequestStep(
   const handle = clients.find((each) => each.node === node);
   const isByScript = world.record.actor === 'driver';
   const scripted = steps.filter(({ sequence, index }) => sequence.topic === 'request' && sequence.isByScript && index === 1);
-  if (handle === undefined || (isByScript && scripted.length >= SCRIPT_REQUESTS_MAX)) return null;
+  if (handle === undefined || (isByScript && (scripted.length >= SCRIPT_REQUESTS_MAX || hasPrograms(ensemble)))) return null;
   const count = !isSequence(operation) && isWrite(operation) ? 4 : 2;
   const isBrief = isByScript && (count < 4 || scripted.some(({ sequence }) => sequence.count === 4));
   const command = truncateText(operationText(operation), COMMAND_LENGTH_MAX);

@@ -15,6 +15,7 @@ import { medianLatency, stallsSince, tallyAt, waitingRequests, type RequestRecor
 import { findCondition, type Condition } from './status.ts';
 import { describeVoteSwitch, type Step, type VoteSwitch } from './steps.ts';
 import { clientTraffic, LOCK_PATH, type ClientTraffic } from './traffic.ts';
+import { applicationStatus, type ApplicationStatus } from '../application/status.ts';
 
 export interface ClientActivity {
   readonly node: number;
@@ -43,6 +44,7 @@ export type WriteFlow = 'none' | 'flowing' | 'stuck';
 
 export interface LiveViewModel {
   readonly score: OutcomeCounts;
+  readonly application: ApplicationStatus | null;
   readonly flow: WriteFlow;
   /** Median latency of the latest confirmed writes; null unless they're flowing. */
   readonly latencyUs: number | null;
@@ -96,6 +98,7 @@ export function liveViewModel(ensemble: Ensemble, eventLog: EventLog, time: numb
   const actions = upTo(faults.actions, id);
   return {
     score: { confirmed, failed, unknown, lost },
+    application: applicationStatus(ensemble, eventLog.live.application, waiting, time),
     flow,
     latencyUs: flow === 'flowing' ? medianLatency(writes.filter(({ at }) => at >= resumedAt)) : null,
     condition: findCondition(

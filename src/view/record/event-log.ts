@@ -19,6 +19,7 @@ import { isFaultNote } from '../timeline/event-row.ts';
 import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type EventRows } from './event-rows.ts';
 import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { countUpToEvent } from './binary-search.ts';
+import { isOffCourse } from '../live/steps.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -154,7 +155,9 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   }
   if (record.actor === 'input' && said.some(isFaultNote)) eventLog.firstManualFault = Math.min(eventLog.firstManualFault, record.id);
   // A script wasn't written for the faults that a user adds, so its leftover lines aren't reported as failures.
-  const notes = narratedNotes(ensemble, 'story').filter(({ type }) => type !== 'script' || record.id < eventLog.firstManualFault);
+  const notes = narratedNotes(ensemble, 'story').filter(({ type }) =>
+    type === 'said' ? !isOffCourse(eventLog.live.steps) : type !== 'script' || record.id < eventLog.firstManualFault,
+  );
   if (notes.length === 0) return addTrafficToRows(eventLog.rows, [], ended, ensemble);
   const committed = notes.find((note) => note.type === 'committed');
   const txn = committed === undefined ? null : findLoggedTxn(eventLog.logs, committed.zxid);

@@ -6,7 +6,7 @@ import { makeNameLookup } from '../../ensemble/names.ts';
 import { isBackgroundNote, isBackgroundZxid, type BackgroundTraffic } from '../../measurements/background.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { NO_WORKLOAD } from '../../measurements/requests.ts';
-import type { RequestRecord } from '../live/requests.ts';
+import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from './binary-search.ts';
 import type { KeyEvent } from './event-log.ts';
 
@@ -19,7 +19,7 @@ export interface RowStart {
   readonly sentence: string | null;
 }
 
-export const TRAFFIC_KINDS = ['confirmed', 'failed', 'unknown', 'reads', 'failedReads', 'drops'] as const;
+export const TRAFFIC_KINDS = ['confirmed', 'failed', 'unknown', 'reads', 'failedReads', 'measured', 'failedMeasured', 'drops'] as const;
 export type TrafficKind = (typeof TRAFFIC_KINDS)[number];
 
 /** A background request that ended, or a packet that the network dropped. */
@@ -77,8 +77,9 @@ export function addTrafficToRows(
   };
   for (const request of ended) {
     const { workload, isWrite, end } = request;
-    if (end !== null && workload !== NO_WORKLOAD)
-      add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : 'failedReads', request);
+    if (end === null || workload === NO_WORKLOAD) continue;
+    if (isMeasured(request)) add(end.outcome === 'confirmed' ? 'measured' : 'failedMeasured', request);
+    else add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : 'failedReads', request);
   }
   for (const note of routine) if (note.type === 'packet-dropped' && note.packet !== 'PING') add('drops', null);
 }

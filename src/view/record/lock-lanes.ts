@@ -13,6 +13,8 @@ export interface LockHoldSpan {
   readonly from: number;
   readonly to: number;
   readonly session: string;
+  /** Whether it ended with the session. */
+  readonly isLost: boolean;
 }
 
 export interface LockHistory {
@@ -84,10 +86,19 @@ export function* committedTxns({ entries, logs }: Pick<EventLog, 'entries' | 'lo
 
 const SEQUENTIAL = /\/[^/]*\d{10}$/;
 
+/** The lock that an ephemeral znode stands for: the parent of a sequential one, or else the znode itself. */
+export function lockPathOf(path: string): string {
+  return path.replace(SEQUENTIAL, '') || '/';
+}
+
+export function compareInLine(a: string, b: string): number {
+  return compareText(a.slice(-10), b.slice(-10));
+}
+
 function applyZnodeChange(reading: LockTracker, how: ZnodeChange, path: string, { session }: Txn): void {
   if (how !== 'create-ephemeral' && how !== 'delete') return;
   const isLine = SEQUENTIAL.test(path);
-  const name = isLine ? path.replace(SEQUENTIAL, '') || '/' : path;
+  const name = lockPathOf(path);
   const known = reading.locks.get(name);
   if (how === 'delete') {
     if (known?.line.delete(path) === true) grantLock(reading, known);
@@ -112,13 +123,13 @@ function closeSession(reading: LockTracker, session: string): void {
 
 /** Gives the lock to the znode with the lowest number. */
 function grantLock(reading: LockTracker, lock: Lock): void {
-  const [first] = [...lock.line].sort(([a], [b]) => compareText(a.slice(-10), b.slice(-10)));
+  const [first] = [...lock.line].sort(([a], [b]) => compareInLine(a, b));
   if (first?.[1] === lock.open?.session) return;
   release(reading, lock);
   lock.open = first === undefined ? null : { from: reading.at, session: first[1] };
 }
 
-function release({ at }: LockTracker, lock: Lock): void {
-  if (lock.open !== null) lock.spans.push({ ...lock.open, to: at });
+function release({ at, lost }: LockTracker, lock: Lock): void {
+  if (lock.open !== null) lock.spans.push({ ...lock.open, to: at, isLost: lost.has(lock.open.session) });
   lock.open = null;
 }

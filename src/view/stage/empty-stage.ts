@@ -19,5 +19,6 @@ export const EMPTY_STAGE: StageViewModel = {
   transfers: [],
   faults: [],
   incidents: [],
+  application: null,
   election: { ballots: [], comparisons: [] },
 };

@@ -7,6 +7,9 @@ import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type Ongo
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import { defaultRange, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
+import { applicationLanes, type ApplicationLane } from './application-lanes.ts';
+import { hasApplication, hasPrograms } from '../application/history.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 
 /** The time range that the timeline shows; null to follow the cursor. */
 export type TimelineView = AxisRange | 'whole' | null;
@@ -20,6 +23,8 @@ export interface TimelineRequest {
 
 /** The run that the timeline shows. */
 export interface TimelineSource {
+  /** World after the last known event. */
+  readonly ensemble: Ensemble;
   readonly eventLog: EventLog;
   readonly events: number;
   readonly violations: readonly { readonly id: string; readonly event: number }[];
@@ -49,6 +54,8 @@ export interface TimelineViewModel extends AxisRange {
   readonly end: number;
   readonly ticks: readonly number[];
   readonly lanes: readonly TimelineLane[];
+  /** The other way to show a run that has an application. Its `faults` include the servers'. */
+  readonly application: { readonly lanes: readonly ApplicationLane[]; readonly faults: TimelineViewModel['network'] } | null;
   /** Null if no client has made a request. */
   readonly requests: readonly RequestMark[] | null;
   /** Stretches of a second or more in which writes waited and none was answered. */
@@ -74,10 +81,11 @@ interface Window extends AxisRange {
 
 /** Builds the timeline's view model. `time` is the cursor's virtual time. */
 export function timelineViewModel(source: TimelineSource, time: number, { view, cells, pinned }: TimelineRequest): TimelineViewModel {
-  const { eventLog, events, timeOf, violations } = source;
+  const { ensemble, eventLog, events, timeOf, violations } = source;
   const history = eventLog.live.requests;
   const length = Math.max(time, timeOf(events));
-  const range = view === 'whole' ? wholeRange(length) : (view ?? defaultRange(time, length, history.trafficSince > 0));
+  const range =
+    view === 'whole' ? wholeRange(length) : (view ?? defaultRange(time, length, history.trafficSince > 0 || hasPrograms(ensemble)));
   const { from, to } = range;
   const cellUs = (to - from) / cells;
   const window = { from, to, length, cellOf: (at: number): number => Math.floor(at / cellUs) };
@@ -100,6 +108,12 @@ export function timelineViewModel(source: TimelineSource, time: number, { view, 
     })),
     requests: history.requests.length === 0 ? null : requestMarks(history.requests, range, REQUEST_CELLS * cellUs, length, stalls, pinned),
     stalls,
+    application: hasApplication(ensemble, eventLog.live.application)
+      ? {
+          lanes: applicationLanes(eventLog, ensemble, { from, to, length, slotUs: REQUEST_CELLS * cellUs }),
+          faults: joinedSpans(source, window, 'all'),
+        }
+      : null,
     network: joinedSpans(source, window, -1),
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
     violations: violations.map((violation) => ({ ...violation, at: timeOf(violation.event) })),
@@ -158,8 +172,11 @@ function faultEventsIn(faultEvents: readonly FaultEvent[], window: Window): Faul
 const keyOf = ({ title, detail }: OngoingFault): string => `${title} ${detail}`;
 
 /** Joins the consecutive spans in which a lane has the same faults. */
-function joinedSpans({ eventLog }: TimelineSource, window: Window, node: number): TimelineViewModel['network'] {
-  const all = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each).filter((fault) => fault.node === node) }));
+function joinedSpans({ eventLog }: TimelineSource, window: Window, node: number | 'all'): TimelineViewModel['network'] {
+  const all = eventLog.faultSnapshots.map((each) => ({
+    at: each.at,
+    faults: ongoingFaults(each).filter((fault) => node === 'all' || fault.node === node),
+  }));
   const changes = all.filter(({ faults }, i) => faults.map(keyOf).join() !== all[i - 1]?.faults.map(keyOf).join());
   const spans = spansOf(changes, window).filter(({ faults }) => faults.length > 0);
   return spans

@@ -4,7 +4,7 @@ import { WRITE_LIST_TEXT } from '../../text/folded-events.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import type { RequestOutcome } from '../../measurements/samples.ts';
-import type { RequestRecord } from '../live/requests.ts';
+import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { truncateRowText, type EventRow } from './event-row.ts';
@@ -30,6 +30,13 @@ export function writesWithOutcome(
 export function requestRow({ entries }: EventLog, request: RequestRecord, names: NameLookup): EventRow {
   const { node, call, lostBy } = request;
   const { event, at } = request.end ?? request;
+  const row = { event, at, node, subject: names.node(node), isNoteworthy: true, isFault: false };
+  const error = request.end?.error ?? null;
+  if (isMeasured(request))
+    return {
+      ...row,
+      text: error === null ? WRITE_LIST_TEXT.abandoned(request.workload) : WRITE_LIST_TEXT.measured(request.workload, error),
+    };
   const notesAt = (id: number) =>
     (entries[countUpToEvent(entries, id) - 1]?.notes ?? []).filter((note) => 'call' in note && note.call === call);
   const reply = notesAt(event).findLast((note) => note.type === 'client-returned' || note.type === 'client-sequence-done');
@@ -41,5 +48,5 @@ export function requestRow({ entries }: EventLog, request: RequestRecord, names:
         ? WRITE_LIST_TEXT.unsent(operationText(reply.operation), reply.error)
         : describeNote(reply, names);
   const text = lostBy === 0 ? result : WRITE_LIST_TEXT.lost(result);
-  return { event, at, node, subject: names.node(node), text, isNoteworthy: true, isFault: false };
+  return { ...row, text };
 }

@@ -2,16 +2,17 @@
 import type { ReactElement } from 'react';
 import { EnsembleScene } from '../../panes/ensemble/Scene.tsx';
 import type { ExplainedRun } from '../../worker/jobs/explain-file.ts';
+import { ApplicationScene } from '../../panes/ensemble/application/ApplicationScene.tsx';
 
 /** Messages in flight are left out, because they would cover the servers. Shows an empty frame while the run is still being computed. `index` counts from the end if it's negative. */
 export function StepDiagram({ run, index }: { readonly run: ExplainedRun | null; readonly index: number }): ReactElement {
   const stage = run?.stages.at(index);
   const step = run?.explanation.steps.at(index);
+  if (run === null || stage === undefined || step === undefined) return <div className="bug-picture" />;
+  const shared = { stage: { ...stage, messages: [] }, time: step.at, marks: step.kind === 'violation' ? run.explanation.marks : [] };
   return (
     <div className="bug-picture">
-      {run !== null && stage !== undefined && step !== undefined && (
-        <EnsembleScene stage={{ ...stage, messages: [] }} time={step.at} marks={step.kind === 'violation' ? run.explanation.marks : []} />
-      )}
+      {stage.application === null ? <EnsembleScene {...shared} /> : <ApplicationScene {...shared} application={stage.application} />}
     </div>
   );
 }

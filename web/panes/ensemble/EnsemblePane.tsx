@@ -6,7 +6,7 @@ import { PaneControls, PaneNote } from '../../browser/ui/Pane.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { Switch } from '../../browser/ui/Switch.tsx';
 import { showPopup } from '../../run/navigate.ts';
-import { useStore } from '../../store/store.ts';
+import { update, useStore } from '../../store/store.ts';
 import { ensembleSizeLabel, quorumNote } from '../../text/ensemble.ts';
 import { CHAOS_TEXT, NETWORK_TEXT, ENSEMBLE_SIZE_TEXT } from '../../text/network.ts';
 import { TRAFFIC_TEXT, trafficLabel } from '../../text/traffic.ts';
@@ -18,6 +18,8 @@ import { NetworkSettings } from './settings/NetworkSettings.tsx';
 import { EnsembleSizeSettings } from './settings/SizeSettings.tsx';
 import { TrafficSettings } from './settings/TrafficSettings.tsx';
 import { isSending } from './traffic.ts';
+import { APPLICATION_TEXT } from '../../text/application.ts';
+import { TryBar } from './TryBar.tsx';
 import './ensemble.css';
 
 export function EnsemblePane(): ReactElement {
@@ -30,24 +32,29 @@ export function EnsemblePane(): ReactElement {
   const isNetworkOpen = useStore(({ popup }) => popup === 'network');
   const hasSelection = useStore(({ marked }) => marked.length > 0);
   const hasChaos = useStore(isChaosOn);
+  const hasPrograms = useStore(({ stage }) => stage.application?.hasPrograms === true);
+  const bar = hasPrograms ? <TryBar /> : <FaultBar />;
   return (
     <div className="ensemble-pane ensemble-body">
-      <PaneNote>{count > 0 && note}</PaneNote>
+      <PaneNote>{count > 0 && !hasPrograms && note}</PaneNote>
       <PaneControls>
+        <SceneToggle />
         <DialogTrigger>
           <Button hasMenu>{size}</Button>
           <Popover title={ENSEMBLE_SIZE_TEXT.title} className="settings">
             <EnsembleSizeSettings />
           </Popover>
         </DialogTrigger>
-        <DialogTrigger>
-          <Button icon="pen" className="ensemble-control" hasMenu aria-label={`${TRAFFIC_TEXT.title}: ${traffic}`}>
-            {traffic}
-          </Button>
-          <Popover title={TRAFFIC_TEXT.title} className="settings">
-            <TrafficSettings />
-          </Popover>
-        </DialogTrigger>
+        {!hasPrograms && (
+          <DialogTrigger>
+            <Button icon="pen" className="ensemble-control" hasMenu aria-label={`${TRAFFIC_TEXT.title}: ${traffic}`}>
+              {traffic}
+            </Button>
+            <Popover title={TRAFFIC_TEXT.title} className="settings">
+              <TrafficSettings />
+            </Popover>
+          </DialogTrigger>
+        )}
         <Button
           icon="wave"
           className="ensemble-control"
@@ -65,7 +72,7 @@ export function EnsemblePane(): ReactElement {
       <span ref={besideLink} className="ensemble-anchor" />
       <span ref={besideNetwork} className="ensemble-anchor is-for-network" />
       <LiveScene beside={besideLink} />
-      {hasSelection ? <SelectionBar /> : <FaultBar />}
+      {hasSelection ? <SelectionBar /> : bar}
       <Popover
         title={NETWORK_TEXT.title}
         className="settings is-double"
@@ -81,5 +88,18 @@ export function EnsemblePane(): ReactElement {
         </div>
       </Popover>
     </div>
+  );
+}
+
+function SceneToggle(): ReactElement | null {
+  const hasApplication = useStore(({ stage }) => stage.application !== null);
+  const showsServers = useStore((state) => state.showsServers);
+  if (!hasApplication) return null;
+  return (
+    <Button
+      icon="eye"
+      label={showsServers ? APPLICATION_TEXT.showApplication : APPLICATION_TEXT.showServers}
+      onPress={() => update((draft) => void (draft.showsServers = !showsServers))}
+    />
   );
 }

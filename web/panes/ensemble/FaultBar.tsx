@@ -60,14 +60,7 @@ export function FaultBar(): ReactElement {
           </Chip>
         ))}
       </div>
-      <MenuTrigger>
-        <Button variant="plain" icon="plus" aria-label={FAULT_BAR_TEXT.addLabel}>
-          {FAULT_BAR_TEXT.add}
-        </Button>
-        <Menu title={FAULT_BAR_TEXT.addLabel}>
-          <AddFaultItems />
-        </Menu>
-      </MenuTrigger>
+      <AddFaultButton />
       <span className="gap" />
       {!isCalm && (
         <Button variant="plain" onPress={() => void clearFaults()}>
@@ -112,7 +105,7 @@ function chipsFor(faults: readonly ActiveFault[], lost: readonly SiteViewModel[]
 }
 
 /** More than two faults of a kind share a chip. */
-function mergeSimilarFaults(faults: readonly ActiveFault[]): ActiveFault[] {
+export function mergeSimilarFaults(faults: readonly ActiveFault[]): ActiveFault[] {
   return faults.flatMap((fault) => {
     const alike = faults.filter(({ kind }) => kind === fault.kind);
     if (alike.length <= 2) return [fault];
@@ -122,6 +115,19 @@ function mergeSimilarFaults(faults: readonly ActiveFault[]): ActiveFault[] {
     ].join(', ');
     return alike[0] === fault ? [{ ...fault, detail, ends: alike.flatMap(({ ends }) => ends) }] : [];
   });
+}
+
+export function AddFaultButton(): ReactElement {
+  return (
+    <MenuTrigger>
+      <Button variant="plain" icon="plus" aria-label={FAULT_BAR_TEXT.addLabel}>
+        {FAULT_BAR_TEXT.add}
+      </Button>
+      <Menu title={FAULT_BAR_TEXT.addLabel}>
+        <AddFaultItems />
+      </Menu>
+    </MenuTrigger>
+  );
 }
 
 function AddFaultItems(): ReactNode {

@@ -15,6 +15,7 @@ import { elementId } from './scene/context.tsx';
 import { EnsembleScene } from './Scene.tsx';
 import { runMenuShortcut, EnsembleContextMenu } from './SubjectMenu.tsx';
 import { useBoxSelection } from './use-box-selection.ts';
+import { ApplicationScene } from './application/ApplicationScene.tsx';
 
 function onPress(subject: MenuTarget, isShifted: boolean): void {
   if (isShifted && 'node' in subject) return toggleNodeSelection(subject.node);
@@ -54,18 +55,24 @@ function CurrentScene(): ReactElement {
   const whole = useStore((state) => state.stage);
   const pace = useStore((state) => (state.isPlaying && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
   const stage = useMemo(() => (pace === null ? whole : { ...whole, messages: messagesOfStep(whole, pace.step) }), [whole, pace]);
+  const live = useStore((state) => state.live);
+  const selection = useStore((state) => state.selection);
+  const marked = useStore((state) => state.marked);
+  const showsIdleLinks = useStore(({ popup, menu }) => popup === 'network' || (menu !== null && 'a' in menu));
+  const showsServers = useStore((state) => state.showsServers);
+  const shared = { stage, time: clock, marks: useStore(visibleMarks), hasPulses: pace?.step === null && !isStill, onPress };
+  if (stage.application !== null && !showsServers) {
+    const selected = selection?.kind === 'client' || selection?.kind === 'server' ? [...marked, selection.node] : marked;
+    return <ApplicationScene {...shared} application={stage.application} selected={selected} />;
+  }
   return (
     <EnsembleScene
-      stage={stage}
-      live={useStore((state) => state.live)}
-      hasPulses={pace?.step === null && !isStill}
-      time={clock}
-      selection={useStore((state) => state.selection)}
-      marked={useStore((state) => state.marked)}
-      marks={useStore(visibleMarks)}
+      {...shared}
+      live={live}
+      selection={selection}
+      marked={marked}
       steps={explanation?.steps.slice(0, reached) ?? []}
-      showsIdleLinks={useStore(({ popup, menu }) => popup === 'network' || (menu !== null && 'a' in menu))}
-      onPress={onPress}
+      showsIdleLinks={showsIdleLinks}
     />
   );
 }

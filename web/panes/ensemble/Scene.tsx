@@ -25,7 +25,7 @@ import { Transfers } from './scene/Transfers.tsx';
 import { SceneLinks } from './scene/Links.tsx';
 import { CommitPulses } from './scene/Pulses.tsx';
 import { ServerCard } from './scene/ServerCard.tsx';
-import { MessageTraffic, type AnimationClock } from './scene/Traffic.tsx';
+import { clockOf, MessageTraffic, type AnimationClock } from './scene/Traffic.tsx';
 import { longTransfers, nodeName, tallyVotes } from './lookups.ts';
 import './scene/scene.css';
 
@@ -78,7 +78,7 @@ export function EnsembleScene(props: Props): ReactElement {
     culprit: steps.find(({ kind }) => kind === 'violation')?.node ?? -1,
     favorite: tallyVotes(stage)[0]?.candidate ?? '',
   };
-  const clock = typeof time === 'number' ? { subscribe: subscribeToNothing, now: () => time, isStill: false } : time;
+  const clock = clockOf(time);
   const letters = placeSideLetters(outlines, layout);
   const isMeshed = showsIdleLinks || (islands.length < 2 && (!layout.isRing || stage.election.ballots.length > 1));
   return (
@@ -181,8 +181,6 @@ function placeSideLetters(
     return [{ node, side, left: box.x - box.width / 2 + 2, top: box.y - box.height / 2 + (layout.card.head - 18) / 2 }];
   });
 }
-
-const subscribeToNothing: AnimationClock['subscribe'] = () => () => undefined;
 
 function Nodes({ view, activities }: { readonly view: SceneView; readonly activities: LiveViewModel['clients'] }): ReactElement {
   const { stage, layout, selection, marked, marks, culprit, favorite } = view;

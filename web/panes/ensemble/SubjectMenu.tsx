@@ -167,10 +167,13 @@ function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuConte
     };
   const client = stage.clients.find(({ node }) => node === subject.node);
   if (client === undefined) return null;
-  const requests = requestMenuItems(
-    client,
-    getState().live.clients.find(({ node }) => node === client.node),
-  );
+  const requests =
+    stage.application?.hasPrograms === true
+      ? []
+      : requestMenuItems(
+          client,
+          getState().live.clients.find(({ node }) => node === client.node),
+        );
   const connectedTo = client.state.startsWith('CONNECTED') ? nodeName(stage, client.server) : null;
   return {
     title: client.name,

@@ -119,7 +119,8 @@ export const isChaosOn = (state: State): boolean => chaosOf(state) !== null;
 /** Turning chaos on also starts playback and traffic, because its faults happen only as time advances, and only writes can be lost. */
 export async function setChaosEnabled(isOn: boolean): Promise<void> {
   const state = getState();
-  if (isOn && !isChaosOn(state) && !state.live.clients.some(isSending)) await setTraffic({ rate: 1, kind: 'write' });
+  if (isOn && !isChaosOn(state) && state.live.application?.hasPrograms !== true && !state.live.clients.some(isSending))
+    await setTraffic({ rate: 1, kind: 'write' });
   const reply = await sendRequest({ type: 'chaos', chaos: isOn ? state.chaosSettings : null, frameRequest: buildFrameRequest(state) });
   if (isOn) update((draft) => void (draft.outline = null));
   if (reply?.type === 'frame' && (state.isPlaying || (isOn && !isChaosOn(state)))) play();

@@ -129,16 +129,19 @@ export function clientMenu(stage: StageViewModel, client: ClientViewModel): Menu
   const ends = [...when(server !== -1, item(CLIENT.close, ['close', who])), ...when(session !== '0', item(CLIENT.expire, ['expire', who]))];
   if (isReal) return [[isolate, ...ends]];
   if (!isUp) return [[withIcon('play', CLIENT.start, ['start', name])]];
-  if (state === 'CLOSED') return [[withIcon('play', CLIENT.open, ['open', name])]];
+  if (state === 'CLOSED' && stage.application?.hasPrograms !== true) return [[withIcon('play', CLIENT.open, ['open', name])]];
   const others = stage.servers.filter((other) => other.node !== server && !isStopped(other));
+  // A pause is the fault that tests an application most.
+  const pause = when(!paused, withIcon('pause', CLIENT.pause, ['pause', name]));
   const moves = others.map((other) => item({ label: other.name, hint: '' }, ['move', { client: name, to: other.name }]));
   return [
     [
       withIcon('x', CLIENT.kill, ['kill', name]),
       isolate,
+      ...when(stage.application !== null, ...pause),
       ...when(paused, withIcon('play', CLIENT.resume, ['resume', name])),
       ...submenu(REQUEST_ACTIONS.moreFaults, [
-        ...when(!paused, withIcon('pause', CLIENT.pause, ['pause', name])),
+        ...when(stage.application === null, ...pause),
         item(CLIENT.disconnect, ['disconnect', name]),
         ...ends,
         ...submenu(SUBMENUS.move, moves),

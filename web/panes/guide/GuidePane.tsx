@@ -2,8 +2,8 @@
 import type { ReactElement } from 'react';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
-import type { GuidePoint, RunInfo, SuggestedAction } from '../../protocol/protocol.ts';
-import { actOrNotify } from '../../run/perform-action.ts';
+import type { GuidePoint, RunInfo } from '../../protocol/protocol.ts';
+import { performSuggestion } from '../../run/perform-action.ts';
 import { goTo } from '../../run/controller.ts';
 import { findScenario } from '../../run/scenarios.ts';
 import { openFromLibrary } from '../../run/open-run.ts';
@@ -98,9 +98,4 @@ function NextSteps({ run: { tries, next } }: { readonly run: RunInfo }): ReactEl
       )}
     </>
   );
-}
-
-async function performSuggestion({ lines }: SuggestedAction): Promise<void> {
-  for (const { verb, value } of lines) await actOrNotify(verb, value);
-  play();
 }

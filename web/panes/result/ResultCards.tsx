@@ -14,6 +14,7 @@ import * as words from '../../text/fault-result.ts';
 import { replaySlowly, undoFaults } from './actions.ts';
 import { ResultCauses } from './ResultCauses.tsx';
 import { WhatIfLink } from './WhatIfLink.tsx';
+import { costRows } from '../../text/application.ts';
 import './result.css';
 
 const { RESULT_TEXT } = words;
@@ -75,7 +76,7 @@ function ResultCard({ result }: { readonly result: FaultResult }): ReactElement 
         <span>{words.outcomeText(result, violated)}</span>
       </h3>
       <Button variant="plain" className="result-close" icon="x" label={RESULT_TEXT.close} onPress={() => choose(0)} />
-      {showsCauses ? <ResultCauses result={result} /> : <Ledger result={result} />}
+      {showsCauses ? <ResultCauses result={result} /> : <Figures result={result} />}
       <div className="result-actions">
         <Button variant="primary" aria-expanded={showsCauses} onPress={() => setShowsCauses(!showsCauses)}>
           {RESULT_TEXT.why}
@@ -86,6 +87,25 @@ function ResultCard({ result }: { readonly result: FaultResult }): ReactElement 
       </div>
       <WhatIfLink result={result} />
     </section>
+  );
+}
+
+function Figures({ result }: { readonly result: FaultResult }): ReactElement {
+  const { application, faults } = result;
+  const rows = application === null ? [] : costRows(application, faults[0].at);
+  return (
+    <>
+      {rows.length > 0 && (
+        <ul className="result-ledger is-plain">
+          {rows.map(([label, figure], i) => (
+            <li key={i}>
+              {label} <b>{figure}</b>
+            </li>
+          ))}
+        </ul>
+      )}
+      {application?.hasPrograms !== true && <Ledger result={result} />}
+    </>
   );
 }
 

@@ -14,7 +14,15 @@ import { showRequest } from '../../run/playback/show-request.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { EVENT_LABEL } from '../../text/time.ts';
 import * as words from '../../text/timeline.ts';
-import { AXIS_HEIGHT, isInView, layOutLanes, findPointerTarget, type LaneLayout, type PointerTarget } from './lane-layout.ts';
+import {
+  AXIS_HEIGHT,
+  isInView,
+  layOutApplicationLanes,
+  layOutLanes,
+  findPointerTarget,
+  type LaneLayout,
+  type PointerTarget,
+} from './lane-layout.ts';
 import { TimelinePlot } from './Plot.tsx';
 import { showTimelineRange, zoomTimeline } from './zoom.ts';
 import './lanes.css';
@@ -30,19 +38,21 @@ export function TimelineLanes(): ReactElement {
   const countdowns = useStore(({ live, cursor, timeline }) => (cursor.event === timeline?.end ? live.countdowns : NONE));
   const highlight = useHighlight();
   const isInLesson = useStore((state) => state.guide !== null);
+  const showsServers = useStore((state) => state.showsServers || state.run?.beats.length !== 0);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [isMerged, setMerged] = useState(true);
   const nameOf = useCallback((node: number) => nodes?.[node]?.name ?? '', [nodes]);
   const layout = useMemo(() => {
     if (viewModel === null || size.width === 0) return null;
+    if (viewModel.application !== null && !showsServers) return layOutApplicationLanes(viewModel, viewModel.application, size);
     // A lesson's strip has room only for the servers.
     return layOutLanes(
       isInLesson ? { ...viewModel, requests: null } : viewModel,
       size,
       isMerged ? [...highlight.nodes, ...steps.map(({ node }) => node)] : 'all',
     );
-  }, [viewModel, size, highlight, steps, isMerged, isInLesson]);
+  }, [viewModel, size, highlight, steps, isMerged, isInLesson, showsServers]);
   useCells(size.width);
   useWheel(box);
   return (
@@ -107,6 +117,11 @@ function LaneNames({
           {words.TIMELINE_TEXT.faults}
         </span>
       )}
+      {layout.application.map(({ name, top }) => (
+        <b key={top} className="lanes-name" style={{ top, height: bar, width: left - 20 }} title={name}>
+          <span>{name}</span>
+        </b>
+      ))}
       {clients.height > 0 && (
         <b className="lanes-name" style={clients}>
           {words.TIMELINE_TEXT.clients}
@@ -204,13 +219,13 @@ function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
 }
 
 function StepBadges({
-  layout: { viewModel, lanes, left, bar, x },
+  layout: { viewModel, lanes, application, left, bar, x },
   steps,
 }: LayoutProps & { readonly steps: readonly ExplanationStep[] }): ReactElement[] {
   const placed: { readonly step: ExplanationStep; readonly left: number; readonly top: number }[] = [];
   // Steps on one lane can be only a few events apart. If they would overlap, the earlier one is moved.
   for (const step of steps.filter(({ at }) => isInView(viewModel, at)).reverse()) {
-    const top = (lanes.find(({ node }) => node === step.node)?.top ?? AXIS_HEIGHT - 2) + bar / 2;
+    const top = ([...lanes, ...application].find(({ node }) => node === step.node)?.top ?? AXIS_HEIGHT - 2) + bar / 2;
     const near = placed.filter((other) => Math.abs(other.top - top) < 20).map((other) => other.left - 24);
     placed.unshift({ step, top, left: Math.min(left + x(step.at), ...near) });
   }

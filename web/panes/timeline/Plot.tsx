@@ -3,8 +3,9 @@ import { memo, useId, type ReactElement } from 'react';
 import type { Countdown } from '../../../src/view/live/countdowns.ts';
 import type { LaneMark } from '../../../src/view/record/lane-history.ts';
 import * as words from '../../text/timeline.ts';
-import { AXIS_HEIGHT, isInView, textWidth, type LaneLayout, type PlacedLane } from './lane-layout.ts';
+import { AXIS_HEIGHT, isInView, placeLabel, textWidth, type Interval, type LaneLayout, type PlacedLane } from './lane-layout.ts';
 import { RequestLane } from './RequestLane.tsx';
+import { ApplicationLanes } from './ApplicationLanes.tsx';
 
 interface Props {
   readonly layout: LaneLayout;
@@ -28,6 +29,7 @@ export const TimelinePlot = memo((props: Props): ReactElement => {
       <Axis layout={props.layout} />
       {faults > 0 && <FaultLane {...props} hatch={hatch} />}
       {props.layout.clients.height > 0 && <RequestLane layout={props.layout} zxid={props.zxid} />}
+      <ApplicationLanes layout={props.layout} />
       {lanes.map((lane) => (
         <ServerLane key={lane.node} {...props} lane={lane} hatch={hatch} />
       ))}
@@ -37,26 +39,6 @@ export const TimelinePlot = memo((props: Props): ReactElement => {
     </svg>
   );
 });
-
-type Interval = readonly [from: number, to: number];
-
-/** Returns the longest label that fits between `from` and `to` without touching `taken`, and its position. Adds that span to `taken`. */
-function placeLabel(
-  labels: readonly string[],
-  from: number,
-  to: number,
-  taken: Interval[],
-): { readonly text: string; readonly at: number } | null {
-  const starts = [from, ...taken.map(([, end]) => end + 2).filter((start) => start > from)].sort((a, b) => a - b);
-  for (const text of labels) {
-    const length = textWidth(text);
-    const at = starts.find((start) => start + length <= to && taken.every(([a, b]) => b <= start || a >= start + length));
-    if (at === undefined) continue;
-    taken.push([at, at + length]);
-    return { text, at };
-  }
-  return null;
-}
 
 function Axis({ layout: { viewModel, width, height, x } }: Pick<Props, 'layout'>): ReactElement {
   const { ticks } = viewModel;

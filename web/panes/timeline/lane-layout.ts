@@ -3,6 +3,8 @@ import { groupByKey } from '../../../src/view/logs/collapse.ts';
 import type { AxisRange } from '../../../src/view/timeline/axis.ts';
 import type { TimelineLane, TimelineViewModel } from '../../../src/view/timeline/view-model.ts';
 import * as words from '../../text/timeline.ts';
+import type { ApplicationLane } from '../../../src/view/timeline/application-lanes.ts';
+import { APPLICATION_TEXT, spanLabels } from '../../text/application.ts';
 
 export interface PlacedLane extends TimelineLane {
   /** Names of the servers that share the lane. */
@@ -16,6 +18,8 @@ export interface PlacedLane extends TimelineLane {
 export interface LaneLayout {
   readonly viewModel: TimelineViewModel;
   readonly lanes: readonly PlacedLane[];
+  /** These take the place of the servers' lanes and the lane of requests. */
+  readonly application: readonly (ApplicationLane & { readonly top: number })[];
   /** Left edge and width of the plot. The servers' names are to its left. */
   readonly left: number;
   readonly width: number;
@@ -92,6 +96,7 @@ export function layOutLanes(
   const width = Math.max(1, size.width - left - 16);
   return {
     viewModel,
+    application: [],
     lanes: groups.map((group, i) => ({
       ...group[0],
       names: group.map(({ name }) => name),
@@ -105,6 +110,31 @@ export function layOutLanes(
     faults,
     pitch,
     bar: pitch - (pitch < 8 ? 1 : pitch < 17 ? 2 : 4),
+    x: (at) => fractionOf(viewModel, at) * width,
+  };
+}
+
+/** Every lane keeps its name, so they scroll if there's too little room. */
+export function layOutApplicationLanes(
+  viewModel: TimelineViewModel,
+  { lanes, faults }: NonNullable<TimelineViewModel['application']>,
+  room: { readonly width: number; readonly height: number },
+): LaneLayout {
+  const pitch = Math.max(PITCH.named, Math.min(PITCH.most, Math.floor((room.height - AXIS_HEIGHT - 5) / (lanes.length + 1))));
+  const top = AXIS_HEIGHT + Math.max(14, pitch);
+  const left = 88;
+  const width = Math.max(1, room.width - left - 16);
+  return {
+    viewModel: { ...viewModel, network: faults },
+    lanes: [],
+    application: lanes.map((lane, i) => ({ ...lane, top: top + i * pitch })),
+    left,
+    width,
+    height: top + lanes.length * pitch + 2,
+    faults: top - AXIS_HEIGHT,
+    clients: { top, height: 0 },
+    pitch,
+    bar: pitch - (pitch < 17 ? 1 : 4),
     x: (at) => fractionOf(viewModel, at) * width,
   };
 }
@@ -134,6 +164,8 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
   const { viewModel, lanes, width, faults, pitch, x } = layout;
   const lane = lanes.find(({ top }) => py >= top && py < top + pitch);
   const onLane = (lane?.marks ?? []).map((mark) => ({ ...mark, text: words.markText(mark, lane?.name ?? '') }));
+  const own = layout.application.find(({ top }) => py >= top && py < top + pitch);
+  const expiries = (own?.expiries ?? []).map((each) => ({ ...each, text: `${own?.name}: ${APPLICATION_TEXT.expired}` }));
   const onFaults = viewModel.faultEvents.flatMap((group) =>
     group.slice(-1).map((last) => ({ ...last, text: words.faultEventsText(group, nameOf) })),
   );
@@ -144,7 +176,7 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
     .filter(({ latencyUs }) => Math.abs(latencyY(layout, latencyUs) - py) <= SNAP_DISTANCE + 1)
     .map((mark) => ({ ...mark, at: mark.shownAt, text: words.requestText(mark, nameOf(mark.node)), isRequest: true as const }));
   const distance = ({ at }: PointerTarget): number => Math.abs(x(at) - px);
-  const [nearest] = [...violations, ...(py < AXIS_HEIGHT + faults ? onFaults : [...onLane, ...onClients])]
+  const [nearest] = [...violations, ...(py < AXIS_HEIGHT + faults ? onFaults : [...onLane, ...onClients, ...expiries])]
     .filter((each) => distance(each) <= SNAP_DISTANCE)
     .sort((a, b) => distance(a) - distance(b));
   if (nearest !== undefined) return nearest;
@@ -152,10 +184,32 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
     Math.min(viewModel.length, viewModel.from + Math.max(0, Math.min(1, px / width)) * (viewModel.to - viewModel.from)),
   );
   const covers = (span: AxisRange): boolean => isInView(span, at);
+  const held = own?.spans.findLast(covers);
+  if (held !== undefined) return { at, event: null, text: `${own?.name}: ${spanLabels(held)[0]}` };
   if (lane === undefined) return { at, event: null, text: words.faultLabels(viewModel.network.findLast(covers)?.faults ?? [])[0] ?? '' };
   const roles = lane.phases
     .filter(covers)
     .slice(-1)
     .map((phase) => `${lane.names.join(', ')}: ${words.phaseLabels(phase)[0]}`);
   return { at, event: null, text: [...roles, ...lane.faults.filter(covers).map((fault) => words.faultLabels([fault])[0])].join(' · ') };
+}
+
+export type Interval = readonly [from: number, to: number];
+
+/** Returns the longest label that fits between `from` and `to` without touching `taken`, and its position. Adds that span to `taken`. */
+export function placeLabel(
+  labels: readonly string[],
+  from: number,
+  to: number,
+  taken: Interval[],
+): { readonly text: string; readonly at: number } | null {
+  const starts = [from, ...taken.map(([, end]) => end + 2).filter((start) => start > from)].sort((a, b) => a - b);
+  for (const text of labels) {
+    const length = textWidth(text);
+    const at = starts.find((start) => start + length <= to && taken.every(([a, b]) => b <= start || a >= start + length));
+    if (at === undefined) continue;
+    taken.push([at, at + length]);
+    return { text, at };
+  }
+  return null;
 }

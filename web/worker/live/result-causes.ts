@@ -10,6 +10,7 @@ import { truncateRowText } from '../../../src/view/timeline/event-row.ts';
 import { describeIsolation } from '../../../src/view/timeline/key-event-list.ts';
 import { allCauses } from '../causes.ts';
 import { activeBranch, headEnsemble, type Session } from '../session.ts';
+import { expiryText } from '../../text/application.ts';
 
 const CAUSES_MAX = 12;
 const TURNING_POINTS: ReadonlySet<string> = new Set(['acted', 'node-down', 'left-role', 'sync-plan', 'client-state', 'session-expired']);
@@ -45,12 +46,16 @@ export function resultCauses(session: Session, event: number): CausalStep[] {
     ...chain.filter((cause) => turningPoints.has(cause.event)).slice(-CAUSES_MAX),
     effect,
     recovery,
+    ...(result.application?.expiries.slice(0, CAUSES_MAX) ?? []),
+    result.application?.handover,
   ];
   return [...new Set(events.flatMap((each) => each?.event ?? []))].sort((a, b) => a - b).flatMap((id) => describeEvent(session, id));
 }
 
 function describeEvent(session: Session, id: number): CausalStep[] {
   const names = makeNameLookup(headEnsemble(session));
+  const expiry = activeBranch(session).eventLog.live.application.expiries.find(({ event }) => event === id);
+  if (expiry !== undefined) return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted) }];
   return eventsBetween(checkpointsOf(activeBranch(session).simulation), id, id).flatMap(({ at, node, notes }) => {
     const who = names.node(node);
     const narrated = notes.filter((each) => isNarrated(each, 'story'));

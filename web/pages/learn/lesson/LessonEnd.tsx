@@ -1,9 +1,8 @@
 /** What a lesson's last step offers: faults to try, and related scenarios. */
 import type { ReactElement } from 'react';
-import type { RunInfo, SuggestedAction } from '../../../protocol/protocol.ts';
-import { actOrNotify } from '../../../run/perform-action.ts';
+import type { RunInfo } from '../../../protocol/protocol.ts';
+import { performSuggestion } from '../../../run/perform-action.ts';
 import { findScenario } from '../../../run/scenarios.ts';
-import { play } from '../../../run/play.ts';
 import { lessonAddress } from '../../../store/course.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { smartQuotes } from './step.ts';
@@ -27,9 +26,4 @@ export function LessonEnd({ run: { tries, next }, onward }: { readonly run: RunI
       ))}
     </div>
   );
-}
-
-async function performSuggestion({ lines }: SuggestedAction): Promise<void> {
-  for (const { verb, value } of lines) await actOrNotify(verb, value);
-  play();
 }

@@ -66,15 +66,23 @@ export function ServerBar({ layout, node, isTransfer = false, ...reading }: Serv
   return <Bar box={box} className={className} {...reading} />;
 }
 
-function Bar({ box, className, label, part, value }: Reading & { readonly box: Box; readonly className: string }): ReactElement {
+function Bar({ box, className, ...reading }: Reading & { readonly box: Box; readonly className: string }): ReactElement {
   const style = { left: Math.round(box.x - box.width / 2), top: Math.round(box.y + box.height / 2), width: box.width };
   return (
     <p className={`countdown ${className}`} style={style}>
+      <BarContent {...reading} />
+    </p>
+  );
+}
+
+export function BarContent({ label, part, value }: Reading): ReactElement {
+  return (
+    <>
       <span>{label}</span>
       <i>
         <i style={{ scale: `${Math.max(0, Math.min(1, part))} 1` }} />
       </i>
       <b>{value}</b>
-    </p>
+    </>
   );
 }

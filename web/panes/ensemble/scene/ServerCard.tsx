@@ -89,7 +89,7 @@ export const ServerCard = memo(({ server, box, hasBar, view }: Props): ReactElem
   );
 });
 
-function RobotHead({ server }: Pick<Props, 'server'>): ReactElement {
+export function RobotHead({ server }: Pick<Props, 'server'>): ReactElement {
   return (
     <svg className="scene-head" viewBox="-20 -38 40 40" aria-hidden="true">
       {server.role === 'leading' && <path className="scene-crown" d="M-8-27.5l-1.5-9 5.5 4 4-6 4 6 5.5-4-1.5 9z" />}

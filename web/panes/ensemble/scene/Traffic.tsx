@@ -88,3 +88,10 @@ function Message({ flight: { message, box, angle, label, isWaiting }, view: { st
     </Pressable>
   );
 }
+
+const subscribeToNothing: AnimationClock['subscribe'] = () => () => undefined;
+
+/** A static diagram's clock stays at one time. */
+export function clockOf(time: number | AnimationClock): AnimationClock {
+  return typeof time === 'number' ? { subscribe: subscribeToNothing, now: () => time, isStill: false } : time;
+}

@@ -1,0 +1,77 @@
+/** How the application is doing at one moment, for the scoreboard and the caption. */
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isRunning } from '../../ensemble/health.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
+import { isMeasured, type RequestRecord } from '../live/requests.ts';
+import { hasApplication, hasPrograms, isSessionExpired, latestAt, type ApplicationHistory } from './history.ts';
+import type { Role } from './roles.ts';
+
+export interface RoleHolder {
+  readonly name: string;
+  readonly role: Role;
+}
+
+export interface ApplicationStatus {
+  readonly hasPrograms: boolean;
+  readonly workloads: readonly {
+    readonly name: string;
+    readonly succeeded: number;
+    readonly failed: number;
+    readonly hasJustFailed: boolean;
+  }[];
+  /** The only process with a holder's role, unless that role has just changed hands. */
+  readonly holder: RoleHolder | null;
+  /** A process that has kept a holder's role beyond its session. `rival` is the only other one that has had that role for a while. */
+  readonly stale: (RoleHolder & { readonly rival: string | null }) | null;
+  /** The oldest measured request of a running process, once it has taken LONG_WAIT_US. */
+  readonly overdue: { readonly client: string; readonly workload: string } | null;
+  readonly paused: readonly string[];
+  readonly down: readonly string[];
+}
+
+export const LONG_WAIT_US = 5_000_000;
+const RECENT_US = 2_500_000;
+
+export function applicationStatus(
+  ensemble: Ensemble,
+  history: ApplicationHistory,
+  waiting: readonly RequestRecord[],
+  time: number,
+): ApplicationStatus | null {
+  if (!hasApplication(ensemble, history)) return null;
+  const { world } = ensemble;
+  const processes = ensemble.clients.flatMap(({ node, name }) => {
+    const change = latestAt(history.processes.get(node), world.events);
+    return change === undefined ? [] : { node, name, ...change };
+  });
+  const holders = processes.flatMap(({ role, ...rest }) => (role?.isHolder === true ? { ...rest, role } : []));
+  const peersOf = ({ name, role }: RoleHolder): typeof holders =>
+    holders.filter((each) => each.name !== name && each.role.name === role.name && each.role.recipe === role.recipe);
+  // A caption can't keep up with a role that's taken in turns.
+  const isSteady = ({ at }: { readonly at: number }): boolean => time - at > RECENT_US;
+  const holder = holders.find((each) => isSteady(each) && peersOf(each).length === 0);
+  const stale = holders.find(({ node }) => isSessionExpired(ensemble, history, node));
+  const rivals = stale === undefined ? [] : peersOf(stale);
+  const overdue = waiting.find((each) => isMeasured(each) && time - each.at > LONG_WAIT_US && isRunning(world, each.node));
+  return {
+    hasPrograms: hasPrograms(ensemble),
+    workloads: [...history.scores].flatMap(([name, scores]) => {
+      const score = latestAt(scores, world.events);
+      if (score === undefined) return [];
+      return {
+        name,
+        succeeded: score.succeeded,
+        failed: score.failed,
+        hasJustFailed: time - (score.lastFailedAt ?? -Infinity) < RECENT_US,
+      };
+    }),
+    holder: holder === undefined ? null : { name: holder.name, role: holder.role },
+    stale:
+      stale === undefined
+        ? null
+        : { name: stale.name, role: stale.role, rival: rivals.length === 1 ? (rivals.find(isSteady)?.name ?? null) : null },
+    overdue: overdue === undefined ? null : { client: nodeOf(world, overdue.node).name, workload: overdue.workload },
+    paused: processes.flatMap(({ name, status }) => (status === 'paused' ? name : [])),
+    down: processes.flatMap(({ name, status }) => (status === 'down' ? name : [])),
+  };
+}

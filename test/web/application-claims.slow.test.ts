@@ -1,0 +1,218 @@
+// What the workbench says about an application is checked against the run's notes and measurements.
+
+import { describe, expect, test } from 'vitest';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import { reportAt } from '../../src/ensemble/with-program.ts';
+import { currentMeasurements } from '../../src/measurements/measure.ts';
+import { reportedValue } from '../../src/programs/state.ts';
+import { checkpointsOf } from '../../src/simulation/simulation.ts';
+import { eventsBetween } from '../../src/simulation/timeline.ts';
+import { inspectObject } from '../../src/view/inspector/inspect.ts';
+import { isShown } from '../../src/view/live/shown-steps.ts';
+import { costRows } from '../../web/text/application.ts';
+import { statusCaptions, stepCaption } from '../../web/text/captions.ts';
+import { faultsText, impactText, outcomeText } from '../../web/text/fault-result.ts';
+import { frameAt, runInfo } from '../../web/worker/frame.ts';
+import { explainFile } from '../../web/worker/jobs/explain-file.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { moveTo } from '../../web/worker/seek.ts';
+import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
+import { scenarioWith } from '../programs/run-program.ts';
+import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { ALL, NOTHING, scenarioText } from './moment.ts';
+
+const APPS = ['master-failover', 'service-registry', 'configuration', 'shard-assignment', 'lock'];
+const appText = (name: string): string => SHIPPED.find(([file]) => file.endsWith(`apps/${name}.yaml`))![1];
+
+/** A number plays up to that second, and anything else is a click. */
+function play(text: string, ...plan: readonly (number | object)[]): Session {
+  const session = openSession({ text, file: 'app.yaml', seed: '1' });
+  for (const step of plan) {
+    if (typeof step === 'number') while (session.time < step * 1e6) moveTo(session, { time: step * 1e6 });
+    else performClick(session, JSON.stringify(step), session.time);
+  }
+  return session;
+}
+
+const cardsOf = (session: Session) => frameAt(session, NOTHING).stage.application!.rows.flat();
+
+function resultText(session: Session): string {
+  const result = frameAt(session, NOTHING).live.results.at(-1)!;
+  const rows = costRows(result.application!, result.faults[0].at).map((row) => `[${row.join(': ')}]`);
+  return [faultsText(result), impactText(result).join(''), outcomeText(result, null), ...rows].filter(Boolean).join(' ');
+}
+
+function holds(session: Session, since: number): string[] {
+  const steps = activeBranch(session).eventLog.live.steps.filter((step) => step.at > since * 1e6 && isShown(step, false));
+  return steps.map((step) => {
+    goTo(session, step.event);
+    return stepCaption(step, { ...frameAt(session, NOTHING), run: runInfo(session) }, false).text;
+  });
+}
+
+function checkClaims(session: Session): void {
+  const { simulation, eventLog } = activeBranch(session);
+  const result = eventLog.live.faults.results.at(-1)!;
+  const { workloads, expiries, handover } = result.application!;
+  goTo(session, result.event);
+  const { ensemble, monitor } = session.cursor;
+  const notes = eventsBetween(checkpointsOf(simulation), 1, result.event).flatMap(({ id, at, node, notes: own }) =>
+    own.map((note) => ({ id, at, name: ensemble.world.nodes[node]?.name, note })),
+  );
+  const figures = new Map(currentMeasurements(monitor.measurements, ensemble, result.at).map(({ name, value }) => [name, value]));
+  for (const { name, succeeded, failed } of frameAt(session, NOTHING).live.application!.workloads)
+    expect([succeeded, failed]).toEqual([figures.get(`${name} confirmed`), figures.get(`${name} errors`)]);
+  for (const { name, effect, outage, wait, failed } of workloads) {
+    const calls = new Set(notes.flatMap(({ note }) => (note.type === 'measure-began' && note.workload === name ? note.call : [])));
+    const ends = notes.flatMap(({ note, ...rest }) =>
+      note.type === 'measure-ended' && calls.has(note.call) ? { ...rest, isOk: note.error === null } : [],
+    );
+    const successes = ends.filter((end) => end.isOk && (effect === 'stopped' || end.name === wait?.client)).map(({ at }) => at);
+    const gaps = [...successes, result.at].map((at, i) => at - (successes[i - 1] ?? 0));
+    const hasWaited = ['waiting', 'stopped', 'delayed'].includes(effect);
+    expect(failed).toBeGreaterThanOrEqual(ends.filter(({ id, isOk }) => !isOk && id > result.faults[0].event).length);
+    expect(effect === 'continued' && failed > 0).toBe(false);
+    if (!hasWaited) continue;
+    expect(outage?.durationUs).toBe(figures.get(`${name} outage`));
+    expect(effect === 'waiting' ? gaps.at(-1) : Math.max(...gaps)).toBeGreaterThanOrEqual(wait!.durationUs);
+  }
+  if (result.isSettled) expect(expiries.length).toBe(eventLog.live.application.expiries.length);
+  for (const { event, client } of expiries) {
+    const own = notes.flatMap(({ name, note }) => (name === client && note.type === 'client-session' ? note.session : []));
+    expect(notes.some(({ id, note }) => id === event && note.type === 'session-closed' && own.includes(note.session))).toBe(true);
+  }
+  for (const { nodes, role } of cardsOf(session)) expect(role?.name).toBe(reportedValue(reportAt(ensemble.world, nodes[0]!), 'role'));
+  if (handover === null) return;
+  goTo(session, handover.event);
+  expect(
+    cardsOf(session)
+      .find(({ names }) => names[0] === handover.to)
+      ?.owns.join(),
+  ).toContain(handover.path);
+}
+
+describe.for(APPS)('%s', (name) => {
+  test('each thing to try has a true story', async () => {
+    const stories = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
+      const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
+      const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
+      checkClaims(session);
+      return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
+    });
+    await expect(`${stories.join('\n')}\n`).toMatchFileSnapshot(`stories/${name}.txt`);
+  });
+
+  test.for([1, 3])('the card is true of random faults (seed %i)', (seed) => {
+    const pick = (options: readonly string[], n: number): string =>
+      options[drawBelow(makeKey(`${name} ${seed}`), streamOf('faults'), n, options.length)]!;
+    const clients = cardsOf(play(appText(name))).flatMap(({ names }) => names);
+    const first = { [pick(['kill', 'pause', 'cut-off', 'expire'], 0)]: pick(clients, 1) };
+    const second = { [pick(['kill', 'pause'], 2)]: pick(['leader', ...clients.filter((each) => each !== pick(clients, 1))], 3) };
+    const session = play(appText(name), 8, first, 9, second, 10, ...(seed % 3 === 0 ? [{ calm: 'all' }] : []), 27);
+
+    expect(resultText(session)).not.toMatch(/undefined|null|NaN/);
+    checkClaims(session);
+  });
+});
+
+test('a paused master’s session drains, and it is fenced out when it resumes', () => {
+  const session = play(appText('master-failover'), 5, { pause: 'master1' }, 17, { resume: 'master1' }, 19);
+  expect(frameAt(session, NOTHING).stage.application!.calls).toContainEqual(
+    expect.objectContaining({ from: 'master1', to: 'journal', outcome: 'refused', text: 'fenced' }),
+  );
+  expect(holds(session, 17)).toEqual([
+    'master1 lost its session, and journal refuses its call: “fenced”.',
+    'master1 lost its session, and now reports “standby”.',
+  ]);
+  moveTo(session, { jumpTo: 8e6 });
+  const [, master] = cardsOf(session);
+  expect(master).toMatchObject({ status: 'paused', owns: ['/active'], role: { name: 'active', isHolder: true } });
+  const { lanes } = frameAt(session, ALL).timeline!.application!;
+  expect(lanes.map(({ name, spans }) => `${name} ${spans.at(-1)?.kind}`)).toEqual([
+    'edits outage',
+    'master1 role',
+    'master2 holder',
+    'ZooKeeper leader',
+  ]);
+  expect(Math.abs(lanes[1]!.expiries[0]!.at - master!.timeout!.endsAt)).toBeLessThan(20_000);
+  expect(
+    JSON.stringify(inspectObject(session.cursor.ensemble, { kind: 'client', node: master!.nodes[0]! }, 0, activeBranch(session).eventLog)),
+  ).toContain('"active"');
+});
+
+test('a failed assertion marks its process and the call that caused it', () => {
+  const session = play(
+    appText('master-failover').replace('fencing: true', 'fencing: false'),
+    5,
+    { pause: 'master1' },
+    17,
+    { resume: 'master1' },
+    18,
+  );
+  expect(cardsOf(session).at(-1)?.failure).toMatch(/was overwritten/);
+  expect(frameAt(session, NOTHING).stage.application!.calls.find(({ outcome }) => outcome === 'harmful')?.from).toBe('master1');
+});
+
+test('a large group without roles or measurements folds, logs, and has no verdict while it runs', () => {
+  const clients = ['setup', { name: 'w', count: 30, run: 'w', timeout: '4s' }];
+  const text = scenarioWith('export function w(zk) { console.log("hello"); zk.report({ n: 1 }); }', {
+    clients,
+    eventually: ['w1 reports n 2'],
+  });
+  const session = play(text, 4, { kill: 'w7' }, 14);
+  expect(cardsOf(session).map(({ names, status }) => `${names.length} ${status}`)).toEqual(['1 down', '29 connected']);
+  expect(resultText(session)).toMatch(/^You killed w7\. 1 session expired\. \[w7’s/);
+  expect(JSON.stringify(frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } }).list)).toContain('prints: hello');
+  moveTo(session, { violation: true });
+  expect(frameAt(session, NOTHING).light.first).toBeNull();
+});
+
+describe('recipes', () => {
+  const base = 'name: Recipes\nclients: [a, b]\nscript:\n  - until: all serving\n  - a: create /x\n';
+
+  test('the card says how long a client waited for a dead holder’s lock', () => {
+    const session = play(
+      base,
+      3,
+      { a: 'lock /x' },
+      4,
+      { workload: { clients: ['b'], as: 'traffic', do: ['lock /x', 'unlock /x'], rate: '1/s' } },
+      5,
+      { kill: 'a' },
+      25,
+    );
+    expect(resultText(session)).toMatch(/b waited [\d.]+ s for \/x\. b took over \/x\. \[a’s session expired/);
+  });
+
+  test('a paused leader and its successor both show the role', () => {
+    const session = play(base, 3, { a: 'elect /x' }, 4, { b: 'elect /x' }, 5, { pause: 'a' }, 22);
+    expect(cardsOf(session).map(({ role, isExpired }) => [role?.name, isExpired])).toEqual([
+      ['leader', true],
+      ['leader', false],
+    ]);
+    expect(statusCaptions(frameAt(session, NOTHING))[0].text).toBe('a and b both act as the leader of /x, but a’s session has expired.');
+  });
+
+  test('a scripted election’s card says how long nobody led', () => {
+    const session = play(scenarioText('services/leader-election'), 20);
+    expect(resultText(session)).toMatch(/\/election had no running holder for [\d.]+ s\. p2 became first in line/);
+    expect(holds(session, 0).join(' ')).toMatch(/p1 (is|was) killed/);
+  });
+
+  test('a script that has gone off course says so, and nothing else', () => {
+    const said = holds(play(scenarioText('services/leader-election'), 3, { kill: 'p2' }, 60), 3).join(' ');
+    expect(said).toContain('The script has gone off course');
+    expect(said).not.toMatch(/p\d leads/);
+  });
+
+  test('the unfenced lock’s pictures show both holders, and the write that is overwritten', () => {
+    const { explanation, stages } = explainFile(scenarioText('bugs/lock-without-fencing'))!;
+    const cardsAt = (i: number) =>
+      stages
+        .at(i)!
+        .application!.rows.flat()
+        .map(({ role, report }) => role?.name ?? report[0]?.[1]);
+    expect(cardsAt(explanation.steps.findIndex(({ title }) => title.startsWith('bob')))).toEqual(['holder', 'holder', 'bob']);
+    expect(cardsAt(-1).at(-1)).toBe('alice-2');
+  });
+});

@@ -1,0 +1,194 @@
+/** Text about an application. Roles, workloads, and errors are the program's own words, so no sentence relies on their meaning or number. */
+import { formatCount, joinFirstFew, pluralize } from '../../src/base/english.ts';
+import { shortenMiddle, truncateText } from '../../src/base/text.ts';
+import { describeProgramFailure } from '../../src/text/narration/programs.ts';
+import { timeSpanText } from '../../src/text/time.ts';
+import type { ApplicationCost, ClientWait, Handover, WorkloadCost } from '../../src/view/application/cost.ts';
+import type { ApplicationCall, ApplicationCard, ProcessStatus } from '../../src/view/application/stage.ts';
+import type { ApplicationStatus, RoleHolder } from '../../src/view/application/status.ts';
+import type { ApplicationFacts } from '../../src/view/application/steps.ts';
+import type { ActiveFault } from '../../src/view/stage/faults.ts';
+import type { ApplicationSpan } from '../../src/view/timeline/application-lanes.ts';
+
+export const APPLICATION_TEXT = {
+  title: 'Application',
+  zooKeeper: 'ZooKeeper',
+  showServers: 'Show servers',
+  showApplication: 'Show application',
+  tries: 'Try',
+  session: 'session',
+  expired: 'session expired',
+  succeeded: 'succeeded',
+  failed: 'failed',
+} as const;
+
+/** A sentence with a figure to emphasize. */
+export type Emphasized = readonly [before: string, figure: string, after: string];
+
+export const STATUS_TEXT: Readonly<Record<ProcessStatus, string>> = {
+  connected: 'connected',
+  connecting: 'connecting',
+  'cut-off': 'cut off',
+  closed: 'no session',
+  paused: 'paused',
+  down: 'down',
+  'not-started': 'not started',
+};
+
+const quote = (text: string): string => `“${truncateText(text, 48)}”`;
+export const workloadTitle = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+export const cardTitle = ({ names: [first = '', ...others] }: ApplicationCard): string =>
+  others.length === 0 ? first : `${first} +${others.length}`;
+
+/** Drops the prefix and the padding of a sequential znode's name. */
+const shortPath = (path: string): string =>
+  shortenMiddle(
+    path.replace(/[^/]*(\d{10})$/, (_, n: string) => `…${Number(n)}`),
+    32,
+  );
+
+/** What's wrong with the process, or else what it owns; '' for neither. */
+export function cardState({ status, isExpired, owns }: ApplicationCard): string {
+  const [first] = owns;
+  const isImplied = status === null || status === 'connected' || (status === 'closed' && isExpired);
+  return [
+    ...(isImplied ? [] : [STATUS_TEXT[status]]),
+    ...(isExpired ? [APPLICATION_TEXT.expired] : []),
+    ...(first === undefined ? [] : [`owns ${shortPath(first)}${owns.length > 1 ? ` +${owns.length - 1}` : ''}`]),
+  ].join(' · ');
+}
+
+export const cardReport = ({ report }: ApplicationCard): string =>
+  report.map(([name, value]) => `${name} ${value === '' ? '""' : value}`).join(' · ');
+
+export function callText({ from, to, outcome, text }: ApplicationCall): string {
+  return outcome === 'refused' ? `${to} refused ${from}: ${text}` : `${from} called ${to} with ${text}`;
+}
+
+export function repairLabel({ kind, title, detail }: ActiveFault): string {
+  if (kind === 'paused') return `Resume ${detail}`;
+  if (kind === 'down' || kind === 'off') return `Restart ${detail}`;
+  return kind === 'partition' || kind === 'cut' || kind === 'isolated' ? `Reconnect ${detail}` : `Clear ${title}: ${detail}`;
+}
+
+/** Labels for a span of the timeline, from longest to shortest. */
+export function spanLabels({ kind, name, from, to }: ApplicationSpan): readonly string[] {
+  if (kind === 'outage') return [`${name} waited ${timeSpanText(to - from)}`, timeSpanText(to - from)];
+  if (kind === 'leader') return [`${name} leads`, name];
+  return [kind === 'down' ? STATUS_TEXT.down : truncateText(name)];
+}
+
+export function applicationStepText(facts: ApplicationFacts): string {
+  const { client } = facts;
+  switch (facts.kind) {
+    case 'expiry':
+      return `${expiryText(client, facts.deleted)}.`;
+    case 'role':
+      return `${client} ${facts.after === 'watch' ? 'got a watch event' : 'lost its session'}, and now ${roleClause(facts)}.`;
+    case 'refusal':
+      return `${client} lost its session, and ${facts.peer} refuses its call: ${quote(facts.error)}.`;
+    default:
+      return `${client} ${describeProgramFailure(facts.failure.kind, truncateText(facts.failure.message, 100), facts.failure.place)}.`;
+  }
+}
+
+export function expiryText(client: string, deleted: readonly string[]): string {
+  return `${client}’s session expires${deleted.length === 0 ? '' : `, so ZooKeeper deletes ${joinFirstFew(deleted.map(shortPath))}`}`;
+}
+
+function roleClause({ role: { name, recipe, isHolder } }: Pick<RoleHolder, 'role'>): string {
+  if (recipe === null) return `reports ${quote(name)}`;
+  return isHolder ? `is the ${name} of ${recipe}` : `waits for ${recipe}`;
+}
+
+/** Says that a process believes something that's no longer true; null if none does. */
+export function staleText({ stale }: ApplicationStatus): string | null {
+  if (stale === null) return null;
+  const { name, role, rival } = stale;
+  const [one, both] = role.recipe === null ? ['reports', 'report'] : ['acts as', 'act as'];
+  const what = role.recipe === null ? quote(role.name) : `the ${role.name} of ${role.recipe}`;
+  return rival === null
+    ? `${name} still ${one} ${what}, but its session has expired.`
+    : `${name} and ${rival} both ${both} ${what}, but ${name}’s session has expired.`;
+}
+
+/** Describes the application while ZooKeeper is working. */
+export function applicationStateText({ workloads, holder, overdue, paused, down }: ApplicationStatus): string {
+  const halted = (names: readonly string[], state: string): string[] =>
+    names.length === 0 ? [] : [`${joinFirstFew(names)} ${names.length === 1 ? 'is' : 'are'} ${state}.`];
+  const failing = workloads.find(({ hasJustFailed }) => hasJustFailed);
+  const sentences = [
+    ...halted(paused, 'paused'),
+    ...halted(down, 'down'),
+    ...(overdue === null ? [] : [`${overdue.client} is still waiting for ${overdue.workload}.`]),
+    ...(failing === undefined ? [] : [`${workloadTitle(failing.name)} failed a moment ago.`]),
+    ...(holder === null ? [] : [`${holder.name} ${roleClause(holder)}.`]),
+  ];
+  return sentences.length === 0 ? 'The application is running. Click a process to break something.' : sentences.slice(0, 2).join(' ');
+}
+
+const waitText = ({ durationUs, isUnfinished }: ClientWait): string => `${isUnfinished ? 'at least ' : ''}${timeSpanText(durationUs)}`;
+
+/** The result card's headline; null if the one about ZooKeeper's writes says more. */
+export function costText({ hasPrograms, workloads: [worst], handover, expiries }: ApplicationCost): Emphasized | null {
+  const isHarmed = worst !== undefined && worst.effect !== 'continued' && worst.effect !== 'idle';
+  if (isHarmed && hasPrograms) return workloadText(worst);
+  if (isHarmed && handover?.role?.recipe !== undefined && worst.wait?.client === handover.to)
+    return [`${handover.to} waited `, waitText(worst.wait), ` for ${handover.path}.`];
+  if (handover !== null && handover.vacantUs !== null)
+    return [`${handover.path} had no running holder for `, timeSpanText(handover.vacantUs), '.'];
+  if (!hasPrograms) return null;
+  if (worst !== undefined) return workloadText(worst);
+  return [`${expiries.length === 0 ? 'No session' : pluralize(expiries.length, 'session')} expired.`, '', ''];
+}
+
+function workloadText({ name, effect, failed, wait }: WorkloadCost): Emphasized {
+  const title = workloadTitle(name);
+  const figure = timeSpanText(wait?.durationUs ?? 0);
+  const sentences: Readonly<Record<WorkloadCost['effect'], Emphasized>> = {
+    waiting: [`${wait?.client} had no success with ${name} for at least `, figure, '.'],
+    stopped: [`${title} stopped for `, figure, '.'],
+    delayed: [`${wait?.client} waited `, figure, ` for ${name}.`],
+    failed: [`${title} failed `, failed === 1 ? 'once' : `${formatCount(failed)} times`, '.'],
+    continued: [`${title} continued without a failure.`, '', ''],
+    idle: ['No measured request ended in the meantime.', '', ''],
+  };
+  return sentences[effect];
+}
+
+/** Sequential znodes may be a mere list, so only a new role shows that the next in line took over. */
+export function handoverText({ to, path, isLine, role }: Handover): string {
+  return isLine && role === null ? `${to} became first in line.` : `${to} took over ${path}.`;
+}
+
+const EXPIRIES_NAMED = 2;
+
+/** The result card's rows: what happened how long after the first fault, and then each workload's figures. */
+export function costRows(
+  { hasPrograms, expiries, handover, workloads }: ApplicationCost,
+  faultAt: number,
+): (readonly [label: string, figure: string])[] {
+  const moments =
+    expiries.length > EXPIRIES_NAMED
+      ? expiries.slice(-1).map(({ at }) => ({ at, label: `${expiries.length} sessions had expired` }))
+      : expiries.map(({ at, client }) => ({ at, label: `${client}’s session expired` }));
+  if (handover !== null && handover.role !== null) {
+    const { to, at, role } = handover;
+    moments.push({ at, label: role.recipe === null ? `${to} reported ${quote(role.name)}` : `${to} became the ${role.name}` });
+  }
+  const story = moments
+    .sort((a, b) => a.at - b.at)
+    .map(({ at, label }, i) => {
+      const before = moments[i - 1];
+      return [label, before === undefined ? `after ${timeSpanText(at - faultAt)}` : `${timeSpanText(at - before.at)} later`] as const;
+    });
+  const figures = workloads.flatMap(({ name, effect, failed, wait, outage }, i) => {
+    if (effect === 'continued' || effect === 'idle') return [];
+    const isInHeadline = i === 0 && effect !== 'failed' && wait?.durationUs === outage?.durationUs;
+    return [
+      ...(outage === null || isInHeadline ? [] : [[`Longest wait for ${name} (${outage.client})`, waitText(outage)] as const]),
+      ...(failed === 0 || (i === 0 && effect === 'failed') ? [] : [[`Failed ${name}`, formatCount(failed)] as const]),
+    ];
+  });
+  return hasPrograms ? [...story, ...figures] : story;
+}
