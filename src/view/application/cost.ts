@@ -78,9 +78,9 @@ export function haveProgramsSettled(
   const { at: changedAt = 0, ruleCount = 0 } = faultSnapshots.at(-1) ?? {};
   if (ruleCount > 0 || changedAt > stableSince) return false;
   if ([...live.application.scores.values()].some((scores) => (scores.at(-1)?.lastFailedAt ?? 0) > stableSince)) return false;
-  // A restarted process leaves a session behind, whose znodes are yet to vanish.
+  // A restarted process leaves a session behind, which is yet to expire.
   const sessions = new Set(clients.map(({ client }) => peek(world.parts, client).session));
-  if ([...peek(world.parts, leader.refs.ephemerals).keys()].some((session) => !sessions.has(session))) return false;
+  if ([...peek(world.parts, leader.refs.sessions).keys()].some((session) => !sessions.has(session))) return false;
   const disturbedAt = Math.max(changedAt, live.application.expiries.at(-1)?.at ?? 0);
   const failing = [...workloads.values()].flatMap((tally) => [...tally.clients.values()].filter(({ hasFailed }) => hasFailed));
   const waiting = [...live.requests.open.values()].filter((request) => isMeasured(request) && request.at <= disturbedAt);
