@@ -4,7 +4,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { saveScreenshot, titled, workbench } from './workbench.ts';
 
-const FAILOVER = '#s=apps/master-failover&seed=1&e=700';
+const FAILOVER = '#s=apps/master-failover&seed=1&e=900';
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const line = (page: Page, text: string) => page.locator('.cm-line', { hasText: text });
@@ -15,7 +15,9 @@ suite('browser', findChromium(), (chromium) => {
 
   test('deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails', async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
+    await page.getByRole('button', { name: 'master2 at line' }).click();
     expect(await line(page, 'await own').and(page.locator('[data-who]')).getAttribute('data-who')).toBe('master2');
+    await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));
     await line(page, 'if (fencing').click();
     await page.keyboard.press('ControlOrMeta+Shift+K');
     await button(page, 'Replay with my changes').waitFor();

@@ -17,6 +17,8 @@ export const CODE_TEXT = {
     `Replayed${hasActions ? ' with the same faults' : ''}: ${isViolated ? 'there’s a violation.' : 'no violation so far.'}`,
   error: (file: string, line: number, message: string) => `${file}${line === 0 ? '' : `, line ${line}`}: ${message}`,
   names: (names: readonly string[]) => (names.length > 3 ? `${names[0]} +${formatCount(names.length - 1)}` : names.join(', ')),
+  waiting: (isAny: boolean) => (isAny ? 'Waiting:' : 'No process is waiting in this file.'),
+  waitsAt: (names: string, line: number) => `${names} at ${line === 0 ? 'an edited line' : `line ${line}`}`,
   waitsHere: 'Waiting at this line',
   failedHere: 'The violation happened at this line',
 } as const;

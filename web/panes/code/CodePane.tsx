@@ -17,6 +17,7 @@ import { CodeEditor } from './code-editor.ts';
 import { applyDrafts, discardDrafts, draftStore, saveProgramDraft } from './drafts.ts';
 import { placeMarks } from './line-marks.ts';
 import { findBug, replayWithEdits, showStatus, statusStore, stopSearching } from './run-edits.ts';
+import type { CodeMark } from '../../worker/code-marks.ts';
 import './code-pane.css';
 
 const editor = new CodeEditor(() => void replayWithEdits(), completeClient);
@@ -33,6 +34,7 @@ export function CodePane(): ReactElement {
   const [wanted, chooseFile] = useFocusedFile(focus);
   const file = Object.hasOwn(files, wanted) ? wanted : mainFileOf(files);
   const [original = '', source = ''] = [files[file], edited[file]];
+  const inFile = useMemo(() => (marks ?? []).filter((mark) => mark.file === file), [marks, file]);
   const focusedLine = focus?.file === file ? focus.line : 0;
 
   useEffect(() => {
@@ -43,11 +45,10 @@ export function CodePane(): ReactElement {
     editor.show({ name: file, source, onChange });
   }, [file, original, source]);
   useEffect(() => {
-    const inFile = (marks ?? []).filter((mark) => mark.file === file);
     editor.mark(
       error?.file === file ? [{ line: error.line, label: '', title: error.message, isBad: true }] : placeMarks(inFile, original, source),
     );
-  }, [marks, error, file, original, source]);
+  }, [inFile, error, file, original, source]);
   useEffect(() => editor.reveal(focusedLine), [focusedLine]);
 
   const isEdited = Object.keys(files).some((name) => files[name] !== edited[name]);
@@ -58,6 +59,7 @@ export function CodePane(): ReactElement {
         <OptionSwitches text={text} />
         <FindBugButton />
       </div>
+      <WaitingList marks={inFile} original={original} source={source} />
       <EditorContainer mount={editor.mount} />
       <output className="code-status" data-bad={error !== null}>
         {error === null ? message : CODE_TEXT.error(error.file, error.line, error.message)}
@@ -109,6 +111,27 @@ function OptionSwitches({ text }: { readonly text: string }): ReactElement[] {
       {name}
     </Switch>
   ));
+}
+
+interface WaitingListProps {
+  readonly marks: readonly CodeMark[];
+  readonly original: string;
+  readonly source: string;
+}
+
+/** Most marked lines are out of view, so each has a button that scrolls to it. */
+function WaitingList({ marks, original, source }: WaitingListProps): ReactElement {
+  const waiting = marks.filter(({ isViolation }) => !isViolation);
+  return (
+    <div className="code-waiting">
+      {CODE_TEXT.waiting(waiting.length > 0)}
+      {placeMarks(waiting, original, source).map(({ line, label }) => (
+        <button key={label} type="button" disabled={line === 0} onClick={() => editor.reveal(line)}>
+          {CODE_TEXT.waitsAt(label, line)}
+        </button>
+      ))}
+    </div>
+  );
 }
 
 function FindBugButton(): ReactElement {
