@@ -20,15 +20,17 @@ export function ViolationPane(): ReactElement {
   const hasFix = useStore(hasBugsEnabled);
   if (explanation === null) return <output className="empty">{VIOLATION_TEXT.working}</output>;
   const { headline, invariant, blame, brokenRule, steps } = explanation;
+  // I-APP's statement lists every kind of rule, and the headline already names the broken one.
+  const isApplications = invariant.id === 'I-APP' && blame !== '';
   return (
     <div className="violation-tab">
       <div className="violation-scroll">
         <header>
           <h3 className="serif">{headline}</h3>
           <p className="muted">
-            <span className="tag bad">{invariant.id}</span> {invariant.statement}
+            <span className="tag bad">{invariant.id}</span> {isApplications ? blame : invariant.statement}
           </p>
-          {blame !== '' && <p>{blame}</p>}
+          {blame !== '' && !isApplications && <p>{blame}</p>}
           {brokenRule !== null && <BrokenRuleCard brokenRule={brokenRule} target={() => goTo(brokenRule.event)} />}
           {reached === steps.length && <Anomalies />}
         </header>
