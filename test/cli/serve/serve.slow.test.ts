@@ -107,7 +107,7 @@ describe('zablab fault', () => {
     const { out } = await fault('status');
     expect(out).toMatch(/^s3 is the leader, 0 connections\n(  s\d  127\.0\.0\.1:\d+ +\w+ +epoch 1 +zxid \d+\.\d+\n){3}$/);
     expect(await fault('kill:', 'leader')).toMatchObject({ code: 0, err: '' });
-    await say('kill: s3', 1);
+    await say('kill: s3', 0);
     await until(async () => (await fault()).out.startsWith('s2 is the leader'));
     expect((await fault()).out).toMatch(/\n  s3  127\.0\.0\.1:\d+  down /);
     await say('start: s3', 0);
