@@ -61,9 +61,9 @@ export function hasAmount({ kind, value, atLeast, requests }: MeasuredValue): bo
 export function formatMeasurement(measured: MeasuredValue): string {
   const { unit, kind, value, atLeast, requests } = measured;
   if (kind === 'metric') return value === null ? 'not reported' : formatMetric(value);
-  if (value === null && atLeast !== undefined) return `not within ${formatLowerBound(unit, atLeast)}`;
+  if (value === null && atLeast !== undefined) return `not within ${formatAmount(unit, atLeast)}`;
   if (value === null || !hasAmount(measured)) return requests?.succeeded === 0 ? 'no success' : 'no samples';
-  return atLeast === undefined ? formatAmount(unit, value) : `at least ${formatLowerBound(unit, atLeast)}`;
+  return atLeast === undefined ? formatAmount(unit, value) : `at least ${formatAmount(unit, atLeast)}`;
 }
 
 /** The figure with what it leaves out, such as `2.8 ms (85% failed)` or `20 (NONODE)`. */
@@ -100,13 +100,6 @@ export function formatShare(part: number, whole: number): string {
 
 function formatMetric(value: number): string {
   return Number.isInteger(value) ? formatCount(value) : String(Number(value.toFixed(3)));
-}
-
-/** Rounds down, so that the printed bound holds too. */
-function formatLowerBound(unit: MeasurementUnit, value: number): string {
-  if (unit !== 'us') return formatAmount(unit, value);
-  const step = [100_000, 1000, 100].find((each) => value >= 10 * each) ?? 10;
-  return formatAmount(unit, Math.floor(value / step) * step);
 }
 
 /** Returns text such as `1.5 s`, `434 ms`, or `5,647/s`. */
