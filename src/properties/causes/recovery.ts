@@ -14,7 +14,7 @@ type MeasuredRequest = Extract<EventNote, { readonly type: 'measure-began' }>;
 
 /** Times are in microseconds. Its arrays are replaced, never modified. */
 export interface Recovery {
-  /** `abandoned`: the ensemble never settled, so the application can't be judged. */
+  /** `abandoned`: the ensemble never settled, so the application can't be checked. */
   phase: 'none' | 'settling' | 'window' | 'over' | 'abandoned';
   beganAt: number;
   /** While settling, the last change of the servers' roles. Then, the start of the window. */

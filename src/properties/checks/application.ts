@@ -78,7 +78,7 @@ export const applicationInvariant = defineInvariant({
 /** Whether the run must go on, because its recovery phase has no verdict yet. */
 export function isRecovering({ state, violations }: Checker): boolean {
   if (state.live.calmAt === -1 || violations.length > 0) return false;
-  const memory = state.memories.find(({ kind }) => kind === MEMORY)?.value as Memory | undefined;
+  const memory = state.memories.find((each): each is typeof each & { readonly value: Memory } => each.kind === MEMORY)?.value;
   return memory !== undefined && isUnderway(memory.recovery);
 }
 

@@ -4,7 +4,7 @@ import type { ManualAction } from '../../scenario/click.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
-import { clicksOf, clientsOf, readRunKeys, type PlainMapping } from '../shrink/document.ts';
+import { clicksOf, clientsOf, isPlainMapping, readRunKeys, type PlainMapping } from '../shrink/document.ts';
 
 /** Returns the text for `HuntSettings.script`. `overrides` and `clicks` come from a link or the workbench. */
 export function writeHuntedScript(
@@ -13,7 +13,7 @@ export function writeHuntedScript(
   clicks: readonly ManualAction[],
 ): string {
   const own = readRunKeys(scenario);
-  const added = clicks.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...(JSON.parse(line) as PlainMapping) }));
+  const added = clicks.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...parseClickLine(line) }));
   const overrides = Object.entries({ seed, preset, mutations, mode, check }).filter(([, value]) => value !== undefined);
   // In the workbench, a click can come after the scenario's end.
   const end = clicks.some(({ at }) => at > (scenario.document.until ?? Infinity)) ? { until: [] } : {};
@@ -21,4 +21,9 @@ export function writeHuntedScript(
   const clients = clientsOf(own).length > 0 ? own['clients'] : [{ name: 'c1', start: 'none' }];
   const whole = { ...own, clients, ...Object.fromEntries(overrides), ...end, clicks: [...clicksOf(own), ...added] };
   return formatScenarioYaml(Object.fromEntries(Object.entries(whole).filter(([, value]) => !Array.isArray(value) || value.length > 0)));
+}
+
+function parseClickLine(line: string): PlainMapping {
+  const parsed: unknown = JSON.parse(line);
+  return isPlainMapping(parsed) ? parsed : {};
 }

@@ -8,7 +8,7 @@ import { readScenarioYaml } from '../../scenario/variables.ts';
 
 export type PlainMapping = Readonly<Record<string, unknown>>;
 
-/** Keys that describe or judge a run, but don't change it or the verdicts of its invariants. */
+/** Keys that describe or check a run, but don't change it or the verdicts of its invariants. */
 const COMMENTARY_KEYS: readonly string[] = [
   'about',
   'mark',
