@@ -16,7 +16,9 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(900, 'apps/master-failover');
     await node(page, /^master1, active, owns \/active/).press('Enter');
     await page.getByRole('menuitem', { name: /^Pause/ }).press('Enter');
-    await node(page, /^master1, active, paused/).locator('.countdown').waitFor();
+    await node(page, /^master1, active, paused/)
+      .locator('.countdown')
+      .waitFor();
     await runCommand(page, '22s');
     expect(await region(page, 'Result').innerText()).toMatch(/Edits stopped for [\d.]+ s\.\s+master2 took over \/active/);
     await page.getByRole('button', { name: 'Resume master1' }).press('Enter');

@@ -92,14 +92,14 @@ function checkClaims(session: Session): void {
 }
 
 describe.for(APPS)('%s', (name) => {
-  test('each thing to try has a true story', async () => {
-    const stories = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
+  test('each thing to try has true captions and a true card', async () => {
+    const outlines = runInfo(play(appText(name))).tries.map(({ text, lines }) => {
       const session = play(appText(name), 8, ...lines.map(({ verb, value }) => ({ [verb]: value })), 26);
       const [card, state] = [resultText(session), statusCaptions(frameAt(session, NOTHING))[0].text];
       checkClaims(session);
       return [text, ...holds(session, 8), `Card: ${card}`, `Then: ${state}`].join('\n  ');
     });
-    await expect(`${stories.join('\n')}\n`).toMatchFileSnapshot(`stories/${name}.txt`);
+    await expect(`${outlines.join('\n')}\n`).toMatchFileSnapshot(`application-captions/${name}.txt`);
   });
 
   test.for([1, 3])('the card is true of random faults (seed %i)', (seed) => {
@@ -196,7 +196,7 @@ describe('recipes', () => {
   test('a scripted election’s card says how long nobody led', () => {
     const session = play(scenarioText('services/leader-election'), 20);
     expect(resultText(session)).toMatch(/\/election had no running holder for [\d.]+ s\. p2 became first in line/);
-    expect(holds(session, 0).join(' ')).toMatch(/p1 (is|was) killed/);
+    expect(holds(session, 0).join(' ')).toMatch(/p1 crashes.*p1’s session expires/);
   });
 
   test('a script that has gone off course says so, and nothing else', () => {

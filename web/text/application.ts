@@ -124,7 +124,7 @@ export function applicationStateText({ workloads, holder, overdue, paused, down 
     ...(failing === undefined ? [] : [`${workloadTitle(failing.name)} failed a moment ago.`]),
     ...(holder === null ? [] : [`${holder.name} ${roleClause(holder)}.`]),
   ];
-  return sentences.length === 0 ? 'The application is running. Click a process to break something.' : sentences.slice(0, 2).join(' ');
+  return sentences.length === 0 ? 'No process is down or paused. Click one to break something.' : sentences.slice(0, 2).join(' ');
 }
 
 const waitText = ({ durationUs, isUnfinished }: ClientWait): string => `${isUnfinished ? 'at least ' : ''}${timeSpanText(durationUs)}`;
@@ -176,7 +176,7 @@ export function costRows(
     const { to, at, role } = handover;
     moments.push({ at, label: role.recipe === null ? `${to} reported ${quote(role.name)}` : `${to} became the ${role.name}` });
   }
-  const story = moments
+  const history = moments
     .sort((a, b) => a.at - b.at)
     .map(({ at, label }, i) => {
       const before = moments[i - 1];
@@ -190,5 +190,5 @@ export function costRows(
       ...(failed === 0 || (i === 0 && effect === 'failed') ? [] : [[`Failed ${name}`, formatCount(failed)] as const]),
     ];
   });
-  return hasPrograms ? [...story, ...figures] : story;
+  return hasPrograms ? [...history, ...figures] : history;
 }

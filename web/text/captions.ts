@@ -62,7 +62,7 @@ export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cur
   const aboutClients = (sentence: string): Caption => ({ ...captionOf(sentence), key: `${prefix}reconnecting`, isCounting: true });
   const plain = conditionText(condition, cursor.time);
   const stale = live.application === null ? null : staleText(live.application);
-  if (stale !== null) return [captionOf(stale), captionOf(plain)];
+  if (stale !== null && (condition.kind === 'working' || condition.kind === 'reconnecting')) return [captionOf(stale), captionOf(plain)];
   if (condition.kind === 'reconnecting') return [aboutClients(plain)];
   const isRecovered = condition.kind === 'working' && condition.areClientsConnected;
   return [

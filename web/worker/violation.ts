@@ -16,7 +16,7 @@ export function firstViolationOf(simulation: ScenarioSimulation): Violation | nu
 /** Runs to the first violation, or else to the end of the scenario. One call runs at most EVENTS_PER_REQUEST events. */
 export function moveToViolation(session: Session): void {
   const { simulation, run } = activeBranch(session);
-  // An application runs until it's stopped, so it has an end to judge only in a counterexample.
+  // An application runs until it's stopped, so it has an end to check only in a counterexample.
   const isDue = ({ id }: PropertyReport): boolean => id !== 'I-APP' || expectedViolations(run.scenario).includes(id);
   const isViolated = (): boolean => firstViolationOf(simulation) !== null;
   if (!isViolated() && extendBranch(session, null, EVENTS_PER_REQUEST, isViolated) < EVENTS_PER_REQUEST && !isViolated()) {

@@ -21,16 +21,17 @@ const TURN_MAX_US = 5_000_000;
 
 /** The history must already include the latest event. */
 export function applicationFacts(history: ApplicationHistory, ensemble: Ensemble): ApplicationFacts | null {
-  if (!hasApplication(ensemble, history)) return null;
   const { world } = ensemble;
   const { id, at, node } = world.record;
   const expiry = history.expiries.at(-1);
   if (expiry?.event === id) {
     const isAlone = at - (history.expiries.at(-2)?.at ?? -Infinity) > TOGETHER_US;
-    // Without programs, the leader's decision already has a step.
-    return isAlone && hasPrograms(ensemble) ? { kind: 'expiry', client: nodeOf(world, expiry.node).name, deleted: expiry.deleted } : null;
+    // Without programs, the leader's decision already has a step, so only deleted znodes are news.
+    return isAlone && (hasPrograms(ensemble) || expiry.deleted.length > 0)
+      ? { kind: 'expiry', client: nodeOf(world, expiry.node).name, deleted: expiry.deleted }
+      : null;
   }
-  if (!history.processes.has(node)) return null;
+  if (!history.processes.has(node) || !hasApplication(ensemble, history)) return null;
   const client = nodeOf(world, node).name;
   const expired = history.expiries.findLast((each) => each.node === node)?.event ?? 0;
   for (const note of notesOf(world.record)) {

@@ -6,10 +6,17 @@ import { placeLabel, textWidth, type Interval, type LaneLayout } from './lane-la
 
 const OUTCOMES = ['failed', 'unknown', 'confirmed', 'lost'] as const;
 
-export function ApplicationLanes({ layout: { application, bar, x } }: { readonly layout: LaneLayout }): ReactElement[] {
-  return application.map(({ name, top, spans, requests, expiries }) => {
+interface Props {
+  readonly layout: LaneLayout;
+  /** Steps of an explanation, which labels must keep clear of. */
+  readonly steps: readonly { readonly node: number; readonly at: number }[];
+}
+
+export function ApplicationLanes({ layout: { application, bar, x }, steps }: Props): ReactElement[] {
+  return application.map(({ name, node, top, spans, requests, expiries }) => {
     const middle = top + bar / 2;
     const taken = expiries.map(({ at }): Interval => [x(at) - 6, x(at) + 6]);
+    for (const step of steps) if (step.node === node) taken.push([x(step.at) - 11, x(step.at) + 12]);
     const spanAt = (px: number) => spans.findLast(({ from, to }) => x(from) <= px && px <= x(to));
     const labels = [
       ...spans.map((span) => placeLabel(spanLabels(span), x(span.from) + 6, x(span.to), taken)),
@@ -17,7 +24,7 @@ export function ApplicationLanes({ layout: { application, bar, x } }: { readonly
         placeLabel(
           [APPLICATION_TEXT.expired],
           x(at) + 8,
-          Math.min(x(spanAt(x(at))?.to ?? Infinity), x(at) + 9 + textWidth(APPLICATION_TEXT.expired)),
+          Math.min(x(spanAt(x(at))?.to ?? Infinity), x(at) + 15 + textWidth(APPLICATION_TEXT.expired)),
           taken,
         ),
       ),

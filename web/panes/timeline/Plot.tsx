@@ -29,7 +29,7 @@ export const TimelinePlot = memo((props: Props): ReactElement => {
       <Axis layout={props.layout} />
       {faults > 0 && <FaultLane {...props} hatch={hatch} />}
       {props.layout.clients.height > 0 && <RequestLane layout={props.layout} zxid={props.zxid} />}
-      <ApplicationLanes layout={props.layout} />
+      <ApplicationLanes layout={props.layout} steps={props.steps} />
       {lanes.map((lane) => (
         <ServerLane key={lane.node} {...props} lane={lane} hatch={hatch} />
       ))}

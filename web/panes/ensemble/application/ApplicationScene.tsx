@@ -93,6 +93,7 @@ function Servers({
             className={classNames(
               'app-server',
               `is-${role}`,
+              !layout.isRoomy && 'is-bare',
               (paused || isCutOff || isStopped(server)) && 'is-away',
               selected.includes(node) && 'is-chosen',
             )}

@@ -19,6 +19,7 @@ interface Props {
 
 /** A lower card has one line below its name. */
 const TWO_LINES_HEIGHT = 60;
+const BADGE_BESIDE_WIDTH = 160;
 const STEP_US = 100_000;
 
 export function ProcessCard({ card, box, time, marks, isSelected }: Props): ReactElement {
@@ -33,7 +34,13 @@ export function ProcessCard({ card, box, time, marks, isSelected }: Props): Reac
   const lines = room === 2 ? [first, others.join(' · ')] : [[first, ...others].join(' · ')].slice(0, room);
   const isAway = status !== null && status !== 'connected' && status !== 'connecting';
   const look = {
-    className: classNames('app-card', isAway && 'is-away', wrong !== '' && 'is-wrong', isSelected && 'is-chosen'),
+    className: classNames(
+      'app-card',
+      box.width < BADGE_BESIDE_WIDTH && 'is-slim',
+      isAway && 'is-away',
+      wrong !== '' && 'is-wrong',
+      isSelected && 'is-chosen',
+    ),
     style: boxStyle(box),
   };
   const content = (

@@ -34,9 +34,11 @@ export function layOutApplication(counts: readonly number[], serverCount: number
   // The gap above the band has no labels, so it's half as high as the others.
   const gaps = Math.max(0.5, counts.length - 0.5);
   const spare = height - bandHeight - counts.length * cardHeight;
-  const gap = Math.min(GAP.most, (spare - 10) / gaps);
-  const top = (spare - gap * gaps) / 2;
-  const bottom = height - top;
+  const gap = Math.min(GAP.most, (spare - 11) / gaps);
+  // A badge may stick out above the first row.
+  const free = spare - gap * gaps;
+  const top = Math.max(9, free / 2);
+  const bottom = height - (free - top);
   const seat = seatsWidthOf(width) / perLine;
   return {
     width,
