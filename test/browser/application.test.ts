@@ -33,7 +33,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('what a program reports stays text', async () => {
     const page = await openAt(5);
-    const source = `export function app(zk) { zk.report({ role: '${MARKUP}', '${MARKUP}': '${MARKUP}' }); }`;
+    const source = `export function app(zk) { zk.report({ role: '${MARKUP}', value: '${MARKUP}' }); }`;
     await dropText(page, `name: Markup\nclients: [{ name: app, run: app }]\nprogram: { app.js: "${source}" }\nscript: [{ wait: 5s }]\n`);
     expect(await page.locator('.app-role').textContent()).toBe(MARKUP);
     expect(await page.locator('img[src="x"]').count()).toBe(0);

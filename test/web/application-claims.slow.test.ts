@@ -140,6 +140,11 @@ test('a paused master’s session drains, and it is fenced out when it resumes',
   ).toContain('"active"');
 });
 
+test.for(['calm', 'recover'])('%s ends a pause and a crash on the cards too', (verb) => {
+  const session = play(appText('master-failover'), 3, { pause: 'master1' }, { kill: 'master2' }, 4, { [verb]: 'all' }, 7);
+  expect(new Set(cardsOf(session).map(({ status }) => status))).toEqual(new Set(['connected']));
+});
+
 test('a failed assertion marks its process and the call that caused it', () => {
   const session = play(
     appText('master-failover').replace('fencing: true', 'fencing: false'),

@@ -13,6 +13,7 @@ import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
 
 interface Moment {
   readonly event: number;
@@ -116,7 +117,7 @@ export function isSessionExpired({ world }: Ensemble, { expiries }: ApplicationH
 
 /** Records the latest event, which `ended` these requests. */
 export function recordApplication(
-  { live, sessionOwners }: EventLog,
+  { live, sessionOwners, faultSnapshots }: EventLog,
   ensemble: Ensemble,
   measurements: MeasurementState,
   ended: readonly RequestRecord[],
@@ -124,6 +125,7 @@ export function recordApplication(
   const { application: history } = live;
   const { world } = ensemble;
   const { id: event, at, node } = world.record;
+  if (faultSnapshots.at(-1)?.event === event) recordStatuses(history, ensemble);
   for (const note of notesOf(world.record)) {
     if (note.type === 'session-closed') {
       const { session, deleted } = note;
@@ -131,7 +133,7 @@ export function recordApplication(
       const isNew = measurements.expiries.get(session) === 'counted' && !history.expiries.some((each) => each.session === session);
       if (isNew && owner !== undefined) history.expiries.push({ event, at, node: owner, session, deleted });
     } else if (node !== -1 && isSimulatedClient(world, node)) {
-      recordProcess(history, ensemble, note);
+      recordRole(history, ensemble, note);
       recordActivity(history, ensemble, note);
     }
   }
@@ -143,18 +145,25 @@ export function recordApplication(
   }
 }
 
-function recordProcess({ processes, gains }: ApplicationHistory, ensemble: Ensemble, note: EventNote): void {
+/** Reads the world, because one action, such as `calm`, can resume or start many processes without a note for each. */
+function recordStatuses({ processes }: ApplicationHistory, { world, clients }: Ensemble): void {
+  const { id: event, at } = world.record;
+  for (const { node } of clients) {
+    const { power, paused } = peek(world.parts, nodeOf(world, node).part);
+    const status = power !== 'up' ? 'down' : paused ? 'paused' : 'running';
+    const last = processes.get(node)?.at(-1);
+    if (status !== (last?.status ?? 'down'))
+      append(processes, node, { event, at, status, role: status === 'down' ? null : (last?.role ?? null) });
+  }
+}
+
+function recordRole({ processes, gains }: ApplicationHistory, ensemble: Ensemble, note: EventNote): void {
   const { id: event, at, node } = ensemble.world.record;
-  const before = processes.get(node)?.at(-1)?.role ?? null;
-  const change = (status: ProcessChange['status'], role: Role | null): void => append(processes, node, { event, at, status, role });
-  if (note.type === 'node-up') return change('running', null);
-  if (note.type === 'node-down') return change('down', null);
-  if (note.type === 'node-paused') return change('paused', before);
-  if (note.type === 'node-resumed') return change('running', before);
+  const { status = 'running', role: before = null } = processes.get(node)?.at(-1) ?? {};
   const name = note.type === 'program-reported' ? reportedValue(note.values, 'role') : undefined;
   const role = name === undefined ? recipeRoleAfter(before, note) : reportedRole(ensemble, name, gains.get(name)?.[0]?.role);
   if (role === before) return;
-  change('running', role);
+  append(processes, node, { event, at, status, role });
   if (role !== null) append(gains, role.name, { event, at, role });
 }
 

@@ -25,6 +25,7 @@ export function reportedRole(ensemble: Ensemble, name: string, first: Role | und
 
 /** A reported role takes precedence, and a client with several locks shows the first that it holds. */
 export function recipeRoleAfter(role: Role | null, note: EventNote): Role | null {
+  if (note.type === 'node-down') return null;
   if (role?.recipe === null) return role;
   if (note.type === 'client-state' && note.why === 'closed') return null;
   if (note.type !== 'client-sequence' && note.type !== 'client-sequence-done') return role;
