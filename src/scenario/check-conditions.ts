@@ -5,7 +5,18 @@ import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { NOTE_TYPES } from '../text/narration/narrate.ts';
 import { parsePastCondition, parseStepConditions } from './lesson/step-condition.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
-import { CONDITION_FORMS, parseCondition, SERVER_STATE_NAMES, WATCH_EVENT_NAMES, SEPARATOR_ADVICE, CLIENT_STATES, PROCESS_STATES, preferNames, type Condition, type ServerRefList } from './condition.ts';
+import {
+  CONDITION_FORMS,
+  parseCondition,
+  SERVER_STATE_NAMES,
+  WATCH_EVENT_NAMES,
+  SEPARATOR_ADVICE,
+  CLIENT_STATES,
+  PROCESS_STATES,
+  preferNames,
+  type Condition,
+  type ServerRefList,
+} from './condition.ts';
 import { realClientConditionProblem } from './real-clients/check-real-client.ts';
 import type { NoteMatch } from './document.ts';
 import { nearestName } from './input-error.ts';

@@ -10,7 +10,21 @@ import { describeReports } from './reports.ts';
 import { isPathPattern } from '../../actions/path-pattern.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeNobody } from '../../actions/client-ref.ts';
-import { holdsFor, knowsSession, subjectsOf, isInState, existingPaths, dataAt, serversOf, statesOf, metricAt, meaningOf, type ClientCondition, type StateCondition, type ServerCondition } from './evaluate-condition.ts';
+import {
+  holdsFor,
+  knowsSession,
+  subjectsOf,
+  isInState,
+  existingPaths,
+  dataAt,
+  serversOf,
+  statesOf,
+  metricAt,
+  meaningOf,
+  type ClientCondition,
+  type StateCondition,
+  type ServerCondition,
+} from './evaluate-condition.ts';
 
 export function describeActualState(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): string {
   const condition = meaningOf(ensemble, parsed, bindings);
