@@ -7,8 +7,8 @@ import { firstEvents } from '../support/property-oracles.ts';
 import { sayRandomNotes } from '../support/random-notes.ts';
 import { makeNotedRun } from '../support/scripted-notes.ts';
 
-/** Properties that need a meaningful history, which random notes do not form. history.slow.test.ts and reference.test.ts test these. */
-const OF_HISTORIES: readonly PropertyId[] = ['I-LIN', 'I-SYNC', 'I-DUR', 'I-REF', 'I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK'];
+/** Properties that need a meaningful history, which random notes do not form. Each has its own tests. */
+const OF_HISTORIES: readonly PropertyId[] = ['I-LIN', 'I-SYNC', 'I-DUR', 'I-REF', 'I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP'];
 const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;
 const WITHIN_US = 300_000;
