@@ -10,6 +10,7 @@ const DURATIONS = ['p50', 'p99', 'outageUs'] as const;
 
 export function RequestTable({ report, kind }: { readonly report: RequestReport; readonly kind: RequestKind }): ReactElement {
   const { whole, faultless, faults, earlierFaults } = report;
+  const outcomes = OUTCOMES.filter((outcome) => outcome !== 'lost' || report.canDetectLoss || whole.lost > 0);
   const [before, figure, after] = summarizeRequests(report, kind);
   return (
     <div className="metrics-report">
@@ -27,7 +28,7 @@ export function RequestTable({ report, kind }: { readonly report: RequestReport;
         <thead>
           <tr>
             <th scope="col">{TEXT.during(kind)}</th>
-            {OUTCOMES.map((outcome) => (
+            {outcomes.map((outcome) => (
               <th key={outcome} scope="col" data-zero={(outcome === 'lost' && whole.lost === 0) || undefined}>
                 <OutcomeMark outcome={outcome} /> <span>{TEXT.outcomes[outcome]}</span>
               </th>
@@ -40,24 +41,31 @@ export function RequestTable({ report, kind }: { readonly report: RequestReport;
           </tr>
         </thead>
         <tbody>
-          {faults.length > 0 && <Row title={TEXT.noFault} totals={faultless} />}
+          {faults.length > 0 && <Row title={TEXT.noFault} outcomes={outcomes} totals={faultless} />}
           {faults.map(({ fault, totals }, i) => (
-            <Row key={earlierFaults + i} title={fault.text} time={TEXT.period(fault.from, fault.to)} totals={totals} />
+            <Row key={earlierFaults + i} title={fault.text} time={TEXT.period(fault.from, fault.to)} outcomes={outcomes} totals={totals} />
           ))}
-          <Row title={TEXT.wholeRun} totals={whole} />
+          <Row title={TEXT.wholeRun} outcomes={outcomes} totals={whole} />
         </tbody>
       </table>
     </div>
   );
 }
 
-function Row({ title, time, totals }: { readonly title: string; readonly time?: string; readonly totals: RequestTotals }): ReactElement {
+interface RowProps {
+  readonly title: string;
+  readonly time?: string;
+  readonly outcomes: readonly (typeof OUTCOMES)[number][];
+  readonly totals: RequestTotals;
+}
+
+function Row({ title, time, outcomes, totals }: RowProps): ReactElement {
   return (
     <tr>
       <th scope="row">
         {title} {time !== undefined && <time>{time}</time>}
       </th>
-      {OUTCOMES.map((outcome) => (
+      {outcomes.map((outcome) => (
         <td key={outcome} className={totals[outcome] === 0 ? 'muted' : outcome === 'lost' ? 'error' : ''}>
           {formatCount(totals[outcome])}
         </td>
