@@ -6,7 +6,7 @@ import { newFolder } from '../support/folder.ts';
 
 const TEXT = readFileSync('test/kept/ack-before-fsync.yaml', 'utf8');
 /** Every other flag that takes a file writes it, so a new one is tested without being listed. */
-const NOT_REFUSED = /--(script|bug|bug-file|mutate|results)$|^(shrink|explore) --out$/;
+const NOT_REFUSED = /--(script|bug|bug-file|mutate|program|results)$|^(shrink|explore) --out$/;
 const OUTPUTS = allCommands()
   .flatMap(({ name, command }) => command.options.flatMap(({ flags, long }) => (flags.endsWith('<file>') ? `${name} ${long}` : [])))
   .filter((line) => !NOT_REFUSED.test(line));
@@ -47,4 +47,9 @@ test('minimizing in place keeps the original', async () => {
   const { file } = makeInput('a.yaml');
   expect((await zablab(['shrink', file, '--out', file], { interruptAfter: 0 })).err).toContain('a.yaml.orig');
   expect(readFileSync(`${file}.orig`, 'utf8')).toBe(TEXT);
+});
+
+test("a trace doesn't overwrite the file of --program", async () => {
+  const { file } = makeInput('app.mjs');
+  await expectRefusal(['run', 'apps/lock', '--program', file, '--trace', file], file);
 });
