@@ -1,8 +1,9 @@
 // Says so when a part of the site doesn't load. It's a classic script with its own styles, because the failed part can be any other file.
 (() => {
-  const ownUrl = new URL(document.currentScript.src);
-  if (ownUrl.search !== '' || location.protocol === 'file:') return;
+  const ownUrl = new URL('load-failure.js', document.baseURI);
+  if (document.currentScript?.id === 'server-probe' || location.protocol === 'file:') return;
 
+  /** @type {(tag: string, properties: object, style?: string) => HTMLElement} */
   const create = (tag, properties, style = '') => {
     const element = Object.assign(document.createElement(tag), properties);
     element.style.cssText = style;
@@ -15,6 +16,7 @@
     `position: fixed; inset: auto 12px 12px; z-index: 1000; display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: center; max-width: 44em;
      margin: auto; padding: 12px 16px; border: 1px solid; border-radius: 10px; background: Canvas; color: CanvasText; font: 15px/1.4 system-ui`,
   );
+  /** @type {(text: string, ...controls: HTMLElement[]) => void} */
   const show = (text, ...controls) => {
     document.querySelector('#root > .loading')?.remove();
     message.textContent = text;
@@ -31,11 +33,12 @@
 
   // Browsers remember a failed import, so only a reload helps. That would lose the page while the server is still away, so ask it first.
   const retry = () => {
-    const probe = create('script', { src: `${ownUrl.href}?${Date.now()}` });
+    const probe = create('script', { id: 'server-probe', src: `${ownUrl.href}?${Date.now()}` });
     probe.addEventListener('load', () => location.reload());
     probe.addEventListener('error', () => (message.textContent = "Zablab's web server still doesn't answer."));
     document.head.append(probe);
   };
+  /** @type {(textContent: string, onclick: () => void) => HTMLElement} */
   const button = (textContent, onclick) => create('button', { type: 'button', textContent, onclick }, 'min-height: 32px; padding: 0 12px');
   const showFailure = () =>
     show(
