@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { saveScreenshot, titled, workbench } from './workbench.ts';
+import { atEvent, saveScreenshot, titled, workbench } from './workbench.ts';
 
 const FAILOVER = '#s=apps/master-failover&seed=1&e=900';
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -36,6 +36,19 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.code-tools .ui-switch').click();
     await page.locator('.cm-failed').waitFor();
     expect(bench.problems).toEqual([]);
+  });
+
+  test('only a run with programs loads the interpreter, and the home page leads to one', async () => {
+    const page = await bench.browser.newPage(LAPTOP);
+    const loaded: string[] = [];
+    page.on('request', (request) => loaded.push(request.url()));
+    await page.goto(`${bench.address}#s=basics/first-steps&seed=1&e=300`);
+    await atEvent(page, 300);
+    expect(loaded.join()).not.toContain('emscripten');
+    await page.goto(`${bench.address}?home`);
+    await page.getByRole('link', { name: 'See what ZooKeeper is for' }).click();
+    await titled(page, 'Master failover').waitFor();
+    expect(loaded.join()).toContain('emscripten');
   });
 
   test('on a phone, Code completes the API and marks a syntax error', async () => {

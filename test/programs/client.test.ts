@@ -63,6 +63,16 @@ describe.for([
     expect(await run({ alice }, [])).toEqual(expected);
   });
 
+  test('a program may change what it has read', async () => {
+    const alice: Programs[string] = async (zk, log) => {
+      await zk.create('/a');
+      ((await zk.children('/')) as string[]).length = 0;
+      Object.assign((await zk.get('/a')).stat, { version: 7 });
+      log([(await zk.children('/')).length, (await zk.exists('/a'))?.version]);
+    };
+    expect(await run({ alice }, [])).toEqual([[2, 0]]);
+  });
+
   const CALLERS: Programs = {
     alice: async (zk, log) => {
       await zk.sleep(3000 - zk.now);

@@ -210,8 +210,9 @@ export const HOME_TEXT = {
   dare: 'Try to make them forget Alice’s note.',
   before: { headline: 'Alice trusts three servers with a note. Try to make them forget it.', mark: 'forget it.' },
   pick: 'Two of the three have it on disk, so it counts as **saved**. s1’s copy is still on its way. Kill the leader, or pick any server and cut it off, unplug it, or wipe its disk.',
-  below: '**This is a simulation of ZooKeeper,** down to its elections, logs, and real bugs. Drop a server log here to analyze it, or',
-  toApplication: 'see what ZooKeeper is for.',
+  below:
+    '**This is a simulation of ZooKeeper,** down to its elections, logs, and real bugs. Open it in the workbench to see inside, or drop a server log here to analyze it.',
+  toApplication: 'See what ZooKeeper is for',
   write: { headline: 'What should they remember?', why: 'Type it on the yellow note, then try to make them forget it.' },
   way: {
     headline: 'Two of the three have to store it.',

@@ -31,7 +31,7 @@ export interface ClientRequest<T> {
 
 const CREATE_OPTIONS: Readonly<Record<keyof CreateOptions, true>> = { ephemeral: true, sequential: true, container: true, ttl: true };
 
-/** Each throws a TypeError for invalid arguments. */
+/** Each throws a TypeError for invalid arguments. Results are copies, because a reply shares its objects with the servers and the invariants. */
 export const REQUESTS = {
   create: (path: string, data: Data = '', options: CreateOptions = {}): ClientRequest<string> => {
     checkPathArgument('create', path);
@@ -44,7 +44,7 @@ export const REQUESTS = {
     checkPathArgument('get', path);
     return request({ op: 'getData', path, watch: watch !== undefined }, (result) => {
       if (result?.op !== 'getData') throw new TypeError('the reply to get has no data');
-      return { data: arrayOfBytes(result.data ?? noBytes), text: utf8OfBytes(result.data ?? noBytes), stat: result.stat };
+      return { data: arrayOfBytes(result.data ?? noBytes), text: utf8OfBytes(result.data ?? noBytes), stat: { ...result.stat } };
     });
   },
   exists: (path: string, watch?: unknown): ClientRequest<Stat | null> => {
@@ -55,14 +55,14 @@ export const REQUESTS = {
   children: (path: string, watch?: unknown): ClientRequest<readonly string[]> => {
     checkPathArgument('children', path);
     return request({ op: 'getChildren', path, watch: watch !== undefined }, (result) =>
-      result !== null && 'children' in result ? result.children : [],
+      result !== null && 'children' in result ? [...result.children] : [],
     );
   },
   set: (path: string, data: Data, version = -1): ClientRequest<Stat> => {
     checkPathArgument('set', path);
     return request({ op: 'setData', path, data: encodeData('set', data), version }, (result) => {
       if (result?.op !== 'setData') throw new TypeError('the reply to set has no Stat');
-      return result.stat;
+      return { ...result.stat };
     });
   },
   delete: (path: string, version = -1): ClientRequest<void> => {
@@ -105,7 +105,7 @@ function pathOf(operation: Submission | Operation): string {
 }
 
 function statIn(result: Result | null): Stat | null {
-  return result !== null && 'stat' in result ? result.stat : null;
+  return result !== null && 'stat' in result && result.stat !== null ? { ...result.stat } : null;
 }
 
 /** Throws the error of the failed step, if any. ZooKeeper answers a failed `multi` with OK and puts the errors into the results of its steps. */

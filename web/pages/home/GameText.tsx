@@ -53,13 +53,16 @@ function IntroText({ friend }: { readonly friend: readonly DataLossAttempt[] }):
       <Headline text={HOME_TEXT.before.headline} mark={HOME_TEXT.before.mark} />
       <div className="front-acts">
         <KillLeaderButton />
+        <a className="front-application" href="#s=apps/master-failover">
+          {HOME_TEXT.toApplication}
+        </a>
       </div>
       <p className="front-why">
         <RichText text={HOME_TEXT.pick} />
       </p>
       {friend.length === 0 ? (
         <p className="front-fine">
-          <RichText text={HOME_TEXT.below} /> <a href="#s=apps/master-failover">{HOME_TEXT.toApplication}</a>
+          <RichText text={HOME_TEXT.below} />
         </p>
       ) : (
         <div className="front-friend">

@@ -8,6 +8,8 @@ import { notify } from '../../run/notify.ts';
 import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { scenarioKind } from '../../../src/scenario/header.ts';
 import { normalizeSource, SCRIPT_FILE } from '../../../src/programs/files.ts';
+import { closeEditor } from '../../run/navigate.ts';
+import { EMBEDDED } from '../../store/embed.ts';
 
 const BYTES_MAX = 1_000_000;
 /** Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a tenth. */
@@ -38,7 +40,9 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
   if (!isRecordingFile(text) && scenarioKind(text) === 'experiment') return openExperiment(text);
-  await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
+  const outcome = await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
+  // An application's code needs the editor's room.
+  if (outcome === 'open' && scripts.length > 0 && EMBEDDED === null) closeEditor();
 }
 
 /** Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an error. */
