@@ -36,6 +36,9 @@ export const CLIENT_HISTORY_TEXT = {
     shortenLongWords(answer === null ? `${operation} → no reply` : `${operation} → ${answer} (${timeSpanText(us)})`),
   missed: (path: string, change: ZnodeChange, changes: string): string =>
     `never learns that ${path} ${ZNODE_CHANGE_TEXT[change]} (${changes})`,
+  tookEffect: (path: string, change: ZnodeChange): string => shortenLongWords(`It took effect: ${path} ${ZNODE_CHANGE_TEXT[change]}.`),
+  unreplaced: (path: string): string =>
+    shortenLongWords(`has a new session, but never replaces ${path}, which was deleted with the old one`),
   successor: (name: string, path: string): string => `${name} takes over and now owns ${path}`,
   again: (kind: string, times: number): string => `${kind} ${times === 1 ? 'once more' : `${times} more times`}`,
 } as const;

@@ -19,6 +19,12 @@ export const CLIENT_WARNING_TEXT = {
     `It never deleted ${path}, which stayed until ${by === 'request' ? 'another session deleted it' : 'the session ended'} at ${shortTimeText(us)}.`,
   orphanRemedy: 'Put a unique token in the name, and look for it among the children before retrying.',
 
+  leftover: (path: string): string => `a lost delete leaves ${path} behind, and another client waits for it`,
+  lostDelete: (us: number, request: string): string =>
+    `${at(us)} it sent ${request}, which never took effect. It reconnected, but didn't retry.`,
+  watchedBy: (session: string): string => `Session ${session} set a watch on the znode.`,
+  leftoverRemedy: 'Retry a delete after a connection loss, until it succeeds or gets NONODE.',
+
   stale: (path: string): string => `it seems to rely on ${path}, which is deleted because it belongs to an earlier session`,
   createdEarlier: (us: number, session: string, path: string): string => `${at(us)} its session ${session} created ${path}.`,
   seen: (us: number, session: string, request: string, op: string): string =>

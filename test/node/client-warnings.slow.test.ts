@@ -196,3 +196,47 @@ test.each([
   };
   expect(await narrate(play, '--client', 'shop')).toContain(expected);
 });
+
+describe('what a fault leaves behind', () => {
+  const history = (fault: string, client: Client, rival: Client = () => pause(1)): Promise<string> =>
+    narrate(
+      async (sim) => {
+        launch(sim, 'shop', (zk) => zk.create('/a', EPHEMERAL).then(() => pause(2000).then(() => client(zk))));
+        await sim.advance(1000);
+        launch(sim, 'rival', rival);
+        sim.fault(fault);
+        await sim.advance(12_000);
+      },
+      '--client',
+      'shop',
+    );
+  const remove: Client = (zk) => fails(zk.remove('/a'));
+  const watch: Client = (zk) => zk.exists('/a', () => undefined);
+
+  test.each<[string, string, Client, Client, boolean]>([
+    ['lose-request', 'blocks a rival', remove, watch, true],
+    ['lose-request', 'is retried', (zk) => remove(zk).then(() => remove(zk)), watch, false],
+    ['lose-request', 'blocks nobody', remove, (zk) => zk.exists('/a'), false],
+    ['lose-reply', 'takes effect', remove, watch, false],
+  ])('a delete with %s that %s', async (verb, _, client, rival, warns) => {
+    const out = await history(`${verb}: { client: shop, op: delete }`, client, rival);
+    expect([out.includes('a lost delete leaves /a'), out.includes('It took effect: /a was deleted')]).toEqual([
+      warns,
+      verb === 'lose-reply',
+    ]);
+  });
+
+  test.each(['/a', '/other'])('a new session that creates %s', async (path) => {
+    const play = async (sim: TakenOver): Promise<void> => {
+      launch(sim, 'shop', async (zk) => {
+        await zk.create('/a', EPHEMERAL);
+        await pause(5000);
+        await (await connected(sim.connectString)).create(path, EPHEMERAL);
+      });
+      await sim.advance(1500);
+      sim.fault('expire: shop');
+      await sim.advance(10_000);
+    };
+    expect((await narrate(play, '--client', 'shop')).includes('never replaces /a')).toBe(path !== '/a');
+  });
+});

@@ -15,6 +15,7 @@ interface Change extends Moment {
   readonly path: string;
   readonly change: ZnodeChange;
   readonly session: string;
+  readonly xid: number;
 }
 
 /** End of a session at the servers, which deletes its ephemeral znodes. */
@@ -74,7 +75,7 @@ function recordTxn(log: CommittedChanges, txn: Txn, now: Moment): void {
     for (const znode of log.ephemerals.get(session) ?? []) markDeleted(log, znode, { ...now, by: 'session-end' });
   }
   forEachZnodeChange(txn, log, ({ changes, ephemerals, living }, change, path) => {
-    changes.push({ ...now, path, change, session });
+    changes.push({ ...now, path, change, session, xid: txn.cxid });
     if (change === 'delete') markDeleted(log, living.get(path), { ...now, by: 'request' });
     if (change !== 'create-ephemeral') return;
     const znode: Ephemeral = { path, xid: txn.cxid, created: now, deleted: null };

@@ -9,6 +9,7 @@ import { CLIENT_WARNING_TEXT } from '../../text/client-warnings.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import { appKey, type ClientActivityLog, type ClientSource, type Expiry, type StatusLine } from './activity-log.ts';
+import { findUnheardEffects, findUnreplacedZnodes } from './aftermath.ts';
 import type { Moment } from './committed-changes.ts';
 import { findMistakes } from './mistakes.ts';
 import type { Call } from './session-record.ts';
@@ -41,18 +42,18 @@ export function clientHistory(ledger: ClientActivityLog, name: string): readonly
   const decided = ledger.expiries.filter(({ session }) => sessions.has(session));
   const isVoid = ({ event, session }: Expiry): boolean => (ledger.sessions.get(session)?.connections.at(-1)?.from.event ?? -1) > event;
   const expiries = decided.filter((expiry) => !isVoid(expiry));
+  const effects = findUnheardEffects(ledger, sessions);
   const lines: NarrationLine[] = [
-    ...calls.map(({ event, at, operation, answer }) => ({
-      event,
-      at,
-      kind: 'call' as const,
-      text: WORDS.call(operationText(operation), answer?.text ?? null, (answer?.at ?? at) - at),
-      reasons: [],
-    })),
+    ...calls.map((call) => {
+      const { event, at, operation, answer } = call;
+      const text = WORDS.call(operationText(operation), answer?.text ?? null, (answer?.at ?? at) - at);
+      return { event, at, kind: 'call' as const, text, reasons: effects.get(call) ?? [] };
+    }),
     ...said.map(({ event, at, text, kind }) => ({ event, at, kind, text, reasons: [] })),
     ...expiries.map(({ event, at, text, reasons }) => ({ event, at, kind: 'expiry' as const, text, reasons })),
     ...decided.filter(isVoid).map(({ event, at, text }) => ({ event, at, kind: 'news' as const, text, reasons: [WORDS.neverCommitted] })),
     ...missed(ledger, { calls, said, expiries, sessions }),
+    ...findUnreplacedZnodes(ledger, sessions).map((line) => ({ ...line, kind: 'news' as const, reasons: [] })),
     ...successors(ledger, sessions),
     ...findMistakes(ledger, sessions).map(({ event, at, text, reasons }) => ({
       event,

@@ -1,5 +1,5 @@
 /**
- * Finds two common mistakes with ephemeral znodes. A server can't see what a client believes, so a warning needs both the mistake and the absence
+ * Finds common mistakes with ephemeral znodes. A server can't see what a client believes, so a warning needs both the mistake and the absence
  * of every step that a careful client would take. test/real/clients/recipes.test.ts checks that Curator's and kazoo's recipes get none.
  */
 import { compareText } from '../../base/text.ts';
@@ -9,7 +9,7 @@ import type { CreateOperation, Operation, Result } from '../../zookeeper/server/
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import type { ClientActivityLog } from './activity-log.ts';
 import type { Ephemeral, Moment } from './committed-changes.ts';
-import { connectionDuring, type Call, type SessionRecord } from './session-record.ts';
+import { connectionDuring, hasHadTime, isUnanswered, REACTION_US, type Call, type SessionRecord } from './session-record.ts';
 
 export interface ClientWarning extends Moment {
   readonly session: string;
@@ -33,8 +33,6 @@ interface SessionSteps {
   readonly below: (parent: string) => readonly Step[];
 }
 
-/** Time that a client gets to react to a watch event or to clean up, in microseconds. */
-const REACTION_US = 2_000_000;
 const SEQUENCE = /\d{10}$/;
 /** A UUID or a similar random token, which recipes put into a znode's name so that they can find it again. */
 const TOKEN = /[\da-f][\da-f-]{7,}/gi;
@@ -44,7 +42,7 @@ export function findMistakes(ledger: ClientActivityLog, ids: Iterable<string>): 
   const sessions = [...ids].flatMap((id) => ledger.sessions.get(id) ?? []);
   return sessions
     .map(indexSteps)
-    .flatMap((steps) => [...findOrphans(ledger, steps), ...findStaleZnodes(ledger, steps)])
+    .flatMap((steps) => [...findOrphans(ledger, steps), ...findLostDeletes(ledger, steps), ...findStaleZnodes(ledger, steps)])
     .sort((a, b) => a.event - b.event);
 }
 
@@ -115,10 +113,7 @@ function findOrphans({ committed, now }: ClientActivityLog, steps: SessionSteps)
     if (retry === undefined || answer === null || answer.event > (deleted?.event ?? Infinity)) return [];
     if (isRecovered(steps, znode, lost, retry)) return [];
     // After a failed attempt, Curator deletes the znode with the old token in the background, while the next attempt is already under way.
-    const hasHadTime = session.connections.some(
-      ({ from, to }) => Math.min((to ?? now).at, deleted?.at ?? Infinity) - Math.max(from.at, answer.at) >= REACTION_US,
-    );
-    if (lost.operation.path !== retry.operation.path && !hasHadTime) return [];
+    if (lost.operation.path !== retry.operation.path && !hasHadTime(session, answer.at, (deleted ?? now).at)) return [];
     const reasons = [
       WORDS.lostCreate(lost.call.at, operationText(lost.operation), path),
       WORDS.retried(retry.call.at, createdPath(retry) ?? ''),
@@ -126,6 +121,30 @@ function findOrphans({ committed, now }: ClientActivityLog, steps: SessionSteps)
       WORDS.orphanRemedy,
     ];
     return [{ event: answer.event, at: answer.at, session: session.id, text: WORDS.orphan(path), reasons }];
+  });
+}
+
+/** Finds the ephemeral znodes that the client failed to delete and then forgot, while another session watches them. */
+function findLostDeletes({ committed, sessions, now }: ClientActivityLog, { session, on }: SessionSteps): ClientWarning[] {
+  return (committed.ephemerals.get(session.id) ?? []).flatMap(({ path, created, deleted }) => {
+    const end = deleted ?? now;
+    const isInLifetime = ({ event }: Moment): boolean => event > created.event && event <= end.event;
+    const lost = on(path).findLast(({ call, operation }) => operation.op === 'delete' && isInLifetime(call))?.call;
+    if (lost === undefined || !isUnanswered(lost)) return [];
+    const lostAt = lost.answer ?? connectionDuring(session, lost.event)?.to ?? null;
+    if (lostAt === null || !hasHadTime(session, lostAt.at, end.at)) return [];
+    const isWatch = ({ operation }: Call): boolean => 'watch' in operation && operation.watch && operation.path === path;
+    const waiter = [...sessions.values()].find(
+      (other) => other !== session && other.calls.some((call) => isWatch(call) && isInLifetime(call)),
+    );
+    if (waiter === undefined) return [];
+    const reasons = [
+      WORDS.lostDelete(lost.at, operationText(lost.operation)),
+      WORDS.watchedBy(sessionHex(waiter.id)),
+      deleted === null ? WORDS.orphanRemains(path) : WORDS.orphanDeleted(path, deleted.at, deleted.by),
+      WORDS.leftoverRemedy,
+    ];
+    return [{ event: lostAt.event, at: lostAt.at, session: session.id, text: WORDS.leftover(path), reasons }];
   });
 }
 

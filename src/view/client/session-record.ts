@@ -21,6 +21,18 @@ export interface SessionRecord {
   readonly watchEvents: (Moment & { readonly type: string; readonly path: string })[];
 }
 
+/** Time that a client gets to react to a watch event or to clean up, in microseconds. */
+export const REACTION_US = 2_000_000;
+
+/** Whether the client was connected for long enough to react between these times. */
+export function hasHadTime({ connections }: SessionRecord, fromUs: number, toUs: number): boolean {
+  return connections.some(({ from, to }) => Math.min(to?.at ?? toUs, toUs) - Math.max(from.at, fromUs) >= REACTION_US);
+}
+
+export function isUnanswered({ answer }: Call): boolean {
+  return answer === null || answer.error === 'CONNECTIONLOSS' || answer.error === 'REQUESTTIMEOUT';
+}
+
 /** Returns the connection that the client had at an event. */
 export function connectionDuring({ connections }: SessionRecord, event: number): SessionRecord['connections'][number] | undefined {
   return connections.find(({ from, to }) => from.event <= event && event < (to?.event ?? Infinity));
