@@ -49,7 +49,7 @@ interface Submitter {
 }
 
 const POLL_MS = 2000;
-/** Time after which Redis deletes a report that nobody fetched, in seconds. */
+/** Age in seconds from which a report that nobody fetched is deleted, once another job finishes in its queue. */
 const REPORT_TTL_S = 86_400;
 /** Number of events that Redis stores. A few suffice, because regular checks find reports whose event was missed. */
 const EVENTS_KEPT = 100;
