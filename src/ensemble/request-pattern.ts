@@ -54,6 +54,11 @@ const OPERATIONS: ReadonlyMap<string, readonly Operation['op'][]> = new Map(
 
 export const OPERATION_NAMES: readonly string[] = [...OPERATIONS.keys()];
 
+/** Returns the first name that stands for the operation; null if a pattern can't name it. */
+export function operationNameOf({ op }: Operation): string | null {
+  return OPERATION_NAMES.find((name) => OPERATIONS.get(name)?.includes(op) === true) ?? null;
+}
+
 /** Whether the path matches the pattern, in which `*` stands for any characters. */
 export function matchesPath(pattern: string, path: string): boolean {
   const [first = '', ...middle] = pattern.split('*');
@@ -89,7 +94,7 @@ function errorOf({ error, result }: Extract<ServerPacket, { type: 'REPLY' }>): s
 }
 
 /** A multi also matches if one of its parts does. */
-function matchesOperation(operation: Operation, { op, path }: RequestPattern): boolean {
+export function matchesOperation(operation: Operation, { op, path }: RequestPattern): boolean {
   const hasName = (each: Operation): boolean => op === undefined || OPERATIONS.get(op)?.includes(each.op) === true;
   const hasPath = (each: Operation): boolean => path === undefined || ('path' in each && matchesPath(path, each.path ?? ''));
   const parts = 'ops' in operation ? operation.ops : [];

@@ -1,14 +1,17 @@
 /**
  * Control port of a served ensemble: HTTP on loopback. `POST /fault` executes lines of the scenario language and answers when the last one is done.
  * `GET /status` returns the state of the servers, `GET /script` the faults that `chaos` has injected, and `POST /reset` starts a new ensemble.
+ * Test fixtures also use `GET /unfired` and the steps of a sweep.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { InputError } from '../scenario/input-error.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
 import { checkRequestOrigin } from './browser-guard.ts';
+import { controlError, parseJsonBody } from './control-input.ts';
 import type { ResettableEnsemble } from './reset.ts';
 import type { ServedEnsemble } from './start-serving.ts';
 import { buildEnsembleStatus } from './status.ts';
+import { Sweep } from './sweep/sweep.ts';
 
 export interface ControlPort {
   readonly url: string;
@@ -20,8 +23,24 @@ export interface ControlResponse {
   readonly body: unknown;
 }
 
+interface ControlState {
+  readonly ensemble: ResettableEnsemble;
+  /** A sweep outlasts the resets between its runs. */
+  sweep: Sweep | null;
+}
+
 const METHODS: ReadonlyMap<string, string> = new Map(
-  Object.entries({ '/status': 'GET', '/fault': 'POST', '/script': 'GET', '/reset': 'POST' }),
+  Object.entries({
+    '/status': 'GET',
+    '/fault': 'POST',
+    '/script': 'GET',
+    '/reset': 'POST',
+    '/unfired': 'GET',
+    '/sweep': 'POST',
+    '/sweep/begin': 'POST',
+    '/sweep/end': 'POST',
+    '/sweep/result': 'POST',
+  }),
 );
 const BODY_BYTES_MAX = 64 * 1024;
 /** Interval between keep-alive bytes while a response is pending, in milliseconds. */
@@ -31,11 +50,12 @@ const USAGE_HINT = 'Send a script line, such as kill: leader or {"kill":"leader"
 
 /** Opens the port. Rejects with the system's error if it is in use. */
 export function openControlPort(ensemble: ResettableEnsemble, port: number): Promise<ControlPort> {
+  const state: ControlState = { ensemble, sweep: null };
   const server = createServer({ requestTimeout: 10_000 }, (request, response) => {
     const gone = new AbortController();
     response.once('close', () => gone.abort());
     const beat = setInterval(() => keepAlive(response), KEEP_ALIVE_MS).unref();
-    handleRequest(ensemble, request, gone.signal)
+    handleRequest(state, request, gone.signal)
       .then(
         ({ status, body }) => send(response, status, body),
         () => response.destroy(), // the client disconnected, or the ensemble stopped
@@ -77,7 +97,8 @@ function errorResponse(status: number, error: string): ControlResponse {
   return { status, body: { formatVersion: 1, error } };
 }
 
-async function handleRequest(ensemble: ResettableEnsemble, request: IncomingMessage, gone: AbortSignal): Promise<ControlResponse> {
+async function handleRequest(state: ControlState, request: IncomingMessage, gone: AbortSignal): Promise<ControlResponse> {
+  const { ensemble } = state;
   const refused = checkRequestOrigin(request.headers, []);
   if (refused !== null) return errorResponse(403, refused);
   const path = (request.url ?? '').replace(/\?.*$/, '');
@@ -89,10 +110,31 @@ async function handleRequest(ensemble: ResettableEnsemble, request: IncomingMess
   const serving = await ensemble.current();
   if (path === '/status') return { status: 200, body: buildEnsembleStatus(serving.gateway) };
   if (path === '/script') return { status: 200, body: { formatVersion: 1, script: serving.chaos.text } };
+  if (path === '/unfired') {
+    const unfired = [...serving.armed.unfired().values()].flatMap(({ text, isCleared }) => (isCleared ? [] : text));
+    return { status: 200, body: { formatVersion: 1, unfired } };
+  }
   const body = await readBody(request);
-  return body === null
-    ? errorResponse(413, `The body is larger than ${BODY_BYTES_MAX} bytes. ${USAGE_HINT}`)
-    : handleFault(serving, body, gone);
+  if (body === null) return errorResponse(413, `The body is larger than ${BODY_BYTES_MAX} bytes. ${USAGE_HINT}`);
+  try {
+    if (path === '/fault') return await handleFault(serving, body, gone);
+    return { status: 200, body: { formatVersion: 1, ...handleSweep(state, serving, path, body) } };
+  } catch (error) {
+    if (error instanceof InputError) return errorResponse(400, error.message);
+    throw error;
+  }
+}
+
+function handleSweep(state: ControlState, serving: ServedEnsemble, path: string, body: string): object {
+  const plain = parseJsonBody(body);
+  if (path === '/sweep') {
+    state.sweep?.end();
+    state.sweep = new Sweep(plain);
+    return {};
+  }
+  if (state.sweep === null) throw controlError('no sweep is in progress. Start one with POST /sweep.');
+  if (path === '/sweep/begin') return state.sweep.begin(serving);
+  return path === '/sweep/end' ? state.sweep.end() : state.sweep.result(serving, plain);
 }
 
 async function readBody(request: IncomingMessage): Promise<string | null> {
@@ -110,13 +152,8 @@ async function readBody(request: IncomingMessage): Promise<string | null> {
 async function handleFault(serving: ServedEnsemble, body: string, gone: AbortSignal): Promise<ControlResponse> {
   const text = body.trim();
   if (text === '') return errorResponse(400, `The body is empty. ${USAGE_HINT}`);
-  try {
-    const done = isScript(text) ? await serving.play(text, { signal: gone }) : serving.act(text);
-    return { status: 200, body: { formatVersion: 1, ...done, status: buildEnsembleStatus(serving.gateway) } };
-  } catch (error) {
-    if (error instanceof InputError) return errorResponse(400, error.message);
-    throw error;
-  }
+  const done = isScript(text) ? await serving.play(text, { signal: gone }) : serving.act(text);
+  return { status: 200, body: { formatVersion: 1, ...done, status: buildEnsembleStatus(serving.gateway) } };
 }
 
 /**

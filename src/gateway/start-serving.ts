@@ -4,12 +4,14 @@ import { peek } from '../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';
 import { isUp } from '../kernel/node.ts';
 import { InputError } from '../scenario/input-error.ts';
+import { isRecord, readYaml } from '../scenario/yaml-text.ts';
 import { parseScriptLines } from '../simulation/parse-line.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation, type RunMonitor, type Simulation } from '../simulation/simulation.ts';
 import { establishedLeader } from '../actions/server-ref.ts';
 import { makeAdminServerHandler } from './admin-server.ts';
 import { bindAppPorts, type ClientApplication } from './app-ports.ts';
+import { ArmedFaults } from './armed-faults.ts';
 import { ChaosScript } from './chaos-script.ts';
 import { bindPorts, closePort, type ClientPort } from './client-port.ts';
 import type { DataStore } from './data/store.ts';
@@ -64,11 +66,12 @@ export interface ServedEnsemble {
   readonly run: Run;
   readonly gateway: Gateway;
   readonly live: LiveScript;
+  readonly armed: ArmedFaults;
   readonly chaos: ChaosScript;
   /** AdminServer ports in the order of the servers. */
   readonly adminPorts: readonly number[];
   readonly metricsPorts: readonly number[];
-  /** Executes a line of the scenario language immediately. Throws InputError if the line is invalid. */
+  /** Executes a line of the scenario language immediately, or arms an `after`. Throws InputError if the line is invalid. */
   readonly act: (line: string) => Done;
   /**
    * Plays a script: a single line, a list, or a file with a `script` key. Throws InputError at once if it is invalid. Rejects if the ensemble stops
@@ -255,15 +258,30 @@ function scriptControls(
   gateway: Gateway,
   ending: AbortSignal,
   onChaos: ServingOptions['onChaos'] = () => undefined,
-): Pick<ServedEnsemble, 'live' | 'chaos' | 'act' | 'play'> {
+): Pick<ServedEnsemble, 'live' | 'armed' | 'chaos' | 'act' | 'play'> {
   const { ensemble } = gateway;
-  const live = new LiveScript({ ensemble: () => ensemble, act: (action) => [gateway.act(action)] });
+  const armed = new ArmedFaults(gateway);
+  const live = new LiveScript({
+    ensemble: () => ensemble,
+    act: (action, line) => {
+      const acted = gateway.act(action);
+      armed.onActed(action, line ?? null);
+      return [acted];
+    },
+  });
+  const prepare = (script: string): (() => Promise<Done>) => {
+    const lines = parseScriptLines(ensemble, script, 'do', live.bindings);
+    return () => playScript(gateway, live, { lines, signal: ending });
+  };
   const chaos = new ChaosScript(ensemble, onChaos);
   gateway.watch(() => chaos.observe());
   return {
     live,
     chaos,
+    armed,
     act: (line) => {
+      const plain = line.includes('after') ? readYaml(line, 'control').plain : null;
+      if (isRecord(plain) && 'after' in plain && 'do' in plain) return armed.armTrigger(plain, prepare);
       const { did, applied, already } = live.run(line, 'control');
       return { did, applied, bit: applied, already, missed: [] };
     },

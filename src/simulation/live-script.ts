@@ -20,7 +20,7 @@ import { isControlVerb } from '../actions/catalog.ts';
 
 export interface LiveScriptHost {
   readonly ensemble: () => Ensemble;
-  readonly act: (action: Action) => readonly ActionNote[];
+  readonly act: (action: Action, line?: ScriptLine) => readonly ActionNote[];
 }
 
 export interface LineEffect {
@@ -76,7 +76,7 @@ export class LiveScript implements ConditionScope {
     const actions = actionsForLine(ensemble, line, this.bindings, ensemble.world.events + 1);
     if (actions.length === 0) return null;
     for (const action of actions) this.oldEpoch = oldEpochAfter(ensemble, action, this.oldEpoch);
-    const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action));
+    const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action, line));
     this.#bind(line, affectedNodes(ensemble, actions));
     return effectOf(
       acted.map((each) => describeActionNote(each, names)),

@@ -64,6 +64,7 @@ export function addServe(program: ZablabCommand, terminal: Terminal, finish: Exi
     .option('--script <file>', 'run this fault script while clients are connected')
     .option('--save-script <file>', 'save the faults that `chaos` injects, as a script for --script')
     .option('--fast-start', "bring restarted servers back immediately, skipping a real server's startup time")
+    .option('--until-eof', 'stop when standard input closes, so that the ensemble ends with the program that started it')
     .option('--check <file...>', 'check whether a real server would start with each zoo.cfg, then exit (code 1 if any is refused)')
     .addOption(sharedOption('--quiet', 'the addresses, or with --check, the verdicts'))
     .examples(HELP_EXAMPLES.serve)

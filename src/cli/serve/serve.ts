@@ -40,6 +40,7 @@ export interface ServeFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'>
   readonly script?: string;
   readonly saveScript?: string;
   readonly fastStart?: boolean;
+  readonly untilEof?: boolean;
   readonly quiet?: boolean;
 }
 
@@ -98,7 +99,7 @@ async function serve({ served, realServer, store }: ServeSetup, flags: ServeFlag
   try {
     leave = await realServer?.join(serving.gateway, log, fail);
     controlPort = await openPort(ensemble, flags.control);
-    const interrupted = terminal.untilInterrupted();
+    const interrupted = Promise.race([terminal.untilInterrupted(), ...(flags.untilEof === true ? [untilStdinCloses()] : [])]);
     const findDamage = (): string[] => store?.explainFailedStarts(serving.gateway.ensemble, served.head.preset ?? 'fixed') ?? [];
     // Without a script, the servers have already tried to start, and waiting won't repair their files.
     let damage = serving.run.scenario.lines.length === 0 ? findDamage() : [];
@@ -112,10 +113,15 @@ async function serve({ served, realServer, store }: ServeSetup, flags: ServeFlag
     if (!(error instanceof InputError)) log(replayHint(served, ensemble.recording()));
     return reportError(error, terminal);
   } finally {
+    if (flags.untilEof === true) process.stdin.destroy();
     controlPort?.close();
     await leave?.();
     await ensemble.close();
   }
+}
+
+function untilStdinCloses(): Promise<unknown> {
+  return new Promise((done) => process.stdin.once('end', done).once('error', done).resume());
 }
 
 /** Prints each fault of `chaos`, and keeps the file from `--save-script` up to date. Throws InputError if the file can't be written. */

@@ -1,5 +1,6 @@
 /** Decides a run's warnings, for every interface. */
 import { actionToScriptLine } from '../../actions/line.ts';
+import type { World } from '../../kernel/world.ts';
 import { currentMeasurements } from '../../measurements/measure.ts';
 import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.ts';
 import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
@@ -9,7 +10,7 @@ import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
 import { misreadSeed } from './misread-values.ts';
-import { isRepeat } from './script-account.ts';
+import { isRepeat, type ArmedRule } from './script-account.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
 import { hasOwnMutations } from '../verdict.ts';
 import { expectedViolations } from '../outcome.ts';
@@ -56,19 +57,25 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
 
 function unfiredFaults({ ensemble: { world }, monitor }: ScenarioSimulation): RunWarning[] {
   const faults = new Map(monitor.outcome.account.unfired.map((rule) => [rule.source, rule]));
-  return [...faults.values()].map(({ line, action, isCleared }) => {
-    const text =
-      line?.text ??
-      formatInlineValue(
-        actionToScriptLine(
-          action,
-          world.nodes.map(({ name }) => name),
-        ),
-      ).slice(2, -2);
-    const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
-    const why = `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
-    return { kind: 'never-fired', text: `"${text}" never fired, because ${why}`, place: line?.place ?? NO_PLACE };
-  });
+  return [...faults.values()].map((rule) => ({
+    kind: 'never-fired',
+    text: describeUnfiredRule(rule, world),
+    place: rule.line?.place ?? NO_PLACE,
+  }));
+}
+
+export function describeUnfiredRule({ line, action, isCleared }: ArmedRule, world: World): string {
+  const text =
+    line?.text ??
+    formatInlineValue(
+      actionToScriptLine(
+        action,
+        world.nodes.map(({ name }) => name),
+      ),
+    ).slice(2, -2);
+  const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
+  const why = `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
+  return `"${text}" never fired, because ${why}`;
 }
 
 function figuresWithoutSamples({ lines, document, keyPlaceOf }: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {

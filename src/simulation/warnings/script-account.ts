@@ -21,7 +21,7 @@ import { valueAt } from '../../scenario/yaml-text.ts';
 import { misreadValues } from './misread-values.ts';
 
 /** A fault that waits for a matching packet. */
-interface ArmedRule {
+export interface ArmedRule {
   readonly id: number;
   readonly times: number;
   /** Null for a fault from outside the script. */
@@ -49,6 +49,8 @@ export interface ScriptAccount {
   startedPrograms: readonly number[];
   reportedNames: readonly string[];
 }
+
+export type ArmedRules = Pick<ScriptAccount, 'unfired'>;
 
 /** Verbs that a script uses to change a state. Others, such as `calm` or `link`, are often written just in case. */
 const STATE_VERBS: readonly string[] = [
@@ -186,7 +188,7 @@ function onReply(account: ScriptAccount, line: ScriptLine | undefined, note: Par
   warn(account, { kind: 'unchecked-failure', text: `"${line.text}" failed with ${error}${advice} "expect: ${error}"`, place: line.place });
 }
 
-function armRule(account: ScriptAccount, { parts, network, record }: World, action: Action, line: ScriptLine | null): void {
+export function armRule(account: ArmedRules, { parts, network, record }: World, action: Action, line: ScriptLine | null): void {
   if (action.type !== 'message-rule' || valueAt(line, ['value', 'optional']) === true) return;
   const id = peek(parts, network).nextRule - 1;
   // One line's rules differ only in their ends.
@@ -195,7 +197,7 @@ function armRule(account: ScriptAccount, { parts, network, record }: World, acti
   account.unfired = [...account.unfired, { id, times: action.times, line, action, source, isCleared: false }];
 }
 
-function dropFiredRules(account: ScriptAccount, { parts, network, record }: World): void {
+export function dropFiredRules(account: ArmedRules, { parts, network, record }: World): void {
   const { rules } = peek(parts, network);
   const changed = account.unfired.filter(
     ({ id, times, isCleared }) => !isCleared && !rules.some((rule) => rule.id === id && rule.times === times),

@@ -50,11 +50,13 @@ suite('kazoo', findKazoo(), (python) => {
     const project = createProject('.py');
     copyFileSync('test/real/clients/python/fixture_cases.py', join(project, 'test_cases.py'));
     const report = await shell(project, `${blockWith(GUIDE, 'conftest.py')}\n${python} -m pytest -q -p no:cacheprovider`);
-    expect(report).toContain('1 failed, 4 passed, 2 errors');
+    expect(report).toContain('2 failed, 4 passed, 2 errors');
+    expect(isAsShown(`…\n${blockWith(GUIDE, 'Swept')}\n…`, report), report).toBe(true);
     expect(report).toMatch(/zablab serve didn't start[^]*nonsense/);
     expect(report).toContain(blockWith(GUIDE, 'Zablab recording'));
     expect(readdirSync(join(project, 'zablab-recordings')).toSorted()).toEqual([
       'test_cases-test_fails_in_teardown.ndjson',
+      'test_jobs-test_adds_once-1.ndjson',
       'test_queue-test_joins_the_queue_once.ndjson',
     ]);
     const failures = report.slice(report.indexOf('= FAILURES ='));
@@ -62,15 +64,55 @@ suite('kazoo', findKazoo(), (python) => {
     const replayed = await zablab(['replay', join(project, 'zablab-recordings/test_cases-test_fails_in_teardown.ndjson')]);
     expect(replayed.out).toContain('The replay matches the recording.');
   });
+
+  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', { timeout: 300_000 }, async () => {
+    const project = createProject('.none');
+    const folder = join(project, 'app/tests');
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, '__init__.py'), '');
+    writeFileSync(join(folder, 'conftest.py'), 'from .pytest_zablab import *\n');
+    copyFileSync('fixtures/pytest_zablab.py', join(folder, 'pytest_zablab.py'));
+    copyFileSync('test/real/clients/python/sweep_cases.py', join(folder, 'test_cases.py'));
+    const report = await shell(project, `${python} -m pytest -q --strict-markers -p no:cacheprovider`);
+    expect(report).toContain('4 failed, 5 passed');
+    expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(4);
+    expect(report).toMatch(
+      /never fired[^]*still running after 2 s[^]*Nothing was swept[^]*2 ended in a connection error[^]*Skipped: 2 reruns/,
+    );
+  });
+
+  test("0.4.0's pytest fixture still works", { timeout: 300_000 }, async () => {
+    const project = createProject('test_queue.py');
+    copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
+    await expectHistory(project, await shell(project, `${python} -m pytest -q`), 'worker', blockWith(GUIDE, 'orphaned'));
+  });
 });
 
 suite('Curator', findCurator(), () => {
+  const run = blockWith(GUIDE, 'ConsoleLauncher')
+    .replace(/^javac /m, `javac --release 11 ${JVM.map((flag) => `-J${flag}`).join(' ')} `)
+    .replace(/^java /m, `java ${JVM.join(' ')} `);
+  const runWith = (...files: string[]): Promise<string> =>
+    shell(
+      createProject('.none'),
+      `mkdir -p src/test/java\ncp ${files.map((file) => `'${resolve(file)}'`).join(' ')} src/test/java\n${run}`,
+    );
+
+  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', { timeout: 300_000 }, async () => {
+    const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
+    expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
+    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }")');
+    expect(report).toMatch(/never fired[^]* 2 tests failed/);
+  });
+
+  test("0.4.0's JUnit extension still works", { timeout: 300_000 }, async () => {
+    const report = await runWith('test/kept/fixtures-0.4.0/ZablabExtension.java', 'test/real/clients/java/ExtensionTest.java');
+    expect(report).toMatch(/ 3 tests successful[^]* 0 tests failed/);
+  });
+
   test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", { timeout: 300_000 }, async () => {
     const project = createProject('.java');
     copyFileSync('test/real/clients/java/ExtensionTest.java', join(project, 'src/test/java/ExtensionTest.java'));
-    const run = blockWith(GUIDE, 'ConsoleLauncher')
-      .replace(/^javac /m, `javac --release 11 ${JVM.map((flag) => `-J${flag}`).join(' ')} `)
-      .replace(/^java /m, `java ${JVM.join(' ')} `);
     const report = await shell(project, `${blockWith(GUIDE, 'ZablabExtension.java')}\n${run}`);
     expect(report).toMatch(/Alice and Bob both lead[^]* 4 tests successful[^]* 1 tests failed/);
     expect(readdirSync(join(project, 'zablab-recordings'))).toEqual(['TwoLeadersTest-atMostOneLeadsAfterAnOutage.ndjson']);

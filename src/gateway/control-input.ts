@@ -1,0 +1,26 @@
+/** Validates the structured bodies of the control API. */
+import type * as z from 'zod/mini';
+import { InputError } from '../scenario/input-error.ts';
+
+export function controlError(what: string): InputError {
+  return new InputError({ file: 'control', line: 0, column: 0 }, what);
+}
+
+/** An empty body stands for {}. */
+export function parseJsonBody(body: string): unknown {
+  try {
+    return JSON.parse(body.trim() || '{}');
+  } catch {
+    throw controlError('the body must be JSON, such as {}.');
+  }
+}
+
+/** Throws an InputError that names the field and ends with `usage`. */
+export function parseControlInput<T>(schema: z.ZodMiniType<T>, value: unknown, usage: string): T {
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
+  if (issue?.code === 'unrecognized_keys') throw controlError(`unknown key "${issue.keys[0]}". ${usage}`);
+  const field = issue?.path.findLast((key) => typeof key === 'string');
+  throw controlError(`${field === undefined ? 'the body' : `"${field}"`} is missing or invalid. ${usage}`);
+}

@@ -1,0 +1,114 @@
+/**
+ * Leads a test framework through a sweep: one run that lists a test's requests, and then a rerun for each request and fault. Each run calls `begin`
+ * and `end` around the test's body, and `result` after its teardown.
+ */
+import * as z from 'zod/mini';
+import { pluralize } from '../../base/english.ts';
+import { watchRequests, type ClientRequest } from '../client-requests.ts';
+import { controlError, parseControlInput } from '../control-input.ts';
+import type { ServedEnsemble } from '../start-serving.ts';
+import { planSweep, SWEEP_FAULTS, type SweepPlan } from './plan.ts';
+import { formatSweepReport, groupOf, outcomeOf, type Rerun } from './report.ts';
+
+interface SweepProgress {
+  readonly verdict: 'continue' | 'passed' | 'failed';
+  /** Whether the report refers to this run's recording. */
+  readonly keep: boolean;
+  readonly report: string;
+}
+
+const OPTIONS = z.strictObject({
+  reruns: z._default(z.int().check(z.positive()), 100),
+  seconds: z._default(z.number().check(z.positive()), 300),
+  timeout: z.optional(z.number().check(z.positive(), z.lte(86_400))),
+  without: z._default(z.array(z.enum(SWEEP_FAULTS)), []),
+  strict: z._default(z.boolean(), false),
+});
+const OPTIONS_USAGE = `A sweep takes reruns, seconds, and timeout (positive numbers), strict (a boolean), and without (a list from ${SWEEP_FAULTS.join(', ')}).`;
+const RESULT = z.strictObject({
+  skipped: z._default(z.boolean(), false),
+  error: z.optional(
+    z.strictObject({ types: z.array(z.string()).check(z.minLength(1)), message: z.string(), place: z.string(), recording: z.string() }),
+  ),
+});
+const RESULT_USAGE = 'Send {}, {"skipped": true}, or an "error" with types, message, place, and recording.';
+const NOTHING_TO_SWEEP =
+  'Nothing was swept. The test\'s body must send requests through zablab.app(NAME), which needs the options "--app", NAME, and `without` must leave a fault.';
+/** Time that a rerun gets to recover from its fault. */
+const RECOVERY_MS = 30_000;
+
+export class Sweep {
+  readonly #options: z.infer<typeof OPTIONS>;
+  readonly #startedMs = performance.now();
+  readonly #requests: ClientRequest[] = [];
+  readonly #reruns: Rerun[] = [];
+  #plan: SweepPlan | null = null;
+  #timeoutMs = 0;
+  #hasFired = (): boolean => false;
+  #unwatch = (): void => undefined;
+
+  /** Throws InputError. */
+  constructor(options: unknown) {
+    this.#options = parseControlInput(OPTIONS, options, OPTIONS_USAGE);
+  }
+
+  /** Arms the run's fault. The first run has none, and its timeout is 0 for no limit. */
+  begin({ gateway, armed, act }: ServedEnsemble): { timeoutMs: number } {
+    this.end();
+    if (this.#plan === null) this.#unwatch = watchRequests(gateway, 'sent', (request) => this.#requests.push(request));
+    const next = this.#plan?.cases[this.#reruns.length];
+    if (next !== undefined) {
+      const before = armed.unfired();
+      act(next.line);
+      const own = [...armed.unfired().keys()].find((key) => !before.has(key));
+      this.#hasFired = () => !armed.unfired().has(own);
+    }
+    return { timeoutMs: this.#timeoutMs };
+  }
+
+  end(): { requestCount: number } {
+    this.#unwatch();
+    return { requestCount: this.#requests.length };
+  }
+
+  result(serving: ServedEnsemble, body: unknown): SweepProgress {
+    const { error = null, skipped } = parseControlInput(RESULT, body, RESULT_USAGE);
+    if (this.#plan === null) {
+      if (error === null && !skipped) return this.#makePlan(serving);
+      return { verdict: 'failed', keep: error !== null, report: "Nothing was swept, because the test doesn't pass without faults." };
+    }
+    const current = this.#plan.cases[this.#reruns.length];
+    if (current === undefined) throw controlError('the sweep is over. Start another with POST /sweep.');
+    const rerun = { ...current, error, isSkipped: skipped, hasFired: this.#hasFired() };
+    const keep = error !== null && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
+    this.#reruns.push(rerun);
+    this.#hasFired = () => false;
+    const budget = this.#spentBudget();
+    if (budget === '' && this.#reruns.length < this.#plan.cases.length) return { verdict: 'continue', keep, report: '' };
+    return { verdict: this.#hasFailed() ? 'failed' : 'passed', keep, report: formatSweepReport(this.#plan, this.#reruns, budget) };
+  }
+
+  #makePlan({ gateway: { ensemble } }: ServedEnsemble): SweepProgress {
+    const { without, timeout } = this.#options;
+    this.#timeoutMs = Math.ceil(timeout === undefined ? RECOVERY_MS + 3 * (performance.now() - this.#startedMs) : timeout * 1000);
+    this.#plan = planSweep(this.#requests, {
+      without,
+      containerCheckMs: ensemble.spec.server.containerCheckIntervalMs ?? Infinity,
+      isStandalone: ensemble.servers.length === 1,
+    });
+    if (this.#plan.cases.length === 0) return { verdict: 'failed', keep: false, report: NOTHING_TO_SWEEP };
+    return { verdict: 'continue', keep: false, report: '' };
+  }
+
+  #spentBudget(): string {
+    const { reruns, seconds } = this.#options;
+    if (this.#reruns.length >= reruns) return pluralize(reruns, 'rerun');
+    return performance.now() - this.#startedMs >= seconds * 1000 ? `${seconds} s` : '';
+  }
+
+  #hasFailed(): boolean {
+    const outcomes = this.#reruns.map(outcomeOf);
+    if (this.#options.strict && outcomes.includes('ended in a connection error')) return true;
+    return outcomes.includes('failed') || outcomes.every((outcome) => outcome === 'untested');
+  }
+}
