@@ -23,7 +23,7 @@ function statusOf(id: string): FactStatus {
 
 /** Returns the expected text of the file, with current statuses and one line for each entry. */
 function written(): string {
-  const facts = file.facts.map(({ id, title }) => ({ id, title, status: statusOf(id) }));
+  const facts = file.facts.map((fact) => ({ ...fact, status: statusOf(fact.id) }));
   const count = facts.filter(({ status }) => status === 'tested').length;
   const now: FactsFile = { ...file, testedMin: Math.max(file.testedMin, count), facts };
   const list = (entries: readonly object[]): string => `[\n${entries.map((entry) => `    ${JSON.stringify(entry)}`).join(',\n')}\n  ]`;
@@ -75,6 +75,12 @@ describe('facts.json', () => {
     for (const title of ['operation getACL', 'error NOAUTH -102', 'setting snapCount', 'lock: acquiring'])
       expect(isThere(title), title).toBe(true);
     for (const title of ['error SYSTEMERROR -1', 'setting flushDelay', 'priority queue']) expect(isThere(title), title).toBe(false);
+  });
+
+  test('states every fact outside SASL and TLS, and a statement cites only facts that exist', () => {
+    expect(file.facts.filter(({ id, statement }) => statement === undefined && !/^(SASL|TLS)-/.test(id))).toEqual([]);
+    const cited = file.facts.flatMap(({ statement = '' }) => idsIn(statement));
+    expect(cited.filter((id) => file.areas.some(({ area }) => area === factAreaOf(id)) && !known.has(id))).toEqual([]);
   });
 
   test('every ID is unique and belongs to an area', () => {
@@ -132,8 +138,13 @@ describe('zablab facts', () => {
       /^42 behaviors: \d+ tested, \d+ modeled, \d+ left out\n\nleader election\n  ELEC-01  /,
     );
     expect((await zablab(['facts', 'RCFG-32'])).out).toMatch(
-      /^1 behavior: 0 tested, 0 modeled, 1 left out\n\ndynamic reconfiguration\n  RCFG-32  left-out  .*\n$/,
+      /^1 behavior: 0 tested, 0 modeled, 1 left out\n\ndynamic reconfiguration\n  RCFG-32  left-out  .*\n\n/,
     );
+  });
+
+  test('states a single fact and names its Java method', async () => {
+    expect((await zablab(['facts', 'BCAST-07'])).out).toMatch(/allowedToCommit.*\n\n {2}In ZooKeeper: Leader.processAck\n$/s);
+    expect((await zablab(['facts', 'BCAST'])).out).not.toContain('In ZooKeeper');
   });
 
   test('exits with 2 for an unknown area and suggests the closest match', async () => {

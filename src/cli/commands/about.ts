@@ -45,7 +45,7 @@ export function addFacts(program: ZablabCommand, terminal: Terminal, finish: Exi
   program
     .command('facts')
     .description('list which ZooKeeper behaviors are tested, modeled, or left out')
-    .argument('[prefix]', 'show only IDs with this prefix, such as ELEC')
+    .argument('[prefix]', 'list one area, such as ELEC, or state one fact, such as BCAST-07')
     .addOption(sharedOption('--level', 'either one lists every behavior'))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))

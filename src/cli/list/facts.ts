@@ -4,7 +4,7 @@ import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { factAreaOf, factStatus, expandFactIds, readFacts, type FactsFile, type FactStatus } from './facts-file.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
-import { formatTable, type Terminal } from '../io/terminal.ts';
+import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 
 /** Schema of `zablab facts --json`: one object. */
 export const factsJson = z.strictObject({
@@ -19,6 +19,10 @@ export const factsJson = z.strictObject({
       status: factStatus,
       /** Reason for leaving the fact out; null for facts that are tested or modeled. */
       why: z.string().nullable(),
+      /** What ZooKeeper does; null if the fact has only its title. */
+      statement: z.string().nullable(),
+      /** The Java classes and methods that the statement describes, if any. */
+      source: z.string().nullable(),
     }),
   ),
 });
@@ -29,7 +33,7 @@ export function factsCommand(prefix: string | undefined, flags: OutputFlags, ter
   const file = readFacts();
   const facts = buildFactsJson(file, prefix?.toUpperCase());
   const rest = prefix === undefined && isAbridged(flags, terminal) ? formatAreas(file) : formatFacts(facts, terminal);
-  printResult(terminal, flags, { json: facts, answer: formatCounts(facts), rest });
+  printResult(terminal, flags, { json: facts, answer: formatCounts(facts), rest: rest + formatStatement(facts, terminal) });
   return EXIT_CODE.ok;
 }
 
@@ -45,12 +49,14 @@ function buildFactsJson(file: FactsFile, prefix: string | undefined): FactsJson 
   return {
     formatVersion: 1,
     counts: { tested: count('tested'), modelled: count('modelled'), 'left-out': count('left-out') },
-    facts: listed.map(({ id, title, status }) => ({
+    facts: listed.map(({ id, title, status, statement = null, source = null }) => ({
       id,
       area: areas.get(factAreaOf(id)) ?? '',
       title,
       status,
       why: status === 'left-out' ? (why.get(id) ?? '') : null,
+      statement,
+      source,
     })),
   };
 }
@@ -81,6 +87,13 @@ function formatFacts({ facts }: FactsJson, { colors }: Terminal): string {
     return `${colors.bold(area)}\n${own.map(({ status }, i) => `${paint[status](lines[i] ?? '')}\n`).join('')}`;
   });
   return `\n${sections.join('\n')}`;
+}
+
+/** Only a single fact gets its statement, so that lists keep one line for each. */
+function formatStatement({ facts: [fact, ...others] }: FactsJson, { columns }: Terminal): string {
+  if (fact === undefined || fact.statement === null || others.length > 0) return '';
+  const paragraphs = fact.source === null ? [fact.statement] : [fact.statement, `In ZooKeeper: ${fact.source}`];
+  return paragraphs.map((text) => `\n${wrapText(text, columns, '  ')}\n`).join('');
 }
 
 function formatCounts({ counts, facts }: FactsJson): string {
