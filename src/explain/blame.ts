@@ -4,9 +4,14 @@ import type { Violation } from '../properties/catalog.ts';
 import { isApplication } from '../simulation/application-rules.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { Explanation } from './steps/explanation.ts';
+import { describeModelOnly } from '../text/bugs/model-only.ts';
 
 /** `run` must have reached the violation. Returns '' if the answer is obvious or unknown. */
 export function describeBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
+  return `${assignBlame(run, violation, causes)} ${describeModelOnly(causes.flat())}`.trim();
+}
+
+function assignBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
   if (violation.property === 'I-APP') return blameForApplication(run, violation, causes);
   const side = isApplication(run.scenario.document) ? 'ZooKeeper broke its rule, not the application.' : '';
   return `${side} ${blameBugs(causes, run.mutations.length)}`.trim();

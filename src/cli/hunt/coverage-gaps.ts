@@ -7,6 +7,7 @@ import { findCoverageGaps } from '../../search/hunt/coverage-gaps.ts';
 import { RARE_STATE_NAMES } from '../../search/hunt/rare-states.ts';
 import { findUnreachedSituations } from '../../search/hunt/unreached.ts';
 import type { HuntJson } from './json.ts';
+import { markBugId } from '../../text/bugs/model-only.ts';
 
 /** Replaces a hunt's raw coverage data with a summary of what it missed. */
 export function withCoverageSummary({ situations, ...json }: HuntJson): HuntJson {
@@ -44,15 +45,9 @@ function missedLines({ preset, missed, chunks }: HuntJson): string[] {
   const wasOff = (id: string): boolean => chunks.some(({ without }) => without.includes(id));
   return [
     `Found ${known - missed.length} of the ${pluralize(known, 'known bug')} in ${preset}.`,
-    ...formatLabeledList(
-      'Missed by this hunt',
-      missed.filter((id) => isDetectable(id) && !wasOff(id)),
-    ),
-    ...formatLabeledList('Not found, but turned off for some seeds', missed.filter(wasOff)),
-    ...formatLabeledList(
-      "Can't be found, because they violate no invariant",
-      missed.filter((id) => !isDetectable(id)),
-    ),
+    ...formatLabeledList('Missed by this hunt', missed.filter((id) => isDetectable(id) && !wasOff(id)).map(markBugId)),
+    ...formatLabeledList('Not found, but turned off for some seeds', missed.filter(wasOff).map(markBugId)),
+    ...formatLabeledList("Can't be found, because they violate no invariant", missed.filter((id) => !isDetectable(id)).map(markBugId)),
   ];
 }
 

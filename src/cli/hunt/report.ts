@@ -27,6 +27,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
+import { markBugId, modelOnlyMark } from '../../text/bugs/model-only.ts';
 
 /**
  * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed. `seeds` is null if none were
@@ -158,7 +159,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence }) => ({
       name: `${name}, seed ${seed}`,
       property,
-      message: `${property} violated: ${(property === 'I-APP' ? sentence : '') || needed.join(' + ') || `no known bug in preset ${preset} explains it`}`,
+      message: `${property} violated: ${(property === 'I-APP' ? sentence : '') || needed.map(markBugId).join(' + ') || `no known bug in preset ${preset} explains it`}`,
       seconds: wallMsToFind / 1000,
       repro,
     })),
@@ -287,7 +288,7 @@ function counterexampleLines(
   const isOwnRule = property === 'I-APP';
   const why = isOwnRule
     ? escapeControlChars(sentence)
-    : mutations.map(mutationTitle).join(' + ') || `no known bug in preset ${preset} explains it`;
+    : mutations.map((id) => mutationTitle(id) + modelOnlyMark(id)).join(' + ') || `no known bug in preset ${preset} explains it`;
   return [
     colors.red(hangingIndent(`${property} violated: ${why}`, columns)),
     ...[...(sentence === '' || isOwnRule ? [] : [`What happened: ${escapeControlChars(sentence)}.`]), ...evidenceLines(found)].map((text) =>

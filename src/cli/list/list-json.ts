@@ -30,6 +30,8 @@ export const listJson = z.strictObject({
         breaks: z.array(z.string()),
         /** Releases with this bug; empty for a bug invented for teaching. */
         versions: z.string(),
+        /** Whether those releases are said to have the bug although only the model has shown it. */
+        modelOnly: z.boolean(),
         /** Rarity of the runs that show the bug, from 1 (common) to 4 (very specific). */
         difficulty: z.number(),
       }),

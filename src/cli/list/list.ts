@@ -21,6 +21,7 @@ import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { listBuiltInScenarios, readBuiltInScenario } from '../io/scenario-input.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import { isModelOnly, markBugId, modelOnlyMark } from '../../text/bugs/model-only.ts';
 
 export interface ListFlags extends OutputFlags {
   readonly search?: string;
@@ -139,7 +140,7 @@ function mutationEntry(mutation: Mutation, scenarios: readonly string[]): NonNul
     harm: _harm,
     ...bugEntry
   } = makeBugCatalogEntry(mutation, scenarios.includes(scenario) ? scenarioEntry(scenario) : null);
-  return { ...bugEntry, issues: [...issues], breaks: [...breaks] };
+  return { ...bugEntry, issues: [...issues], breaks: [...breaks], modelOnly: isModelOnly(mutation.id) };
 }
 
 /** Returns a bug's title, starting with its ID. */
@@ -195,7 +196,7 @@ function formatLists(
     const more = shown.length === hits.length ? '' : `To see all ${hits.length} matches, add --level detail\n`;
     const rows =
       formatTable(
-        shown.map(({ id, title, why }) => [id, stripIssueId(title, id) + formatMatchReasons(why)]),
+        shown.map(({ id, title, why }) => [id, stripIssueId(title, id) + modelOnlyMark(id) + formatMatchReasons(why)]),
         '',
         room,
       ) + more;
@@ -209,7 +210,7 @@ function formatLists(
       isShort ? "Presets (to name each one's bugs, add --level detail)" : 'Presets',
       presets.map(({ id, mutations: bugs }) => [
         id,
-        bugs.length === 0 ? 'no bugs' : isShort ? pluralize(bugs.length, 'bug') : bugs.join(', '),
+        bugs.length === 0 ? 'no bugs' : isShort ? pluralize(bugs.length, 'bug') : bugs.map(markBugId).join(', '),
       ]),
     ]);
   if (mutations !== undefined)
@@ -217,7 +218,7 @@ function formatLists(
       'Bugs (enable one with --bug)',
       mutations.map(({ id, title, breaks }) => [
         id,
-        `${stripIssueId(title, id)}${breaks.length === 0 ? '' : ` (violates ${breaks.join(', ')})`}`,
+        `${stripIssueId(title, id)}${modelOnlyMark(id)}${breaks.length === 0 ? '' : ` (violates ${breaks.join(', ')})`}`,
       ]),
     ]);
   if (notModelled !== undefined) sections.push(["Bugs that aren't modeled", notModelled.map(({ slug, reason }) => [slug, reason])]);

@@ -13,6 +13,7 @@ import {
 } from '../../text/bugs/releases.ts';
 import type { BugJson, ReleasesJson } from './releases-json.ts';
 import { hangingIndent, formatTable, wrapText, type Terminal } from '../io/terminal.ts';
+import { markBugId } from '../../text/bugs/model-only.ts';
 
 interface ReleasesText {
   readonly answer: string;
@@ -56,7 +57,7 @@ function countsTable(json: ReleasesJson, releases: readonly string[]): string {
 export function formatReleaseDetails(json: ReleasesJson, isWhole: boolean, terminal: Terminal): ReleasesText {
   const { colors, columns } = terminal;
   const upgrades = json.upgrades.map(({ from, to, repairs, brings, keeps }) =>
-    RELEASE_TEXT.upgrade(from, to, summarizeBugCount(repairs), summarizeBugCount(keeps), brings),
+    RELEASE_TEXT.upgrade(from, to, summarizeBugCount(repairs), summarizeBugCount(keeps), brings.map(markBugId)),
   );
   const answers = json.releases.map(({ release, losesData }) => `${release}: ${losesData ? RELEASE_TEXT.yes : RELEASE_TEXT.no}`);
   const losesData = `${colors.bold(RELEASE_TEXT.question)} ${answers.join(' ')}`;
@@ -74,7 +75,7 @@ const NAMED_CATEGORIES: readonly BugCategory[] = ['lost-data', 'security', 'wron
 function nameBugs(json: ReleasesJson, { colors, columns }: Terminal): string[] {
   const nameCategories = (isListed: (bug: BugJson) => boolean, named: readonly BugCategory[]): string[] =>
     named.flatMap((category) => {
-      const ids = bugsOf(json, category).flatMap((bug) => (isListed(bug) ? [bug.id] : []));
+      const ids = bugsOf(json, category).flatMap((bug) => (isListed(bug) ? [markBugId(bug.id)] : []));
       return ids.length === 0 ? [] : [`${BUG_CATEGORY_TEXT[category].name} (${ids.length}): ${ids.join(', ')}`];
     });
   const modeled =

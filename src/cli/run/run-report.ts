@@ -15,6 +15,7 @@ import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
+import { isModelOnly, modelOnlyMark } from '../../text/bugs/model-only.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -98,15 +99,19 @@ function describeWhatHeld({ preset }: Run, { expectations }: RunResult, known: R
   const also =
     known === null
       ? 'an invariant was violated'
-      : `the run also hit ${known.bugs.length === 1 ? 'a known bug' : 'known bugs'} of ${preset}`;
+      : `the run also hit ${known.bugs.length === 1 ? `a ${bugNoun(known)}` : `${bugNoun(known)}s`} of ${preset}`;
   return ` every expectation was met, but ${also}.`;
+}
+
+function bugNoun({ bugs }: ReleaseBugs): string {
+  return bugs.some(({ id }) => isModelOnly(id)) ? 'modeled bug' : 'known bug';
 }
 
 function releaseBugsText({ preset }: Run, known: ReleaseBugs | null): string {
   if (known === null) return '';
   const { property, bugs } = known;
-  const cause = bugs.length === 1 ? 'a known bug' : `a combination of ${bugs.length} known bugs`;
-  return `  The ${property} violation comes from ${cause} of ${preset}:\n${bugs.map(({ title }) => `    ${title}\n`).join('')}`;
+  const cause = bugs.length === 1 ? `a ${bugNoun(known)}` : `a combination of ${bugs.length} ${bugNoun(known)}s`;
+  return `  The ${property} violation comes from ${cause} of ${preset}:\n${bugs.map(({ id, title }) => `    ${title}${modelOnlyMark(id)}\n`).join('')}`;
 }
 
 /** A run passes with violations only if its scenario expects them, and "OK" would hide that something went wrong in it. */

@@ -16,6 +16,7 @@ import type { QuorumPortMessage, QuorumTrafficDifference } from '../../simulatio
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { markBugId } from '../../text/bugs/model-only.ts';
 
 const LABELS: Readonly<Record<RealServerVerdict, readonly [label: string, color: 'green' | 'red' | 'yellow']>> = {
   same: ['SAME', 'green'],
@@ -78,7 +79,7 @@ function describeVerdict(done: ConfirmationResult): string {
 /** Says how the release's other bugs changed the outcome. */
 function describeInterference({ model, real, otherBugs }: ConfirmationResult): string {
   const [expected, found] = [firstViolationOf(model.result), firstViolationOf(real.result)];
-  const others = otherBugs.length === 0 ? 'another of its bugs' : LIST_FORMAT.format(otherBugs);
+  const others = otherBugs.length === 0 ? 'another of its bugs' : LIST_FORMAT.format(otherBugs.map(markBugId));
   if (found === null) return "whose other bugs prevent the scenario's violation";
   if (expected === null) return `in which ${others} violates ${found.property}`;
   return `but ${others} ${isSameViolation(found, expected) ? 'caused the violation' : 'struck first'}, so the scenario's bug wasn't tested`;
@@ -91,7 +92,7 @@ function notesOf({ reason, release: { version, preset }, forecast: { lacking, is
     ...(lacking.length === 0 || reason === 'fixed' ? [] : [`${listed} ${LIST_FORMAT.format(lacking)}`]),
     ...(otherBugs.length === 0 || reason === 'like-preset'
       ? []
-      : [`${version} also has ${LIST_FORMAT.format(otherBugs)}, which can cause the real server's first violation`]),
+      : [`${version} also has ${LIST_FORMAT.format(otherBugs.map(markBugId))}, which can cause the real server's first violation`]),
   ];
 }
 

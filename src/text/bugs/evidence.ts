@@ -87,6 +87,7 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     note: 'The script scenarios/real/proposed-config-in-force.py shows it with five real servers.',
   },
   'purge-before-snapshot-synced': { isInSource: true, on: ['3.8.0'], note: FOUND_BY_HUNT_NOTE },
+  'read-only-needs-local-sessions': { on: ['3.9.4'], note: "ZooKeeper's ReadOnlyModeTest expects this behavior." },
   'reconfig-behind-commit': { isInSource: true, note: NEEDS_RECONFIG },
   'recovered-log-not-fsynced': { on: ['3.8.0', 'master'], note: 'Real servers showed the missing fsync, but not the data loss.' },
   'rolled-log-not-fsynced': { isInSource: true, on: ['3.9.4'], note: FOUND_BY_HUNT_NOTE },
@@ -101,6 +102,7 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     on: ['3.8.0', 'master'],
     note: "A real server's snapshot was empty while it was being rewritten. On 3.8.0, a hunt's counterexample left a real server unable to start.",
   },
+  'throttled-set-watches': { on: ['3.9.4'], note: 'On a real server that throttled requests, one of ten clients got its event.' },
   'torn-middle-refused': { confirmedAs: 's1', on: ['3.6.3', '3.9.4'], note: 'The server logs "CRC check failed".' },
   'trunc-snapshot-not-fsynced': { isInSource: true },
   'truncation-across-epochs': {
