@@ -213,3 +213,8 @@ export const LINE_FORMATTERS = Object.values(CATALOG).reduce<Partial<LineFormatt
   (lines, verb) => ('lines' in verb ? { ...lines, ...verb.lines } : lines),
   { ...UNSCRIPTABLE_ACTIONS, ...OPERATION_LINES },
 );
+
+/** Whether a disk may lose data that it has reported as durable. */
+export function endangersDurability(action: Action): boolean {
+  return damagesDisk(action) || (action.type === 'disk' && (action.faults.lying === true || action.faults.lateNames === true));
+}

@@ -23,6 +23,8 @@ export type MissingTarget =
   | 'gone'
   /** Another node already has that name or ID. */
   | 'taken'
+  /** The script has to add its own servers first. */
+  | 'out-of-turn'
   /** The run has no release of that name. */
   | 'no-release'
   | 'no-workload'

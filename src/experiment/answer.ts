@@ -90,6 +90,8 @@ function describeMedians(experiment: Experiment, ranked: readonly MeasuredSettin
       withNotes(settings === '' && ranked.length > 1 ? ' in every setting' : '', [settings, extra, basis], '; '),
     ];
   };
+  // A bound below an exact figure isn't the top of a range.
+  if (high.median.value < low.median.value) return [`${subject} is `, ...state(low), ' and ', ...state(high)];
   if (medianText(low) !== medianText(high)) return [`${subject} ranges from `, ...state(low), ' to ', ...state(high)];
   const range = ranked.length === 1 ? formatRange(low) : '';
   const verb = kind === 'latency' && value === null ? 'has' : 'is';

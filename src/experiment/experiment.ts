@@ -2,6 +2,7 @@
 import { formatCount, pluralize } from '../base/english.ts';
 import { assert } from '../base/assert.ts';
 import { isCommandOf } from '../measurements/command-names.ts';
+import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { InputError, nearestName, unknownNameMessage, type SourceLocation } from '../scenario/input-error.ts';
 import { measurementUnits, parseThreshold, type Threshold } from '../scenario/workloads/measurement-names.ts';
 import type { MeasurementUnit } from '../text/measurements.ts';
@@ -222,7 +223,9 @@ function checkShown({ written, shown }: ScenarioYaml, units: Experiment['units']
       metric === null
         ? unknownNameMessage('measurement', name, known)
         : `unknown measurement "${name}". An mntr value needs one of the servers and a metric, as in "leader ${metric}"`;
-    throw new InputError(written.placeOf(['show', i]), message);
+    const lacksWorkload = Object.hasOwn(WORKLOAD_MEASURES, word) && !known.some((each) => each.startsWith(`${server} `));
+    const advice = `${message.endsWith('?') ? '' : '.'} Only a workload has "${word}", and none is named ${server}`;
+    throw new InputError(written.placeOf(['show', i]), lacksWorkload ? message + advice : message);
   });
   return [
     ...new Set(

@@ -3,7 +3,15 @@ import { formatCount, joinFirstFew, pluralize } from '../base/english.ts';
 import { listWorkloads } from '../measurements/measure.ts';
 import { STUCK_US } from '../measurements/outages.ts';
 import { isRejection } from '../measurements/requests.ts';
-import { formatAmount, formatShare, listErrors, withNotes, type MeasurementKind, type RequestBasis } from '../text/measurements.ts';
+import {
+  describeStop,
+  formatAmount,
+  formatShare,
+  listErrors,
+  withNotes,
+  type MeasurementKind,
+  type RequestBasis,
+} from '../text/measurements.ts';
 import { describeRuns, emphasize, type Sentence } from './describe-runs.ts';
 import { countLostWrites, type RunOutcome } from './outcome.ts';
 import type { Summary } from './summary.ts';
@@ -49,14 +57,14 @@ export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[
       ({ succeeded }) => succeeded === 0,
       (who, where, own) => [withNotes(`no request succeeded for ${who} ${where.replace(/^in every/, 'in any')}`, listErrors(own))],
     ),
-    ...about(
-      ({ succeeded, isStopped }) => succeeded > 0 && isStopped,
-      (who, where, own) => [
-        withNotes(`${where}, requests from ${who} stopped succeeding and hadn't all resumed by the end`, [describeFailures(own)]),
-      ],
+    ...[...new Set(services.flatMap(({ stop }) => stop ?? []))].flatMap((stop) =>
+      about(
+        (each) => each.succeeded > 0 && each.stop === stop,
+        (who, where, own) => [withNotes(`${where}, ${describeStop(stop, who)}`, [describeFailures(own)])],
+      ),
     ),
     ...about(
-      (each) => isAboutSpeed && each.succeeded > 0 && !each.isStopped && wasInterrupted(each),
+      (each) => isAboutSpeed && each.succeeded > 0 && each.stop === null && wasInterrupted(each),
       (who, where, own) => {
         const longest = formatAmount(
           'us',
@@ -84,11 +92,15 @@ function describeLoss(summary: Summary): Sentence[] {
   const [least = 0, most = 0] = [counts[0], counts.at(-1)];
   const amount = `${least === most ? '' : `${formatCount(least)} to `}${pluralize(most, 'confirmed write')}`;
   const violating = summary.runs.filter((run) => run.violated.length > 0 && countLostWrites(run) === 0);
+  const undecided = summary.runs.filter((run) => run.measurements.some(({ kind, atLeast }) => kind === 'lost' && atLeast === 0));
   const ids = [...new Set(violating.flatMap(({ violated }) => violated))];
   const harm = violating.every(({ violated }) => violated.includes('I-LOSS')) ? 'committed data was lost' : 'an invariant was violated';
   return [
     ...(losing.length === 0 ? [] : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
     ...(violating.length === 0 ? [] : [[`${harm} ${describeRuns(summary, violating)} (${joinFirstFew(ids)})`]]),
+    ...(undecided.length === 0
+      ? []
+      : [[`confirmed writes may have been lost ${describeRuns(summary, undecided)}, but no leader was left to show it`]]),
   ];
 }
 

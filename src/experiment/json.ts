@@ -52,8 +52,8 @@ export function exportBasis(measurements: readonly Measurement[]) {
     atLeast === undefined ? [] : [[name, exportValue(unit, atLeast)] as const],
   );
   const workloads = listWorkloads(measurements).map(
-    ({ workload, requests: { succeeded, rejected, errors, isStopped } }) =>
-      [workload, { succeeded, rejected, errors, stopped: isStopped }] as const,
+    ({ workload, requests: { succeeded, rejected, errors, stop } }) =>
+      [workload, { succeeded, rejected, errors, stopped: stop !== null && stop !== 'imminent' }] as const,
   );
   return { atLeast: Object.fromEntries(bounds), requests: Object.fromEntries(workloads) };
 }

@@ -19,7 +19,10 @@ export function compareSpreads(low: Spread, high: Spread): Comparison {
   const isClose = high.median.value <= CLOSE_RATIO * low.median.value;
   // A throughput is already an average over many requests.
   if (gap > 0 && !isClose && low.median.measured.kind === 'throughput') return 'different';
-  const isFarApart = gap === Infinity || [low, high].every(({ lowest, highest }) => gap > highest.value - lowest.value);
+  const isFarApart =
+    gap === Infinity ||
+    isWideGap(low.median, low.highest.value, high.lowest.value) ||
+    [low, high].every(({ lowest, highest }) => gap > highest.value - lowest.value);
   if ((seeds >= 3 && isFarApart) || hasHigherRanks(low.figures, high.figures)) return 'different';
   return seeds >= ENOUGH_SEEDS * (isClose ? 1 : 10) ? 'alike' : 'too-few-seeds';
 }
@@ -30,9 +33,13 @@ export function splitIntoGroups({ figures, median }: Spread): readonly [lower: r
   const at = figures.findLastIndex(({ value }, i) => {
     const below = figures[i - 1]?.value ?? Infinity;
     if (unit === 'count') return below === 0 && value > 0 && median.value === 0;
-    return value > GROUP_RATIO * below && (unit !== 'us' || value - below >= GROUP_GAP_US);
+    return isWideGap(median, below, value);
   });
   return at === -1 || figures.length < 3 ? null : [figures.slice(0, at), figures.slice(at)];
+}
+
+function isWideGap({ measured: { unit } }: Figure, below: number, above: number): boolean {
+  return unit !== 'count' && above > GROUP_RATIO * below && (unit !== 'us' || above - below >= GROUP_GAP_US);
 }
 
 /** The Mann-Whitney U test, on sorted figures. */

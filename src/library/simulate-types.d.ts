@@ -323,7 +323,7 @@ export interface Note {
 
 /** Something that didn't happen as it was written. */
 export interface Warning {
-  /** never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, or misread. Later versions may add others. */
+  /** never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, or no-history. The list may grow. */
   readonly kind: string;
   readonly text: string;
   /** Position in the scenario, or 0 if the cause isn't there. */

@@ -4,7 +4,7 @@ import type { MeasuredValue } from '../text/measurements.ts';
 /** Whether the figure flatters the run, because no request succeeded, or because it only covers those before the service stopped. */
 export function isUnrepresentative({ kind, requests }: MeasuredValue): boolean {
   if (requests === undefined || (kind !== 'latency' && kind !== 'throughput' && kind !== 'outage')) return false;
-  return requests.succeeded === 0 || requests.isStopped;
+  return requests.succeeded === 0 || requests.stop !== null;
 }
 
 export function meetsLimit(measured: MeasuredValue, than: 'above' | 'below', limit: number): boolean {

@@ -1,10 +1,11 @@
 /** The named measurements of a run, each with what it's based on. */
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import type { MeasuredValue, MeasurementKind, MeasurementUnit, RequestBasis } from '../text/measurements.ts';
+import type { MeasuredValue, MeasurementKind, MeasurementUnit, RequestBasis, Stop } from '../text/measurements.ts';
 import { percentile } from './latencies.ts';
-import { openWaits, STUCK_US } from './outages.ts';
+import { openWaits, STUCK_US, type Wait } from './outages.ts';
+import { isElectionPending, isExpiryPending, isLossPending } from './pending.ts';
 import type { MeasurementState } from './state.ts';
-import { measuredTime, type RequestTally, type WorkloadTally } from './tally.ts';
+import { measuredTime, type ClientTally, type RequestTally, type WorkloadTally } from './tally.ts';
 
 export interface Measurement extends MeasuredValue {
   /** `elections`, the name in a `measure`, or a workload's name and what was measured, such as `app p99`. */
@@ -53,7 +54,13 @@ export function currentMeasurements(state: MeasurementState, ensemble: Ensemble,
     }),
     ...[...workloads.values()].flatMap((tally) => measureWorkload(state, tally, ensemble, now)),
     // Electing the first leader is part of startup, so it isn't counted.
-    { name: ELECTIONS, unit: 'count', kind: 'count', value: Math.max(0, leaders.length - 1) },
+    {
+      name: ELECTIONS,
+      unit: 'count',
+      kind: 'count',
+      value: Math.max(0, leaders.length - 1),
+      ...(isElectionPending(state, ensemble) && { isPending: true }),
+    },
   ];
 }
 
@@ -67,22 +74,37 @@ export function listWorkloads(measurements: readonly Measurement[]): { workload:
 
 function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble: Ensemble, now: number): Measurement[] {
   const waits = openWaits(state, tally, ensemble, now);
-  const unfinished = waits.flatMap(({ node, from, isUnfinished }) =>
-    isUnfinished ? { from, sendsUntil: tally.clients.get(node)?.to ?? 0 } : [],
-  );
+  const unfinished = waits.flatMap((wait) => {
+    const client = tally.clients.get(wait.node);
+    return wait.isUnfinished && client !== undefined ? { ...wait, client } : [];
+  });
   // A fault that only catches a workload's last request leaves its other figures valid.
-  const isStopped = unfinished.some(({ from, sendsUntil }) => sendsUntil > now || sendsUntil - from >= STUCK_US);
+  const blocked = unfinished.filter(({ from, client }) => client.to > now || client.to - from >= STUCK_US);
+  const stop = classifyStop(state, blocked);
+  const isPending: Readonly<Record<string, boolean>> = {
+    lost: isLossPending(state, tally, ensemble),
+    expired: isExpiryPending(state, tally, ensemble, now),
+  };
   const isLowerBound: Partial<Record<MeasurementKind, boolean>> = {
     outage: tally.hasUnfinishedWait || unfinished.length > 0,
-    errors: unfinished.some(({ sendsUntil }) => sendsUntil > now),
+    errors: unfinished.some(({ client }) => client.to > now),
+    lost: isPending['lost'] === true,
   };
   const outageUs = Math.max(tally.outageUs, ...waits.map(({ from, to }) => to - from));
   const shared = { expired: tally.expired, outageUs, measuredUs: measuredTime(tally, now) };
   const measure = (subject: string, own: RequestTally, measures: readonly (readonly [string, Measure])[]): Measurement[] => {
-    const requests = basisOf(own, isStopped);
+    const requests = basisOf(own, stop);
     return measures.map(([name, [unit, kind, compute]]) => {
       const value = compute({ ...own, ...shared });
-      return { name: `${subject} ${name}`, unit, kind, value, requests, ...(isLowerBound[kind] === true && { atLeast: value ?? 0 }) };
+      return {
+        name: `${subject} ${name}`,
+        unit,
+        kind,
+        value,
+        requests,
+        ...(isLowerBound[kind] === true && { atLeast: value ?? 0 }),
+        ...(isPending[name] === true && { isPending: true }),
+      };
     });
   };
   return [
@@ -91,12 +113,18 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
   ];
 }
 
-function basisOf({ outcomes, rejected, errors }: RequestTally, isStopped: boolean): RequestBasis {
+function classifyStop({ connected, connectionLimit }: MeasurementState, blocked: readonly (Wait & { client: ClientTally })[]): Stop | null {
+  if (blocked.length === 0) return null;
+  if (blocked.every(({ node, client }) => !connected.has(node) && client.answeredAt === 0)) return connectionLimit ?? 'unconnected';
+  return blocked.some(({ from, to, client }) => client.hasFailed || to - from >= STUCK_US) ? 'stopped' : 'imminent';
+}
+
+function basisOf({ outcomes, rejected, errors }: RequestTally, stop: Stop | null): RequestBasis {
   return {
     succeeded: outcomes.confirmed + outcomes.lost,
     failed: outcomes.failed + outcomes.unknown,
     rejected,
     errors: Object.fromEntries([...errors].sort(([, a], [, b]) => b - a)),
-    isStopped,
+    stop,
   };
 }

@@ -56,11 +56,16 @@ export function abandonWait(state: MeasurementState, tally: WorkloadTally, clien
   if (client.waitingSince !== null) closeWait(state, tally, client, waitSoFar(state, tally, client, now));
 }
 
-/** Whether only the client's first connection has kept it waiting since this time, and no fault. */
-export function isOnlyConnecting({ connected, hasFaults, leaders }: MeasurementState, node: number, since: number, now: number): boolean {
+/** Whether only the client's first connection has kept it waiting since this time, and no fault or limit. */
+export function isOnlyConnecting(
+  { connected, hasFaults, connectionLimit, leaders }: MeasurementState,
+  node: number,
+  since: number,
+  now: number,
+): boolean {
   if (connected.has(node)) return false;
   const hasFailedOver = leaders.length > 1 && (leaders.at(-1)?.at ?? 0) > since;
-  return !hasFaults || (!hasFailedOver && now - since <= CONNECTING_MAX_US);
+  return (!hasFaults && connectionLimit === null) || (!hasFailedOver && now - since <= CONNECTING_MAX_US);
 }
 
 /** The waits that haven't ended by `now`. A client that can't be served has one even if it's between two requests. */
@@ -103,7 +108,7 @@ function overdueWhilePaused(world: World, { name }: WorkloadTally, { node }: Cli
   return Math.max(0, localTimeAt(clock, now) - Math.floor(workload.nextAt));
 }
 
-function canBeServed({ world }: Ensemble, quorum: WorkingQuorum | null, { node, hasWritten }: ClientTally): boolean {
+export function canBeServed({ world }: Ensemble, quorum: WorkingQuorum | null, { node, hasWritten }: ClientTally): boolean {
   const { phase, server, readOnly } = peek(world.parts, clientRefAt(world, node));
   if (phase !== 'ESTABLISHED' || !isRunning(world, node) || !isRunning(world, server) || !canRoundTrip(world, node, server)) return false;
   return readOnly ? !hasWritten : quorum?.members.some((member) => member.node === server) === true;

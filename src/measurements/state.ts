@@ -1,5 +1,6 @@
 /** Follows a run's notes to measure its workloads, its timed waits, and its elections. The state is copied when the run forks. */
 import { faultEffectOf } from '../actions/action-effect.ts';
+import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type ActionNote, type EventNote } from '../actions/note.ts';
 import { workloadAt } from '../actions/verbs/workload.ts';
 import type { Zxid } from '../base/zxid.ts';
@@ -38,6 +39,11 @@ export interface MeasurementState {
   readonly connected: Set<number>;
   readonly expiries: Map<string, 'proposed' | 'counted'>;
   hasFaults: boolean;
+  hasUnsafeDisk: boolean;
+  /** Whether a machine has lost power since the latest leader was established. */
+  hasLostPower: boolean;
+  /** The setting under which a server last refused a connection. */
+  connectionLimit: 'maxCnxns' | 'maxClientCnxns' | null;
   /** Number of requests so far. */
   submitted: number;
   samples: ChunkedList<RequestSample>;
@@ -64,6 +70,9 @@ export function makeMeasurementState(measuredLines: readonly (string | null)[]):
     connected: new Set(),
     expiries: new Map(),
     hasFaults: false,
+    hasUnsafeDisk: false,
+    hasLostPower: false,
+    connectionLimit: null,
     submitted: 0,
     samples: makeChunkedList(),
     background,
@@ -112,6 +121,7 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
     if (note.type === 'acted') onAction(state, world, note);
     else if (note.type === 'script') onScript(state, record, note);
     else if (note.type === 'established') onLeader(state, record, note.epoch, checker);
+    else if (note.type === 'too-many-connections') state.connectionLimit = note.setting;
     else if (note.type === 'node-down') onProcessEnd(state, record);
     else if (note.type === 'client-session' && !state.connected.has(record.node)) onFirstConnection(state, record);
   }
@@ -121,6 +131,8 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
 function onAction(state: MeasurementState, world: World, { action, applied }: ActionNote): void {
   if (!applied) return;
   state.hasFaults ||= (faultEffectOf(action) ?? 'heal') !== 'heal';
+  state.hasUnsafeDisk ||= endangersDurability(action) || action.type === 'wipe';
+  state.hasLostPower ||= action.type === 'power-loss';
   if (action.type !== 'workload') return;
   const { now } = world;
   const { name, rate, warmupUs, forUs } = action;
@@ -155,6 +167,7 @@ function onScript(state: MeasurementState, { at }: EventRecord, { line, what }: 
 function onLeader(state: MeasurementState, { node, at, id }: EventRecord, epoch: number, checker: Checker): void {
   const leader = { node, epoch, at, event: id };
   state.leaders = [...state.leaders, leader];
+  state.hasLostPower = false;
   adoptLeader(state, checker, leader);
 }
 

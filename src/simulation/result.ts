@@ -45,7 +45,7 @@ export interface RunResult {
 }
 
 /** A run's last event can be long before its end, and clients wait for all that time. */
-function timeReached(simulation: ScenarioSimulation): number {
+export function timeReached(simulation: ScenarioSimulation): number {
   const end = simulation.monitor.endsAt(hasPendingWork(simulation));
   return Math.max(simulation.ensemble.world.now, nextEventTime(simulation) > end ? end : 0);
 }

@@ -1,5 +1,5 @@
 /** Checks that a run refines the specification: each event maps to a few steps, usually none, and each step's rule must be able to fire. */
-import { damagesDisk } from '../actions/catalog.ts';
+import { endangersDurability } from '../actions/catalog.ts';
 import { notesOf, type EventNote } from '../actions/note.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
@@ -80,8 +80,7 @@ function scopeLimitOf(note: EventNote, zab: Zab): ScopeLimit | null {
       return 'disk-damage';
     case 'acted': {
       const { action } = note;
-      const lies = action.type === 'disk' && (action.faults.lying === true || action.faults.lateNames === true);
-      return note.applied && (lies || damagesDisk(action)) ? 'disk-damage' : null;
+      return note.applied && endangersDurability(action) ? 'disk-damage' : null;
     }
     default:
       return null;

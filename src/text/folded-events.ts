@@ -14,6 +14,7 @@ export const TRAFFIC_COUNT_TEXT = {
   unknown: (n: number): string => `${count(n, 'write')} unknown`,
   reads: (n: number): string => `${count(n, 'read')} answered`,
   failedReads: (n: number): string => `${count(n, 'read')} failed`,
+  unknownReads: (n: number): string => `${count(n, 'read')} unknown`,
   measured: (n: number): string => `${count(n, 'measured request')} succeeded`,
   failedMeasured: (n: number): string => `${count(n, 'measured request')} failed`,
   drops: (n: number): string => `${count(n, 'packet')} dropped`,
@@ -26,7 +27,8 @@ export const FOLDED_TEXT = {
       ? { subject: `Each of ${count(names.length, noun)}`, others: '' }
       : { subject: names[0] ?? '', others: names.length > 1 ? `also ${joinWithAnd(names.slice(1))}` : '' },
   /** The scoreboard's counts, which include earlier rows and the requests that have rows of their own. */
-  totals: (counts: readonly number[]): string => `(${joinWithAnd(counts.map(formatCount))} in all)`,
+  totals: (counts: readonly number[], isMixed: boolean): string =>
+    `(${joinWithAnd(counts.map(formatCount))}${isMixed ? ' writes' : ''} in all)`,
   isolated: (names: readonly string[]): { readonly subject: string; readonly text: string } => ({
     subject: namesText(names, 'machine'),
     text: `${names.length === 1 ? 'is' : 'are'} isolated from the rest`,

@@ -8,6 +8,28 @@ export type OutcomeCounts = Readonly<Record<'confirmed' | 'failed' | 'unknown' |
 /** `wait` is the time of a `measure` line, and `metric` is a server's `mntr` value. */
 export type MeasurementKind = 'lost' | 'outage' | 'wait' | 'errors' | 'latency' | 'throughput' | 'count' | 'metric';
 
+/** The ways in which a workload can be without service at the end of a run. */
+const STOP_TEXT = {
+  stopped: {
+    note: 'until requests stopped',
+    say: (who: string) => `requests from ${who} stopped succeeding and hadn't all resumed by the end`,
+  },
+  imminent: { note: 'before the fault showed', say: (who: string) => `the run ended before the fault showed in the requests from ${who}` },
+  unconnected: unconnectedText(''),
+  maxCnxns: unconnectedText(' because of maxCnxns'),
+  maxClientCnxns: unconnectedText(' because of maxClientCnxns'),
+} as const;
+
+export type Stop = keyof typeof STOP_TEXT;
+
+function unconnectedText(why: string) {
+  return { note: 'connected clients only', say: (who: string) => `some clients of ${who} never connected${why}` };
+}
+
+export function describeStop(stop: Stop, workload: string): string {
+  return STOP_TEXT[stop].say(workload);
+}
+
 /** The requests behind a workload's figure. */
 export interface RequestBasis {
   readonly succeeded: number;
@@ -16,8 +38,8 @@ export interface RequestBasis {
   readonly rejected: number;
   /** Number of requests by error, most frequent first. */
   readonly errors: Readonly<Record<string, number>>;
-  /** Whether some client's requests stopped being served, and hadn't resumed by the end. */
-  readonly isStopped: boolean;
+  /** Null if every client could be served at the end. */
+  readonly stop: Stop | null;
 }
 
 /** A figure together with its basis. */
@@ -28,6 +50,8 @@ export interface MeasuredValue {
   readonly value: number | null;
   /** Set if the observation ended first, so that only this lower bound is known. */
   readonly atLeast?: number;
+  /** Set for a count whose cause was still at work when the observation ended. */
+  readonly isPending?: boolean;
   readonly requests?: RequestBasis;
 }
 
@@ -63,6 +87,7 @@ export function formatMeasurement(measured: MeasuredValue): string {
   if (kind === 'metric') return value === null ? 'not reported' : formatMetric(value);
   if (value === null && atLeast !== undefined) return `not within ${formatAmount(unit, atLeast)}`;
   if (value === null || !hasAmount(measured)) return requests?.succeeded === 0 ? 'no success' : 'no samples';
+  if (unit === 'count' && atLeast === 0) return '0 so far';
   return atLeast === undefined ? formatAmount(unit, value) : `at least ${formatAmount(unit, atLeast)}`;
 }
 
@@ -76,11 +101,19 @@ export function describeBasis(runs: readonly MeasuredValue[]): string {
   const kind = runs[0]?.kind;
   const bases = runs.flatMap(({ requests }) => requests ?? []);
   const succeeded = bases.reduce((sum, each) => sum + each.succeeded, 0);
-  const failed = bases.reduce((sum, each) => sum + each.failed, 0);
   if (kind === 'errors' || (succeeded === 0 && (kind === 'latency' || kind === 'outage'))) return listErrors(bases).join(', ');
-  if (kind !== 'latency') return '';
-  if (failed > 0) return `${formatShare(failed, failed + succeeded)} failed`;
-  return bases.some(({ isStopped }) => isStopped) ? 'until requests stopped' : '';
+  if (kind !== 'latency') return runs.some(({ isPending, atLeast }) => isPending === true && atLeast === undefined) ? 'not final' : '';
+  if (bases.some(({ failed }) => failed > 0)) return `${formatFailedShares(bases)} failed`;
+  const [stop] = bases.flatMap((each) => each.stop ?? []);
+  return stop === undefined ? '' : STOP_TEXT[stop].note;
+}
+
+/** The lowest and highest share of any run, because a pooled one may describe none of them. */
+function formatFailedShares(bases: readonly RequestBasis[]): string {
+  const shares = bases
+    .flatMap(({ failed, succeeded }) => (failed + succeeded === 0 ? [] : failed / (failed + succeeded)))
+    .sort((a, b) => a - b);
+  return [...new Set([shares[0], shares.at(-1)].map((share = 0) => formatShare(share, 1)))].join(' to ');
 }
 
 /** The names of the errors, most frequent first. */

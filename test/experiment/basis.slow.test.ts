@@ -96,3 +96,70 @@ test('every output has the warnings of the runs, and those about the variables',
   expect(result.warnings.map(({ kind }) => kind)).toEqual(['misread', 'timeout-changed']);
   for (const text of [result.csv(), result.svg()]) expect(text).toContain('maxSessionTimeout');
 });
+
+test('a loss that no leader has seen yet meets no limit', async () => {
+  const keys = ['vary: { sync: [true, false] }', 'ensemble: { forceSync: $sync }', 'expect: [app has lost below 1]'];
+  const lines = [WRITES, 'wait: 2s', 'power-loss: all'];
+  const { answer, runs } = await ask(keys, lines);
+  expect(answer).toMatch(/^Confirmed writes may have been lost with sync=false/);
+  expect(runs.map(({ ok, warnings }) => [ok, warnings.length])).toEqual([
+    [true, 0],
+    [false, 1],
+  ]);
+  expect((await ask(keys, [...lines, 'recover: all'])).answer).toMatch(/^\d+ confirmed writes were lost with sync=false/);
+  expect((await ask(keys, [...lines, 'wipe: all'])).answer).toMatch(/may have been lost in every run/);
+});
+
+test.for([
+  ['elections', 'cut: leader > followers'],
+  ['app expired', 'kill: app'],
+  ['app expired', 'pause: app'],
+])('a limit on %s gets a warning while a timeout is running (%s)', async ([name, fault]) => {
+  const { runs } = await ask(['vary: { w: [1s, 30s] }', `expect: [${name} below 1]`], [WRITES, 'wait: 2s', fault!, 'wait: $w']);
+  expect(runs.map(({ ok, warnings }) => [ok, warnings.map(({ kind }) => kind)])).toEqual([
+    [true, ['unfinished']],
+    [false, []],
+  ]);
+});
+
+test("requests that still succeed haven't stopped", async () => {
+  const { answer, table } = await ask(['show: [app errors]'], [WRITES.replace('set /k x', 'get /k'), 'wait: 2s', 'cut: s3 > s1, s3 > s2']);
+  expect([answer, table[1]]).toEqual([expect.stringContaining('ended before the fault showed'), ['0 so far']]);
+});
+
+test('a client that a connection limit locks out has an outage', async () => {
+  const clients = '[admin, { name: app, count: 4, address: 10.0.0.9 }]';
+  const { answer } = await ask(['ensemble: { maxClientCnxns: 1 }'], [WRITES, 'wait: 10s'], clients);
+  expect(answer).toMatch(/never connected because of maxClientCnxns.*at least 1\d\.\d s/);
+});
+
+test.for([
+  [[WRITES, WRITES.replace('app', 'admin'), WRITES], /^[^\n]*replaced at once[^\n]*$/],
+  [[WRITES, WRITES.replace(' }', ', as: other }'), 'wait: 1s', WRITES], /^$/],
+  [['{ until: /typo missing on all, measure: gone }'], /already held/],
+] as const)('a line that measures nothing gets a warning: %j', async ([lines, expected]) => {
+  expect((await ask([], lines)).warnings.map(({ text }) => text).join('\n')).toMatch(expected);
+});
+
+test('a snapshot that only an empty history causes gets a warning', async () => {
+  const [hardware, restart] = ['hardware: { data: 100MB }', ['wait: 1s', 'stop: s1', 'start: s1', 'until: s1 serving']];
+  const { warnings } = await runExperiment(`name: t\n${hardware}\nscript: [until: all serving, ${restart.join(', ')}]`);
+  expect([warnings, (await ask([hardware], restart)).warnings]).toMatchObject([[{ kind: 'no-history' }], []]);
+});
+
+test("a median comes with the range of the runs' failures", async () => {
+  const { table } = await ask(['seeds: 1..6', 'show: [app p50]'], [WRITES, 'wait: 2s', 'pause: s1', 'wait: 30s']);
+  expect(table[1]![0]).toMatch(/; 0% to \d+% failed/);
+});
+
+test('three seeds tell settings apart that differ manyfold', async () => {
+  const { answer } = await ask(
+    ['seeds: 1..3', 'vary: { loss: [0%, 30%] }', 'show: [app p99]'],
+    ['network: { loss: $loss }', WRITES, 'wait: 10s'],
+  );
+  expect(answer).toMatch(/ranges from(?!.*too few)/);
+});
+
+test('showing a client without a workload says what it lacks', async () => {
+  await expect(ask(['show: [admin expired]'], [WRITES])).rejects.toThrow('Only a workload has "expired"');
+});

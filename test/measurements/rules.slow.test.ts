@@ -51,13 +51,18 @@ test.for(SEEDS)('a run, the library, and the workbench give the same counts, tim
   expect(tallyAt(history, result.events), text).toMatchObject(score);
 });
 
-test.for(SEEDS)('a longer final wait contradicts no bound, and no outage that was called finished (seed %i)', (seed) => {
+test.for(SEEDS)('a longer final wait contradicts no bound, and no outage or count that was called finished (seed %i)', (seed) => {
   const text = formatScenario(generateScenario(seed), seed % 2 === 0 ? [] : ['wait: 4s']);
   const short = simulate(text);
   const long = simulate(text, short.end + 25e6);
   const later = new Map(long.result.measurements.map(({ name, value, atLeast }) => [name, value ?? atLeast ?? 0]));
   expect(
     short.result.measurements.filter(({ name, atLeast = 0 }) => later.get(name)! < atLeast),
+    text,
+  ).toEqual([]);
+  const final = short.result.measurements.filter(({ name, isPending }) => /elections|expired|lost/.test(name) && isPending !== true);
+  expect(
+    final.filter(({ name, value }) => later.get(name) !== value),
     text,
   ).toEqual([]);
   // Ordinary latency can still set a new record.

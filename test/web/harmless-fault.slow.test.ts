@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { CausalStep } from '../../src/view/causes/evidence.ts';
-import { mainCauses } from '../../web/worker/causes.ts';
+import { allCauses, mainCauses } from '../../web/worker/causes.ts';
 import { resultCauses } from '../../web/worker/live/result-causes.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
@@ -56,4 +56,33 @@ test('in generated scenarios, a harmless fault is never blamed, and changes no e
     compared += 1;
   }
   expect(compared).toBeGreaterThan(SEEDS / 2);
+});
+
+test.for([
+  ['pause: a', 'link: { from: a, to: s1, latency: 777ms }'],
+  ['pause: a', 'cut: s1 > s5'],
+  ['pause: s5', 'link: { from: s4, to: s5, latency: 777ms }'],
+  ['pause: s5', 'cut: s1 <> s2'],
+])("after %s, a bystander isn't blamed, however large it is: %s", ([fault, bystander]) => {
+  const lines = [
+    'wait: 2s',
+    'b: create /k',
+    'workload: { clients: b, do: set /k x, rate: 1/s }',
+    'wait: 2s',
+    fault,
+    'wait: 2s',
+    bystander,
+    'wait: 20s',
+  ];
+  const clients = '[{ name: a, servers: s1, timeout: 4s }, { name: b, servers: s3 }]';
+  const session = openSession({
+    text: `name: t\nensemble: { servers: 5 }\nclients: ${clients}\nscript: [${lines.join(', ')}]`,
+    file: 'a.yaml',
+  });
+  extendBranch(session, 40e6, Infinity);
+  const { entries, live } = activeBranch(session).eventLog;
+  const expiry = entries.find(({ notes }) => notes.some(({ type }) => type === 'session-expired'));
+  const causes = fault === 'pause: a' ? allCauses(session, expiry!.event) : resultCauses(session, live.faults.results[0]!.event);
+  const blamed = live.faults.actions.filter(({ event }) => causes.some((cause) => cause.event === event));
+  expect(blamed.map(({ verb }) => verb)).toEqual(['pause']);
 });

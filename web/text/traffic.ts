@@ -20,9 +20,9 @@ export const TRAFFIC_TEXT = {
 /** The label of the traffic button, for the clients that are sending. */
 export function trafficLabel(senders: readonly ClientActivity[]): string {
   if (senders.length === 0) return 'No traffic';
-  if (senders.some(({ traffic }) => traffic?.rate === null)) return 'Full load';
-  const total = Math.round(10 * senders.reduce((sum, { traffic }) => sum + (traffic?.rate ?? 0), 0)) / 10;
-  return `${pluralize(total, senders.every(({ traffic }) => traffic?.kind === 'write') ? 'write' : 'request')}/s`;
+  if (senders.some(({ traffic }) => traffic?.totalRate === null)) return 'Full load';
+  const total = Math.round(10 * senders.reduce((sum, { traffic }) => sum + (traffic?.totalRate ?? 0), 0)) / 10;
+  return `${pluralize(total, senders.every(({ traffic }) => traffic?.kind === 'write' && traffic.rate === traffic.totalRate) ? 'write' : 'request')}/s`;
 }
 
 /** What a connected client is doing; null if it's idle. */
@@ -30,7 +30,8 @@ export function activityText({ traffic, latencyUs, waitingWrites, waitingReads }
   if (waitingWrites > 0) return `${pluralize(waitingWrites, 'write')} waiting`;
   if (waitingReads > 0) return `${pluralize(waitingReads, 'read')} waiting`;
   if (traffic === null || traffic.rate === 0) return null;
-  const rate = traffic.rate === null ? 'busy' : `${traffic.rate < 1000 ? traffic.rate : formatCount(traffic.rate)}/s`;
+  const { totalRate } = traffic;
+  const rate = totalRate === null ? 'busy' : `${totalRate < 1000 ? Number(totalRate.toFixed(3)) : formatCount(totalRate)}/s`;
   return latencyUs === null ? rate : `${rate} · ${timeSpanText(latencyUs)}`;
 }
 

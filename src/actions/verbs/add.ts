@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import type { ActionResult } from '../../base/action-result.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { addServer } from '../../ensemble/server-program.ts';
+import { addServer, isOutOfTurn } from '../../ensemble/server-program.ts';
 import { SID_MAX } from '../../ensemble/spec.ts';
 import { boot } from '../../kernel/node.ts';
 import type { World } from '../../kernel/world.ts';
@@ -58,6 +58,7 @@ interface Machine {
 
 /** Adds a server with the same fsync times as the first one, and starts it. */
 function addMachine(world: World, { name, sid, observer }: Machine): ActionResult {
+  if (isOutOfTurn(world, name)) return 'out-of-turn';
   const fsyncTimes = world.nodes[0]?.fsyncTimes ?? [0];
   const node = addServer(world, { name, sid, learnerType: observer ? 'OBSERVER' : 'PARTICIPANT', fsyncTimes });
   if (node === null) return 'taken';

@@ -9,7 +9,7 @@
  * had been proposed until then, and one that may lose fsynced data as holding everything.
  * Not checked after the members were edited by hand. Exercised by a commit.
  */
-import { damagesDisk } from '../../actions/catalog.ts';
+import { endangersDurability } from '../../actions/catalog.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
@@ -57,7 +57,7 @@ export const durableCommitInvariant = defineInvariant({
 function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOrigin, disks: DiskFaults): Finding | null {
   switch (note.type) {
     case 'acted':
-      if (note.applied && breaksDisk(note.action))
+      if (note.applied && endangersDurability(note.action))
         disks.broken = [...disks.broken, { node, through: note.action.type === 'disk' ? Infinity : lastIssuedZxid(ghost) }];
       return null;
     case 'disk-wiped':
@@ -83,12 +83,6 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
     default:
       return null;
   }
-}
-
-/** Whether the action makes a disk forget or damage what it has synced. */
-function breaksDisk(action: Extract<EventNote, { readonly type: 'acted' }>['action']): boolean {
-  if (action.type === 'disk') return action.faults.lying === true || action.faults.lateNames === true;
-  return damagesDisk(action);
 }
 
 /** Highest zxid that any server has proposed, or has reserved by accepting its epoch. */

@@ -3,12 +3,10 @@ import { actionToScriptLine } from '../../actions/line.ts';
 import type { World } from '../../kernel/world.ts';
 import { currentMeasurements } from '../../measurements/measure.ts';
 import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.ts';
-import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
-import { workloadNames } from '../../scenario/workloads/measurement-names.ts';
-import type { RequestBasis } from '../../text/measurements.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
+import { figureWarnings } from './figure-warnings.ts';
 import { misreadSeed } from './misread-values.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
@@ -49,7 +47,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
   const { ensemble, monitor } = simulation;
   return [
     ...unfiredFaults(simulation),
-    ...figuresWithoutSamples(scenario, simulation),
+    ...figureWarnings(scenario, currentMeasurements(monitor.measurements, ensemble, ensemble.world.now)),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
     ...unreportedNames(scenario, monitor.outcome.account.reportedNames),
   ];
@@ -76,28 +74,4 @@ export function describeUnfiredRule({ line, action, isCleared }: ArmedRule, worl
   const skipped = 'skip' in action && action.skip > 0 ? ' beyond "skip"' : '';
   const why = `nothing${skipped} matched it${isCleared ? ' before it was cleared' : ''}`;
   return `"${text}" never fired, because ${why}`;
-}
-
-function figuresWithoutSamples({ lines, document, keyPlaceOf }: Scenario, { ensemble, monitor }: ScenarioSimulation): RunWarning[] {
-  const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
-  const subjects = [
-    ...lines.flatMap((line) =>
-      line.verb === 'workload' && line.value.rate !== 0 ? workloadNames(line).map((name) => ({ name, place: line.place })) : [],
-    ),
-    ...listMeasuredNames(document).map((name) => ({ name, place: keyPlaceOf(['program']) })),
-  ];
-  return measurements.flatMap(({ name, value, requests }): RunWarning[] => {
-    const [subject = '', measure] = name.split(' ');
-    if (measure !== 'p50' || value !== null || requests === undefined) return [];
-    const place = subjects.find((each) => each.name === subject.split('.')[0])?.place;
-    return place === undefined
-      ? []
-      : [{ kind: 'no-samples', text: `${subject} has no latency, because ${describeMissingSamples(requests)}`, place }];
-  });
-}
-
-function describeMissingSamples({ succeeded, errors }: RequestBasis): string {
-  if (succeeded > 0) return 'none of its requests succeeded after its warmup and first connection';
-  const [error] = Object.keys(errors);
-  return `none of its requests succeeded${error === undefined ? '' : ` (${error})`}`;
 }

@@ -2,7 +2,7 @@
 import type { Action } from '../../actions/action.ts';
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectedNodes } from '../../actions/line.ts';
-import { notesOf, type ActionNote } from '../../actions/note.ts';
+import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -44,6 +44,8 @@ export interface ScriptAccount {
   script: ScriptState | null;
   current: EnteredLine | null;
   previous: EnteredLine | null;
+  /** The workload lines that ran at the same moment as the latest one. */
+  workloads: readonly EnteredLine[];
   unfired: readonly ArmedRule[];
   warnings: readonly RunWarning[];
   startedPrograms: readonly number[];
@@ -80,6 +82,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     script: null,
     current: null,
     previous: null,
+    workloads: [],
     unfired: [],
     warnings: [],
     startedPrograms: [],
@@ -105,6 +108,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
         account.reportedNames,
         note.values.map(([name]) => name),
       );
+    else if (note.type === 'sync-plan') warn(account, noHistoryWarning(scenario, note));
     else if (note.type === 'call-ended') warn(account, unknownPeerWarning(scenario, ensemble, note));
   }
 }
@@ -140,8 +144,31 @@ function onDriverEvent(account: ScriptAccount, { lines }: Scenario, ensemble: En
   if (current === null || lines[script.line] === current.line) return;
   const problem = findIdleLine(ensemble, current, previous?.at === world.now ? previous : null);
   if (problem !== null) warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
+  if (current.line.verb === 'workload') onWorkload(account, current);
   if (current.acted.length > 0) account.previous = current;
   account.current = null;
+}
+
+function onWorkload(account: ScriptAccount, current: EnteredLine): void {
+  const sendersOf = ({ acted }: EnteredLine): string[] =>
+    acted.flatMap(({ action }) =>
+      action.type === 'workload' && action.rate !== 0 ? action.nodes.map((node) => `${action.name} ${node}`) : [],
+    );
+  const taken = new Set(valueAt(current.line, ['value', 'do']) === undefined ? [] : sendersOf(current));
+  const earlier = account.workloads.filter(({ at }) => at === current.at);
+  const replaced = earlier.find((each) => sendersOf(each).length > 0 && sendersOf(each).every((sender) => taken.has(sender)));
+  account.workloads = [...earlier.filter((each) => each !== replaced), current];
+  if (replaced === undefined) return;
+  const text = `"${replaced.line.text}" was replaced at once by a workload of the same name. To run both, name them with "as"`;
+  warn(account, { kind: 'no-effect', text, place: replaced.line.place });
+}
+
+/** `hardware.data` comes without the transactions that wrote it. A wiped or added server needs a snapshot in any case. */
+function noHistoryWarning({ document, lines, placeOf }: Scenario, plan: Extract<EventNote, { type: 'sync-plan' }>): RunWarning | null {
+  if (plan.bytes === undefined || plan.peerLastZxid !== 0 || document.hardware?.data === undefined) return null;
+  if (lines.some(({ verb }) => verb === 'wipe' || verb === 'add')) return null;
+  const text = 'a server was sent all the data, because it had never logged a transaction. Write a znode and wait before the fault';
+  return { kind: 'no-history', text, place: placeOf(['hardware', 'data']) };
 }
 
 /** Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed since. */

@@ -2,7 +2,15 @@
 import { escapeControlChars } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 
-export type WarningKind = 'never-fired' | 'no-effect' | 'unchecked-failure' | 'no-samples' | 'timeout-changed' | 'misread';
+export type WarningKind =
+  | 'never-fired'
+  | 'no-effect'
+  | 'unchecked-failure'
+  | 'no-samples'
+  | 'timeout-changed'
+  | 'misread'
+  | 'unfinished'
+  | 'no-history';
 
 export interface RunWarning {
   readonly kind: WarningKind;

@@ -189,6 +189,8 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
       return `the file on ${node} has no records`;
     case 'running':
       return `${node} is still running`;
+    case 'out-of-turn':
+      return 'a client lists a server that the script has to add first';
     case 'gone':
       return `${node} was removed`;
     case 'taken':

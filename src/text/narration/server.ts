@@ -44,7 +44,10 @@ export const SERVER_NARRATION: NarrationTable<ServerNote> = {
     `refuses a connection from ${host} because ${setting === 'maxCnxns' ? 'the server' : 'that address'} already has ${limit} (${setting})`,
   'request-too-long': (n, w) =>
     `closes the connection for ${sessionWords(n, w)} because a request of ${n.bytes} bytes exceeds jute.maxbuffer (${n.limit})`,
-  'connection-closed': (n, w) => `closes the connection for ${sessionWords(n, w)} (${describeReasonCode(n.why)})`,
+  'connection-closed': (n, w) =>
+    n.why === 'session-of-all-servers'
+      ? "refuses a client, because it can't resume a global session in read-only mode"
+      : `closes the connection for ${sessionWords(n, w)} (${describeReasonCode(n.why)})`,
   'session-invalid': (n, w) => `rejects ${sessionWords(n, w)} because ${INVALID_SESSION[n.why]}`,
   'session-moved': (n, w) =>
     `rejects a request from ${sessionWords(n, w)}, which has moved to another ${n.owner === n.by ? 'connection' : 'server'}`,

@@ -1,6 +1,6 @@
 /**
  * Explains why a session expired: its owner, its last contact with the leader, and what blocked later messages. Messages travel from the
- * client to its server, and from there to the leader. Any fault on that route since the last contact counts as a reason, unless it's slight.
+ * client to its server, and from there to the leader. If no fault blocked that route, any on it since the last contact counts, unless it's slight.
  */
 import { peek } from '../../base/parts.ts';
 import { faultEffectOf } from '../../actions/action-effect.ts';
@@ -20,7 +20,7 @@ import { lastHeard, type SessionContact } from '../record/session-contacts.ts';
 import { negotiatedTimeoutMs } from '../stage/real-client.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import { isSlightFaultAt } from '../record/fault-spans.ts';
+import { isSlightFaultAt, obstaclesBegunAt } from '../record/fault-spans.ts';
 import { causalStep, faultSteps, lastNoteAt, type CausalStep, type CauseEvidence, type EvidenceEntry } from './evidence.ts';
 import { endpointOfApp } from '../../ensemble/applications.ts';
 import { groupOfEndpoint } from '../../kernel/network-faults.ts';
@@ -75,7 +75,10 @@ export function explainExpiry(
   const later = past.slice(countUpToEvent(past, since)).filter((each) => !isSlightFaultAt(memory.faultSnapshots, each.event));
   const first = later.findIndex(({ node, notes }) => notes.some((note) => obstructsRoute(before, note, node, way) && !isHealing(note)));
   const faults = faultSteps(memory, routeBlockingFaults(memory, event, way, word, lastHeardFrom), names);
-  const others = first === -1 ? [] : later.slice(first).filter((each) => !faults.some((fault) => fault.event === each.event));
+  // The blocking faults were picked from all obstacles, so the remaining ones are bystanders.
+  const isWeighed = (id: number): boolean =>
+    faults.some((fault) => fault.event === id) || (faults.length > 0 && obstaclesBegunAt(memory.faultSnapshots, id).length > 0);
+  const others = first === -1 ? [] : later.slice(first).filter((each) => !isWeighed(each.event));
   // Once a fault has blocked the route, the elections that follow are its consequences, and don't explain the silence.
   const isReason = (note: EventNote): boolean => faults.length === 0 || (note.type !== 'state' && note.type !== 'established');
   const reasons = [

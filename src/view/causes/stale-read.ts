@@ -10,6 +10,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { isTreeRead } from '../../properties/history/history.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
+import { blockingFaults } from './obstacles.ts';
 import { affectsRoute } from './session-expiry.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { isSlightFaultAt } from '../record/fault-spans.ts';
@@ -38,7 +39,9 @@ export function explainStaleRead(
   const leader = earlier.findLast((entry) => entry.notes.some(isLeader));
   const way = { session: read.session, client: read.server, server: read.server, leader: leader?.node ?? read.server };
   const isObstacle = (note: EventNote): boolean => note.type === 'acted' && note.applied && affectsRoute(before, note.action, way);
-  const obstacle = earlier.findLast((entry) => entry.notes.some(isObstacle) && !isSlightFaultAt(faultSnapshots, entry.event));
+  const suspects = earlier.filter((entry) => entry.notes.some(isObstacle) && !isSlightFaultAt(faultSnapshots, entry.event));
+  const blocking = blockingFaults(faultSnapshots, [{ listener: way.server, peer: way.leader, since: write.event, until: id }]);
+  const obstacle = suspects.findLast(({ event }) => blocking.includes(event)) ?? suspects.at(-1);
   const isFault = obstacle?.notes.some((note) => note.type === 'acted' && faultEffectOf(note.action) === 'fault') === true;
   return [
     ...(obstacle !== undefined && isFault ? [stepOf(obstacle, isObstacle, names)] : []),

@@ -47,7 +47,7 @@ export interface FaultAction {
   readonly text: string;
   /** Whether enough servers could still reach each other afterward. */
   readonly isQuorumPossible: boolean;
-  /** Whether it's too slight to hold up the servers, or affects only clients. */
+  /** Whether it's too slight to hold up the servers, or affects only clients, or servers that were already out of reach. */
   readonly sparesServers: boolean;
 }
 
@@ -166,7 +166,12 @@ function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ensemble, 
 /** A momentary fault, such as a reset, may well affect the servers. */
 function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble): boolean {
   if (snapshot === undefined || !snapshot.active.some(({ event }) => event === snapshot.event)) return false;
-  return !snapshot.obstacles.some(({ event, nodes }) => event === snapshot.event && nodes.every((node) => isServer(ensemble, node)));
+  const blocks = snapshot.obstacles.filter(({ event, severity }) => event < snapshot.event && severity === 'total');
+  const isMoot = (link: readonly number[]): boolean =>
+    link.length === 2 && blocks.some(({ nodes }) => (nodes.length === 1 ? link.includes(nodes[0] ?? -1) : nodes.join() === link.join()));
+  return !snapshot.obstacles.some(
+    ({ event, nodes }) => event === snapshot.event && nodes.every((node) => isServer(ensemble, node)) && !isMoot(nodes),
+  );
 }
 
 const RESTORING_VERBS: readonly Action['type'][] = ['link', 'network', 'disk', 'clock'];

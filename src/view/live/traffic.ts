@@ -22,6 +22,8 @@ export interface ClientTraffic {
   readonly rate: number | null;
   /** Null for commands that a scenario chose. */
   readonly kind: TrafficKind | null;
+  /** The rate of all the client's workloads together; null if one has none. */
+  readonly totalRate: number | null;
 }
 
 /** Returns the client's latest workload that hasn't ended, preferring one that isn't stopped; null for none. */
@@ -30,5 +32,6 @@ export function clientTraffic({ workloads }: Readonly<ClientState>, time: number
   const workload = current.findLast(({ rate }) => rate !== 0) ?? current.at(-1);
   if (workload === undefined) return null;
   const { name, rate, commands } = workload;
-  return { name, rate, kind: TRAFFIC_KINDS.find((kind) => TRAFFIC_COMMANDS[kind].join() === commands.join()) ?? null };
+  const totalRate = current.some((each) => each.rate === null) ? null : current.reduce((sum, each) => sum + (each.rate ?? 0), 0);
+  return { name, rate, totalRate, kind: TRAFFIC_KINDS.find((kind) => TRAFFIC_COMMANDS[kind].join() === commands.join()) ?? null };
 }

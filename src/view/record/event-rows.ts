@@ -19,7 +19,17 @@ export interface RowStart {
   readonly sentence: string | null;
 }
 
-export const TRAFFIC_KINDS = ['confirmed', 'failed', 'unknown', 'reads', 'failedReads', 'measured', 'failedMeasured', 'drops'] as const;
+export const TRAFFIC_KINDS = [
+  'confirmed',
+  'failed',
+  'unknown',
+  'reads',
+  'failedReads',
+  'unknownReads',
+  'measured',
+  'failedMeasured',
+  'drops',
+] as const;
 export type TrafficKind = (typeof TRAFFIC_KINDS)[number];
 
 /** A background request that ended, or a packet that the network dropped. */
@@ -79,7 +89,7 @@ export function addTrafficToRows(
     const { workload, isWrite, end } = request;
     if (end === null || workload === NO_WORKLOAD) continue;
     if (isMeasured(request)) add(end.outcome === 'confirmed' ? 'measured' : 'failedMeasured', request);
-    else add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : 'failedReads', request);
+    else add(isWrite ? end.outcome : end.outcome === 'confirmed' ? 'reads' : `${end.outcome}Reads`, request);
   }
   for (const note of routine) if (note.type === 'packet-dropped' && note.packet !== 'PING') add('drops', null);
 }

@@ -80,6 +80,10 @@ export function isSlightFaultAt(snapshots: readonly FaultSnapshot[], event: numb
   return begun.length > 0 && begun.every(({ isSlight }) => isSlight);
 }
 
+export function obstaclesBegunAt(snapshots: readonly FaultSnapshot[], event: number): Obstacle[] {
+  return snapshots[countUpToEvent(snapshots, event) - 1]?.obstacles.filter((each) => each.event === event) ?? [];
+}
+
 /** Lists the faults in the order in which they began. Those that one line causes, such as the loss of a site, make one span. */
 export function listFaultSpans(snapshots: readonly FaultSnapshot[], end: number): FaultSpan[] {
   const ends = new Map<RecordedFault, number>();

@@ -106,7 +106,8 @@ function trafficRow({ rows: { traffic }, live }: EventLog, start: RowStart, end:
   });
   const subject = counts.map(({ kind, n }) => TRAFFIC_COUNT_TEXT[kind](n)).join(', ');
   const hasTotals = counts.some(({ kind, n }) => (score[kind] ?? n) !== n);
-  const text = hasTotals ? FOLDED_TEXT.totals(counts.flatMap(({ kind }) => score[kind] ?? [])) : '';
+  const totals = counts.flatMap(({ kind }) => score[kind] ?? []);
+  const text = hasTotals ? FOLDED_TEXT.totals(totals, totals.length < counts.length) : '';
   const answered = traffic
     .slice(Math.max(from, to - SAMPLED_MAX), to)
     .flatMap(({ request }) => (request?.end?.outcome === 'confirmed' ? request : []));

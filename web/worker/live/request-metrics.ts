@@ -1,4 +1,5 @@
 /** The Clients view of the Metrics tab, and its files. It covers the whole branch, wherever the cursor is. */
+import { timeReached } from '../../../src/simulation/result.ts';
 import { makeNameLookup } from '../../../src/ensemble/names.ts';
 import { linearTicks } from '../../../src/experiment/plot/axis.ts';
 import type { LatencyData, PlottedRequest } from '../../../src/experiment/plot/latency-data.ts';
@@ -92,7 +93,7 @@ interface CollectedRequests {
 
 function collect(session: Session, filter: RequestFilter): CollectedRequests {
   const { eventLog, simulation } = activeBranch(session);
-  const now = Math.max(simulation.ensemble.world.now, session.time);
+  const now = Math.max(timeReached(simulation), session.time);
   const names = makeNameLookup(simulation.ensemble);
   const own = eventLog.live.requests.requests.filter(({ node }) => filter.client === null || node === filter.client);
   const writes = own.filter(({ isWrite }) => isWrite);

@@ -6,6 +6,7 @@ import { isNarrated, needsSubject } from '../../../src/text/narration/narrate.ts
 import { narrateBriefly } from '../../../src/text/narration/event-lines.ts';
 import type { CausalStep } from '../../../src/view/causes/evidence.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
+import { obstaclesBegunAt } from '../../../src/view/record/fault-spans.ts';
 import { truncateRowText } from '../../../src/view/timeline/event-row.ts';
 import { describeIsolation } from '../../../src/view/timeline/key-event-list.ts';
 import { allCauses } from '../causes.ts';
@@ -31,7 +32,20 @@ export function resultCauses(session: Session, event: number): CausalStep[] {
   const effect = roles.findLast(({ role }) => role === 'leader') ?? during(faults.interruptions)[0] ?? roles.at(-1);
   const chain = effect === undefined ? [] : allCauses(session, effect.event).filter((cause) => cause.event >= first.event);
   const injected = [first, ...during(faults.actions).filter(({ isRepair }) => !isRepair)];
-  const suspects = injected.filter((fault) => !fault.sparesServers || chain.some((cause) => cause.event === fault.event));
+  const winning = roles.findLast(({ role }) => role === 'leader')?.node;
+  // A leader is elected and established over its own links.
+  const isElsewhere = (fault: typeof first): boolean => {
+    const begun = obstaclesBegunAt(eventLog.faultSnapshots, fault.event);
+    return (
+      winning !== undefined &&
+      fault.isQuorumPossible &&
+      begun.length > 0 &&
+      begun.every(({ nodes }) => nodes.length === 2 && !nodes.includes(winning))
+    );
+  };
+  const suspects = injected.filter(
+    (fault) => !(fault.sparesServers || isElsewhere(fault)) || chain.some((cause) => cause.event === fault.event),
+  );
   const turningPoints = new Set(
     during(eventLog.keyEvents).flatMap((each) => (each.notes.some(({ type }) => TURNING_POINTS.has(type)) ? each.event : [])),
   );

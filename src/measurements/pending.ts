@@ -1,0 +1,30 @@
+/** Tells whether a count could still rise because of what has already happened. */
+import { peek } from '../base/parts.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import { findWorkingQuorum, isQuorumPossible } from '../ensemble/health.ts';
+import { clientRefAt } from '../ensemble/memory.ts';
+import { NO_SESSION } from '../zookeeper/server/protocol.ts';
+import { canBeServed } from './outages.ts';
+import type { MeasurementState } from './state.ts';
+import type { WorkloadTally } from './tally.ts';
+
+export function isElectionPending({ leaders }: MeasurementState, ensemble: Ensemble): boolean {
+  return leaders.length > 0 && findWorkingQuorum(ensemble) === null && isQuorumPossible(ensemble);
+}
+
+/** Only a leader's history shows what's lost. Disks that kept everything they acknowledged leave no doubt. */
+export function isLossPending(state: MeasurementState, { name }: WorkloadTally, ensemble: Ensemble): boolean {
+  const isAtRisk = state.hasUnsafeDisk || (state.hasLostPower && !ensemble.spec.zoo.forceSync);
+  return isAtRisk && (state.confirmedWrites.get(name)?.length ?? 0) > 0 && findWorkingQuorum(ensemble) === null;
+}
+
+/** Whether some client has a session that it can't keep alive. */
+export function isExpiryPending({ expiries }: MeasurementState, { clients }: WorkloadTally, ensemble: Ensemble, now: number): boolean {
+  const { world } = ensemble;
+  const quorum = findWorkingQuorum(ensemble);
+  return [...clients.values()].some((client) => {
+    const { session, closing } = peek(world.parts, clientRefAt(world, client.node));
+    const isOpen = session !== NO_SESSION && !closing && expiries.get(session) !== 'counted';
+    return isOpen && (now < client.to || client.waiting > 0) && !canBeServed(ensemble, quorum, client);
+  });
+}

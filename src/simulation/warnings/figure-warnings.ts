@@ -1,0 +1,59 @@
+/** Warnings about figures that don't measure what the scenario asks. */
+import { ELECTIONS, type Measurement } from '../../measurements/measure.ts';
+import { expectedCondition } from '../../scenario/document.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
+import { parseThreshold, workloadNames } from '../../scenario/workloads/measurement-names.ts';
+import type { RequestBasis } from '../../text/measurements.ts';
+import { NO_PLACE, type RunWarning } from './warning.ts';
+
+export function figureWarnings(scenario: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+  return [figuresWithoutSamples, pendingCounts, emptyWaits].flatMap((find) => find(scenario, measurements));
+}
+
+/** A possible loss always gets a warning, and another count only if the scenario asks about it. */
+function pendingCounts({ document, shown }: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+  const limited = (document.expect ?? []).map((each) => ('before' in each ? null : parseThreshold(expectedCondition(each) ?? '')?.name));
+  return measurements
+    .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || shown.includes(name) || limited.includes(name)))
+    .map((each) => ({ kind: 'unfinished', text: `"${each.name}" isn't final, because ${describePending(each)}`, place: NO_PLACE }));
+}
+
+function describePending({ name, kind }: Measurement): string {
+  if (kind === 'lost') return 'a disk may have lost writes, and only the next leader will show that. End with "recover: all"';
+  const cause = name === ELECTIONS ? 'before the servers had replaced their leader' : 'while a session was without heartbeats';
+  return `the run ended ${cause}. End with a longer "wait"`;
+}
+
+function emptyWaits({ lines }: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+  return measurements
+    .filter(({ kind, value }) => kind === 'wait' && value === 0)
+    .map(({ name }) => ({
+      kind: 'no-effect',
+      text: `"${name}" measured no wait, because its condition already held when the line began`,
+      place: lines.find(({ measure }) => measure === name)?.place ?? NO_PLACE,
+    }));
+}
+
+function figuresWithoutSamples({ lines, document, keyPlaceOf }: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+  const subjects = [
+    ...lines.flatMap((line) =>
+      line.verb === 'workload' && line.value.rate !== 0 ? workloadNames(line).map((name) => ({ name, place: line.place })) : [],
+    ),
+    ...listMeasuredNames(document).map((name) => ({ name, place: keyPlaceOf(['program']) })),
+  ];
+  return measurements.flatMap(({ name, value, requests }): RunWarning[] => {
+    const [subject = '', measure] = name.split(' ');
+    if (measure !== 'p50' || value !== null || requests === undefined) return [];
+    const place = subjects.find((each) => each.name === subject.split('.')[0])?.place;
+    return place === undefined
+      ? []
+      : [{ kind: 'no-samples', text: `${subject} has no latency, because ${describeMissingSamples(requests)}`, place }];
+  });
+}
+
+function describeMissingSamples({ succeeded, errors }: RequestBasis): string {
+  if (succeeded > 0) return 'none of its requests succeeded after its warmup and first connection';
+  const [error] = Object.keys(errors);
+  return `none of its requests succeeded${error === undefined ? '' : ` (${error})`}`;
+}
