@@ -54,7 +54,7 @@ export function finalExpectationResults(
   });
   if (!outcome.scriptDone) {
     const line = lines[Math.max(0, scriptStateOf(ensemble.world).line)];
-    const found = `the run ended at ${formatDuration(Math.floor(ensemble.world.now / 1000) * 1000)}, before "${line?.text ?? ''}" finished`;
+    const found = `the run ended at ${formatDuration(Math.floor(ensemble.world.now / 1000) * 1000)}, before ${line === undefined ? 'its last line' : `"${line.text}"`} finished`;
     results.push({ text: 'the script finishes', place: line?.place ?? placeOf(['script']), ok: false, found });
   }
   return results;
