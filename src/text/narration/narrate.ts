@@ -100,7 +100,6 @@ export function isNarrated(note: EventNote, level: NarrationLevel): boolean {
   if (note.type === 'acted') return !note.applied || !(note.action.type === 'invoke' || isCoveredByNotes(note.action));
   if (note.type === 'packet-dropped' || note.type === 'packet-retransmitted' || note.type === 'connection-reset')
     return isKeyNetworkNote(note);
-  if (note.type === 'connection-closed') return note.why === 'session-of-all-servers';
   if (note.type === 'call-ended') return 'code' in note.outcome;
   if (note.type === 'snapshot-installed') return note.bytes !== undefined;
   // A silent learner has a fault or a timeout of its own in the narration. Nothing else explains why a slow one is dropped.
