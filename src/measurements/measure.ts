@@ -116,7 +116,8 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
 function classifyStop({ connected, connectionLimit }: MeasurementState, blocked: readonly (Wait & { client: ClientTally })[]): Stop | null {
   if (blocked.length === 0) return null;
   if (blocked.every(({ node, client }) => !connected.has(node) && client.answeredAt === 0)) return connectionLimit ?? 'unconnected';
-  return blocked.some(({ from, to, client }) => client.hasFailed || to - from >= STUCK_US) ? 'stopped' : 'imminent';
+  if (blocked.some(({ client }) => client.hasFailed)) return 'stopped';
+  return blocked.some(({ from, to }) => to - from >= STUCK_US) ? 'waiting' : 'imminent';
 }
 
 function basisOf({ outcomes, rejected, errors }: RequestTally, stop: Stop | null): RequestBasis {

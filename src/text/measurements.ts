@@ -14,6 +14,7 @@ const STOP_TEXT = {
     note: 'until requests stopped',
     say: (who: string) => `requests from ${who} stopped succeeding and hadn't all resumed by the end`,
   },
+  waiting: { note: 'some still waiting', say: (who: string) => `some requests from ${who} were still waiting at the end` },
   imminent: { note: 'before the fault showed', say: (who: string) => `the run ended before the fault showed in the requests from ${who}` },
   unconnected: unconnectedText(''),
   maxCnxns: unconnectedText(' because of maxCnxns'),
