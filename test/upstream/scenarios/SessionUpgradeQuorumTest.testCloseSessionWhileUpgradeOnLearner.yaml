@@ -1,0 +1,19 @@
+name: Closing a session during its upgrade on a follower leaves no ephemeral znode
+about: >-
+  Restates SessionUpgradeQuorumTest.testCloseSessionWhileUpgradeOnLearner.
+preset: master
+ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }
+clients:
+  - { name: alice, servers: s1 }
+script:
+  - until: all serving
+  - check: leader is s3
+  - until: alice is connected
+  - stall: { server: s1, thread: RequestThrottler, for: 200ms }
+  - alice: create -e /e
+    async: true
+  - alice: close
+    expect: ok
+  - open: alice
+  - alice: stat /e
+    expect: NONODE

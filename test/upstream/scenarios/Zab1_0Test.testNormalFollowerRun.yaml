@@ -1,0 +1,33 @@
+name: A follower stores a SNAP before it acks, and then logs proposals
+about: >-
+  Restates Zab1_0Test.testNormalFollowerRun in part. A simulated peer stands in for the scripted one, and the packets' fields aren't
+  checked.
+preset: master
+clients:
+  - { name: alice, servers: s3 }
+start: none
+script:
+  - start: s2, s3, alice
+  - until: alice is connected
+  - alice: create /a one
+    expect: ok
+  - start: s1
+  - until: FOLLOWERINFO from s1 to s3 in flight
+  - check: [s1 has acceptedEpoch 0, s1 has currentEpoch 0]
+  - until: ACKEPOCH from s1 to s3 in flight
+  - check: [s1 has acceptedEpoch 1, s1 has currentEpoch 0]
+  - until: ACK from s1 to s3 in flight
+  - check: [s1 has acceptedEpoch 1, s1 has currentEpoch 1]
+  - check: /a = one on s1
+  - alice: set /a two
+    expect: ok
+  - until: /a = two on s1
+  - wait: 100ms
+  - stop: s2, s3
+  - until: s2, s3 are down
+  - power-loss: s1
+  - start: s1
+  - until: s1 noted recovered
+  - check: /a = two on s1
+expect:
+  - order: [{ note: snapshot-done, zxid: 1.2, at: s1 }, { note: learner-acked-newleader, mode: SNAP, at: s1 }]

@@ -1,0 +1,49 @@
+// Runs the scenarios that restate ZooKeeper's own tests, and checks them against tried.json and the manual's figures.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+
+const FOLDER = 'test/upstream/scenarios';
+
+const triedFile = z.record(
+  z.string().regex(/^\w+Test\.\w+$/),
+  z.union([
+    z.strictObject({ status: z.enum(['whole', 'partial']) }),
+    z.strictObject({ status: z.literal('not expressed'), why: z.string().min(1) }),
+  ]),
+);
+const tried = Object.entries(triedFile.parse(JSON.parse(readFileSync('test/upstream/tried.json', 'utf8'))));
+const restated = tried.filter(([, { status }]) => status !== 'not expressed');
+
+function play(name: string, options: RunOptions = {}) {
+  const scenario = parseScenario(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8'), name);
+  const { ok, warnings, expectations } = runToEnd(openRun(scenario, options));
+  return { about: scenario.document.about, ok, warnings, unmet: expectations.filter((each) => !each.ok) };
+}
+
+test.each(restated)('the model agrees with %s', (name, { status }) => {
+  const about = status === 'whole' ? `Restates ${name}.` : expect.stringContaining(`Restates ${name} in part. `);
+  expect(play(name)).toEqual({ about, ok: true, warnings: [], unmet: [] });
+});
+
+test.each([
+  'DIFFSyncTest.testTxnLoss_FailToPersistAndCommitTxns',
+  'Zab1_0Test.testNormalFollowerRunWithDiff',
+  'Zab1_0Test.testNormalFollowerRun_ProcessCommitInSyncAfterAckNewLeader',
+])('%s fails on 3.8.0, which lacks the fix that it tests', (name) => {
+  expect(play(name, { preset: '3.8.0' }).unmet).not.toEqual([]);
+});
+
+test('every scenario is on the list', () => {
+  expect(readdirSync(FOLDER).toSorted()).toEqual(restated.map(([name]) => `${name}.yaml`).toSorted());
+});
+
+test("the manual gives the list's figures", () => {
+  const count = (wanted: string): number => tried.filter(([, { status }]) => status === wanted).length;
+  expect(readFileSync('docs/model.md', 'utf8')).toContain(
+    `| ${[tried.length, count('whole'), count('partial'), count('not expressed')].join(' | ')} | 0 |`,
+  );
+});
