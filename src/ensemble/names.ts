@@ -19,6 +19,8 @@ interface PartitionSide {
 export interface NameLookup {
   /** Name of a node by its index, or of an application by its endpoint. */
   readonly node: (index: number | null) => string;
+  /** Whether the node of this name is a simulated client. */
+  readonly isClient?: (name: string) => boolean;
   /** Name of a server by its id. */
   readonly server: (sid: number) => string;
   readonly servers: (sids: readonly number[]) => string;
@@ -59,6 +61,7 @@ export function makeNameLookup(ensemble: Ensemble): NameLookup {
     (app(guestAt(world, index)?.name ?? '') || realClient(index));
   return {
     node: (index) => (index === null || index < 0 ? 'nobody' : node(index)),
+    isClient: (name) => ensemble.clients.some((client) => client.name === name),
     server,
     servers: (sids) => sids.map(server).join(', '),
     zxid: (zxid) => (zxid < -1 ? 'none' : zxidText(zxid)),

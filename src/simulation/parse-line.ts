@@ -169,7 +169,10 @@ export function noTargetError(
       : idle === null
         ? describeNobody(ensemble, unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client')
         : `${idle} has no session`;
-  return new InputError({ file, line: 0, column: 0 }, `can't run ${text} right now, because ${why}`);
+  return new InputError(
+    { file, line: 0, column: 0 },
+    `can't run ${line !== null && text.startsWith('{"') ? line.text : text} right now, because ${why}`,
+  );
 }
 
 /** Returns the application that the line names, if it has no session. */

@@ -22,13 +22,26 @@ test('requests may fail until the timeouts have expired, but not in the final wi
 
 test('a live process must complete a request, but a spare that stays down need not', () => {
   const hang = 'await zk.sessionEnd();';
-  expect(run(hang).violation).toMatch(/^app was completing no requests and waiting at app.ts:3/);
+  expect(run(hang).violation).toMatch(/^app was completing no requests in measure\(\) and waiting at app.ts:3/);
   expect(run(hang, { script: [{ wait: '2s' }, { kill: 'app' }, { recover: 'all except app' }] }).violation).toBeNull();
   expect(run(hang, { script: [{ wait: '2s' }, { kill: 'app' }, { recover: 'all' }] }).violation).not.toBeNull();
 });
 
 test.for([7000, 45_000, 200_000])('a program that works every %i ms gets the time that it needs', (sleepMs) => {
   expect(run('', { sleepMs }).violation).toBeNull();
+});
+
+test('a standby is excused only while it has no request pending and another process does its work', () => {
+  const violationOf = (standby: string, workload: string, script = RECOVER) =>
+    runProgram(
+      `export async function standby(zk) { if (zk.now < 2000) await zk.measure('work', async () => { ${standby} }); }
+      export async function holder(zk) { for (;;) await zk.measure('${workload}', () => zk.sleep(500)); }`,
+      { script },
+    ).violation;
+  expect(violationOf('', 'work')).toBeNull();
+  expect(violationOf('', 'other')).toMatch(/^standby was completing no/);
+  expect(violationOf('await zk.sessionEnd();', 'work')).toMatch(/^standby was completing no/);
+  expect(violationOf('await zk.sessionEnd();', 'work', RECOVER.toSpliced(1, 0, { kill: 'standby' }))).toBeNull();
 });
 
 test('a later fault ends the recovery phase', () => {

@@ -20,6 +20,7 @@ import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
+import { layOutApplicationLanes, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
 
 const APPS = ['master-failover', 'service-registry', 'configuration', 'shard-assignment', 'lock'];
 const appText = (name: string): string => SHIPPED.find(([file]) => file.endsWith(`apps/${name}.yaml`))![1];
@@ -170,6 +171,29 @@ test('a large group without roles or measurements folds, logs, and has no verdic
   expect(JSON.stringify(frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } }).list)).toContain('prints: hello');
   moveTo(session, { violation: true });
   expect(frameAt(session, NOTHING).light.first).toBeNull();
+});
+
+test('the card says how long nobody began a request, and Key events has roles but no counters', () => {
+  const text = scenarioWith(`export async function w(zk) {
+    zk.report({ role: 'busy' });
+    for (let n = 0; ; n++) { await zk.measure('jobs', async () => zk.report({ n })); await zk.sleep(300); }
+  }`);
+  const session = play(text, 4, { pause: 'w' }, 6.5, { resume: 'w' }, 16);
+  expect(resultText(session)).toMatch(/^You paused w\. No request of jobs began for 2\.\d s/);
+  expect(faultsText(frameAt(session, NOTHING).live.results.at(-1)!, true)).toBe('w was paused.');
+  const { list } = frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } });
+  expect(JSON.stringify(list).match(/reports \w+/g)).toEqual(['reports role']);
+  expect(() => performClick(session, '{"pause":"/lease"}', session.time)).toThrow("can't run pause: /lease right now");
+});
+
+test('the axis fits a run that stopped at its violation, and its steps stay on the plot', () => {
+  const session = play(scenarioWith("export async function w(zk) { await zk.sleep(1000); zk.assert(false, 'no'); }"));
+  moveTo(session, { time: 2e6 });
+  const timeline = frameAt(session, ALL).timeline!;
+  expect(timeline.to).toBeLessThan(3e6);
+  const layout = layOutApplicationLanes(timeline, timeline.application!, { width: 390, height: 100 });
+  const steps = [1, 2, 3].map((at) => ({ node: -1, at }));
+  expect(placeSteps(layout, steps).map(({ left }) => left - layout.left)).toEqual([0, 24, 48]);
 });
 
 describe('recipes', () => {

@@ -5,7 +5,7 @@ import { getState, update } from '../store/store.ts';
 import * as words from '../text/notices.ts';
 import { shownTime } from './clock.ts';
 import { sendExclusive, cancelSearch, waitUntilIdle } from './controller.ts';
-import { notify } from './notify.ts';
+import { dismiss, notify } from './notify.ts';
 import { play, playOutAction } from './play.ts';
 import { buildFrameRequest } from './frame-request.ts';
 import type { SuggestedAction } from '../protocol/protocol.ts';
@@ -18,6 +18,7 @@ export async function performAction(verb: string, value: unknown): Promise<strin
   const line = JSON.stringify({ [verb]: value });
   const reply = await sendExclusive({ type: 'act', line, time: shownTime(), frameRequest: buildFrameRequest(getState()) }, true);
   if (reply?.type === 'frame') {
+    dismiss('act');
     update((draft) => {
       draft.undone = [];
       draft.said = words.actionDoneText(verb, typeof value === 'string' ? value : JSON.stringify(value));
@@ -35,10 +36,19 @@ export async function performAction(verb: string, value: unknown): Promise<strin
 /** Performs a click and shows an error as a notice. */
 export async function actOrNotify(verb: string, value: unknown): Promise<void> {
   const problem = await performAction(verb, value);
-  if (problem !== null) notify({ id: 'act', of: 'branch', kind: 'info', title: words.ACTION_FAILED_TITLE, text: problem, offers: [] });
+  if (problem !== null) notifyFailure(problem);
+}
+
+function notifyFailure(problem: string): void {
+  notify({ id: 'act', of: 'branch', kind: 'info', title: words.ACTION_FAILED_TITLE, text: problem, offers: [] });
 }
 
 export async function performSuggestion({ lines }: SuggestedAction): Promise<void> {
-  for (const { verb, value } of lines) await actOrNotify(verb, value);
+  for (const { verb, value } of lines) {
+    const problem = await performAction(verb, value);
+    if (problem === null) continue;
+    notifyFailure(problem);
+    break;
+  }
   play();
 }

@@ -127,7 +127,8 @@ export function applicationStateText({ workloads, holder, overdue, paused, down 
   return sentences.length === 0 ? 'No process is down or paused. Click one to break something.' : sentences.slice(0, 2).join(' ');
 }
 
-const waitText = ({ durationUs, isUnfinished }: ClientWait): string => `${isUnfinished ? 'at least ' : ''}${timeSpanText(durationUs)}`;
+const waitText = ({ durationUs, isUnfinished }: Omit<ClientWait, 'client'>): string =>
+  `${isUnfinished ? 'at least ' : ''}${timeSpanText(durationUs)}`;
 
 /** The result card's headline; null if the one about ZooKeeper's writes says more. */
 export function costText({ hasPrograms, workloads: [worst], handover, expiries }: ApplicationCost): Emphasized | null {
@@ -142,7 +143,7 @@ export function costText({ hasPrograms, workloads: [worst], handover, expiries }
   return [`${expiries.length === 0 ? 'No session' : pluralize(expiries.length, 'session')} expired.`, '', ''];
 }
 
-function workloadText({ name, effect, failed, wait }: WorkloadCost): Emphasized {
+function workloadText({ name, effect, failed, wait, gap }: WorkloadCost): Emphasized {
   const title = workloadTitle(name);
   const figure = timeSpanText(wait?.durationUs ?? 0);
   const sentences: Readonly<Record<WorkloadCost['effect'], Emphasized>> = {
@@ -150,6 +151,7 @@ function workloadText({ name, effect, failed, wait }: WorkloadCost): Emphasized 
     stopped: [`${title} stopped for `, figure, '.'],
     delayed: [`${wait?.client} waited `, figure, ` for ${name}.`],
     failed: [`${title} failed `, failed === 1 ? 'once' : `${formatCount(failed)} times`, '.'],
+    unstarted: [`No request of ${name} began for `, gap === null ? '' : waitText(gap), '.'],
     continued: [`${title} continued without a failure.`, '', ''],
     idle: ['No measured request ended in the meantime.', '', ''],
   };
@@ -182,11 +184,15 @@ export function costRows(
       const before = moments[i - 1];
       return [label, before === undefined ? `after ${timeSpanText(at - faultAt)}` : `${timeSpanText(at - before.at)} later`] as const;
     });
-  const figures = workloads.flatMap(({ name, effect, failed, wait, outage }, i) => {
+  const figures = workloads.flatMap(({ name, effect, failed, wait, outage, gap }, i) => {
     if (effect === 'continued' || effect === 'idle') return [];
+    const gaps =
+      gap === null || gap.durationUs <= (outage?.durationUs ?? 0) ? [] : [[`Longest gap in ${name}`, waitText(gap)] as const];
+    if (effect === 'unstarted') return i === 0 ? [] : gaps;
     const isInHeadline = i === 0 && effect !== 'failed' && wait?.durationUs === outage?.durationUs;
     return [
       ...(outage === null || isInHeadline ? [] : [[`Longest wait for ${name} (${outage.client})`, waitText(outage)] as const]),
+      ...gaps,
       ...(failed === 0 || (i === 0 && effect === 'failed') ? [] : [[`Failed ${name}`, formatCount(failed)] as const]),
     ];
   });

@@ -40,9 +40,9 @@ const FAULT_VERBS: Partial<Record<FaultAction['verb'], readonly [active: string,
   'power-loss': ['cut the power to', 'powered off'],
 };
 
-/** Says what was done, such as `You killed s1 and s2.` */
-export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 'faultCount'>): string {
-  const isByUser = faults.every((fault) => fault.isByUser);
+/** Says what was done, such as `You killed s1 and s2.` A hunt's faults enter the run as clicks too, but aren't the user's. */
+export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 'faultCount'>, isHunted = false): string {
+  const isByUser = !isHunted && faults.every((fault) => fault.isByUser);
   const verbs = [...new Set(faults.map(({ verb }) => verb))];
   const clauses = verbs.flatMap((verb) => {
     const names = [...new Set(faults.flatMap((fault) => (fault.verb === verb ? fault.targets : [])))];

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';
 import { huntJson, type CounterexampleJson, type HuntJson } from './json.ts';
 import { ensureWritableDirectory, replaceOutputFile } from '../io/output.ts';
+import { HUNT_FILE } from '../io/scenario-files.ts';
 
 export interface HuntFolder {
   /** Writes the current state. Called after every change, so that a crash loses nothing. Throws InputError if writing fails. */
@@ -11,8 +12,6 @@ export interface HuntFolder {
   /** State of an earlier hunt in this folder; null if there is none. */
   readonly earlier: HuntJson | null;
 }
-
-const HUNT_FILE = 'hunt.json';
 
 /** Opens the folder. Throws InputError if it holds an earlier hunt and `resumes` is false, because the two hunts would be mixed. */
 export function openHuntFolder(folder: string, resumes = false): HuntFolder {

@@ -1,6 +1,6 @@
 /** Reads the scenario that a command line names: a file, `-` for stdin, a built-in scenario, or a web UI link. */
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { packageFolder } from '../package-root.ts';
 import { closestMatch } from '../../base/text.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
@@ -16,6 +16,9 @@ import { selectSetting } from './variables.ts';
 import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 import { makeProgramReader } from '../../library/program-files.ts';
 import { embedPrograms } from '../../scenario/programs/embed.ts';
+import { joinFirstFew } from '../../base/english.ts';
+import { SCRIPT_FILE } from '../../programs/files.ts';
+import { HUNT_FILE, scenariosIn } from './scenario-files.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -46,7 +49,7 @@ export async function readScenarioOrExperiment(named: string, terminal: Terminal
 
 async function readInput(named: string, terminal: Terminal): Promise<ScenarioInput> {
   if (named === '-') return { file: '<stdin>', text: decode(await terminal.readStdin(inputSizeLimit), '<stdin>'), link: null };
-  if (!isLink(named)) return { ...readFileOrBuiltIn(named), link: null };
+  if (!isLink(named)) return { ...readFileOrBuiltIn(resolveHuntFolder(named)), link: null };
   const { link, isChanged } = await readLink(named);
   const { scenario } = link;
   if (isChanged) terminal.err('zablab: this link was truncated or edited after it was created\n');
@@ -81,9 +84,23 @@ export function readReproductionScript(mutation: string): string | null {
   return existsSync(path) ? decode(readFileWithLimit(path), path) : null;
 }
 
+/** A hunt's directory stands for its only counterexample. */
+function resolveHuntFolder(path: string): string {
+  if (!existsSync(join(path, HUNT_FILE))) return path;
+  const files = scenariosIn(path);
+  if (files.length > 1)
+    throw new InputError(wholeFileLocation(path), `this directory has several scenarios. Name one of ${joinFirstFew(files)}.`);
+  return files[0] ?? path;
+}
+
 function readFileOrBuiltIn(path: string): { file: string; text: string } {
   try {
-    return { file: path, text: readScenarioFile(path, path) };
+    const text = readScenarioFile(path, path);
+    if (!SCRIPT_FILE.test(path) || !/^export /m.test(text)) return { file: path, text };
+    throw new InputError(
+      wholeFileLocation(path),
+      `this is a program, not a scenario. Name a YAML file that has "program: ${basename(path)}".`,
+    );
   } catch (error) {
     if (!isSystemError(error)) throw error;
     if (error.code !== 'ENOENT' && error.code !== 'ENOTDIR')

@@ -7,20 +7,27 @@ import { atLine, describeCallOutcome, sourceLineText } from '../../text/narratio
 import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import type { FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
 
 const STEPS_MAX = 8;
 const FAULTS_MAX = 4;
+const LASTING_ERRORS_MAX = 2;
+/** Violations that show long after their cause. */
+const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'failing'];
 
 /** Returns the steps before the violation, in order. */
 export function applicationSteps(evidence: ViolationEvidence, faults: readonly FaultDescription[]): StepCandidate[] {
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
-  const recent = faults.filter(({ event }) => event >= since);
+  const hasFaults = faults.some(({ role }) => role !== 'repair');
+  const recent = hasFaults ? faults.filter(({ event }) => event >= since) : [];
   const candidates = [
     ...recent.map((fault) => faultStep(evidence, fault)),
-    ...[...expirySteps(evidence), ...reportSteps(evidence), ...errorSteps(evidence, since)].filter(({ event }) => event >= since),
+    ...[...expirySteps(evidence), ...reportSteps(evidence), ...(hasFaults ? errorSteps(evidence, since) : [])].filter(
+      ({ event }) => event >= since,
+    ),
+    ...(LATE_KINDS.includes(evidence.violation.kind) ? lastingErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence),
   ];
   return candidates
@@ -93,9 +100,8 @@ function expirySteps({ history, names }: ViolationEvidence): StepCandidate[] {
     const { session } = expiry.note;
     const node = clientOfSession(history, session);
     if (node === null) return [];
-    const txn = notesOfType(history, 'broadcast').findLast(({ note }) => note.txn.session === session)?.note.txn;
-    const body = txn === undefined ? null : bodyOf(txn);
-    const paths = body?.type === 'closeSession' ? (body.paths2Delete ?? []) : [];
+    const bodies = notesOfType(history, 'broadcast').flatMap(({ note: { txn } }) => (txn.session === session ? bodyOf(txn) : []));
+    const paths = unique(bodies.flatMap((body) => (body.type === 'closeSession' ? body.paths2Delete : [])));
     const isOld = latestNote(history, 'client-session', node, expiry.event)?.note.session !== session;
     const title = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session expires`;
     const sentences = paths.length === 0 ? [] : [`ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`];
@@ -129,6 +135,32 @@ function errorSteps(evidence: ViolationEvidence, since: number): StepCandidate[]
   ];
 }
 
+/** The latest errors after which a process never got past their line again, each with the write that led to it. */
+function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
+  const lines = new Map(notesOfType(evidence.history, 'program-requested').map(({ note }) => [note.call, atLine(note.place)]));
+  const replies = notesOfType(evidence.history, 'client-returned').filter(({ note }) => lines.has(note.call));
+  const lineOf = ({ note }: RecordedNoteOf<'client-returned'>): string => `${note.operation.op}${lines.get(note.call)}`;
+  const onsets = new Map<string, RecordedNoteOf<'client-returned'>>();
+  for (const reply of replies) {
+    const key = `${reply.node} ${lineOf(reply)}`;
+    if (reply.note.error === 'OK') onsets.delete(key);
+    else if (!onsets.has(key)) onsets.set(key, reply);
+  }
+  return [...onsets.values()]
+    .filter(({ event }) => event >= since)
+    .filter((onset, i, all) => all.findIndex((each) => lineOf(each) === lineOf(onset)) === i)
+    .slice(-LASTING_ERRORS_MAX)
+    .flatMap((onset) => {
+      const step = replyStep(evidence, onset, STEP_WEIGHTS.cause - 1);
+      const before = replies.findLast(({ node, event }) => node === onset.node && event < onset.event);
+      const lasts = `No later ${onset.note.operation.op} by ${evidence.names.node(onset.node)} at this line succeeds.`;
+      return [
+        ...(before !== undefined && wasCommitted(evidence, before) ? [replyStep(evidence, before, STEP_WEIGHTS.related)] : []),
+        { ...step, sentences: [...step.sentences, lasts] },
+      ];
+    });
+}
+
 function wasCommitted({ history }: ViolationEvidence, { note: { session, xid } }: RecordedNoteOf<'client-returned'>): boolean {
   const txn = notesOfType(history, 'broadcast').find(({ note }) => note.txn.session === session && note.txn.cxid === xid)?.note.txn;
   return (
@@ -145,6 +177,8 @@ function culpritSteps(evidence: ViolationEvidence): StepCandidate[] {
   const replies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
   const calls = lastTwo(evidence, [...notesOfType(history, 'call-received'), ...notesOfType(history, 'call-ended')], failure);
   const latest = lastTwo<RecordedNote>(evidence, [...replies, ...calls], failure);
+  const clash = clashingCalls(evidence, latest.at(-1));
+  if (clash.length > 0) return clash.flatMap((call) => callSteps(evidence, call));
   // An assertion on a reply usually compares it with the one before, whatever the process's other tasks did in between.
   const shown = latest.at(-1) === replies.at(-1) ? replies : latest;
   const isShown = ({ event }: RecordedNote): boolean => shown.some((each) => each.event === event);
@@ -154,9 +188,28 @@ function culpritSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
+/** If a call fails an assertion whose message quotes it, returns the latest earlier call with the same quoted values, and the call itself. */
+function clashingCalls({ history, violation }: ViolationEvidence, cause: RecordedNote | undefined): RecordedNoteOf<'call-received'>[] {
+  if (violation.property !== 'I-APP' || violation.kind !== 'assertion' || cause?.note.type !== 'call-received') return [];
+  const words = new Set(violation.operands.message.match(/\w+/g));
+  const quoted = jsonFields(cause.note.message).filter(({ value }) => value.match(/\w+/g)?.every((word) => words.has(word)));
+  if (quoted.length === 0) return [];
+  const matches = notesOfType(history, 'call-received').filter(({ note }) =>
+    quoted.every(({ key, value }) => jsonFields(note.message).some((each) => each.key === key && each.value === value)),
+  );
+  const pair = lastTwo({ history }, matches, cause);
+  return pair.length === 2 ? pair : [];
+}
+
+/** Lists the numbers and strings in a message, at any depth. */
+function jsonFields(json: string): { readonly key: string; readonly value: string }[] {
+  const fields = json.matchAll(/(?:"(\w+)":)?("(?:[^"\\]|\\.)*"|-?[\d.]+)(:?)/g);
+  return [...fields].flatMap(([, key = '', value = '', colon]) => (colon === '' ? { key, value } : []));
+}
+
 /** Returns the last two of these notes that a process had before an event. */
 function lastTwo<T extends RecordedNote>(
-  { history }: ViolationEvidence,
+  { history }: Pick<ViolationEvidence, 'history'>,
   notes: readonly T[],
   { node, event }: Pick<RecordedNote, 'node' | 'event'>,
 ): T[] {

@@ -12,6 +12,11 @@ import { changesRoles, findServingLeader, settlingUs } from './settling.ts';
 
 type MeasuredRequest = Extract<EventNote, { readonly type: 'measure-began' }>;
 
+interface WorkloadClient {
+  readonly node: number;
+  readonly workload: string;
+}
+
 /** Times are in microseconds. Its arrays are replaced, never modified. */
 export interface Recovery {
   /** `abandoned`: the ensemble never settled, so the application can't be checked. */
@@ -22,13 +27,13 @@ export interface Recovery {
   longestSessionUs: number;
   longestTimerUs: number;
   /** The clients that have ever measured a request, and those that have completed one in the window. */
-  measuring: readonly number[];
-  completed: readonly number[];
-  /** Unfinished requests that began in the window. */
-  requests: readonly MeasuredRequest[];
+  measuring: readonly WorkloadClient[];
+  completed: readonly WorkloadClient[];
+  /** Unfinished requests of live processes. */
+  requests: readonly (MeasuredRequest & WorkloadClient & { readonly at: number })[];
 }
 
-/** `ended`: the window is over, and `stuck` is a live client that completed no request in it. */
+/** `ended`: the window is over, and `stuck` is a live client that completed no request in it, and isn't a standby. */
 export type RecoveryOutcome =
   | { readonly type: 'failed'; readonly request: MeasuredRequest; readonly error: string }
   | { readonly type: 'ended'; readonly stuck: number | null };
@@ -65,21 +70,31 @@ function observeNote(recovery: Recovery, note: EventNote, { ghost }: CheckState,
   } else if (note.type === 'client-session') {
     recovery.longestSessionUs = Math.max(recovery.longestSessionUs, 1000 * note.timeoutMs);
   } else if (note.type === 'measure-began') {
-    recovery.measuring = withNode(recovery.measuring, node);
-    if (recovery.phase === 'window') recovery.requests = [...recovery.requests, note];
-  } else if (note.type === 'measure-ended' && recovery.phase === 'window') {
+    recovery.measuring = withClient(recovery.measuring, { node, workload: note.workload });
+    recovery.requests = [...recovery.requests, { ...note, node, at: world.now }];
+  } else if (note.type === 'node-down' && ghost.servers[node] === undefined) {
+    recovery.requests = recovery.requests.filter((each) => each.node !== node);
+  } else if (note.type === 'measure-ended') {
     const request = recovery.requests.find(({ call }) => call === note.call);
     recovery.requests = recovery.requests.filter((each) => each !== request);
-    if (note.error === null) recovery.completed = withNode(recovery.completed, node);
-    else if (request !== undefined) return { type: 'failed', request, error: note.error };
+    if (request === undefined || recovery.phase !== 'window') return null;
+    if (note.error === null) recovery.completed = withClient(recovery.completed, request);
+    else if (request.at > recovery.since) return { type: 'failed', request, error: note.error };
   } else if (isUnderway(recovery) && ghost.servers[node] !== undefined && changesRoles(note, spec)) {
     Object.assign(recovery, { phase: 'settling', since: world.now });
   }
   return null;
 }
 
-function withNode(nodes: readonly number[], node: number): readonly number[] {
-  return nodes.includes(node) ? nodes : [...nodes, node];
+function withClient(clients: readonly WorkloadClient[], { node, workload }: WorkloadClient): readonly WorkloadClient[] {
+  return clients.some((each) => each.node === node && each.workload === workload) ? clients : [...clients, { node, workload }];
+}
+
+/** A standby isn't stuck: it has no request pending, and others do its work. */
+function isStuck({ measuring, completed, requests }: Recovery, node: number): boolean {
+  const isOwn = (each: WorkloadClient): boolean => each.node === node;
+  if (completed.some(isOwn)) return false;
+  return requests.some(isOwn) || !measuring.filter(isOwn).some(({ workload }) => completed.some((each) => each.workload === workload));
 }
 
 /** A program that polls or backs off needs that much longer to notice that the faults have ended. */
@@ -96,15 +111,15 @@ function openWindowIfDue(recovery: Recovery, { ghost, live }: CheckState, { worl
   const expiryUs = 2 * longestSessionUs + 1000 * spec.zoo.tickTimeMs;
   const waitUs = Math.max(settlingUs(spec), expiryUs) + 2 * longestTimerUs;
   if (world.now >= since + waitUs && findServingLeader(ghost, spec) !== null)
-    Object.assign(recovery, { phase: 'window', since: world.now, completed: [], requests: [] });
+    Object.assign(recovery, { phase: 'window', since: world.now, completed: [] });
   else if (world.now >= beganAt + waitUs + 2 * live.withinUs) recovery.phase = 'abandoned';
 }
 
 function closeWindowIfDue(recovery: Recovery, { rules }: CheckState, ensemble: Ensemble): RecoveryOutcome | null {
   const { world, clients } = ensemble;
-  const { since, measuring, completed, longestTimerUs } = recovery;
+  const { since, measuring, longestTimerUs } = recovery;
   if (world.now < since + WINDOW_US) return null;
-  const stuck = measuring.find((node) => isUp(world, node) && !completed.includes(node)) ?? null;
+  const stuck = measuring.find(({ node }) => isUp(world, node) && isStuck(recovery, node))?.node ?? null;
   const isWorking = stuck === null && rules.every(({ kind, holds }) => kind !== 'eventually' || holds(ensemble));
   // Clients may take turns, so each gets the time for two of the longest sleeps.
   return isWorking || world.now >= since + WINDOW_US + 2 * clients.length * longestTimerUs ? { type: 'ended', stuck } : null;

@@ -157,7 +157,7 @@ function describe({ kind, operands }: ApplicationViolation): string {
     case 'failing':
       return `${operands.client}'s request of ${operands.message}${atLine(operands.place)}, ${sinceFaults(operands.afterUs)}`;
     case 'stuck':
-      return `${operands.client} was completing no requests${operands.place === null ? '' : ` and waiting${atLine(operands.place)}`}, ${sinceFaults(operands.afterUs)}`;
+      return `${operands.client} was completing no requests in measure()${operands.place === null ? '' : ` and waiting${atLine(operands.place)}`}, ${sinceFaults(operands.afterUs)}`;
     default:
       return `${operands.client} ${describeProgramFailure(kind, operands.message, operands.place)}`;
   }

@@ -55,10 +55,15 @@ function* searchForks(search: FaultSearchProgress, play: () => StartingPoint, fi
     const start = play();
     // The workbench can't show a violation that only the end of a run reveals.
     if (replayClicks(start, clicks, violation) === null) continue;
-    const fewest = yield* minimizeClicks(clicks, start.simulation.ensemble.world.now, function* (fewer) {
-      yield;
-      return replayClicks(start, fewer, violation) !== null;
-    });
+    let fewest: readonly PlainMapping[] = clicks;
+    // One pass may only halve a gap.
+    for (let end = Infinity; timeOf(fewest.at(-1) ?? {}) < end;) {
+      end = timeOf(fewest.at(-1) ?? {});
+      fewest = yield* minimizeClicks(fewest, start.simulation.ensemble.world.now, function* (fewer) {
+        yield;
+        return replayClicks(start, fewer, violation) !== null;
+      });
+    }
     search.found = replayClicks(start, fewest, violation);
   }
 }

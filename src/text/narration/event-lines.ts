@@ -89,7 +89,13 @@ function detailedSentence(note: EventNote, context: EventNarrationContext): stri
 function sentenceInContext(note: EventNote, { names, who, txn }: EventNarrationContext): string {
   if (note.type === 'elected') return describeElectionResult(note, who, names);
   if (note.type === 'committed' && txn?.zxid === note.zxid) return escapeControlChars(describeCommit(note, txnSummary(txn), names));
-  return describeNote(note, names);
+  return describeNoteAt(note, who, names);
+}
+
+/** Describes a note of the node named `who`. A client has no disk, so its crash says nothing about data. */
+export function describeNoteAt(note: EventNote, who: string, names: NameLookup): string {
+  if (note.type !== 'node-down' || note.how === 'exit' || names.isClient?.(who) !== true) return describeNote(note, names);
+  return { kill: 'is killed', 'power-loss': 'loses power', removed: 'is removed' }[note.how];
 }
 
 function isReal({ spec }: Ensemble, sid: number): boolean {

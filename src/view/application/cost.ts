@@ -6,13 +6,14 @@ import { nodeOf } from '../../kernel/node-index.ts';
 import { STUCK_US, type Wait } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import { listWaits, longestWaitSince } from '../live/request-totals.ts';
-import { isMeasured } from '../live/requests.ts';
+import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { detectLocks, lockPathOf } from '../record/lock-lanes.ts';
 import { hasPrograms, latestAt, type Expiry } from './history.ts';
 import type { Role } from './roles.ts';
 import { LONG_WAIT_US } from './status.ts';
+import { isUnusuallyIdle } from '../../measurements/idle-periods.ts';
 
 export interface ClientWait {
   readonly client: string;
@@ -25,8 +26,9 @@ export interface ClientWait {
  * waiting: a running client still has no answer.
  * stopped: no client succeeded during the wait, and nothing failed outside it.
  * delayed: a client waited unusually long, and any failures came during that wait.
+ * unstarted: nobody waited or failed, but no request began for unusually long.
  */
-const EFFECTS = ['waiting', 'stopped', 'delayed', 'failed', 'continued', 'idle'] as const;
+const EFFECTS = ['waiting', 'stopped', 'delayed', 'failed', 'unstarted', 'continued', 'idle'] as const;
 
 export interface WorkloadCost {
   readonly name: string;
@@ -35,6 +37,8 @@ export interface WorkloadCost {
   /** The wait that `effect` is about, and the longest of all, which may be a paused client's. */
   readonly wait: ClientWait | null;
   readonly outage: ClientWait | null;
+  /** An unusually long period without any request; null for none. */
+  readonly gap: Omit<ClientWait, 'client'> | null;
 }
 
 /** A znode, or the first place in a line of sequential ones, passed on because its owner's session expired. */
@@ -129,6 +133,7 @@ function workloadCost(name: string, { live }: EventLog, ensemble: Ensemble, meas
     waits.filter(({ to }) => to <= fault.at),
     fault.at - BASELINE_US,
   );
+  const gap = findGap(requests.filter(isMeasured), fault.at, world.now);
   const findEffect = (): WorkloadCost['effect'] => {
     if (stuck !== null) return 'waiting';
     const isUnusual =
@@ -139,11 +144,31 @@ function workloadCost(name: string, { live }: EventLog, ensemble: Ensemble, meas
       return isServed ? 'delayed' : 'stopped';
     }
     if (failures.length > 0) return 'failed';
+    if (gap !== null) return 'unstarted';
     return ends.length > 0 ? 'continued' : 'idle';
   };
   const describe = (each: Wait | null): ClientWait | null =>
     each && { client: nodeOf(world, each.node).name, durationUs: each.to - each.from, isUnfinished: each.isUnfinished };
-  return { name, effect: findEffect(), failed: failures.length, wait: describe(wait), outage: describe(longestWaitSince(waits, fault.at)) };
+  return {
+    name,
+    gap,
+    effect: findEffect(),
+    failed: failures.length,
+    wait: describe(wait),
+    outage: describe(longestWaitSince(waits, fault.at)),
+  };
+}
+
+function findGap(requests: readonly RequestRecord[], faultAt: number, now: number): WorkloadCost['gap'] {
+  let [busyUntil, usualUs] = [requests[0]?.at ?? now, 0];
+  let longest = { durationUs: 0, isUnfinished: false };
+  for (const { at, end } of requests) {
+    if (at <= faultAt) usualUs = Math.max(faultAt - at > BASELINE_US ? 0 : usualUs, at - busyUntil);
+    else if (at - busyUntil > longest.durationUs) longest = { durationUs: at - busyUntil, isUnfinished: false };
+    busyUntil = Math.max(busyUntil, end?.at ?? now);
+  }
+  if (now - busyUntil > longest.durationUs) longest = { durationUs: now - busyUntil, isUnfinished: true };
+  return requests.length > 1 && isUnusuallyIdle(longest.durationUs, usualUs) ? longest : null;
 }
 
 function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonly Expiry[]): Handover | null {

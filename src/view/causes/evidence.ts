@@ -2,10 +2,11 @@
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import { describeNote, narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
+import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { recordSessionContacts, type SessionContact } from '../record/session-contacts.ts';
 import { recordFaultSnapshot, type FaultSnapshot } from '../record/fault-spans.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 export interface CausalStep {
   readonly event: number;
@@ -77,7 +78,7 @@ export function lastNoteAt<T extends EventNote['type']>(
 export function causalStep({ event, at, node, notes }: EvidenceEntry, names: NameLookup): CausalStep {
   const [first] = notes;
   const subject = node === -1 || first === undefined || !needsSubject(first) ? '' : names.node(node);
-  return { event, at, subject, text: [...new Set(notes.map((note) => describeNote(note, names)))].join('; ') };
+  return { event, at, subject, text: [...new Set(notes.map((note) => describeNoteAt(note, names.node(node), names)))].join('; ') };
 }
 
 /** Describes the events of faults as decisive steps. */

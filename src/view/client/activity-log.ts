@@ -28,6 +28,7 @@ import {
 import { explainExpiry } from '../causes/session-expiry.ts';
 import { makeCommittedChanges, recordCommittedChange, type CommittedChanges, type Moment } from './committed-changes.ts';
 import { pendingWatches, type Call, type SessionRecord } from './session-record.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 /** A simulated client, an application, or one connection of a real client. A real client with several connections has several entries. */
 export interface ClientSource {
@@ -320,7 +321,7 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
   const voice = `n${node}`;
   const source = sourceFor(ledger, voice, client.name);
   const say = (kind: StatusLine['kind'], isAwake = true): void =>
-    recordStatus(ledger, voice, describeNote(note, makeNameLookup(ensemble)), kind, isAwake);
+    recordStatus(ledger, voice, describeNoteAt(note, client.name, makeNameLookup(ensemble)), kind, isAwake);
   if (note.type === 'client-invoked') recordCall(ledger, voice, note.call, note.operation, 0);
   else if (note.type === 'client-returned') {
     const call = recordAnswer(ledger, voice, note.call, { ...note, text: describeReturn(note) });

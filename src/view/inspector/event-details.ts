@@ -3,12 +3,12 @@ import type { Effect, Item } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { EVENT_TEXT } from '../../text/narration/events.ts';
-import { describeNote } from '../../text/narration/narrate.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { StatePartChange } from './state-diff.ts';
 import { actorText, effectText, eventRow, isItem, itemTitle, type EventRow } from '../timeline/event-row.ts';
 import { formatFields, formatFieldsInline, type FormattedField } from './field-text.ts';
 import { connectionPeer } from './part-names.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 export interface NoteDetails {
   readonly type: string;
@@ -37,7 +37,7 @@ export function eventDetails(event: TraceEvent, ensemble: Ensemble, names: NameL
     cause: event.cause,
     notes: event.notes.map((note) => ({
       type: note.type,
-      sentence: describeNote(note, names),
+      sentence: describeNoteAt(note, names.node(event.node), names),
       operands: formatFields(note, ['type', 'txn', 'action']),
     })),
     changes,

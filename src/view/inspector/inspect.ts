@@ -8,7 +8,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';
 import { INSPECTOR_TEXT } from '../../text/inspector.ts';
-import { isNarrated, describeNote } from '../../text/narration/narrate.ts';
+import { isNarrated } from '../../text/narration/narrate.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import type { Selection } from './selection.ts';
 import { clientSections, clientDetails, sessionDetails } from './client-details.ts';
@@ -29,6 +29,7 @@ import { causalSteps, walkCauses, type ChainOrigin } from '../causes/causal-chai
 import { znodeDetails } from './znode-details.ts';
 import { zxidDetails } from './zxid-details.ts';
 import { latestAt } from '../application/history.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 /** Changes that an event made to one server or client, as rows of its details. */
 export interface NodeChange {
@@ -127,9 +128,9 @@ export function inspectEvent({ event, before, after, anomalies, history, ...limi
 }
 
 /** Returns the text of the first narrated note, or else the event's own text. */
-function headlineOf({ notes }: TraceEvent, { text }: EventDetails, names: NameLookup): string {
+function headlineOf({ node, notes }: TraceEvent, { text }: EventDetails, names: NameLookup): string {
   const main = notes.find((note) => note.type !== 'acted' && isNarrated(note, 'story'));
-  return main === undefined ? text : describeNote(main, names);
+  return main === undefined ? text : describeNoteAt(main, names.node(node), names);
 }
 
 function detailsOf(

@@ -176,12 +176,17 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
 }
 
 function recordKeyEvent({ keyEvents, rows }: EventLog, entry: EventLogEntry, ensemble: Ensemble): void {
-  const notes = filterBriefNotes(ensemble, entry.notes);
+  const notes = filterBriefNotes(ensemble, entry.notes).filter((note) => !isRoutineReport(note));
   if (notes.every(isBookkeeping)) return;
   const isStartup = ensemble.world.record.input?.type === 'boot';
   const keyEvent = { ...entry, notes, isStartup };
   keyEvents.push(keyEvent);
   addKeyEventToRows(rows, keyEvent, ensemble);
+}
+
+/** Counters and other values are on the process's card. */
+function isRoutineReport(note: EventNote): boolean {
+  return note.type === 'program-reported' && note.values.every(([name]) => name !== 'role');
 }
 
 /** Returns the number of entries up to event `id`. */

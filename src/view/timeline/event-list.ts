@@ -2,7 +2,7 @@
 import { truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { TraceEvent } from '../../actions/trace-event.ts';
-import { needsSubject, describeNote } from '../../text/narration/narrate.ts';
+import { needsSubject } from '../../text/narration/narrate.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { beginnerSentence, type ReachableVoters, type CommittedChange } from '../../text/narration/beginner.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
@@ -10,6 +10,7 @@ import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { eventRow, isFaultNote, truncateRowText, ROW_TEXT_MAX, type EventRow } from './event-row.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
 import { countEntriesUpTo, type EventLog, type EventLogEntry } from '../record/event-log.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 export interface EventListViewModel {
   readonly mode: 'story' | 'all';
@@ -69,7 +70,7 @@ function narrationRow({ event, at, node, notes }: EventLogEntry, names: NameLook
     at,
     node,
     subject,
-    text: notes.map((note) => describeNote(note, names)).join('; '),
+    text: notes.map((note) => describeNoteAt(note, names.node(node), names)).join('; '),
     isNoteworthy: true,
     isFault: notes.some(isFaultNote),
   };

@@ -2,9 +2,10 @@
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import { isNarrated, describeNote } from '../../text/narration/narrate.ts';
+import { isNarrated } from '../../text/narration/narrate.ts';
 import { withShortZxidForm } from '../../text/zxid.ts';
 import { eventRow, truncateRowText, type EventRow } from './event-row.ts';
+import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 /** Row of an event with the sentences of all its notes in place of its text. */
 export interface SearchableRow extends Omit<EventRow, 'text'> {
@@ -16,7 +17,7 @@ export function searchableRow(event: TraceEvent, ensemble: Ensemble, names: Name
   const { text: _, ...row } = eventRow(event, ensemble, names);
   if (!row.isNoteworthy) return null;
   const narrated = event.notes.filter((note) => note.type !== 'ping' && note.type !== 'script' && isNarrated(note, 'detail'));
-  return { ...row, sentences: [...new Set(narrated.map((note) => describeNote(note, names)))] };
+  return { ...row, sentences: [...new Set(narrated.map((note) => describeNoteAt(note, names.node(event.node), names)))] };
 }
 
 /**

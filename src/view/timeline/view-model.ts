@@ -84,8 +84,9 @@ export function timelineViewModel(source: TimelineSource, time: number, { view, 
   const { ensemble, eventLog, events, timeOf, violations } = source;
   const history = eventLog.live.requests;
   const length = Math.max(time, timeOf(events));
-  const range =
-    view === 'whole' ? wholeRange(length) : (view ?? defaultRange(time, length, history.trafficSince > 0 || hasPrograms(ensemble)));
+  // An application's run stops at its violation.
+  const isEndless = hasPrograms(ensemble) ? violations.at(-1)?.event !== events : history.trafficSince > 0;
+  const range = view === 'whole' ? wholeRange(length) : (view ?? defaultRange(time, length, isEndless));
   const { from, to } = range;
   const cellUs = (to - from) / cells;
   const window = { from, to, length, cellOf: (at: number): number => Math.floor(at / cellUs) };

@@ -69,3 +69,14 @@ test.for([
 ])('%s is refused', async ([command = '', message = '']) => {
   expect(await zablab(command.split(' '))).toMatchObject({ code: 2, err: expect.stringContaining(message) as string });
 });
+
+test("a hunt's directory stands for its only counterexample, and a program isn't taken for YAML", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'hunt.json'), '{}');
+  cpSync('test/kept/application-counterexample.yaml', join(folder, '01.yaml'));
+  expect((await zablab(['explain', folder])).out).toContain('The application broke its rule');
+  expect((await zablab(['run', folder])).out).not.toContain('Skipped');
+  cpSync(join(folder, '01.yaml'), join(folder, '02.yaml'));
+  expect((await zablab(['explain', folder])).err).toMatch(/Name one of .*01.yaml and .*02.yaml/);
+  expect((await zablab(['run', 'scenarios/apps/lock.ts'])).err).toContain('"program: lock.ts"');
+});

@@ -89,3 +89,9 @@ test("the workbench's search finds an application's bug, and keeps the recovery 
   applyFaultSearchResult(session, { event: from, clicks, until: event }, () => {});
   expect(frameAt(session, NOTHING).light.first).toMatchObject({ id: 'I-APP', event });
 });
+
+test("the workbench's search shortens a pause to little more than the session timeout", () => {
+  const { search, steps } = startFaultSearch(parseScenario(classicMistakes()[0]!, 'app'), {}, null);
+  runToCompletion(steps);
+  expect(search.found!.clicks.at(-1)!.at).toBeLessThan(13_000_000);
+});

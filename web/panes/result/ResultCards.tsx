@@ -27,6 +27,11 @@ function openResultOf({ live: { results, isResultCurrent }, resultChoice, light,
   return isResultCurrent && light.first === null && (isBroad || maximized === null) ? (latest ?? null) : null;
 }
 
+/** A hunt of an application ends its faults with `recover`. */
+function hasHuntedClicks({ clicks }: State): boolean {
+  return clicks.some(({ line }) => line.startsWith('{"recover":'));
+}
+
 function choose(open: number): void {
   update((draft) => void (draft.resultChoice = { latest: draft.live.results.at(-1)?.event ?? 0, open }));
 }
@@ -35,6 +40,7 @@ function choose(open: number): void {
 export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'rows' }): ReactElement | null {
   const results = useStore(({ live }) => live.results);
   const chosen = useStore(openResultOf);
+  const isHunted = useStore(hasHuntedClicks);
   const isOverlay = shows === 'overlay';
   const open = shows === 'rows' ? null : chosen;
   const folded = isOverlay ? [] : results.filter((result) => result !== chosen).slice(shows === 'rows' ? -1 : 0);
@@ -46,7 +52,7 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
             <li key={result.event}>
               <button type="button" className="result-row" onClick={() => choose(result.event)}>
                 <span>
-                  <b>{words.faultsText(result)}</b> {words.impactText(result).join('')}
+                  <b>{words.faultsText(result, isHunted)}</b> {words.impactText(result).join('')}
                 </span>
                 <Icon name="right" size={12} />
               </button>
@@ -55,19 +61,20 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
         </ul>
       )}
       {open !== null && <ResultCard key={open.event} result={open} />}
-      <output className="hidden">{open !== null && `${words.faultsText(open)} ${words.impactText(open).join('')}`}</output>
+      <output className="hidden">{open !== null && `${words.faultsText(open, isHunted)} ${words.impactText(open).join('')}`}</output>
     </div>
   );
 }
 
 function ResultCard({ result }: { readonly result: FaultResult }): ReactElement {
   const violated = useStore(({ light: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
+  const isHunted = useStore(hasHuntedClicks);
   const [showsCauses, setShowsCauses] = useState(false);
   const [before, figure, after] = words.impactText(result);
   return (
     <section className="result-card" aria-label={RESULT_TEXT.title}>
       <h3>
-        <span>{words.faultsText(result)}</span>{' '}
+        <span>{words.faultsText(result, isHunted)}</span>{' '}
         <span>
           {before}
           <b>{figure}</b>

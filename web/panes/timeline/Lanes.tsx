@@ -19,6 +19,7 @@ import {
   isInView,
   layOutApplicationLanes,
   layOutLanes,
+  placeSteps,
   findPointerTarget,
   type LaneLayout,
   type PointerTarget,
@@ -218,18 +219,8 @@ function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
   );
 }
 
-function StepBadges({
-  layout: { viewModel, lanes, application, left, bar, x },
-  steps,
-}: LayoutProps & { readonly steps: readonly ExplanationStep[] }): ReactElement[] {
-  const placed: { readonly step: ExplanationStep; readonly left: number; readonly top: number }[] = [];
-  // Steps on one lane can be only a few events apart. If they would overlap, the earlier one is moved.
-  for (const step of steps.filter(({ at }) => isInView(viewModel, at)).reverse()) {
-    const top = ([...lanes, ...application].find(({ node }) => node === step.node)?.top ?? AXIS_HEIGHT - 2) + bar / 2;
-    const near = placed.filter((other) => Math.abs(other.top - top) < 20).map((other) => other.left - 24);
-    placed.unshift({ step, top, left: Math.min(left + x(step.at), ...near) });
-  }
-  return placed.map(({ step: { number, title, kind, event }, ...style }) => (
+function StepBadges({ layout, steps }: LayoutProps & { readonly steps: readonly ExplanationStep[] }): ReactElement[] {
+  return placeSteps(layout, steps).map(({ step: { number, title, kind, event }, ...style }) => (
     <button
       key={number}
       type="button"

@@ -149,6 +149,28 @@ function namedLanes(lanes: readonly TimelineLane[], pitch: number, selected: rea
   return named;
 }
 
+const BADGE = { width: 24, height: 20 } as const;
+
+/** Places the badges of an explanation's steps. If two would overlap, the earlier one moves left, or at the plot's edge, the later one right. */
+export function placeSteps<Step extends { readonly node: number; readonly at: number }>(
+  { viewModel, lanes, application, left, bar, x }: LaneLayout,
+  steps: readonly Step[],
+): { readonly step: Step; readonly left: number; readonly top: number }[] {
+  const placed = steps
+    .filter(({ at }) => isInView(viewModel, at))
+    .map((step) => ({
+      step,
+      left: left + x(step.at),
+      top: ([...lanes, ...application].find(({ node }) => node === step.node)?.top ?? AXIS_HEIGHT - 2) + bar / 2,
+    }));
+  const beside = (others: typeof placed, top: number, shift: number): number[] =>
+    others.filter((other) => Math.abs(other.top - top) < BADGE.height).map((other) => other.left + shift);
+  for (const [i, badge] of [...placed.entries()].reverse())
+    badge.left = Math.min(badge.left, ...beside(placed.slice(i + 1), badge.top, -BADGE.width));
+  for (const [i, badge] of placed.entries()) badge.left = Math.max(left, badge.left, ...beside(placed.slice(0, i), badge.top, BADGE.width));
+  return placed;
+}
+
 export interface PointerTarget {
   readonly at: number;
   /** The event of a mark; null between marks. */

@@ -1,0 +1,58 @@
+/** Lists the scenarios in a directory. */
+import { readdirSync, realpathSync, statSync, type Stats } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { compareText } from '../../base/text.ts';
+import { SCRIPT_FILE } from '../../programs/files.ts';
+import { InputError } from '../../scenario/input-error.ts';
+
+/** A hunt's own record, beside its counterexamples. */
+export const HUNT_FILE = 'hunt.json';
+
+export function isFolder(path: string): boolean {
+  return statOf(path)?.isDirectory() === true;
+}
+
+/**
+ * Returns undefined if the argument is not a readable file, such as a share link. The code that reads the input reports any error.
+ */
+export function statOf(path: string): Stats | undefined {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the scenario files in a folder. Any other name is returned unchanged: a file, a built-in scenario, or a link. */
+export function scenariosIn(named: string): string[] {
+  if (!isFolder(named)) return [named];
+  const found = filesIn(named).filter(isScenarioFile);
+  if (found.length === 0)
+    throw new InputError({ file: named, line: 0, column: 0 }, 'this directory has no scenarios (files ending in .yaml or .yml).');
+  return found;
+}
+
+export function isScenarioFile(path: string): boolean {
+  // macOS keeps a file's attributes beside it, in ._NAME.
+  return /\.ya?ml$/i.test(path) && !basename(path).startsWith('._');
+}
+
+export function otherFilesIn(folder: string): string[] {
+  return filesIn(folder).filter(
+    (path) =>
+      !isScenarioFile(path) && !SCRIPT_FILE.test(path) && basename(path) !== HUNT_FILE && !/(?:^|[/\\])\./.test(relative(folder, path)),
+  );
+}
+
+/** Follows links to directories, except those that lead back to one of `parents`. */
+export function filesIn(folder: string, parents: readonly string[] = []): string[] {
+  const real = realpathSync(folder);
+  if (parents.includes(real)) return [];
+  return readdirSync(folder)
+    .toSorted(compareText)
+    .flatMap((name) => {
+      const path = join(folder, name);
+      if (!isFolder(path)) return [path];
+      return name === 'node_modules' || name === '.git' ? [] : filesIn(path, [...parents, real]);
+    });
+}

@@ -1,0 +1,48 @@
+// An application's violation is explained by the steps that caused it.
+
+import { expect, test } from 'vitest';
+import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { runProgram } from '../programs/run-program.ts';
+
+function stepsOf(source: string, rest: object = {}) {
+  const { run, result } = runProgram(source, rest);
+  return runToCompletion(explainViolation(run.scenario, {}, earliestViolation(result)!)).steps;
+}
+
+test('a wrong final state is traced to the errors that lasted, and no faults end if there were none', () => {
+  const source = `export async function app(zk) {
+    for (let n = 0; ; n++) try {
+      await zk.sleep(500);
+      await zk.get(n === 0 ? '/harmless' : '/');
+      await zk.create('/claim', 'job' + n);
+      await zk.delete(n === 4 ? '/gone' : '/claim');
+    } catch {}
+  }`;
+  const steps = stepsOf(source, { script: [{ recover: 'all' }], eventually: ['app reports done 1'] });
+  expect(steps.slice(0, -1).map(({ title }) => title)).toEqual(
+    [/job4 → created/, /gone → NONODE/, /job5 → NODEEXISTS/].map((each) => expect.stringMatching(each)),
+  );
+});
+
+test.for(['n', '{ id: n, at: zk.now }', "{ job: { size: 7 }, id: 'job-' + n }"])(
+  'a failed call is shown with the one that it repeats: %s',
+  (message) => {
+    const [first] = stepsOf(`
+    export async function sender(zk) { await zk.sleep(500); for (const n of [901, 902, 903, 902]) await zk.call('store', ${message}); }
+    export function store(zk) {
+      const seen = new Set();
+      zk.onCall((m) => { const id = m.id ?? m; zk.assert(!seen.has(id), id + ' came twice'); seen.add(id); });
+    }`);
+    expect(first?.title).toContain('902');
+  },
+);
+
+test('an expiry names the deleted znodes, even if a write of the session follows it', () => {
+  const source = `export async function app(zk) {
+    await zk.create('/lease', '', { ephemeral: true });
+    for (;;) { zk.set('/lease', 'x').catch(() => {}); await zk.sleep(1); if (zk.state !== 'CONNECTED') return; }
+  }`;
+  const script = [{ until: 'app is connected' }, { wait: '30ms' }, { expire: 'app' }, { wait: '1s' }];
+  expect(JSON.stringify(stepsOf(source, { script, eventually: ['app reports done 1'] }))).toContain('ZooKeeper deletes /lease');
+});
