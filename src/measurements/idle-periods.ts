@@ -49,6 +49,6 @@ function endPeriod(periods: IdlePeriods, now: number): IdlePeriods {
 export function unusualIdleUs(periods: IdlePeriods, now: number): number {
   const { longestDisturbed, longestCalm } = endPeriod(periods, now);
   const [first = 0, second = 0] = longestCalm;
-  if (second > 0 && first >= CALM_MIN_US && isUnusuallyIdle(first, second)) return Math.max(first, longestDisturbed);
+  if (periods.longestCalm.length > 1 && first >= CALM_MIN_US && isUnusuallyIdle(first, second)) return Math.max(first, longestDisturbed);
   return isUnusuallyIdle(longestDisturbed, first) ? longestDisturbed : 0;
 }

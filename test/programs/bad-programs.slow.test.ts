@@ -73,3 +73,7 @@ test('a thousand processes can run at once', () => {
   const { printed, violation } = runProgram(withBody('await zk.sleep(1000); console.log(zk.name);'), { clients });
   expect([violation, new Set(printed).size]).toEqual([null, 1000]);
 });
+
+test.for(["zk.measure('reads', zk.get('/'))", "zk.assert(zk.exists('/'))", "zk.get('/', true)"])('a try hides no misuse: %s', (call) => {
+  expect(runProgram(`export async function app(zk) { try { await ${call}; } catch {} }`).violation).toMatch(/app.ts:1: TypeError/);
+});

@@ -12,6 +12,7 @@ import { exportWarning, formatWarning, type WarningKind } from '../../src/simula
 import { loadPrograms } from '../../src/programs/sandbox/load-programs.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { currentWarnings } from '../../web/worker/warnings.ts';
+import { runProgram } from '../programs/run-program.ts';
 
 const open = (text: string) => openRun(parseScenario(text, 't.yaml'));
 const warningsOf = (text: string) => runToEnd(open(text)).warnings;
@@ -103,4 +104,15 @@ test("the library reports a test's own fault until it fires", async () => {
 
 test("the faults of chaos aren't the script's", () => {
   expect(warningsOf(scenarioWith(['chaos: { every: 1s, faults: [lose-reply, pause] }, wait: 10s, calm']))).toEqual([]);
+});
+
+test.for<[string, string, object[], number]>([
+  ['a pause', '500', [{ pause: 'app' }, { wait: '3s' }, { resume: 'app' }], 1],
+  ['a crash for good', '500', [{ kill: 'app' }], 1],
+  ['a stall without a fault', 'n === 9 ? 6000 : 500', [], 1],
+  ['a slow rhythm', '6000', [{ kill: 's1' }], 0],
+])('a period without requests gets a warning if it is unusual: %s', ([, sleep, faults, count]) => {
+  const source = `export async function app(zk) { for (let n = 0; ; n++) { await zk.measure('jobs', () => n); await zk.sleep(${sleep}); } }`;
+  const { warnings } = runProgram(source, { script: [{ wait: '8s' }, ...faults, { wait: '5s' }] }).result;
+  expect(warnings.filter(({ text }) => text.startsWith('"jobs outage" leaves out'))).toHaveLength(count);
 });

@@ -187,10 +187,12 @@ test('the card says how long nobody began a request, and Key events has roles bu
 });
 
 test('the axis fits a run that stopped at its violation, and its steps stay on the plot', () => {
-  const session = play(scenarioWith("export async function w(zk) { await zk.sleep(1000); zk.assert(false, 'no'); }"));
-  moveTo(session, { time: 2e6 });
+  const session = play(
+    scenarioWith("export async function w(zk) { await zk.sleep(1000); zk.assert(false, 'no'); }", { script: [{ wait: '5s' }] }),
+  );
+  moveTo(session, { violation: true });
   const timeline = frameAt(session, ALL).timeline!;
-  expect(timeline.to).toBeLessThan(3e6);
+  expect(timeline.to).toBeLessThan(5e6);
   const layout = layOutApplicationLanes(timeline, timeline.application!, { width: 390, height: 100 });
   const steps = [1, 2, 3].map((at) => ({ node: -1, at }));
   expect(placeSteps(layout, steps).map(({ left }) => left - layout.left)).toEqual([0, 24, 48]);

@@ -55,8 +55,9 @@ const CLIENT = `
     const { stack } = new Error();
     pending.set(ask(method, args, stack), { resolve, reject, stack, watcher });
   });
+  const misuse = (message) => { const error = new TypeError(message); crash(error); throw error; };
   const needFunction = (what, value) => {
-    if (typeof value !== 'function') throw new TypeError(what + ': expected a function, but got ' + (value instanceof Promise ? 'a Promise' : show(value)));
+    if (typeof value !== 'function') misuse(what + ': expected a function, but got ' + (value instanceof Promise ? 'a Promise' : show(value)));
     return value;
   };
   const attempt = async (work, ...args) => work(...args);
@@ -78,7 +79,7 @@ const CLIENT = `
     spawn: (work) => background(needFunction('spawn', work)),
     report: (values) => void ask('report', [values]),
     assert: (holds, message = 'assertion failed') => {
-      if (typeof holds === 'function' || holds instanceof Promise) throw new TypeError('assert: the condition must be a value, not a function or a Promise');
+      if (typeof holds === 'function' || holds instanceof Promise) misuse('assert: the condition must be a value, not a function or a Promise');
       if (!holds) ask('fail', ['assertion', show(message)]);
     },
     call: async (name, message, timeoutMs) => begin('call', [String(name), stringify(message) ?? '', timeoutMs]),

@@ -6,6 +6,8 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunWarning } from './warning.ts';
+import { unknownPeerFailure } from '../../programs/calls.ts';
+import { atLine } from '../../text/narration/programs.ts';
 
 function clientOfEvent({ document }: Scenario, { clients, world }: Ensemble) {
   return document.clients?.[clients.findIndex(({ node }) => node === world.record.node)];
@@ -28,12 +30,16 @@ export function changedTimeoutWarning(scenario: Scenario, ensemble: Ensemble, gr
 export function unknownPeerWarning(
   scenario: Scenario,
   ensemble: Ensemble,
-  { peer, outcome }: Extract<EventNote, { readonly type: 'call-ended' }>,
+  { peer, place }: Extract<EventNote, { readonly type: 'call-sent' }>,
 ): RunWarning | null {
-  if (peer === '' || !('code' in outcome) || outcome.code !== 'UNKNOWNPEER') return null;
+  if (peer === '' || ensemble.spec.clients.some(({ name }) => name === peer)) return null;
   const client = clientOfEvent(scenario, ensemble);
   if (client === undefined) return null;
-  const text = `a call from ${client.group ?? client.name} failed, because ${outcome.message}`;
+  const { message } = unknownPeerFailure(
+    peer,
+    ensemble.spec.clients.map(({ name }) => name),
+  );
+  const text = `a call from ${client.group ?? client.name} failed${atLine(place)}, because ${message}`;
   return { kind: 'unchecked-failure', text, place: scenario.placeOf(['clients', client.entry, 'run']) };
 }
 

@@ -6,16 +6,38 @@ import { listMeasuredNames } from '../../scenario/programs/client-programs.ts';
 import { parseThreshold, workloadNames } from '../../scenario/workloads/measurement-names.ts';
 import type { RequestBasis } from '../../text/measurements.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
+import { unusualIdleUs, type IdlePeriods } from '../../measurements/idle-periods.ts';
 
 export function figureWarnings(scenario: Scenario, measurements: readonly Measurement[]): RunWarning[] {
   return [figuresWithoutSamples, pendingCounts, emptyWaits].flatMap((find) => find(scenario, measurements));
 }
 
-/** A possible loss always gets a warning, and another count only if the scenario asks about it. */
-function pendingCounts({ document, shown }: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+/** A scenario that picks its figures gets this only for an outage among them. */
+export function idleWarnings(
+  scenario: Scenario,
+  measurements: readonly Measurement[],
+  all: readonly IdlePeriods[],
+  now: number,
+): RunWarning[] {
+  return all.flatMap((periods): RunWarning[] => {
+    const name = `${periods.workload} outage`;
+    if (scenario.document.show !== undefined && !askedFigures(scenario).includes(name)) return [];
+    if (unusualIdleUs(periods, now) <= (measurements.find((each) => each.name === name)?.value ?? 0)) return [];
+    const text = `"${name}" leaves out a longer period in which no process began a request. To count it, call measure() in a client that waits for the work`;
+    return [{ kind: 'no-samples', text, place: NO_PLACE }];
+  });
+}
+
+function askedFigures({ document, shown }: Scenario): string[] {
   const limited = (document.expect ?? []).map((each) => ('before' in each ? null : parseThreshold(expectedCondition(each) ?? '')?.name));
+  return [...shown, ...limited.flatMap((name) => name ?? [])];
+}
+
+/** A possible loss always gets a warning, and another count only if the scenario asks about it. */
+function pendingCounts(scenario: Scenario, measurements: readonly Measurement[]): RunWarning[] {
+  const asked = askedFigures(scenario);
   return measurements
-    .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || shown.includes(name) || limited.includes(name)))
+    .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || asked.includes(name)))
     .map((each) => ({ kind: 'unfinished', text: `"${each.name}" isn't final, because ${describePending(each)}`, place: NO_PLACE }));
 }
 

@@ -6,7 +6,7 @@ import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
-import { figureWarnings } from './figure-warnings.ts';
+import { figureWarnings, idleWarnings } from './figure-warnings.ts';
 import { misreadSeed } from './misread-values.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
@@ -45,9 +45,11 @@ function isDemonstration(run: Run, { ensemble, monitor: { checker } }: ScenarioS
 
 function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunWarning[] {
   const { ensemble, monitor } = simulation;
+  const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
   return [
     ...unfiredFaults(simulation),
-    ...figureWarnings(scenario, currentMeasurements(monitor.measurements, ensemble, ensemble.world.now)),
+    ...figureWarnings(scenario, measurements),
+    ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
     ...unreportedNames(scenario, monitor.outcome.account.reportedNames),
   ];

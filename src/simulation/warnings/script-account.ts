@@ -19,6 +19,7 @@ import { changedTimeoutWarning, unknownPeerWarning } from './client-warnings.ts'
 import type { RunWarning } from './warning.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { misreadValues } from './misread-values.ts';
+import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
 
 /** A fault that waits for a matching packet. */
 export interface ArmedRule {
@@ -50,6 +51,7 @@ export interface ScriptAccount {
   warnings: readonly RunWarning[];
   startedPrograms: readonly number[];
   reportedNames: readonly string[];
+  idlePeriods: readonly IdlePeriods[];
 }
 
 export type ArmedRules = Pick<ScriptAccount, 'unfired'>;
@@ -87,6 +89,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     warnings: [],
     startedPrograms: [],
     reportedNames: [],
+    idlePeriods: [],
   };
 }
 
@@ -97,6 +100,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
   if (account.unfired.length > 0) dropFiredRules(account, world);
   if (record.actor === 'driver') onDriverEvent(account, scenario, ensemble);
   for (const note of notesOf(record)) {
+    account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
       if (index !== undefined) onReply(account, scenario.lines[index], note);
@@ -109,7 +113,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
         note.values.map(([name]) => name),
       );
     else if (note.type === 'sync-plan') warn(account, noHistoryWarning(scenario, note));
-    else if (note.type === 'call-ended') warn(account, unknownPeerWarning(scenario, ensemble, note));
+    else if (note.type === 'call-sent') warn(account, unknownPeerWarning(scenario, ensemble, note));
   }
 }
 
