@@ -16,12 +16,12 @@ test('a wrong final state is traced to the errors that lasted, and no faults end
       await zk.sleep(500);
       await zk.get(n === 0 ? '/harmless' : '/');
       await zk.create('/claim', 'job' + n);
-      await zk.delete(n === 4 ? '/gone' : '/claim');
+      await zk.multi([{ delete: n === 4 ? '/gone' : '/claim' }]);
     } catch {}
   }`;
   const steps = stepsOf(source, { script: [{ recover: 'all' }], eventually: ['app reports done 1'] });
   expect(steps.slice(0, -1).map(({ title }) => title)).toEqual(
-    [/job4 → created/, /gone → NONODE/, /job5 → NODEEXISTS/].map((each) => expect.stringMatching(each)),
+    [/job4 → created/, /gone.*NONODE/, /job5 → NODEEXISTS/].map((each) => expect.stringMatching(each)),
   );
 });
 

@@ -192,7 +192,7 @@ test('the axis fits a run that stopped at its violation, and its steps stay on t
   );
   moveTo(session, { violation: true });
   const timeline = frameAt(session, ALL).timeline!;
-  expect(timeline.to).toBeLessThan(5e6);
+  expect(timeline.to).toBeLessThan(10e6);
   const layout = layOutApplicationLanes(timeline, timeline.application!, { width: 390, height: 100 });
   const steps = [1, 2, 3].map((at) => ({ node: -1, at }));
   expect(placeSteps(layout, steps).map(({ left }) => left - layout.left)).toEqual([0, 24, 48]);

@@ -10,6 +10,7 @@ import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import type { FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
+import { endingOf } from '../../measurements/requests.ts';
 
 const STEPS_MAX = 8;
 const FAULTS_MAX = 4;
@@ -123,7 +124,7 @@ function reportSteps(evidence: ViolationEvidence): StepCandidate[] {
 
 /** The first error that each process gets from ZooKeeper after the faults begin, and each write that only seemed to fail. */
 function errorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
-  const errors = notesOfType(evidence.history, 'client-returned').filter(({ event, note }) => event >= since && note.error !== 'OK');
+  const errors = notesOfType(evidence.history, 'client-returned').filter(({ event, note }) => event >= since && hasThrown(note));
   const firsts = new Map(errors.toReversed().map((each) => [each.node, each]));
   const doubtful = errors.filter(({ note }) => note.error === 'CONNECTIONLOSS' && note.xid > 0).slice(0, 100);
   return [
@@ -143,7 +144,7 @@ function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCand
   const onsets = new Map<string, RecordedNoteOf<'client-returned'>>();
   for (const reply of replies) {
     const key = `${reply.node} ${lineOf(reply)}`;
-    if (reply.note.error === 'OK') onsets.delete(key);
+    if (!hasThrown(reply.note)) onsets.delete(key);
     else if (!onsets.has(key)) onsets.set(key, reply);
   }
   return [...onsets.values()]
@@ -159,6 +160,12 @@ function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCand
         { ...step, sentences: [...step.sentences, lasts] },
       ];
     });
+}
+
+/** A failed multi has its error among its results, and `exists` returns null for a missing znode. */
+function hasThrown(note: RecordedNoteOf<'client-returned'>['note']): boolean {
+  const { error } = endingOf(note, true);
+  return error !== 'OK' && !(error === 'NONODE' && note.operation.op === 'exists');
 }
 
 function wasCommitted({ history }: ViolationEvidence, { note: { session, xid } }: RecordedNoteOf<'client-returned'>): boolean {

@@ -7,7 +7,7 @@ export interface AxisRange {
 }
 
 /** A run with background traffic has no end, so the timeline shows this much of it. */
-const WINDOW_US = 45_000_000;
+export const WINDOW_US = 45_000_000;
 /** The window scrolls in steps, because marks that move are hard to click. */
 const SCROLL_US = 15_000_000;
 

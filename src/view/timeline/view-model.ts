@@ -5,7 +5,7 @@ import { stallsSince } from '../live/requests.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
-import { defaultRange, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
+import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
 import { applicationLanes, type ApplicationLane } from './application-lanes.ts';
 import { hasApplication, hasPrograms } from '../application/history.ts';
@@ -85,7 +85,7 @@ export function timelineViewModel(source: TimelineSource, time: number, { view, 
   const history = eventLog.live.requests;
   const length = Math.max(time, timeOf(events));
   // An application's run stops at its violation.
-  const isEndless = hasPrograms(ensemble) ? violations.at(-1)?.event !== events : history.trafficSince > 0;
+  const isEndless = hasPrograms(ensemble) ? violations.length === 0 || length > WINDOW_US : history.trafficSince > 0;
   const range = view === 'whole' ? wholeRange(length) : (view ?? defaultRange(time, length, isEndless));
   const { from, to } = range;
   const cellUs = (to - from) / cells;
