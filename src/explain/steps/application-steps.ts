@@ -14,7 +14,7 @@ import { endingOf } from '../../measurements/requests.ts';
 
 const STEPS_MAX = 8;
 const FAULTS_MAX = 4;
-const LASTING_ERRORS_MAX = 2;
+const PERSISTENT_ERRORS_MAX = 2;
 /** Violations that show long after their cause. */
 const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'failing'];
 
@@ -28,7 +28,7 @@ export function applicationSteps(evidence: ViolationEvidence, faults: readonly F
     ...[...expirySteps(evidence), ...reportSteps(evidence), ...(hasFaults ? errorSteps(evidence, since) : [])].filter(
       ({ event }) => event >= since,
     ),
-    ...(LATE_KINDS.includes(evidence.violation.kind) ? lastingErrorSteps(evidence, since) : []),
+    ...(LATE_KINDS.includes(evidence.violation.kind) ? persistentErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence),
   ];
   return candidates
@@ -137,7 +137,7 @@ function errorSteps(evidence: ViolationEvidence, since: number): StepCandidate[]
 }
 
 /** The latest errors after which a process never got past their line again, each with the write that led to it. */
-function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
+function persistentErrorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
   const lines = new Map(notesOfType(evidence.history, 'program-requested').map(({ note }) => [note.call, atLine(note.place)]));
   const replies = notesOfType(evidence.history, 'client-returned').filter(({ note }) => lines.has(note.call));
   const lineOf = ({ note }: RecordedNoteOf<'client-returned'>): string => `${note.operation.op}${lines.get(note.call)}`;
@@ -150,7 +150,7 @@ function lastingErrorSteps(evidence: ViolationEvidence, since: number): StepCand
   return [...onsets.values()]
     .filter(({ event }) => event >= since)
     .filter((onset, i, all) => all.findIndex((each) => lineOf(each) === lineOf(onset)) === i)
-    .slice(-LASTING_ERRORS_MAX)
+    .slice(-PERSISTENT_ERRORS_MAX)
     .flatMap((onset) => {
       const step = replyStep(evidence, onset, STEP_WEIGHTS.cause - 1);
       const before = replies.findLast(({ node, event }) => node === onset.node && event < onset.event);

@@ -21,23 +21,23 @@ export function idleWarnings(
 ): RunWarning[] {
   return all.flatMap((periods): RunWarning[] => {
     const name = `${periods.workload} outage`;
-    if (scenario.document.show !== undefined && !askedFigures(scenario).includes(name)) return [];
+    if (scenario.document.show !== undefined && !requestedFigures(scenario).includes(name)) return [];
     if (unusualIdleUs(periods, now) <= (measurements.find((each) => each.name === name)?.value ?? 0)) return [];
     const text = `"${name}" leaves out a longer period in which no process began a request. To count it, call measure() in a client that waits for the work`;
     return [{ kind: 'no-samples', text, place: NO_PLACE }];
   });
 }
 
-function askedFigures({ document, shown }: Scenario): string[] {
+function requestedFigures({ document, shown }: Scenario): string[] {
   const limited = (document.expect ?? []).map((each) => ('before' in each ? null : parseThreshold(expectedCondition(each) ?? '')?.name));
   return [...shown, ...limited.flatMap((name) => name ?? [])];
 }
 
 /** A possible loss always gets a warning, and another count only if the scenario asks about it. */
 function pendingCounts(scenario: Scenario, measurements: readonly Measurement[]): RunWarning[] {
-  const asked = askedFigures(scenario);
+  const requested = requestedFigures(scenario);
   return measurements
-    .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || asked.includes(name)))
+    .filter(({ name, kind, isPending }) => isPending === true && (kind === 'lost' || requested.includes(name)))
     .map((each) => ({ kind: 'unfinished', text: `"${each.name}" isn't final, because ${describePending(each)}`, place: NO_PLACE }));
 }
 

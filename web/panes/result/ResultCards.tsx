@@ -45,7 +45,11 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
   const open = shows === 'rows' ? null : chosen;
   const folded = isOverlay ? [] : results.filter((result) => result !== chosen).slice(shows === 'rows' ? -1 : 0);
   return (
-    <div className="results" data-overlay={(isOverlay && open !== null) || undefined}>
+    <div
+      className="results"
+      data-programs={open?.application?.hasPrograms === true || undefined}
+      data-overlay={(isOverlay && open !== null) || undefined}
+    >
       {folded.length > 0 && (
         <ul aria-label={RESULT_TEXT.earlier}>
           {folded.map((result) => (
