@@ -118,7 +118,10 @@ test.for([
   'ensemble: { observers: 1 }\nclients: [{ name: a, servers: observers, start: false }]\nscript: [check: a is down, start: a, until: a is connected to s4]',
   'clients: [{ name: a, servers: all except s1 except s2 }]\nscript: [until: a is connected to s3]',
   'ensemble: { reconfigEnabled: true }\nclients: [{ name: a, servers: s4 }]\nscript: [wait: 3s, add: s4, until: a is connected to s4]',
-  'sites: { east: voters except s3 }\nscript: [{ repeat: east, do: [kill: $it, until: leader elected, start: $it] }]',
+  'sites: { east: voters except s3 }\nscript: [{ repeat: east, do: [kill: $it, check: 2 of all are down, start: $it] }]',
+  'script: [{ repeat: all except s1, do: [kill: $it, check: 2 of all are down, start: $it] }]',
+  `${SETUP}\n  - bob: create /a* x\n  - check: /a* = x on leader`,
+  `${SETUP}\n  - bob: create -e /cn,dc\n  - expire: /cn,dc\n  - until: /cn,dc missing on all`,
 ])('a scenario meets its expectations (%#)', (text) => expect(unmet(text)).toEqual([]));
 
 test.for([
@@ -127,6 +130,7 @@ test.for([
   ['clients: [{ name: a, servers: observers }]', /no such servers/],
   ['clients: [{ name: a, servers: all except s9 }]', /s9/],
   ['clients: [a]\nscript: [until: a is conected]', /did you mean connected/i],
+  ["clients: [bob]\nscript: [bob: create -e /a, expire: '/a,bbo']", /unknown client "bbo"/],
   ['script: [wipe: /active]', /needs a server/],
   ['hardware: { data: 500M }', /500MB/],
 ] as const)('%s is refused', ([text, message]) => expect(() => open(text)).toThrow(message));

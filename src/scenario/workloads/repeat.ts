@@ -4,7 +4,7 @@ import { inputErrorAt } from '../error-with-fix.ts';
 import { booleanSchema } from '../scalars.ts';
 import { describeFoundValue } from '../schema-error.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../yaml-text.ts';
-import { expandDeclared, type DeclaredSets } from '../declared-names.ts';
+import type { DeclaredSets } from '../declared-names.ts';
 import { ROLE_NAMES } from '../../actions/server-ref.ts';
 import { isVerb, resolveVerbAlias } from '../../actions/catalog.ts';
 import { actorKey } from '../modifiers.ts';
@@ -119,19 +119,15 @@ function itemsOf({ yaml, path }: UnrolledLine, value: unknown, names: ScriptName
       value: '3',
     });
   const role = items.find((each) => CHANGING_ROLES.includes(each));
-  if (role === undefined) return items.flatMap((each) => expandItem(each, items.length === 1 && !Array.isArray(value), names));
+  if (role === undefined) return items.flatMap((each) => expandItem(each, names));
   throw inputErrorAt(yaml, at, `"repeat" can't go through "${role}", because roles change during a run. List the servers by name`, {
     value: 'all',
   });
 }
 
-/** In a list, a site or `all except s1` is one turn, so that a script can fail one site after another. */
-function expandItem(item: string, isAlone: boolean, { clients, groups, members }: ScriptNames): readonly string[] {
-  if (groups.includes(item) || ROLE_NAMES.includes(item)) return members.get(item) ?? [item];
-  if (!isAlone) return [item];
-  const names = expandDeclared(members, [item]);
-  const servers = names.filter((name) => !clients.includes(name));
-  return servers.length > 0 ? servers : names;
+/** A site or `all except s1` is one turn, so that a script can fail one site after another. */
+function expandItem(item: string, { groups, members }: ScriptNames): readonly string[] {
+  return groups.includes(item) || ROLE_NAMES.includes(item) ? (members.get(item) ?? [item]) : [item];
 }
 
 /** The body of an inner `repeat` has a `$it` of its own. */

@@ -251,9 +251,10 @@ function znodesMatch(
   return isFound === exists;
 }
 
+/** A znode that has `*` in its own path takes precedence over the pattern. */
 export function existingPaths({ world: { parts } }: Ensemble, { refs }: ServerHandle, path: string): Iterable<string> {
-  if (isPathPattern(path)) return matchingPaths(parts, refs, path);
-  return nodeAt(parts, refs, path) === null ? [] : [path];
+  if (nodeAt(parts, refs, path) !== null) return [path];
+  return isPathPattern(path) ? matchingPaths(parts, refs, path) : [];
 }
 
 export function dataAt({ world }: Ensemble, { refs }: ServerHandle, path: string): string {

@@ -60,7 +60,7 @@ function misreadText({ source, file, lines }: Scenario): RunWarning[] {
   const visit = (value: unknown, path: YamlPath): RunWarning[] => {
     if (path.at(-1) === 'repeat') {
       const earlier = addedServerNames(lines.filter((line) => Number(line.path[1]) < Number(path[1])));
-      if (earlier.length === 0 || !/^(?:all|voters|observers)(?:$| except)/.test(String(value))) return splitNumbers(source, yaml, path);
+      if (earlier.length === 0 || !/^(?:all|voters|observers)$/.test(String(value))) return splitNumbers(source, yaml, path);
       return [
         misread(
           `"repeat" goes through the servers that the run began with, so it skipped ${joinWithAnd(earlier)}. List the servers by name`,
