@@ -116,3 +116,12 @@ test.for<[string, string, object[], number]>([
   const { warnings } = runProgram(source, { script: [{ wait: '8s' }, ...faults, { wait: '5s' }] }).result;
   expect(warnings.filter(({ text }) => text.startsWith('"jobs outage" leaves out'))).toHaveLength(count);
 });
+
+test.for([
+  ['jobs outage', 1],
+  ['jobs p50', 0],
+] as const)('a period without requests matters only if the outage is shown: %s', ([show, count]) => {
+  const source = "export async function app(zk) { for (;;) { await zk.measure('jobs', () => 1); await zk.sleep(500); } }";
+  const { warnings } = runProgram(source, { show, script: [{ wait: '8s' }, { kill: 'app' }, { wait: '5s' }] }).result;
+  expect(warnings).toHaveLength(count);
+});

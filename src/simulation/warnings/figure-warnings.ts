@@ -21,7 +21,7 @@ export function idleWarnings(
 ): RunWarning[] {
   return all.flatMap((periods): RunWarning[] => {
     const name = `${periods.workload} outage`;
-    if (scenario.document.show !== undefined && !requestedFigures(scenario).includes(name)) return [];
+    if (scenario.shown.length > 0 && !requestedFigures(scenario).includes(name)) return [];
     if (unusualIdleUs(periods, now) <= (measurements.find((each) => each.name === name)?.value ?? 0)) return [];
     const text = `"${name}" leaves out a longer period in which no process began a request. To count it, call measure() in a client that waits for the work`;
     return [{ kind: 'no-samples', text, place: NO_PLACE }];
