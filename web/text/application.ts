@@ -186,8 +186,7 @@ export function costRows(
     });
   const figures = workloads.flatMap(({ name, effect, failed, wait, outage, gap }, i) => {
     if (effect === 'continued' || effect === 'idle') return [];
-    const gaps =
-      gap === null || gap.durationUs <= (outage?.durationUs ?? 0) ? [] : [[`Longest gap in ${name}`, waitText(gap)] as const];
+    const gaps = gap === null || gap.durationUs <= (outage?.durationUs ?? 0) ? [] : [[`Longest gap in ${name}`, waitText(gap)] as const];
     if (effect === 'unstarted') return i === 0 ? [] : gaps;
     const isInHeadline = i === 0 && effect !== 'failed' && wait?.durationUs === outage?.durationUs;
     return [

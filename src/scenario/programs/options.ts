@@ -2,21 +2,7 @@
 import { InputError } from '../input-error.ts';
 import { isRecord, readYaml, valueAt } from '../yaml-text.ts';
 import { replaceEntry } from '../edit-entry.ts';
-
-const BOOLEANS = new Map(Object.entries({ true: true, false: false }));
-const NUMBER = /^-?(?:0|[1-9]\d{0,14})(?:\.\d+)?$/;
-
-/** Gives booleans and numbers their types. The rest of a scenario is read as strings. */
-export function typeOptions(options: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  return Object.fromEntries(Object.entries(options).map(([name, value]) => [name, typeValue(value)]));
-}
-
-function typeValue(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(typeValue);
-  if (isRecord(value)) return typeOptions(value);
-  const text = String(value);
-  return BOOLEANS.get(text.toLowerCase()) ?? (NUMBER.test(text) ? Number(text) : text);
-}
+import { typeValue } from './option-types.ts';
 
 /** Returns the options that have a single value, as written. */
 export function listOptions(plain: unknown): (readonly [name: string, value: string])[] {
