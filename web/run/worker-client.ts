@@ -1,6 +1,6 @@
 /** The page's connection to its worker. It matches replies to requests by number, and reports when the worker dies. */
 import type { FromWorker, WorkerReply, WorkerRequest } from '../protocol/protocol.ts';
-import { WORKER_FAILURES } from '../text/notices.ts';
+import { WORKER_FAILURES } from '../text/jobs.ts';
 
 /**
  * Milliseconds without a message after which a worker with open requests counts as dead. A slow computer may take long to load it; a worker that

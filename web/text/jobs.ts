@@ -4,3 +4,10 @@ export const JOB_FAILURES = {
   notLoaded: 'its worker could not be loaded',
   recording: "a hunt can't continue a recording, because its real clients are gone",
 } as const;
+
+/** The same for the worker that runs the simulation. */
+export const WORKER_FAILURES = {
+  silent: 'it stopped responding',
+  notLoaded: 'it couldn’t be loaded',
+  unreadable: 'it sent an unreadable message',
+} as const;

@@ -31,13 +31,6 @@ export const NO_LIBRARY_NOTICE: NoticeText = {
   text: 'Only the default scenario is available. Reload the page to try again.',
 };
 
-/** Reasons why the simulation's worker ended. */
-export const WORKER_FAILURES = {
-  silent: 'it stopped responding',
-  notLoaded: 'it couldn’t be loaded',
-  unreadable: 'it sent an unreadable message',
-} as const;
-
 export const restartedNotice = (why: string, event: number): NoticeText => ({
   title: 'The simulation was restarted',
   text: `Its worker failed because ${why}. Zablab has replayed your run up to event ${event}.`,
