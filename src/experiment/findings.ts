@@ -1,10 +1,11 @@
 /** Reports what went wrong in an experiment's runs, and what held in all of them. */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { propertyTitle } from '../properties/catalog.ts';
+import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
 import { formatWarning, NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
 import { formatMeasurement } from '../text/measurements.ts';
 import { settingAt } from './experiment.ts';
-import type { RunOutcome } from './outcome.ts';
+import { listNotFinal, type RunOutcome } from './outcome.ts';
 import type { Summary } from './summary.ts';
 
 /** The runs of one setting that share a finding. */
@@ -31,9 +32,19 @@ export function listFindings(summary: Summary): Finding[] {
   );
   const checked = summary.runs.filter(({ crash }) => crash === null);
   const settings = [...new Set(checked.map(({ setting }) => setting))];
+  const caveat = (text: string): string => {
+    const name = parseThreshold(text)?.name ?? '';
+    const own = checked.filter(({ setting }) => settingAt(summary.experiment, setting).expectations.includes(text));
+    const count = own.filter(({ measurements }) => listNotFinal(measurements).includes(name)).length;
+    return count === 0 ? '' : ` (not final in ${pluralize(count, 'run')})`;
+  };
   const met = [...new Set(settings.flatMap((setting) => settingAt(summary.experiment, setting).expectations))]
     .filter((text) => !checked.some((run) => run.unmet.includes(text)))
-    .map((text): Finding => ({ status: 'passed', text: `${summary.isComplete ? 'Met' : 'Met so far'}: ${text}`, occurrences: [] }));
+    .map((text): Finding => ({
+      status: 'passed',
+      text: `${summary.isComplete ? 'Met' : 'Met so far'}: ${text}${caveat(text)}`,
+      occurrences: [],
+    }));
   return [
     ...summary.experiment.warnings.map((each): Finding => ({ status: 'warning', text: describeWarning(each), occurrences: [] })),
     ...groupRuns(summary, 'warning', ({ warnings }) => [...new Set(warnings.map(describeWarning))]),

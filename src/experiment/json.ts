@@ -4,7 +4,7 @@ import { exportWarning } from '../simulation/warnings/warning.ts';
 import { formatAnswer } from './answer.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import { listDistinctWarnings } from './findings.ts';
-import { hasPassed, type RunOutcome } from './outcome.ts';
+import { hasPassed, listNotFinal, type RunOutcome } from './outcome.ts';
 import { computeSpread, findUnit, mainMeasurement, type Figure, type Summary } from './summary.ts';
 import { exportValue, listMeasurements } from './table.ts';
 
@@ -55,7 +55,7 @@ export function exportBasis(measurements: readonly Measurement[]) {
     ({ workload, requests: { succeeded, rejected, errors, stop } }) =>
       [workload, { succeeded, rejected, errors, stopped: stop !== null && stop !== 'imminent' }] as const,
   );
-  return { atLeast: Object.fromEntries(bounds), requests: Object.fromEntries(workloads) };
+  return { atLeast: Object.fromEntries(bounds), notFinal: listNotFinal(measurements), requests: Object.fromEntries(workloads) };
 }
 
 function exportFigure({ unit, value }: Measurement): number | null {

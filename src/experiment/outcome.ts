@@ -2,6 +2,7 @@
 import type { Measurement } from '../measurements/measure.ts';
 import { runToEnd, type Run } from '../simulation/run-scenario.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
+import { isNotFinal } from '../text/measurements.ts';
 import type { RunKey } from './experiment.ts';
 import { failsRun } from '../simulation/outcome.ts';
 
@@ -77,6 +78,10 @@ export function hasPassed({ unmet, excused, violated, crash }: RunOutcome): bool
 
 export function findMeasurement({ measurements }: RunOutcome, name: string): Measurement | undefined {
   return measurements.find((each) => each.name === name);
+}
+
+export function listNotFinal(measurements: readonly Measurement[]): string[] {
+  return measurements.filter(isNotFinal).map(({ name }) => name);
 }
 
 export function countLostWrites({ measurements }: RunOutcome): number {

@@ -4,7 +4,7 @@ import { listWorkloads } from '../measurements/measure.ts';
 import { formatMeasurement, withNotes, type MeasurementUnit } from '../text/measurements.ts';
 import { formatCsvRows } from '../base/csv.ts';
 import { countRuns, isCommandMeasurement, settingAt, type Experiment } from './experiment.ts';
-import { findMeasurement, hasPassed, type RunOutcome } from './outcome.ts';
+import { findMeasurement, hasPassed, listNotFinal, type RunOutcome } from './outcome.ts';
 import { computeSpread, describeSpreadBasis, findUnit, formatRange, listShown, type Summary } from './summary.ts';
 
 /** Describes the size, such as `6 settings, seeds 1 to 20`. */
@@ -37,7 +37,7 @@ export function formatCsv(summary: Summary): string {
   const late = names.filter((name) => isCommandMeasurement(experiment, name) && !experiment.shown.includes(name));
   const early = names.filter((name) => !late.includes(name));
   const titleOf = (name: string): string => name + CSV_UNITS[findUnit(summary, name)];
-  const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names', 'warnings'];
+  const verdict = ['passed', 'problems', 'trace hash', 'unfinished', 'error names', 'warnings', 'not final'];
   const header = [...variableNames(experiment), 'seed', ...early.map(titleOf), ...verdict, ...late.map(titleOf)];
   const body = runs.map((run) => [
     ...settingAt(experiment, run.setting).values,
@@ -51,6 +51,7 @@ export function formatCsv(summary: Summary): string {
       .flatMap(({ workload, requests }) => Object.entries(requests.errors).map(([error, count]) => `${workload} ${error} ${count}`))
       .join('; '),
     run.warnings.map(({ text }) => text).join('; '),
+    listNotFinal(run.measurements).join('; '),
     ...late.map((name) => formatCsvCell(run, name)),
   ]);
   return formatCsvRows([header, ...body]);

@@ -432,6 +432,8 @@ export interface ExperimentRun {
   readonly measurements: Readonly<Record<string, number | null>>;
   /** The lower bound of each measurement that hadn't finished. */
   readonly atLeast: Readonly<Record<string, number>>;
+  /** The names of the counts that could still have risen when the run ended. */
+  readonly notFinal: readonly string[];
   /** By workload. `stopped` means that its requests hadn't resumed by the end. */
   readonly requests: Readonly<Record<string, { succeeded: number; rejected: number; errors: Record<string, number>; stopped: boolean }>>;
   readonly warnings: readonly Warning[];

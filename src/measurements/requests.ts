@@ -95,6 +95,8 @@ export function beginRequest(
   made: NewRequest,
   command: string | null = null,
 ): void {
+  const client = made.workload === NO_WORKLOAD ? null : joinWorkload(state.workloads, made.workload, node, at);
+  if (client !== null) client.connectionLagUs = Math.min(client.connectionLagUs, made.lateUs);
   const request: RequestSample = {
     workload: made.workload,
     command,
@@ -103,7 +105,7 @@ export function beginRequest(
     isWrite: made.isWrite,
     isSequence: false,
     isTimed: true,
-    dueAt: at - made.lateUs,
+    dueAt: at - made.lateUs + (client?.connectionLagUs ?? 0),
     session: '',
     xid: 0,
     endedAt: null,
@@ -112,9 +114,9 @@ export function beginRequest(
     error: null,
     zxid: noZxid,
   };
-  if (made.workload !== NO_WORKLOAD) {
+  if (client !== null) {
     state.submitted += 1;
-    countSubmitted(joinWorkload(state.workloads, made.workload, node, at), request);
+    countSubmitted(client, request);
   }
   updateRequest(state, request);
   state.changes?.push({ type: 'began', request });

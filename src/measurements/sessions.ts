@@ -9,6 +9,9 @@ import type { MeasurementState } from './state.ts';
 export function onFirstConnection(state: MeasurementState, { node, at }: EventRecord): void {
   for (const request of state.waiting.values()) {
     if (request.client !== node) continue;
+    // A recipe holds up the commands after it.
+    const client = state.workloads.get(request.workload)?.clients.get(node);
+    if (client !== undefined && request.isSequence) client.connectionLagUs = at - request.dueAt;
     updateRequest(state, { ...request, isTimed: false, dueAt: isOnlyConnecting(state, node, request.dueAt, at) ? at : request.dueAt });
   }
   for (const { clients } of state.workloads.values()) {

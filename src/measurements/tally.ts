@@ -20,6 +20,8 @@ export interface ClientTally {
   hasFailed: boolean;
   /** Whether a read-only server has refused a write during this wait, which a read therefore doesn't end. */
   needsWrite: boolean;
+  /** How far its first connection has put it behind its rate. It shrinks as the client catches up. */
+  connectionLagUs: number;
   answeredAt: number;
   lastEndedAt: number;
   /** The longest recent wait without a failure, and when it ended. It tells a slow service from a stuck one. */
@@ -85,6 +87,7 @@ export function joinWorkload(workloads: Map<string, WorkloadTally>, name: string
     waitingSince: null,
     hasFailed: false,
     needsWrite: false,
+    connectionLagUs: 0,
     answeredAt: 0,
     lastEndedAt: now,
     usualUs: 0,

@@ -97,13 +97,18 @@ export function describeMeasurement(measured: MeasuredValue): string {
   return withNotes(formatMeasurement(measured), [describeBasis([measured])]);
 }
 
+/** Whether a count could still rise, although it isn't given as a lower bound. */
+export function isNotFinal({ isPending, atLeast }: MeasuredValue): boolean {
+  return isPending === true && atLeast === undefined;
+}
+
 /** Says what one measurement leaves out in these runs; '' if nothing. */
 export function describeBasis(runs: readonly MeasuredValue[]): string {
   const kind = runs[0]?.kind;
   const bases = runs.flatMap(({ requests }) => requests ?? []);
   const succeeded = bases.reduce((sum, each) => sum + each.succeeded, 0);
   if (kind === 'errors' || (succeeded === 0 && (kind === 'latency' || kind === 'outage'))) return listErrors(bases).join(', ');
-  if (kind !== 'latency') return runs.some(({ isPending, atLeast }) => isPending === true && atLeast === undefined) ? 'not final' : '';
+  if (kind !== 'latency') return runs.some(isNotFinal) ? 'not final' : '';
   if (bases.some(({ failed }) => failed > 0)) return `${formatFailedShares(bases)} failed`;
   const [stop] = bases.flatMap((each) => each.stop ?? []);
   return stop === undefined ? '' : STOP_TEXT[stop].note;

@@ -46,6 +46,18 @@ test('a first connection counts only if a fault delays it', async () => {
   expect(Math.max(...runs.slice(0, 3).map(({ measurements }) => measurements['app p99']!))).toBeLessThan(50);
 });
 
+test("a recipe's backlog is latency only if the first connection didn't cause it", async () => {
+  const lines = ['workload: { clients: app, do: [lock /k, unlock /k], rate: $rate, for: 1.5s }', 'wait: 2s'];
+  const { runs } = await ask(['vary: { rate: [10/s, 400/s] }', 'seeds: 1..3'], lines, '[admin, { name: app, count: 3 }]');
+  expect(runs.map(({ measurements }) => measurements['app p99']! > 300)).toEqual([false, false, false, true, true, true]);
+});
+
+test("a count that isn't final says so everywhere", async () => {
+  const result = await ask(['vary: { wait: [1s, 30s] }', 'expect: [elections below 9]'], ['cut: leader > followers', 'wait: $wait']);
+  expect(result.runs.map(({ notFinal }) => notFinal)).toEqual([['elections'], []]);
+  expect(result.csv()).toMatch(/,not final\n.*,elections\n.*,\n$/);
+});
+
 test('an expiry counts once, whether or not the client hears of it', async () => {
   const lines = [WRITES, 'wait: 2s', 'cut-off: app', 'wait: 20s', '$then: app', 'wait: 15s'];
   const { runs } = await ask(['preset: 3.8.4', 'vary: { then: [say, let-back] }'], lines);
@@ -138,7 +150,7 @@ test.for([
   [[WRITES, WRITES.replace(' }', ', as: other }'), 'wait: 1s', WRITES], /^$/],
   [['{ until: /typo missing on all, measure: gone }'], /already held/],
 ] as const)('a line that measures nothing gets a warning: %j', async ([lines, expected]) => {
-  expect((await ask([], lines)).warnings.map(({ text }) => text).join('\n')).toMatch(expected);
+  expect((await ask([], [...lines, 'wait: 1ms'])).warnings.map(({ text }) => text).join('\n')).toMatch(expected);
 });
 
 test('a snapshot that only an empty history causes gets a warning', async () => {

@@ -197,7 +197,7 @@ describe('the results', () => {
       { ...outcomesOf([[1]])[0]!, measurements: [{ name: 'elections', kind: 'count' as const, unit: 'count', value: 2 }] },
     ]);
     expect(formatCsv(summary)).toBe(
-      `x,seed,elections,passed,problems,trace hash,unfinished,error names,warnings\n"'=1+1, ""<i>""",1,2,true,,,,,\n`,
+      `x,seed,elections,passed,problems,trace hash,unfinished,error names,warnings,not final\n"'=1+1, ""<i>""",1,2,true,,,,,,\n`,
     );
     const svg = formatExperimentSvg(summary, 'elections', null);
     expect(svg).toContain('a &lt;b&gt; &amp; c');
@@ -224,4 +224,14 @@ describe('the plots', () => {
   test('use a logarithm that agrees with the built-in one', () => {
     fc.assert(fc.property(fc.double({ min: 1, max: 1e13, noNaN: true }), (x) => Math.abs(log10(x) - Math.log10(x)) < 1e-4));
   });
+});
+
+test("a limit that's met by a count that isn't final says so", () => {
+  const experiment = parseExperiment('name: x\nseeds: 1..2\nexpect: [elections below 1]', 'x.yaml');
+  const runs = [true, false].map((isPending, i): RunOutcome => ({
+    ...crashedOutcome({ setting: 0, seed: String(i + 1) }, ''),
+    crash: null,
+    measurements: [{ name: 'elections', kind: 'count', unit: 'count', value: 0, isPending }],
+  }));
+  expect(listFindings(summarize(experiment, runs))[0]!.text).toBe('Met: elections below 1 (not final in 1 run)');
 });

@@ -77,7 +77,7 @@ clients:
 
 test('each warning says what happened and where', async () => {
   const texts = [
-    ...SLIPS.map(([, slip]) => scenarioWith([slip])),
+    ...SLIPS.map(([, slip]) => scenarioWith([`${slip}, wait: 1ms`])),
     ...[
       'seed: 1..20',
       'vary: { rate: [5, 1,000] }\nscript: [say: $rate]',
@@ -100,6 +100,21 @@ test("the library reports a test's own fault until it fires", async () => {
   expect(sim.warnings()).toMatchObject([{ kind: 'never-fired', line: 0 }]);
   await sim.run(() => sim.clients['a']!.create('/k'));
   expect(sim.warnings()).toEqual([]);
+});
+
+const READS = 'workload: { clients: a, do: ls /, rate: 2/s';
+
+test.for([
+  [`${READS}, for: 60s }`, 'ran for only 2s of its 1min, because the run ended. Add "wait: 1min"'],
+  [`${READS}, for: 9s }, wait: 3s`, 'only 5s of its 9s'],
+  [`${READS}, for: 9s }, a: get /k`, 'only part of its 9s'],
+  [`${READS} }`, 'only 2s,'],
+  ['chaos: { every: 5s, faults: [loss] }', 'only 2s,'],
+  [`${READS}, for: 2s }`, null],
+  [`${READS}, for: 9s }, wait: 1s, workload: { clients: a, rate: 0/s }`, null],
+  ['a: create -t 5000 /t x', 'extendedTypesEnabled'],
+] as const)('a warning names what the script lacks: %s', ([lines, expected]) => {
+  expect(warningsOf(scenarioWith([lines])).map(({ text }) => text)).toEqual(expected === null ? [] : [expect.stringContaining(expected)]);
 });
 
 test("the faults of chaos aren't the script's", () => {

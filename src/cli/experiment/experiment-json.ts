@@ -11,6 +11,8 @@ const values = z.record(z.string(), z.string());
 export const basisFields = {
   /** The lower bound of each measurement that hadn't finished. */
   atLeast: z.record(z.string(), z.number()),
+  /** The names of the counts that could still have risen when the run ended. */
+  notFinal: z.array(z.string()),
   /** By workload. `stopped` means that its requests hadn't resumed by the end. */
   requests: z.record(
     z.string(),

@@ -6,6 +6,7 @@ import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
+import { cutShortWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings } from './figure-warnings.ts';
 import { misreadSeed } from './misread-values.ts';
 import { isRepeat, type ArmedRule } from './script-account.ts';
@@ -48,6 +49,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
   const measurements = currentMeasurements(monitor.measurements, ensemble, ensemble.world.now);
   return [
     ...unfiredFaults(simulation),
+    ...cutShortWarnings(scenario, simulation),
     ...figureWarnings(scenario, measurements),
     ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),

@@ -4,6 +4,7 @@ import { faultEffectOf } from '../../actions/action-effect.ts';
 import { affectedNodes } from '../../actions/line.ts';
 import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
+import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
@@ -33,7 +34,7 @@ export interface ArmedRule {
   readonly isCleared: boolean;
 }
 
-interface EnteredLine {
+export interface EnteredLine {
   readonly line: ScriptLine;
   readonly at: number;
   readonly acted: readonly ActionNote[];
@@ -47,6 +48,8 @@ export interface ScriptAccount {
   previous: EnteredLine | null;
   /** The workload lines that ran at the same moment as the latest one. */
   workloads: readonly EnteredLine[];
+  /** The workload lines whose `for` may not have passed yet. */
+  timedWorkloads: readonly (EnteredLine & { readonly endsAt: number })[];
   unfired: readonly ArmedRule[];
   warnings: readonly RunWarning[];
   startedPrograms: readonly number[];
@@ -85,6 +88,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     current: null,
     previous: null,
     workloads: [],
+    timedWorkloads: [],
     unfired: [],
     warnings: [],
     startedPrograms: [],
@@ -149,6 +153,10 @@ function onDriverEvent(account: ScriptAccount, { lines }: Scenario, ensemble: En
   const problem = findIdleLine(ensemble, current, previous?.at === world.now ? previous : null);
   if (problem !== null) warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
   if (current.line.verb === 'workload') onWorkload(account, current);
+  if (current.line.verb === 'workload' && current.line.value.for !== undefined) {
+    const running = account.timedWorkloads.filter(({ endsAt }) => endsAt > world.now);
+    account.timedWorkloads = [...running, { ...current, endsAt: world.now + current.line.value.for }];
+  }
   if (current.acted.length > 0) account.previous = current;
   account.current = null;
 }
@@ -177,14 +185,16 @@ function noHistoryWarning({ document, lines, placeOf }: Scenario, plan: Extract<
 
 /** Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed since. */
 function findIdleLine(ensemble: Ensemble, { line, acted }: EnteredLine, before: EnteredLine | null): string | null {
-  if (STATE_VERBS.includes(line.verb) && acted.length > 0 && acted.every(({ upshot }) => upshot === 'already'))
-    return 'changed nothing, because that was already the case';
-  if (before === null) return null;
   const nodesOf = (notes: readonly ActionNote[]): number[] =>
     affectedNodes(
       ensemble,
       notes.map(({ action }) => action),
     );
+  if (STATE_VERBS.includes(line.verb) && acted.length > 0 && acted.every(({ upshot }) => upshot === 'already')) {
+    const names = [...new Set(nodesOf(acted))].flatMap((node) => ensemble.world.nodes[node]?.name ?? []);
+    return `changed nothing, because that was already the case${names.length === 0 ? '' : ` for ${joinFirstFew(names)}`}`;
+  }
+  if (before === null) return null;
   const hit = nodesOf(before.acted);
   if (ENDED_FAULTS[line.verb]?.includes(before.line.verb) === true) {
     const freed = nodesOf(acted);
@@ -216,7 +226,12 @@ function onReply(account: ScriptAccount, line: ScriptLine | undefined, note: Par
   if (error === 'OK' || (error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch)) return;
   const isEarly = error === 'CONNECTIONLOSS' && outcome === 'failed';
   const advice = isEarly ? ` before it was sent. Wait with "until: ${line.client} is connected", or add` : `. If that's intended, add`;
-  warn(account, { kind: 'unchecked-failure', text: `"${line.text}" failed with ${error}${advice} "expect: ${error}"`, place: line.place });
+  const cause = error === 'UNIMPLEMENTED' && line.operation.op === 'createTTL' ? ', because a TTL needs extendedTypesEnabled' : '';
+  warn(account, {
+    kind: 'unchecked-failure',
+    text: `"${line.text}" failed with ${error}${cause}${advice} "expect: ${error}"`,
+    place: line.place,
+  });
 }
 
 export function armRule(account: ArmedRules, { parts, network, record }: World, action: Action, line: ScriptLine | null): void {
