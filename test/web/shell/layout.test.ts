@@ -25,7 +25,10 @@ test('each layout keeps its tabs in order', () => {
   const rows = (name: keyof typeof LAYOUTS): string[] =>
     groupsIn(LAYOUTS[name]).flatMap(({ panes }) => (panes.length > 1 ? [panes.join(' ')] : []));
   expect(rows('broad')).toEqual(['logs messages metrics', 'guide violation code events inspect invariants console protocol election']);
-  expect(rows('medium')).toEqual(['guide violation code znodes events inspect invariants console protocol election', 'logs messages metrics']);
+  expect(rows('medium')).toEqual([
+    'guide violation code znodes events inspect invariants console protocol election',
+    'logs messages metrics',
+  ]);
   expect(rows('narrow')).toEqual(['guide violation code logs znodes events inspect console invariants messages metrics protocol election']);
   expect(rows('editing')).toEqual(rows('narrow'));
 });
