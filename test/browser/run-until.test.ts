@@ -1,6 +1,6 @@
 // Run until: the worker's search, forwards and backwards, without a browser.
 
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parseStopCondition } from '../../src/simulation/stop-condition.ts';
 import { serverView } from '../../src/ensemble/views.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
@@ -121,6 +121,10 @@ describe('a search that finds nothing', () => {
     const session = sessionAt('basics/first-steps', 800);
     const before = frameAt(session, NOTHING).cursor;
     const seen: number[] = [];
+    // A fast machine would finish the search before its third rest, so each chunk takes a second on this clock.
+    let nowMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+    onTestFinished(() => clock.mockRestore());
     const { found, looked } = await runSearch(
       session,
       { watch: 's1 is OBSERVING', direction: 1 },
