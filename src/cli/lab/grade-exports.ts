@@ -61,8 +61,8 @@ export function formatMoodleWorksheet(
 ): string {
   const rowOf = (student: string, grade: string, comment: string): string[] => {
     const { name = student, number: id } = parseMoodleName(student) ?? {};
-    // Moodle shows the comment as HTML.
-    return [id === undefined ? student : `Participant ${id}`, name, grade, now.toISOString(), escapeXml(comment)];
+    // Moodle shows the comment as HTML text, where quotes need no escape.
+    return [id === undefined ? student : `Participant ${id}`, name, grade, now.toISOString(), escapeXml(comment).replaceAll('&quot;', '"')];
   };
   const rows = [
     ...submissions.map(({ student, points, marks }) => {
