@@ -264,7 +264,9 @@ test('traffic and added clients are actions, so the clicks reproduce the run', (
     const before = stateOf(session).live.score.confirmed;
     wait(session, 2);
     expect(stateOf(session).live.score.confirmed - before).toBeGreaterThan(kind === 'read' ? 9 : 50);
-    expect(onStage().map(({ traffic }) => traffic)).toEqual(Array.from({ length: 3 }, () => ({ name: 'traffic', rate: 10, kind })));
+    expect(onStage().map(({ traffic }) => traffic)).toEqual(
+      Array.from({ length: 3 }, () => ({ name: 'traffic', rate: 10, totalRate: 10, kind })),
+    );
   }
   const { cursor, live } = stateOf(session);
   expect(live.score).toMatchObject({ unknown: 0, lost: 0 });
