@@ -157,7 +157,7 @@ test.for([
   }
   expect(wrong).toEqual([]);
   expect(accepted).toBeGreaterThan(50);
-  expect([...explained]).toEqual([...impossible, 'stall', 'unstall', 'open', 'workload', 'w']);
+  expect([...explained]).toEqual([...impossible, 'stall', 'unstall', 'open', 'workload', 'recover', 'w']);
   expect((await zablab(['replay', record])).out).toContain('The replay matches the recording.');
   if (start !== withGateway) return;
   expect((await zablab(['run', record])).out).toContain('the link from w to s2 now has');

@@ -53,6 +53,8 @@ export function realClientProblem(line: ParsedLine, { apps, named, runsApps }: R
       return `${app} is a real application, so only it can open a session. To make it need a new one, use "expire: ${app}"`;
     case 'workload':
       return describeOwnRequests(app);
+    case 'recover':
+      return `${app} is a real application, so "recover" can't leave it down. Use "calm: all", and then "cut-off: ${app}"`;
     default:
       return null;
   }
