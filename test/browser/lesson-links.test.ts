@@ -48,6 +48,8 @@ suite('browser', findChromium(), (chromium) => {
         await lesson(page).getByRole('heading', { name: heading }).waitFor({ timeout: 60_000 });
         const start = Number(/lesson=told-0(?:\.-?\d+){7}\.(\d+)/.exec(hash)?.[1]);
         await atEvent(page, start);
+        // The address is written after a delay, and names the challenge until then.
+        await page.waitForFunction(() => /lesson=told-0(\.-?\d+){8}(&|$)/.test(location.hash));
         return cursorOf(page);
       };
       const expected = await goBack();
