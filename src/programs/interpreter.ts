@@ -1,4 +1,4 @@
-/** The interpreter as the pure layers see it. It's large and loads asynchronously, so whoever opens a scenario with programs installs it first. */
+/** The interpreter as the pure layers see it. It's large and loads asynchronously, so install it before opening a scenario with programs. */
 import type { ClientProgram, ProgramFiles, ProgramInput, ProgramOutput } from './program.ts';
 
 /** Handles the next input. Returns null if the interpreter has discarded the program to free memory, so it must be started again. */

@@ -3,11 +3,11 @@ import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { runSeedRange, type Counterexample, type FinishedRun } from '../../search/hunt/campaign.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../search/shrink/shrink.ts';
-import { DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { classicMistakes, correctApplications, plantedMistakes } from './application-mistakes.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';
+import { HUNT_SETTINGS } from './checked-runs.ts';
 import { cpuMs, measureMedian } from './measure.ts';
 
 /** The hunt was tuned on seeds below 1,000. */
@@ -55,16 +55,7 @@ async function withInterpreter(scripts: readonly string[]): Promise<readonly str
 }
 
 function hunt(script: string, runs: number): Generator<FinishedRun> {
-  const settings = {
-    preset: 'fixed',
-    mutations: [],
-    without: [],
-    strategy: DEFAULT_STRATEGY,
-    properties: [],
-    ensemble: null,
-    script,
-  } as const;
-  return runSeedRange(settings, FIRST_SEED, FIRST_SEED + runs - 1);
+  return runSeedRange({ ...HUNT_SETTINGS, script }, FIRST_SEED, FIRST_SEED + runs - 1);
 }
 
 function findFirst(script: string, runs: number): Counterexample | null {

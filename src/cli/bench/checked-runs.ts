@@ -4,7 +4,7 @@ import { DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';
 import { measureMedian, measureWallMs } from './measure.ts';
 
-const SETTINGS: HuntSettings = {
+export const HUNT_SETTINGS: HuntSettings = {
   preset: 'fixed',
   mutations: [],
   without: [],
@@ -17,7 +17,7 @@ export function measureCheckedRuns(runs: number, repetitions: number, warmUpMs: 
   const check = (): number => {
     let checked = 0;
     const ms = measureWallMs(() => {
-      for (const _ of runSeedRange(SETTINGS, 1, runs)) checked += 1;
+      for (const _ of runSeedRange(HUNT_SETTINGS, 1, runs)) checked += 1;
     });
     return (1000 * checked) / ms;
   };

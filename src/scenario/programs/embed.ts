@@ -1,5 +1,5 @@
 /**
- * Puts programs' source code into a scenario's text. Whoever reads a scenario from a file does this at once, so links, counterexamples, and
+ * Puts programs' source code into a scenario's text. This happens as soon as a scenario file is read, so links, counterexamples, and
  * queued jobs carry their code, and nothing else ever reads a file.
  */
 import { escapeControlChars } from '../../base/text.ts';
