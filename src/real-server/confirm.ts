@@ -24,7 +24,9 @@ import { detectRelease, type ZooKeeperRelease } from './release.ts';
 import { withRelaxedTiming } from './scenario-variants.ts';
 import { buildLockstepSchedule } from './schedule.ts';
 import { isAlwaysObserved } from './unsupported.ts';
-import { firstViolationOf, chooseAttempt, decideVerdict, type VerdictReason } from './verdict.ts';
+import { firstViolationOf, chooseAttempt, decideVerdict, reviseVerdict, type VerdictReason } from './verdict.ts';
+import { BehaviorRecorder } from './behavior.ts';
+import { compareBehavior, type BehaviorComparison } from './behavior-comparison.ts';
 
 export interface ConfirmOptions extends Pick<RealRunOptions, 'real' | 'classPath' | 'keepIn' | 'log' | 'signal'> {
   /** Text of the scenario. */
@@ -50,7 +52,7 @@ const MODEL_DURATION_FACTOR = 2;
 /** Additional time for each step in lockstep. */
 const STEP_MS_MAX = 200;
 
-export interface Attempt {
+export interface Attempt extends BehaviorComparison {
   readonly reason: VerdictReason;
   readonly real: RealRunResult;
   /** The first message in which the real server differs from the simulated one; null if there is none. */
@@ -88,7 +90,7 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
   onPart('real', modelMs);
   const first = await runAttempt({ ...options, schedule, wallMsMax: wallMsMax + STEP_MS_MAX * (schedule?.steps.length ?? 0) }, expected);
   const attempts = [first];
-  if (schedule !== null && !SETTLED_REASONS.includes(first.reason) && !signal.aborted) {
+  if (schedule !== null && !isSettled(first) && !signal.aborted) {
     onPart('again', modelMs);
     if (requested.keepIn !== null) moveIntoSubdirectory(requested.keepIn, 'lockstep');
     attempts.push(await runAttempt(options, expected));
@@ -111,8 +113,11 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
   };
 }
 
-/** Outcomes of the run in lockstep that a run in real time couldn't improve on. */
-const SETTLED_REASONS: readonly VerdictReason[] = ['like-model', 'fixed', 'extra-violation'];
+/** Whether a run in real time couldn't improve on this run in lockstep. */
+function isSettled({ reason, compared }: Attempt): boolean {
+  if (reason === 'like-preset') return compared.wholeRun;
+  return reason === 'like-model' || reason === 'fixed' || reason === 'extra-violation' || reason === 'different-behavior';
+}
 
 /**
  * Whether a real server that takes every step of the schedule must end like the model. No breakpoint holds a periodic snapshot back, a release
@@ -141,10 +146,12 @@ interface Expectation {
 
 async function runAttempt(options: RealRunOptions, { model, forecast, isExactPossible }: Expectation): Promise<Attempt> {
   const messages: QuorumPortMessage[] = [];
+  const recorder = new BehaviorRecorder();
   const node = model.run.ensemble.servers.findIndex(({ name }) => name === options.real);
   const real = await runWithRealServer({
     ...options,
     onEvent: (ensemble) => {
+      recorder.observe(ensemble);
       const message = latestQuorumMessage(ensemble, node);
       if (message !== null) messages.push(message);
     },
@@ -152,14 +159,16 @@ async function runAttempt(options: RealRunOptions, { model, forecast, isExactPos
   const expected = firstViolationOf(model.result);
   const isNoticeable = expected === null || isAlwaysObserved(expected, sidOf(model.run, options.real));
   const bug = forecast.isFixed ? 'fixed' : forecast.lacking.length > 0 ? 'absent' : 'present';
+  const exactThrough = isExactPossible ? real.exactThrough : 0;
+  const reason = decideVerdict({ model: model.result, ofRelease: forecast.result, bug, isNoticeable, real: { ...real, exactThrough } });
+  const behavior = compareBehavior(
+    { run: model.run, real: options.real, releaseBugs: forecast.bugs },
+    recorder.finish(real.run.ensemble, real.result, new Map([[options.real, real.tree]])),
+    real.wasSlow ? 0 : exactThrough,
+  );
   return {
-    reason: decideVerdict({
-      model: model.result,
-      ofRelease: forecast.result,
-      bug,
-      isNoticeable,
-      real: isExactPossible ? real : { ...real, exactThrough: 0 },
-    }),
+    ...behavior,
+    reason: reviseVerdict(reason, behavior.difference?.cause, expected !== null),
     real,
     parting: findQuorumTrafficDifference(model.messages, messages),
   };

@@ -5,6 +5,32 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { assert } from '../base/assert.ts';
 import { findQueuePollOffsets, findReturnOffsets } from './bytecode.ts';
+import { JavaHeap } from './java-heap.ts';
+import {
+  CLASSES_BY_SIGNATURE,
+  ALL_THREADS,
+  RESUME_ALL,
+  FIELDS,
+  METHODS,
+  BYTECODES,
+  OBJECT_VALUES,
+  SET_OBJECT_VALUES,
+  THREAD_NAME,
+  SUSPEND,
+  RESUME,
+  FRAMES,
+  SET_EVENT,
+  FRAME_VALUES,
+  byte,
+  id,
+  int,
+  JdwpError,
+  pack,
+  signatureOf,
+  text,
+  type Command,
+  type Reader,
+} from './jdwp-packet.ts';
 
 const HANDSHAKE = 'JDWP-Handshake';
 const HEADER_BYTES = 11;
@@ -14,24 +40,6 @@ const REPLY = 0x80;
 const BREAKPOINT = 2;
 const CLASS_PREPARE = 8;
 const EVENT_THREAD = 1;
-
-/** Command set and command of each request. */
-const CLASSES_BY_SIGNATURE = [1, 2] as const;
-const ALL_THREADS = [1, 4] as const;
-const RESUME_ALL = [1, 9] as const;
-const FIELDS = [2, 4] as const;
-const METHODS = [2, 5] as const;
-const BYTECODES = [6, 3] as const;
-const OBJECT_VALUES = [9, 2] as const;
-const SET_OBJECT_VALUES = [9, 3] as const;
-const THREAD_NAME = [11, 1] as const;
-const SUSPEND = [11, 2] as const;
-const RESUME = [11, 3] as const;
-const FRAMES = [11, 6] as const;
-const SET_EVENT = [15, 1] as const;
-const FRAME_VALUES = [16, 1] as const;
-
-type Command = readonly [set: number, command: number];
 
 /**
  * A number to read at a breakpoint: an argument of the method, or a field of an argument. Slot 0 is `this`. A long argument takes two
@@ -61,47 +69,6 @@ export interface SuspendedThread<S extends Breakpoint> {
   readonly thread: bigint;
   /** Number that was read at the breakpoint; -1 if the breakpoint reads none. */
   readonly value: number;
-}
-
-interface Reader {
-  readonly bytes: Buffer;
-  at: number;
-}
-
-function id(from: Reader): bigint {
-  from.at += 8;
-  return from.bytes.readBigUInt64BE(from.at - 8);
-}
-function int(from: Reader): number {
-  from.at += 4;
-  return from.bytes.readInt32BE(from.at - 4);
-}
-function byte(from: Reader): number {
-  from.at += 1;
-  return from.bytes.readUInt8(from.at - 1);
-}
-function text(from: Reader): string {
-  const length = int(from);
-  from.at += length;
-  return from.bytes.toString('utf8', from.at - length, from.at);
-}
-
-/** Encodes values for a request: numbers as 32-bit integers, bigints as 64-bit ids, strings with their length, arrays as single bytes. */
-function pack(...values: readonly (number | bigint | string | readonly number[])[]): Buffer {
-  return Buffer.concat(
-    values.map((value) => {
-      if (typeof value === 'string') return Buffer.concat([pack(Buffer.byteLength(value)), Buffer.from(value)]);
-      if (typeof value === 'object') return Buffer.from(value);
-      const bytes = Buffer.alloc(typeof value === 'bigint' ? 8 : 4);
-      if (typeof value === 'bigint') bytes.writeBigUInt64BE(value);
-      else bytes.writeInt32BE(value);
-      return bytes;
-    }),
-  );
-}
-
-function signatureOf(className: string): string {
-  return `L${className.replaceAll('.', '/')};`;
 }
 
 /** Listens for JVMs that connect to this debugger. One is connected at a time, and any other connection is closed. */
@@ -170,15 +137,17 @@ export class JavaDebugger<S extends Breakpoint> {
     await this.#vm?.hold(name, held);
   }
 
+  /** The objects of the connected JVM; null if there is none. */
+  heap(): JavaHeap | null {
+    return this.#vm?.isConnected === true ? this.#vm.heap() : null;
+  }
+
   close(): void {
     this.#vm?.close();
     for (const socket of this.#sockets) socket.destroy();
     this.#listener.close();
   }
 }
-
-/** Error reply of the JVM. */
-class JdwpError extends Error {}
 
 class VirtualMachine<S extends Breakpoint> {
   readonly #socket: Socket;
@@ -394,6 +363,10 @@ class VirtualMachine<S extends Breakpoint> {
       if (!(error instanceof JdwpError)) throw error;
       return false;
     }
+  }
+
+  heap(): JavaHeap {
+    return new JavaHeap((command, data) => this.#ask(command, data));
   }
 
   close(): void {

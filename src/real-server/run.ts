@@ -26,6 +26,7 @@ import { RealServer } from './server.ts';
 import { scenarioWithoutPaths } from './scenario-variants.ts';
 import { withExtendedTimeouts } from './settings.ts';
 import type { RealOutcome } from './verdict.ts';
+import type { FinalTree } from './final-tree.ts';
 
 export interface RealRunOptions {
   /** The scenario to run. The simulated servers run it without its bugs. */
@@ -53,6 +54,8 @@ export interface RealRunResult extends RealOutcome {
   /** The run as a recorded session. */
   readonly recording: string;
   readonly wallMs: number;
+  /** The real server's tree at the end; null if it couldn't be read. */
+  readonly tree: FinalTree | null;
 }
 
 /**
@@ -94,6 +97,7 @@ export async function runWithRealServer(options: RealRunOptions): Promise<RealRu
   pacer.start();
   try {
     const isComplete = await ending.come;
+    pacer.stop();
     return {
       wasSlow: lag.stop(),
       run,
@@ -104,6 +108,7 @@ export async function runWithRealServer(options: RealRunOptions): Promise<RealRu
       exactThrough,
       recording: recordingText(head, simulation),
       wallMs: performance.now() - start,
+      tree: isComplete ? await server.finalTree() : null,
     };
   } finally {
     lag.stop();

@@ -1,7 +1,7 @@
 /** Makes the schedule for a run in lockstep, from a simulated run under the same conditions. */
-import { openRun, runToEnd } from '../simulation/run-scenario.ts';
+import { runToEnd } from '../simulation/run-scenario.ts';
 import type { LockstepSchedule } from './lockstep.ts';
-import type { SimulatedRun } from './simulated-run.ts';
+import { openLikeRealRun, type SimulatedRun } from './simulated-run.ts';
 import { StepRecorder } from './steps.ts';
 import { firstViolationOf, isMissedDeadline, isSameViolation, failedWaits, violationsInOrder } from './verdict.ts';
 
@@ -20,8 +20,7 @@ export function buildLockstepSchedule(
   real: string,
   bugs: readonly string[],
 ): LockstepSchedule | null {
-  const serving = { startUs: 0, zoo: {}, server: {}, hasSimulatedTiming: true };
-  const run = openRun(scenario, { seed, preset: 'fixed', mutations: bugs, buggy: real, serving });
+  const run = openLikeRealRun({ scenario, seed }, real, bugs);
   const recorder = new StepRecorder(run.ensemble.servers.findIndex(({ name }) => name === real));
   const result = runToEnd(run, (ensemble) => recorder.observe(ensemble));
   const violation = violationsInOrder(result).find((each) => isSameViolation(each, firstViolationOf(model))) ?? firstViolationOf(result);

@@ -26,6 +26,7 @@ import type { RealServerSettings } from './settings.ts';
 import { describeDisk, filesOnDisk } from './simulated-disk.ts';
 import { RealServerSockets } from './sockets.ts';
 import { FACT_BREAKPOINTS, JAVA_THREAD_PREFIXES, type FactBreakpoint } from './breakpoints.ts';
+import { readFinalTree, type FinalTree } from './final-tree.ts';
 
 export interface RealServerOptions {
   readonly node: number;
@@ -335,6 +336,12 @@ export class RealServer {
     if (ref === null) return true;
     const { mailbox, todo, syncing } = peek(this.#world.parts, ref);
     return lengthOf(mailbox) === 0 && todo.length === 0 && !syncing;
+  }
+
+  /** Freezes the server and returns its tree; null if it's down or paused. */
+  async finalTree(): Promise<FinalTree | null> {
+    const heap = this.#isReady && !this.#isPaused ? this.#debugger.heap() : null;
+    return heap === null ? null : readFinalTree(heap);
   }
 
   async close(): Promise<void> {

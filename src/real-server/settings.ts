@@ -70,7 +70,7 @@ export function javaPropertyFlags({ zoo, server }: RealServerSettings): string[]
     'zookeeper.snapshotSizeFactor': String(zoo.snapshotSizePermille / 1000),
     'zookeeper.snapCount': String(zoo.snapCount),
     'zookeeper.commitLogCount': String(zoo.commitLogCount),
-    'zookeeper.extendedTypesEnabled': String(server.extendedTypesEnabled ?? true),
+    'zookeeper.extendedTypesEnabled': String(server.extendedTypesEnabled ?? false),
     'readonlymode.enabled': String(zoo.readOnlyModeEnabled),
     'zookeeper.skipACL': server.skipACL === true ? 'yes' : 'no',
     'zookeeper.enforceQuota': String(server.enforceQuota ?? false),

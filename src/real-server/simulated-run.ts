@@ -88,7 +88,7 @@ function checkViolationIsReproducible(baseline: SimulatedRun, options: RunOption
   if (alone === null) return;
   if (isUnobservableViolation(alone, sidOf(baseline.run, real)))
     throw refusal(`this kind of ${alone.property} violation (${alone.kind}) can't be seen from outside a server.`);
-  const isClientBug = mutations.some(({ edits }) => edits.some((edit) => 'layer' in edit && edit.layer === 'client'));
+  const isClientBug = mutations.some(({ edits }) => hasClientEdit(edits));
   if (!isClientBug && ensemble.spec.joiners.length === 0) return;
   const showsIt = (other: RunOptions): boolean => isSameViolation(alone, firstViolationOf(runWith(other)));
   if (!showsIt({ buggy: '' }) || showsIt({ preset: 'fixed', mutations: [] })) return;
@@ -153,4 +153,14 @@ function refusal(message: string): InputError {
 /** Runs the scenario with exactly these bugs in the server `real`. */
 export function runWithBugs({ scenario, seed }: Run, real: string, mutations: readonly string[]): RunResult {
   return runToEnd(openRun(scenario, { seed, preset: 'fixed', mutations, buggy: real }));
+}
+
+/** Opens the scenario with these bugs in the server `real`, under the conditions of a run in lockstep. */
+export function openLikeRealRun({ scenario, seed }: Pick<Run, 'scenario' | 'seed'>, real: string, mutations: readonly string[]): Run {
+  const serving = { startUs: 0, zoo: {}, server: {}, hasSimulatedTiming: true };
+  return openRun(scenario, { seed, preset: 'fixed', mutations, buggy: real, serving });
+}
+
+export function hasClientEdit(edits: Mutation['edits']): boolean {
+  return edits.some((edit) => 'layer' in edit && edit.layer === 'client');
 }

@@ -19,6 +19,10 @@ export const VERDICT_BY_REASON = {
   'extra-violation': 'parted',
   /** The real server took the model's steps, but the model's violation didn't occur. */
   'missing-violation': 'parted',
+  /** The real server took the model's steps, but a reply, a watch event, or a final tree differs. */
+  'different-behavior': 'parted',
+  /** The behavior differs in a way that the model didn't reproduce, but timing could be the cause. */
+  'unexplained-behavior': 'not-forced',
   /** Another violation came first, in a run that wasn't exactly the model's. */
   'other-violation': 'not-forced',
   /** The real server missed a step, or one of the script's waits failed. */
@@ -96,6 +100,21 @@ function decideWithoutViolation({ model, ofRelease, bug, isNoticeable, real }: R
   return exactThrough === Infinity ? 'missing-violation' : 'chance';
 }
 
+/**
+ * Why a run's behavior differs from the model's. The model does the same with the `release`'s bugs, or with another seed (`timing`). Otherwise the
+ * cause is the real `server` if timing is ruled out, and `unknown` if it isn't.
+ */
+export type DifferenceCause = 'release' | 'timing' | 'server' | 'unknown';
+
+/** Revises a verdict on the invariants by a difference in behavior. A run that tests a bug keeps its verdict unless the difference is certain. */
+export function reviseVerdict(reason: VerdictReason, cause: DifferenceCause | undefined, testsBug: boolean): VerdictReason {
+  if (reason === 'unfinished' || VERDICT_BY_REASON[reason] === 'parted') return reason;
+  if (cause === 'server') return 'different-behavior';
+  if (reason !== 'like-model' || testsBug) return reason;
+  if (cause === 'unknown') return 'unexplained-behavior';
+  return cause === 'release' ? 'like-preset' : reason;
+}
+
 /** Returns the attempt that says the most. A run that passes never outranks one with a violation that no known bug accounts for. */
 export function chooseAttempt<A extends { readonly reason: VerdictReason; readonly real: Pick<RealOutcome, 'result'> }>(
   attempts: readonly A[],
@@ -111,11 +130,13 @@ export function chooseAttempt<A extends { readonly reason: VerdictReason; readon
 }
 
 const RANKED_REASONS: readonly VerdictReason[] = [
+  'different-behavior',
   'like-model',
   'fixed',
   'like-preset',
   'other-violation',
   'missing-violation',
+  'unexplained-behavior',
   'unfinished',
   'off-schedule',
   'chance',

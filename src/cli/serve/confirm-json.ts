@@ -23,6 +23,8 @@ export interface ConfirmJson {
   /** Properties violated in the controls: the model without the bug, and the real server with more time. null if they did not run. */
   readonly controls: { readonly repaired: readonly string[]; readonly unhurried: readonly string[] } | null;
   readonly parting: ConfirmationResult['parting'];
+  readonly compared: ConfirmationResult['compared'];
+  readonly difference: ConfirmationResult['difference'];
   /** Each run with the real server, apart from the control. `withReal` and `parting` belong to the one that decided the verdict. */
   readonly attempts: readonly {
     readonly lockstep: boolean;
@@ -53,6 +55,8 @@ export function buildConfirmJson(named: string, real: string, done: Confirmation
     withReal: ids(done.real.result),
     controls: fixed === null || unhurried === null ? null : { repaired: ids(fixed), unhurried: ids(unhurried.result) },
     parting,
+    compared: done.compared,
+    difference: done.difference,
     attempts: done.attempts.map((attempt) => ({
       lockstep: attempt.real.isLockstep,
       verdict: VERDICT_BY_REASON[attempt.reason],

@@ -1,5 +1,5 @@
 /** The text that `zablab confirm` prints. */
-import { escapeControlChars } from '../../base/text.ts';
+import { escapeControlChars, shortenMiddle } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
@@ -17,6 +17,7 @@ import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
+import { pluralize } from '../../base/english.ts';
 
 const LABELS: Readonly<Record<RealServerVerdict, readonly [label: string, color: 'green' | 'red' | 'yellow']>> = {
   same: ['SAME', 'green'],
@@ -26,6 +27,7 @@ const LABELS: Readonly<Record<RealServerVerdict, readonly [label: string, color:
   unfinished: ['INCONCLUSIVE', 'yellow'],
 };
 
+const VALUE_LENGTH_MAX = 300;
 const LIST_FORMAT = new Intl.ListFormat('en-US');
 
 export function formatConfirmReport(
@@ -41,6 +43,8 @@ export function formatConfirmReport(
     const { parting } = attempt;
     return [
       `  with a real ${real} (ZooKeeper ${release.version})${how}: ${describeRealOutcome(model, attempt)}`,
+      `    compared: ${describeCompared(attempt, real)}`,
+      ...describeDifference(attempt, done).map((line) => `    ${escapeControlChars(line)}`),
       ...(parting === null || color === 'green' ? [] : [`    ${describeBoundaryDifference(model.run, real, parting)}`]),
     ];
   };
@@ -48,7 +52,9 @@ export function formatConfirmReport(
   const lines = [
     colors.bold(escapeControlChars(model.run.scenario.document.name)),
     `  in the model: ${describeOutcome(model.run, model.result)}`,
-    ...(reason === 'like-preset' ? [`  in the model of ${release.preset}: ${describeOutcome(model.run, done.forecast.result)}`] : []),
+    ...(reason === 'like-preset' && !done.compared.wholeRun
+      ? [`  in the model of ${release.preset}: ${describeOutcome(model.run, done.forecast.result)}`]
+      : []),
     ...attempts.flatMap(describeAttempt),
     ...(repaired === null ? [] : [`  control (the model with the fix): ${describeControlRun(repaired, done, true)}`]),
     ...(control === null ? [] : [`  control (the real ${real} with time to finish): ${control}`]),
@@ -62,12 +68,15 @@ export function formatConfirmReport(
 function describeVerdict(done: ConfirmationResult): string {
   const { reason, release, forecast, real } = done;
   const server = `ZooKeeper ${release.version}`;
+  const subject = escapeControlChars(done.difference?.subject ?? '');
   return {
     'like-model': `${server} behaves like the model`,
     'like-preset': `${server} behaves like its preset, ${describeInterference(done)}`,
     fixed: `${server} has fixed ${LIST_FORMAT.format(forecast.lacking)}, and the violation didn't occur, as expected`,
     'extra-violation': `${server} diverges from the model`,
     'missing-violation': `${server} diverges from the model`,
+    'different-behavior': `${server} diverges from the model in ${subject}`,
+    'unexplained-behavior': `the run with ${server} differs in ${subject}, but timing could be the cause`,
     'other-violation': `${server} violated ${firstViolationOf(real.result)?.property} instead, but its run wasn't exactly the model's`,
     'off-schedule': `${server} couldn't be made to follow the schedule`,
     chance: `${server} didn't show the violation, but this run can't rule it out`,
@@ -77,8 +86,10 @@ function describeVerdict(done: ConfirmationResult): string {
 }
 
 /** Says how the release's other bugs changed the outcome. */
-function describeInterference({ model, real, otherBugs }: ConfirmationResult): string {
+function describeInterference({ model, real, otherBugs, difference }: ConfirmationResult): string {
   const [expected, found] = [firstViolationOf(model.result), firstViolationOf(real.result)];
+  if (expected === null && found === null && difference !== null)
+    return `but ${escapeControlChars(difference.subject)} differs from this scenario's because of ${nameBugs(difference.bugs)}`;
   const others = otherBugs.length === 0 ? 'another of its bugs' : LIST_FORMAT.format(otherBugs.map(markBugId));
   if (found === null) return "whose other bugs prevent the scenario's violation";
   if (expected === null) return `in which ${others} violates ${found.property}`;
@@ -130,5 +141,31 @@ function describeBoundaryDifference(run: Run, real: string, { model, real: said,
   const other = names.node((model ?? said)?.other ?? -1);
   const one = (message: QuorumPortMessage | null): string =>
     message === null ? 'nothing more' : `${message.type}${message.zxid < 0 ? '' : ` ${zxidText(message.zxid)}`}`;
-  return `first difference: after ${after} identical messages to ${other}, ${real} sends ${one(model)} in the model, but the real server sends ${one(said)}`;
+  return `first difference between servers: after ${after} identical messages to ${other}, ${real} sends ${one(model)} in the model, but the real server sends ${one(said)}`;
+}
+
+function describeCompared({ compared }: Attempt, real: string): string {
+  const { replies, repliesFromReal, watchEvents, expectations, trees, wholeRun } = compared;
+  const seen = [`${pluralize(replies, 'reply', 'replies')} (${repliesFromReal} from ${real})`, pluralize(watchEvents, 'watch event')];
+  if (!wholeRun) return `${LIST_FORMAT.format(seen)}, up to the first violation`;
+  const finalTrees = `${pluralize(trees.length, 'final tree')} (${trees.includes(real) ? 'including' : 'but not'} ${real}'s)`;
+  return LIST_FORMAT.format([...seen, pluralize(expectations, 'expectation'), finalTrees]);
+}
+
+function describeDifference({ difference }: Attempt, { release, forecast }: ConfirmationResult): string[] {
+  if (difference === null) return [];
+  const { subject, model, real, cause, bugs } = difference;
+  const has = bugs.every((id) => forecast.bugs.includes(id)) ? 'has' : "doesn't have";
+  const explanation = {
+    release: `${release.preset} ${has} ${nameBugs(bugs)}, and its preset does the same`,
+    timing: 'timing, because the model does the same with another seed',
+    server: 'neither timing nor a modeled bug',
+    unknown: "unknown, because no modeled bug explains it, and timing can't be ruled out",
+  }[cause];
+  const show = (value: string | null): string => shortenMiddle(value ?? 'none', VALUE_LENGTH_MAX);
+  return [`first difference: ${subject}`, `  model: ${show(model)}`, `  real:  ${show(real)}`, `  cause: ${explanation}`];
+}
+
+function nameBugs(ids: readonly string[]): string {
+  return LIST_FORMAT.format(ids.map(markBugId)) || 'other bugs';
 }
