@@ -7,6 +7,7 @@ import type { EventNote } from '../actions/note.ts';
 import type { EnsembleSpec } from '../ensemble/spec.ts';
 import type { ResourceLeak } from './causes/leaks.ts';
 import type { Znode } from '../zookeeper/server/tree/znode.ts';
+import type { ElectionView } from './causes/election-rules.ts';
 
 export type NoteType = EventNote['type'];
 export type NoteOf<T extends NoteType> = Extract<EventNote, { readonly type: T }>;
@@ -75,10 +76,10 @@ export interface WorldReader {
   readonly lastDurable: (node: number) => Zxid;
   /** The lower of the epochs in the server's two epoch files; -1 if either file is missing. */
   readonly durableEpoch: (node: number) => number;
-  /** Round of the server's current or last election (logicalclock). */
-  readonly electionRound: (node: number) => number;
-  /** ID of the server that it votes for in that election. */
-  readonly electionCandidate: (node: number) => number;
+  readonly election: (node: number) => ElectionView;
+  /** IDs of the servers whose ack of NEWLEADER this leader has received, including its own. */
+  readonly newLeaderAcks: (node: number) => readonly number[];
+  readonly isStandalone: (node: number) => boolean;
 }
 
 /**

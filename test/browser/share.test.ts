@@ -223,6 +223,8 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.type('name: mine\nensemble: { servers: 4 }');
       await page.keyboard.press('Control+Enter');
       await server(page, 's4').waitFor();
+      // A menu keeps the items that it opened with, and s1 is down until the run starts it.
+      await server(page, 's1', '(Looking|Follower)').waitFor();
       await chooseAction(page, 's1', /^Kill/);
       await page.getByRole('button', { name: 'Share', exact: true }).click();
       await page.getByRole('dialog').waitFor();

@@ -10,6 +10,7 @@ import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 import { code, table, type Row } from '../support/markdown.ts';
 import { examplesOf, verbsText } from './verb-reference.ts';
+import { EXCEPTIONS } from '../properties/exceptions.ts';
 
 /** Returns the two columns of one section of a `--help` text. */
 function rowsOf(help: string, section: string): Row[] {
@@ -93,6 +94,10 @@ test('the reference lists every command, option, verb, invariant, preset, and se
         statement,
         isOptional === true ? `${isHunted === true ? 'in hunts and ' : ''}on request` : 'always',
       ]),
+    )}`,
+    `### What the invariants excuse\n\nZooKeeper allows these cases, so they aren't violations.\n\n${table(
+      ['ID', 'Excused', 'Only if'],
+      EXCEPTIONS.map(([id, excused, onlyIf]) => [id, excused, onlyIf]),
     )}`,
     `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](known-bugs.md). The default, \`fixed\`, is \`master\` with its known bugs fixed.\n\n${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}\n`,
   ];

@@ -5,6 +5,7 @@ import type { EventNote } from '../../src/actions/note.ts';
 import {
   establish,
   makeNotedRun,
+  electionOf,
   readerOf,
   returned,
   say,
@@ -133,7 +134,13 @@ describe('I-LIVE', () => {
 
   test('waives the shorter deadline if the elected server loses its quorum to a later round or a better vote [ELEC-18] [ELEC-25]', () => {
     const late = (rounds: readonly number[], candidates = [4, 4, 4, 4]): NotedRun => {
-      const reader = readerOf({ electionRound: (node) => rounds[node] ?? 0, electionCandidate: (node) => candidates[node] ?? 0 });
+      const reader = readerOf({
+        election: (node) =>
+          electionOf({
+            logicalclock: rounds[node] ?? 0,
+            proposal: { leader: candidates[node] ?? 0, zxid: 0, electionEpoch: 0, peerEpoch: 0 },
+          }),
+      });
       const run = makeNotedRun({ servers: 4, reader, live: { withinUs: 10_000_000, electionUs: 1_000_000 } });
       for (const node of [0, 1, 2, 3]) say(run, node, { type: 'node-up' }, { type: 'state', state: 'LOOKING', epoch: 1 });
       say(run, -1, calm);

@@ -17,6 +17,8 @@ import type { PropertyId, Violation } from '../../src/properties/catalog.ts';
 import type { EventNote } from '../../src/actions/note.ts';
 import { OPEN_ACL_UNSAFE, type Operation } from '../../src/zookeeper/server/protocol.ts';
 import type { CreateTxn, TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
+import { makeElectionState, type ElectionState } from '../../src/zookeeper/zab/election-state.ts';
+import { makeMajority } from '../../src/zookeeper/zab/quorum-verifier.ts';
 
 export interface NotedRun {
   readonly checker: Checker;
@@ -48,10 +50,15 @@ export function readerOf(options: Partial<WorldReader>): WorldReader {
     lastLogged: () => Infinity,
     lastDurable: () => Infinity,
     durableEpoch: () => Infinity,
-    electionRound: () => 0,
-    electionCandidate: () => 0,
+    election: () => electionOf({}),
+    newLeaderAcks: () => [1, 2, 3],
+    isStandalone: () => true,
     ...options,
   };
+}
+
+export function electionOf(state: Partial<ElectionState>) {
+  return { state: { ...makeElectionState(), ...state }, verifier: makeMajority([1, 2, 3]), nextVerifier: null };
 }
 
 /** Makes a run whose servers s1, s2 and so on have sids from 1 and are all voters. */

@@ -5,11 +5,20 @@ const huntBench = z.strictObject({
   mutation: z.string(),
   /** Mutations switched on together with this one, because it has no effect without them. */
   beside: z.array(z.string()),
-  /** Invariants that the bug catalog lists for this mutation, the main one first. The hunts check no others. */
+  /** Invariants that the bug catalog lists for this mutation, the main one first. */
   properties: z.array(z.string()),
   difficulty: z.int(),
   /** One entry per hunt; the seed ranges do not overlap. `property` is the violated property, or null when the time ran out. `ms` is CPU time. */
-  hunts: z.array(z.strictObject({ property: z.string().nullable(), runs: z.int(), events: z.int(), ms: z.number() })),
+  hunts: z.array(
+    z.strictObject({
+      property: z.string().nullable(),
+      runs: z.int(),
+      events: z.int(),
+      ms: z.number(),
+      /** Only if `property` is a broken rule: the invariant of the harm that it was extended into, or null. */
+      harm: z.string().nullable().optional(),
+    }),
+  ),
   /** Number of action steps in the first counterexample after shrinking; null when no hunt found one. */
   deviations: z.int().nullable(),
   shrinkMs: z.number(),

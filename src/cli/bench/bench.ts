@@ -1,7 +1,6 @@
 /** `zablab bench`: measures this machine and prints each figure beside its target and the figures of other tools. */
 import { arch, availableParallelism, cpus, platform } from 'node:os';
 import { formatCount } from '../../base/english.ts';
-import { DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { isDetailed, printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
@@ -191,7 +190,7 @@ function cpuLimitMs({ cpuLimit }: BenchFlags, usualMs: number): number {
 function huntMeasurement(part: 'hunt' | 'museum', flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<HuntBenchJson> {
   const usual = { ranges: part === 'hunt' ? 20 : 1, budgetMs: 180_000 };
   const { ranges, budgetMs } = flags.quick === true ? { ranges: 1, budgetMs: 500 } : usual;
-  const size: HuntBenchLimits = { ranges, budgetMs: cpuLimitMs(flags, budgetMs), strategy: DEFAULT_STRATEGY };
+  const size: HuntBenchLimits = { ranges, budgetMs: cpuLimitMs(flags, budgetMs) };
   return {
     mutations: bugsToBenchmark(part === 'museum'),
     measure: (mutation) => measureHunts(mutation, size),

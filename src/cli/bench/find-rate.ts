@@ -4,12 +4,12 @@
  */
 import { formatCount } from '../../base/english.ts';
 import { runSeedRange } from '../../search/hunt/campaign.ts';
-import { DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { formatTable } from '../io/terminal.ts';
 import type { FindRateJson } from './bench-json.ts';
 import { cpuMs } from './measure.ts';
+import { singleBugSettings } from './hunts.ts';
 
 /** Returns the bugs of real ZooKeeper releases that at least one invariant can detect. */
 export function detectableReleaseBugs(): Mutation[] {
@@ -24,20 +24,13 @@ export interface FindRateLimits {
 }
 
 /** Measures one bug. Yields after every run, so that the caller can stop it. */
-export function* measureFindRate({ id, beside = [] }: Mutation, size: FindRateLimits): Generator<void, FindRateJson> {
-  const settings = {
-    preset: 'fixed',
-    mutations: [id, ...beside],
-    without: [],
-    strategy: DEFAULT_STRATEGY,
-    properties: [],
-    ensemble: null,
-  } as const;
+export function* measureFindRate(mutation: Mutation, size: FindRateLimits): Generator<void, FindRateJson> {
+  const { id } = mutation;
   const start = cpuMs();
   const strategies: Record<string, { runs: number; finds: number }> = {};
   let runs = 0;
   let finds = 0;
-  for (const { result, find } of runSeedRange(settings, 1, Number.MAX_SAFE_INTEGER)) {
+  for (const { result, find } of runSeedRange(singleBugSettings(mutation), 1, Number.MAX_SAFE_INTEGER)) {
     const isFound = find?.mutations.includes(id) === true;
     const drawn = (strategies[result.strategy] ??= { runs: 0, finds: 0 });
     drawn.runs += 1;

@@ -184,6 +184,11 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
 
 function ruleLabels(found: ViolationFor<'I-RULE'>): ViolationLabels {
   const harm = {
+    'elected-by-minority': { headline: 'An election ended without a quorum', node: 'too few votes' },
+    'elected-outdated': { headline: 'An outdated server won an election', node: 'ignored a better vote' },
+    'leader-unconfirmed': { headline: 'A server followed an unconfirmed leader', node: 'leader not confirmed' },
+    'led-by-old-votes': { headline: 'A server led on stale votes', node: 'stale votes' },
+    'leader-ignored': { headline: 'A server ignored a confirmed leader', node: 'still looking' },
     'step-down': { headline: "A leader without a quorum didn't step down", node: 'still leading' },
     'leave-leader': { headline: 'A server kept serving without its leader', node: 'no leader' },
     'read-only': { headline: 'A server never started read-only mode', node: 'not serving' },

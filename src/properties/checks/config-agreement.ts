@@ -6,10 +6,12 @@
  * into force.
  */
 import { unreachable } from '../../base/assert.ts';
-import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
+import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { configIn } from '../../zookeeper/zab/quorum-config.ts';
+import { firstBroadcastAt } from '../ghost/broadcast-index.ts';
+import { formsQuorum } from '../reference/quorum.ts';
 import type { CheckState } from '../check-state.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
@@ -76,24 +78,47 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, config
 }
 
 function checkCommit({ config }: GhostState, { sid }: ServerGhost, { zxid, acks, verifier }: NoteOf<'reconfig-committed'>): Finding | null {
-  if (isQuorum(config.verifier, acks) && isQuorum(verifier, acks)) return null;
+  if (formsQuorum(config.verifier, acks) && formsQuorum(verifier, acks)) return null;
   return { property: 'I-CFG', kind: 'without-quorum', operands: { sid, zxid, acks } };
 }
 
 function checkActivation(
-  { ghost: { committed }, counts }: CheckState,
-  { sid, state, currentEpoch }: ServerGhost,
-  { version, members, verifier }: NoteOf<'config-activated'>,
+  { ghost, counts }: CheckState,
+  server: ServerGhost,
+  note: NoteOf<'config-activated'>,
   configs: Configs,
 ): Finding | null {
   counts['I-CFG'] += 1;
+  const { version, members, verifier } = note;
+  const operands = { sid: server.sid, version };
   const name = JSON.stringify([members, verifier]);
   const known = configs.get(version);
-  if (known !== undefined) return known === name ? null : { property: 'I-CFG', kind: 'two-configurations', operands: { sid, version } };
+  if (known !== undefined) return known === name ? null : { property: 'I-CFG', kind: 'two-configurations', operands };
   configs.set(version, name);
-  if (state === 'LEADING' && epochOf(version) < currentEpoch) return null;
-  const isInHistory = counterOf(version) === 0 || itemAt(committed, countCommittedUpTo(committed, version) - 1)?.zxid === version;
-  return isInHistory ? null : { property: 'I-CFG', kind: 'uncommitted', operands: { sid, version } };
+  // The leader that numbered the initial configuration of imported data isn't part of this run.
+  const isImported = ghost.hasOutside && counterOf(version) === 0 && !ghost.epochs.has(epochOf(version));
+  const isJustified = isImported || lastCommittedUpTo(ghost, version) === version || isCompletedByNewLeader(ghost, server, note);
+  return isJustified ? null : { property: 'I-CFG', kind: 'uncommitted', operands };
+}
+
+/** Whether the acks of NEWLEADER take the place of the configuration's commit (RCFG-25). */
+function isCompletedByNewLeader(ghost: GhostState, server: ServerGhost, { version, verifier }: NoteOf<'config-activated'>): boolean {
+  const { node, state, zabState, currentEpoch } = server;
+  if (state !== 'LEADING' || zabState === 'BROADCAST') return false;
+  const acks = ghost.reader?.newLeaderAcks(node);
+  if (acks !== undefined && !formsQuorum(verifier, acks)) return false;
+  if (counterOf(version) === 0) return epochOf(version) <= currentEpoch;
+  const proposal = firstBroadcastAt(ghost.book, version)?.txn;
+  const proposed = proposal === undefined ? null : configIn(proposal);
+  if (epochOf(version) >= currentEpoch || JSON.stringify(proposed?.verifier) !== JSON.stringify(verifier)) return false;
+  // A leader in between has served without the proposal, and so discarded it.
+  if (epochOf(lastCommittedUpTo(ghost, makeZxid(currentEpoch, 0))) > epochOf(version)) return false;
+  // A leader that was held up may finish after its successor has replaced the old configuration.
+  return acks === undefined || epochOf(ghost.config.version) > currentEpoch || formsQuorum(ghost.config.verifier, acks);
+}
+
+function lastCommittedUpTo({ committed }: GhostState, zxid: Zxid): Zxid {
+  return itemAt(committed, countCommittedUpTo(committed, zxid) - 1)?.zxid ?? 0;
 }
 
 function checkUse({ sid }: ServerGhost, { zxid, version }: NoteOf<'reconfig-applied'>): Finding | null {

@@ -13,7 +13,7 @@ import { endangersDurability } from '../../actions/catalog.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../reference/quorum.ts';
 import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
@@ -68,7 +68,7 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
       return null;
     case 'accepted-epoch':
     case 'current-epoch':
-      return disks.areMembersEdited || disks.broken.some((each) => each.node === node) ? null : checkEpoch(ghost.servers[node], note);
+      return disks.areMembersEdited ? null : checkEpoch(disks, ghost.servers[node], note);
     case 'committed':
     case 'established': {
       const server = ghost.servers[node];
@@ -91,10 +91,14 @@ function lastIssuedZxid({ servers }: GhostState): Zxid {
 }
 
 /** Reports a server that stores a lower epoch than it had stored before. */
-function checkEpoch(server: ServerGhost | undefined, { type, epoch }: NoteOf<'accepted-epoch' | 'current-epoch'>): Finding | null {
+function checkEpoch(
+  disks: DiskFaults,
+  server: ServerGhost | undefined,
+  { type, epoch }: NoteOf<'accepted-epoch' | 'current-epoch'>,
+): Finding | null {
   if (server === undefined) return null;
   const before = type === 'accepted-epoch' ? server.acceptedEpoch : server.currentEpoch;
-  if (epoch >= before) return null;
+  if (epoch >= before || mayHaveLost(disks, server, makeZxid(before, 0))) return null;
   return { property: 'I-DUR', kind: 'epoch-back', operands: { sid: server.sid, zxid: makeZxid(epoch, 0), holders: [before] } };
 }
 
@@ -104,27 +108,22 @@ function checkLeader(ghost: GhostState, disks: DiskFaults, server: ServerGhost, 
   return found ?? (epoch === 0 ? null : checkHolders(ghost, disks, server, 'epoch', makeZxid(epoch, 0)));
 }
 
-function checkHolders(ghost: GhostState, { broken }: DiskFaults, { sid }: ServerGhost, kind: Finding['kind'], zxid: Zxid): Finding | null {
+function checkHolders(ghost: GhostState, disks: DiskFaults, { sid }: ServerGhost, kind: Finding['kind'], zxid: Zxid): Finding | null {
   const { reader, config, servers } = ghost;
   if (reader === null || zxid === 0) return null;
   const holders: number[] = [];
   for (const server of servers) {
     if (server === undefined || !config.verifier.voters.includes(server.sid)) continue;
     const isHeld = kind === 'epoch' ? reader.durableEpoch(server.node) >= epochOf(zxid) : reader.lastDurable(server.node) >= zxid;
-    if (!isHeld && !broken.some(({ node, through }) => node === server.node && zxid <= through)) continue;
+    if (!isHeld && !mayHaveLost(disks, server, zxid)) continue;
     holders.push(server.sid);
     if (formsQuorum(config.verifier, holders)) return null;
   }
   return { property: 'I-DUR', kind, operands: { sid, zxid, holders } };
 }
 
-/** Whether `holders` form a quorum. It doesn't use the servers' own quorum code, which may have an injected bug. */
-function formsQuorum({ voters, groups }: QuorumVerifier, holders: readonly number[]): boolean {
-  if (groups === undefined) return 2 * holders.length > voters.length;
-  const weigh = (group: (typeof groups)[number], of: readonly number[]): number =>
-    group.reduce((sum, { sid, weight }) => sum + (of.includes(sid) ? weight : 0), 0);
-  const counting = groups.filter((group) => weigh(group, voters) > 0);
-  return 2 * counting.filter((group) => 2 * weigh(group, holders) > weigh(group, voters)).length > counting.length;
+function mayHaveLost({ broken }: DiskFaults, server: ServerGhost, zxid: Zxid): boolean {
+  return broken.some(({ node, through }) => node === server.node && zxid <= through);
 }
 
 function sentence({ kind, operands: { sid, zxid, holders } }: Finding, w: NameLookup): string {

@@ -205,8 +205,11 @@ function mayElectOnLostZxid({ servers, epochs, maxEstablished }: GhostState): bo
 function haveVotersLeftLeadersRound({ servers, config, reader }: GhostState): boolean {
   if (reader === null) return false;
   const live = liveServers(servers);
-  const sidsUpTo = (round: number): number[] => live.filter(({ node }) => reader.electionRound(node) <= round).map(({ sid }) => sid);
-  return live.some(({ state, node }) => state === 'LEADING' && !isQuorum(config.verifier, sidsUpTo(reader.electionRound(node))));
+  const sidsUpTo = (round: number): number[] =>
+    live.filter(({ node }) => reader.election(node).state.logicalclock <= round).map(({ sid }) => sid);
+  return live.some(
+    ({ state, node }) => state === 'LEADING' && !isQuorum(config.verifier, sidsUpTo(reader.election(node).state.logicalclock)),
+  );
 }
 
 /**
@@ -218,7 +221,7 @@ function isVoteSplit({ servers, config, reader }: GhostState): boolean {
   const leader = live.find(({ state }) => state === 'LEADING');
   if (reader === null || leader === undefined) return false;
   const rivals = live
-    .filter(({ state, node }) => state === 'LOOKING' && reader.electionCandidate(node) !== leader.sid)
+    .filter(({ state, node }) => state === 'LOOKING' && reader.election(node).state.proposal.leader !== leader.sid)
     .map(({ sid }) => sid);
   const supporters = live.map(({ sid }) => sid).filter((sid) => !rivals.includes(sid));
   return !isQuorum(config.verifier, rivals) && !isQuorum(config.verifier, supporters);

@@ -2,7 +2,7 @@
  * I-LEAD: at most one leader is established in each epoch. A leader is established when a quorum has acknowledged NEWLEADER. A server that
  * restarts and is established in the same epoch again counts as a second leader, because it would assign the same zxids again.
  *
- * Epoch 0 is exempt. It belongs to standalone servers, which begin it again at each start and continue after the end of their log.
+ * A standalone server's epoch 0 is exempt, because it begins again at each start, after the end of the log.
  *
  * Checked when a leader is established; exercised by the first one. Source: the bug catalog, and the assumption of the Zab paper (DSN'11)
  * that each epoch has one primary.
@@ -37,7 +37,7 @@ export const oneLeaderPerEpochInvariant = defineInvariant({
 });
 
 function checkNote({ ghost, counts }: CheckState, note: EventNote, where: NoteOrigin): Finding | null {
-  if (note.type !== 'established' || note.epoch === 0) return null;
+  if (note.type !== 'established' || (note.epoch === 0 && ghost.reader?.isStandalone(where.node) !== false)) return null;
   counts['I-LEAD'] += 1;
   const { epoch } = note;
   const known = ghost.epochs.get(epoch);

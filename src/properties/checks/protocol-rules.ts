@@ -26,9 +26,11 @@ import { itemAt } from '../ghost/chunked-list.ts';
 import { sidOfNode, type ServerGhost } from '../ghost/ghost.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
+import { findElectionMistake, findIgnoredLeader, type ElectionMistake } from '../causes/election-rules.ts';
 
 type Finding = { readonly property: 'I-RULE' } & (
   | { readonly kind: ServerObligation | 'early-read-only' | 'role-after-stop'; readonly operands: { readonly sid: number } }
+  | { readonly kind: ElectionMistake | 'leader-ignored'; readonly operands: { readonly sid: number; readonly leader: number } }
   | { readonly kind: 'epoch-not-saved'; readonly operands: { readonly sid: number; readonly epoch: number } }
   | {
       readonly kind: 'history-not-saved' | 'no-digest' | 'config-unseen' | 'two-reconfigs';
@@ -45,10 +47,12 @@ export const protocolRulesInvariant = defineInvariant({
   isOptional: true,
   isHunted: true,
   title: "servers follow the protocol's rules",
-  statement: 'servers save what they acknowledge, act on their timeouts, and release what they no longer need',
+  statement:
+    'servers lead and follow by their votes, save what they acknowledge, act on their timeouts, and release what they no longer need',
   exercisedBy: 'a learner finishes synchronizing',
   memory: recentFaultsMemory,
   types: [
+    'elected',
     'learner-acked-newleader',
     'sync-plan',
     'broadcast',
@@ -80,6 +84,10 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, e
   if (server === undefined) return null;
   const { sid } = server;
   switch (note.type) {
+    case 'elected': {
+      const kind = findElectionMistake(ghost.reader.election(node), sid, note);
+      return kind === null ? null : { property: 'I-RULE', kind, operands: { sid, leader: note.leader } };
+    }
     case 'learner-acked-newleader':
       counts['I-RULE'] += 1;
       return checkAck(moment, server, note.epoch);
@@ -162,8 +170,12 @@ function checkReconfig(
 function checkObligations(moment: FailureContext): Finding | null {
   const { ghost } = moment;
   for (const server of ghost.servers) {
-    const duty = server === undefined ? null : findOverdueObligation(moment, server);
-    if (server !== undefined && duty !== null) return { property: 'I-RULE', kind: duty, operands: { sid: server.sid } };
+    if (server === undefined) continue;
+    const { sid, node, state, up } = server;
+    const duty = findOverdueObligation(moment, server);
+    if (duty !== null) return { property: 'I-RULE', kind: duty, operands: { sid } };
+    const leader = up && state === 'LOOKING' && ghost.reader !== null ? findIgnoredLeader(ghost.reader.election(node), sid) : null;
+    if (leader !== null) return { property: 'I-RULE', kind: 'leader-ignored', operands: { sid, leader } };
   }
   const deaf = ghost.clients.find((client) => client !== undefined && hasMissedDisconnect(moment, client));
   return deaf === undefined
@@ -189,6 +201,16 @@ function sentence(f: Finding, w: NameLookup): string {
   if (f.kind === 'busy-loop') return `a thread is spinning: the ensemble took ${f.operands.events} events while it had nothing to do`;
   const server = w.server(f.operands.sid);
   switch (f.kind) {
+    case 'elected-by-minority':
+      return `${server} ended its election in favor of ${w.server(f.operands.leader)} without a quorum's votes`;
+    case 'elected-outdated':
+      return `${server} ended its election in favor of ${w.server(f.operands.leader)} although it knew a candidate with a newer history`;
+    case 'leader-unconfirmed':
+      return `${server} accepted ${w.server(f.operands.leader)} as the leader without hearing from it that it leads`;
+    case 'led-by-old-votes':
+      return `${server} started leading on votes from another election round`;
+    case 'leader-ignored':
+      return `${server} is still looking for a leader although a quorum, including ${w.server(f.operands.leader)}, has told it who leads`;
     case 'step-down':
       return `${server} is still leading long after it lost its quorum`;
     case 'leave-leader':

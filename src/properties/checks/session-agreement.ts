@@ -67,7 +67,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
     case 'committed':
       return checkCommit(check, server, note.zxid);
     case 'session-expired':
-      return server.state === 'LEADING' || note.isLate === true
+      return server.state === 'LEADING' || (note.isLate === true && server.ledEpoch !== -1)
         ? null
         : { property: 'I-SESS', kind: 'expired-elsewhere', operands: { sid: server.sid, session: note.session } };
     case 'replied':

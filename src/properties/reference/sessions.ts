@@ -24,8 +24,8 @@ export interface SessionLifetimes {
   calmAt: number;
   /** Sessions that a scenario action has forced to expire. */
   forced: readonly string[];
-  /** Whether a scenario action has changed a server's clock. */
-  isClockChanged: boolean;
+  /** Nodes whose clock a scenario action has changed. */
+  changedClocks: readonly number[];
 }
 
 export interface SessionLifetimeMismatch {
@@ -34,7 +34,7 @@ export interface SessionLifetimeMismatch {
 }
 
 export function makeSessionLifetimes(): SessionLifetimes {
-  return { timeouts: new Map(), led: new Map(), started: new Map(), left: new Map(), calmAt: 0, forced: [], isClockChanged: false };
+  return { timeouts: new Map(), led: new Map(), started: new Map(), left: new Map(), calmAt: 0, forced: [], changedClocks: [] };
 }
 
 export function copySessionLifetimes(lives: SessionLifetimes): SessionLifetimes {
@@ -51,7 +51,7 @@ export function checkSessionLifetime(
 ): SessionLifetimeMismatch | null {
   switch (note.type) {
     case 'acted':
-      if (note.action.type === 'clock') lives.isClockChanged = true;
+      if (note.action.type === 'clock') lives.changedClocks = [...lives.changedClocks, note.action.node];
       if (note.action.type === 'expire') {
         const { client } = note.action;
         lives.forced = [...lives.forced, 'session' in client ? client.session : (ghost.clients[node]?.session ?? '')];
@@ -84,7 +84,7 @@ export function checkSessionLifetime(
 }
 
 function isTooEarly(
-  { timeouts, led, started, forced, isClockChanged }: SessionLifetimes,
+  { timeouts, led, started, forced, changedClocks }: SessionLifetimes,
   ghost: GhostState,
   session: string,
   node: number,
@@ -92,7 +92,7 @@ function isTooEarly(
 ): boolean {
   const timeout = timeouts.get(session);
   const known = ghost.sessions.get(session);
-  if (isClockChanged || forced.includes(session)) return false;
+  if (changedClocks.includes(node) || forced.includes(session)) return false;
   if (timeout === undefined || known === undefined || known.client === -1 || ghost.servers[node]?.state !== 'LEADING') return false;
   const created = firstBroadcastAt(ghost.book, known.openedZxid);
   // A standalone server, which leads epoch 0, restarts the timeouts while it loads its data.
@@ -107,13 +107,14 @@ const GRACE_US = 1_000_000;
 /** Finds a container or a znode with a time to live that the leader should have deleted long before `at`. */
 export function findZnodeOverdueForDeletion(
   { states }: ReferenceTree,
-  { led, calmAt, isClockChanged }: SessionLifetimes,
+  { led, calmAt, changedClocks }: SessionLifetimes,
   ghost: GhostState,
   at: number,
 ): string | null {
   const leader = leaderOf(ghost);
   const { containerCheckUs: checkUs } = ghost;
-  if (isClockChanged || leader === null) return null;
+  // An earlier leader's clock may have set the znode's mtime.
+  if (leader === null || changedClocks.some((node) => led.has(node))) return null;
   const since = Math.max(calmAt, led.get(leader.node) ?? Infinity) + 2 * checkUs + GRACE_US;
   if (at <= since) return null;
   // An interval of 0 keeps an unused container forever.
@@ -134,12 +135,12 @@ function leaderOf({ servers, maxEstablished }: GhostState): ServerGhost | null {
 
 /** Finds a session that should have expired long before `at`. It allows 1.5 times the timeout, because expiry times are rounded up. */
 export function findSessionOverdueForExpiry(
-  { timeouts, led, left, calmAt, isClockChanged }: SessionLifetimes,
+  { timeouts, led, left, calmAt, changedClocks }: SessionLifetimes,
   ghost: GhostState,
   at: number,
 ): SessionLifetimeMismatch | null {
   const leader = leaderOf(ghost);
-  if (isClockChanged || leader === null) return null;
+  if (leader === null || changedClocks.includes(leader.node)) return null;
   const since = Math.max(calmAt, led.get(leader.node) ?? Infinity);
   for (const [session, leftAt] of left) {
     const { opened = Infinity, closed = Infinity } = ghost.sessions.get(session) ?? {};

@@ -1,0 +1,326 @@
+// What the invariants excuse, as the reference lists it. Each exception has a scenario inside it. The other side is the same run as the checker sees it
+// without the fact that justifies the exception, so no bug has to exist for it.
+
+import { readFileSync } from 'node:fs';
+import type { EventNote } from '../../src/actions/note.ts';
+import type { EnsembleSpec } from '../../src/ensemble/spec.ts';
+import type { PropertyId } from '../../src/properties/catalog.ts';
+import type { NoteOf, NoteType, WorldReader } from '../../src/properties/fact.ts';
+
+export interface Alteration {
+  readonly note?: (note: EventNote) => EventNote | readonly EventNote[];
+  readonly reader?: Partial<WorldReader>;
+  readonly spec?: (spec: EnsembleSpec) => Partial<EnsembleSpec>;
+}
+
+type Exception = readonly [id: PropertyId, excused: string, onlyIf: string, scenario: string, ...outside: Alteration[]];
+
+const change = <T extends NoteType>(type: T, to: (note: NoteOf<T>) => object | object[]): Alteration => ({
+  note: (note) => (note.type === type ? [to(note as NoteOf<T>)].flat().map((fields) => ({ ...note, ...fields })) : note),
+});
+const hide = (type: NoteType) => change(type, () => []);
+const changeAction = (type: string, fields: object) =>
+  change('acted', ({ action }) => (action.type === type ? { action: { ...action, ...fields } } : {}));
+const noFaults = hide('acted');
+const defaultSettings: Alteration = { spec: () => ({ server: {} }) };
+
+const falseAlarm = (name: string) => readFileSync(`test/properties/false-alarms/${name}.yaml`, 'utf8');
+
+/** Alice is on the follower s1, and Bob is on the leader s3. */
+function script(lines: readonly string[], head = ''): string {
+  const all = ['until: all serving', 'alice: create /a', 'bob: sync /', ...lines].map((line) => `  - ${line}\n`);
+  return `name: exception\n${head}\nclients: [{ name: alice, servers: s1 }, { name: bob, servers: s3 }]\nscript:\n${all.join('')}`;
+}
+
+const WRITES = ['workload: { clients: [alice, bob], as: app, do: set /a $n, outstanding: 30, for: 300ms }', 'wait: 1s'];
+const STANDALONE = 'name: alone\nensemble: { servers: 1 }\nscript: [until: all serving, kill: s1, start: s1, until: all serving]';
+
+export const EXCEPTIONS: readonly Exception[] = [
+  ['I-LEAD', 'Leading epoch 0 again', 'The server is standalone', STANDALONE, { reader: { isStandalone: () => false } }],
+  [
+    'I-CFG',
+    'A configuration that was never committed',
+    'A new leader completes an earlier proposal that no leader has discarded, with acks of NEWLEADER from both quorums',
+    falseAlarm('reconfiguration-completed-by-next-leader'),
+    hide('broadcast'),
+    { reader: { newLeaderAcks: () => [3] } },
+    change('zab-state', () => ({ zabState: 'BROADCAST', state: 'BROADCAST' })),
+  ],
+  [
+    'I-CFG',
+    'A version without a transaction',
+    'A new leader numbers the initial configuration',
+    script([], 'ensemble: { reconfigEnabled: true }'),
+    change('state', () => ({ state: 'FOLLOWING' })),
+  ],
+  [
+    'I-UNC',
+    'A reply from a tree with uncommitted data',
+    'It answers a ping',
+    'name: idle\nensemble: { readOnlyModeEnabled: true }\nclients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: false }]\nscript: [alice: create /a, pause: followers, { alice: set /a 1, async: true }, wait: 1s, kill: s3, start: s3, wait: 5s, start: bob, wait: 10s]',
+    change('replied', () => ({ operation: { op: 'whoAmI' } })),
+  ],
+  [
+    'I-MONO',
+    'Older data than the client has seen',
+    'The client has a new session',
+    script(
+      [
+        'alice: create -e /e',
+        'move: { client: alice, to: s3 }',
+        'hold: { type: PROPOSAL, to: s1 }',
+        'alice: set /a 1',
+        'open: alice',
+        'alice: get /a',
+      ],
+      'ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }',
+    ),
+    {
+      note: (note) =>
+        note.type === 'client-session' || note.type === 'client-returned' || note.type === 'client-state'
+          ? { ...note, session: 'same' }
+          : note,
+    },
+  ],
+  [
+    'I-CODE',
+    "Serving before the leader's history is applied",
+    'The server is an observer',
+    script(
+      ['kill: s4', 'bob: set /a 1', 'kill: s3', 'until: new leader', 'stall: { server: s4, thread: CommitProcessor }', 'start: s4'],
+      'ensemble: { servers: 3, observers: 1 }\nmutations: ZOOKEEPER-3023',
+    ),
+    change('state', ({ state }) =>
+      state === 'OBSERVING'
+        ? [
+            { state: 'FOLLOWING' },
+            { type: 'config-activated', version: 2 ** 32, voters: [1, 2, 3, 4], members: [1, 2, 3, 4], verifier: { voters: [1, 2, 3, 4] } },
+          ]
+        : {},
+    ),
+  ],
+  [
+    'I-SESS',
+    'A write through a server that the session has left',
+    'It was proposed before the client moved, or closes the session',
+    script([
+      'stall: { server: s1, thread: CommitProcessor }',
+      '{ alice: set /a 1, async: true }',
+      'wait: 100ms',
+      'cut: alice <> s1',
+      'move: { client: alice, to: s2 }',
+      'wait: 1s',
+      'bob: set /a 2',
+      'unstall: { server: s1, thread: CommitProcessor }',
+    ]),
+    change('replied', ({ operation, txnZxid }) => (operation.op === 'setData' ? { txnZxid: txnZxid + 1 } : {})),
+  ],
+  [
+    'I-SESS',
+    'An expiry by a server that no longer leads',
+    "It had begun that tick's expiries as the leader",
+    falseAlarm('bucket-finished-after-stepdown'),
+    change('session-expired', () => ({ isLate: false })),
+  ],
+  [
+    'I-EXP',
+    'The expiry of a connected client',
+    "It comes within 2 × `syncLimit` ticks and one session timeout of a fault, or the client's server has a deposed leader",
+    falseAlarm('expiry-at-a-deposed-leader'),
+    noFaults,
+  ],
+  [
+    'I-WLOST',
+    'No event for a change',
+    'The client was removing that type of watch',
+    script(['alice: get -w /a', 'alice: removewatches /a -d', 'bob: set /a 1', 'wait: 15s']),
+    {
+      note: (note) =>
+        note.type === 'client-event'
+          ? []
+          : note.type === 'client-invoked' && note.operation.op === 'removeWatches'
+            ? { ...note, operation: { ...note.operation, watcherType: 1 } }
+            : note,
+    },
+  ],
+  [
+    'I-WLOST',
+    'No event for a change',
+    'An ACL withholds it',
+    script(['alice: get -w /a', 'bob: setAcl /a world:anyone:w', 'bob: set /a 1', 'wait: 15s']),
+    hide('watch-withheld'),
+  ],
+  [
+    'I-WLOST',
+    'No event for an `exists` watch',
+    'The znode came and went while the client was away',
+    script(['alice: stat -w /b', 'kill: s1', 'bob: create /b', 'bob: delete /b', 'start: s1', 'wait: 15s']),
+    {
+      note: (note) =>
+        note.type === 'client-resets-watches' || (note.type === 'client-state' && note.state === 'CONNECTING') || note.type === 'replied'
+          ? []
+          : note,
+    },
+  ],
+  [
+    'I-WLOST',
+    'No event for a persistent watch',
+    'The change came while the client was away',
+    script(['alice: addWatch /a', 'kill: s1', 'bob: set /a 1', 'start: s1', 'wait: 15s', 'alice: get /a']),
+    { note: (note) => (note.type === 'client-watches-on' || note.type === 'replied' || note.type === 'client-state' ? [] : note) },
+  ],
+  [
+    'I-BOOT',
+    'A refusal to start',
+    "That server's disk was damaged or imported, and not wiped since",
+    script(['kill: s1', 'tear-tail: { server: s1, file: snapshot.0 }', 'start: s1']),
+    changeAction('tear-tail', { node: 1 }),
+  ],
+  [
+    'I-LIVE',
+    'No progress',
+    'No quorum of voters is running',
+    script([
+      'kill: s1, s2',
+      'tear-tail: { server: s1, file: snapshot.0 }',
+      'tear-tail: { server: s2, file: snapshot.0 }',
+      'calm: all',
+      'wait: 4min',
+    ]),
+    { note: (note) => (note.type === 'node-down' || note.type === 'refused-to-start' ? [] : note) },
+  ],
+  [
+    'I-LIVE',
+    'No single leader',
+    "The servers' member lists differ",
+    script(['kill: alice', 'restart: { server: s1, voters: s1 }', 'calm: all', 'wait: 4min']),
+    hide('members-given'),
+  ],
+  [
+    'I-LIN',
+    'A write that takes effect without a success reply',
+    'Its reply was lost',
+    script(['lose-reply: alice', 'alice: create /b', 'bob: get /b']),
+    change('client-returned', ({ error }) => (error === 'CONNECTIONLOSS' ? { error: 'NOAUTH', zxid: 2 ** 32 + 3 } : {})),
+  ],
+  [
+    'I-LIN',
+    "An error for a sequential znode's create",
+    "It isn't NONODE, since the name is unknown",
+    script(['alice: create /a/0000000001', 'alice: create -s /a/', 'alice: get /a']),
+    change('client-returned', ({ error }) => (error === 'NODEEXISTS' ? { error: 'NONODE' } : {})),
+  ],
+  [
+    'I-DUR',
+    "A commit that a voter's disk lacks",
+    'That disk lies about fsync, or was wiped or torn after the proposal',
+    script(['kill: s2', 'disk: { server: s1, lying: true }', 'bob: set /a 1']),
+    changeAction('disk', { faults: { slow: 2 } }),
+  ],
+  [
+    'I-DUR',
+    'A commit on too few disks',
+    'A member list was edited by hand',
+    script(['kill: s1, s2', 'restart: { server: s3, voters: s3 }', 'wait: 5s', 'bob: set /a 1']),
+    hide('members-given'),
+  ],
+  [
+    'I-REF',
+    'An early expiry',
+    '`expire` named that session',
+    script(['expire: alice']),
+    changeAction('expire', { client: { session: 'another' } }),
+  ],
+  [
+    'I-REF',
+    'An early or late expiry',
+    "The leader's clock has changed speed",
+    script(['kill: alice', 'clock: { server: s3, speed: 200% }', 'wait: 8s']),
+    changeAction('clock', { node: 1 }),
+  ],
+  [
+    'I-CAUSE',
+    'A lost role, connection, or session, or a slow reply',
+    "A fault that can reach it ended at most `initLimit` + 2 × `syncLimit` ticks ago, and the ensemble hasn't settled since",
+    script(['isolate: s1', 'wait: 15s']),
+    noFaults,
+  ],
+  [
+    'I-CAUSE',
+    'A lost role or connection',
+    'It follows a reconfiguration',
+    script(['bob: reconfig -remove 3'], 'ensemble: { reconfigEnabled: true, skipACL: true }'),
+    { note: (note) => (note.type === 'broadcast' || note.type === 'config-activated' ? [] : note) },
+  ],
+  [
+    'I-CAUSE',
+    'Any timeout or delay',
+    'The network is lossy or slow, or the run has `hardware` or a real server',
+    script(WRITES, 'network: { loss: 5% }'),
+    { spec: ({ network }) => ({ network: { ...network, lossPerMillion: 0 } }) },
+  ],
+  [
+    'I-CAUSE',
+    'THROTTLEDOP, except for a close',
+    '`throttled_op_wait_time` is set',
+    script(WRITES, 'ensemble: { request_throttle_max_requests: 1, throttled_op_wait_time: 5ms }'),
+    { spec: ({ server }) => ({ server: { ...server, throttledOpWaitTimeMs: 0 } }) },
+  ],
+  [
+    'I-CAUSE',
+    'A delay or disconnect outside the acceptance phase',
+    '`request_throttle_max_requests` is set',
+    script(
+      [
+        'move: { client: alice, to: s3 }',
+        'workload: { clients: alice, do: set /a $n, outstanding: 100, for: 300ms }',
+        'wait: 10ms',
+        'bob: set /a 1',
+      ],
+      'ensemble: { request_throttle_max_requests: 1 }',
+    ),
+    defaultSettings,
+  ],
+  [
+    'I-CAUSE',
+    'A refused connection',
+    'The clients may exceed a connection limit',
+    'name: full\nensemble: { maxCnxns: 1 }\nclients: [{ name: app, count: 3, servers: s1 }]\nuntil: 4s',
+    defaultSettings,
+  ],
+  [
+    'I-CAUSE',
+    'A dropped request',
+    'Its local session changed servers while being upgraded',
+    falseAlarm('moved-during-an-upgrade'),
+    hide('broadcast'),
+  ],
+  [
+    'I-CAUSE',
+    'An exit',
+    "The server's disk was full, failing, or damaged",
+    'name: alone\nensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, disk: { server: s1, full: true }, alice: set /a 1]',
+    changeAction('disk', { faults: { slow: 2 } }),
+  ],
+  [
+    'I-RULE',
+    'A missed deadline',
+    'A pause, stall, delay, disk fault, or changed clock held it up. It starts again when the fault ends',
+    falseAlarm('paused-leader-steps-down-late'),
+    { reader: { activeFaults: () => ({ network: Infinity, nodes: [], delays: -Infinity, drainedAt: 0 }) } },
+  ],
+  [
+    'I-RULE',
+    'An early ack of NEWLEADER',
+    "The server's disk loses fsynced data",
+    script(['kill: s1', 'bob: set /a 1', 'disk: { server: s1, lying: true }', 'start: s1']),
+    changeAction('disk', { faults: { slow: 2 } }),
+  ],
+  [
+    'I-RULE',
+    'An early ack of NEWLEADER',
+    "The server isn't a current or proposed voter",
+    falseAlarm('early-ack-without-a-vote'),
+    change('established', () => [{}, { type: 'config-seen', version: 2 ** 32, voters: [1, 2, 3, 8] }]),
+  ],
+];
