@@ -1,7 +1,7 @@
 /** Starts the workbench and opens the run that the address names. */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { WIDE_SCREEN_QUERY, NARROW_SCREEN_QUERY } from './browser/use-media.ts';
+import { WIDE_SCREEN_QUERY, NARROW_SCREEN_QUERY, SHORT_SCREEN_QUERY } from './browser/use-media.ts';
 import { App } from './App.tsx';
 import { EMBEDDED } from './store/embed.ts';
 import { PANE_COMPONENTS } from './shell/catalog.ts';
@@ -27,18 +27,20 @@ import './shell/frame/frame.css';
 import './shell/notices.css';
 import './shell/palette/palette.css';
 
-function followWidth(): void {
+function followWindowSize(): void {
   const narrow = matchMedia(NARROW_SCREEN_QUERY);
   const broad = matchMedia(WIDE_SCREEN_QUERY);
+  const short = matchMedia(SHORT_SCREEN_QUERY);
   const follow = (): void => {
     update((draft) => {
       draft.isNarrow = narrow.matches;
       draft.isBroad = broad.matches;
+      draft.isShort = short.matches && EMBEDDED === null;
     });
     refreshFrame();
   };
   follow();
-  for (const query of [narrow, broad]) query.addEventListener('change', follow);
+  for (const query of [narrow, broad, short]) query.addEventListener('change', follow);
 }
 
 /** Opens the panes that an embedded page asks for, and reports names that don't exist. */
@@ -64,7 +66,7 @@ function reopenDraft(): void {
 export async function openWorkbench(place: HTMLElement): Promise<void> {
   startWorker(restartWorker);
   restoreTheme();
-  followWidth();
+  followWindowSize();
   saveRunWhenLeaving();
   reopenDraft();
   // Loads the scenarios while the page renders.

@@ -6,7 +6,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { dropText, eventOf, saveScreenshot, node, play, workbench } from './workbench.ts';
+import { dropText, eventOf, saveScreenshot, node, play, workbench, openPanel } from './workbench.ts';
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 const messagesOf = (page: Page): Locator => page.getByRole('group', { name: 'Messages in flight' }).getByRole('button');
@@ -122,7 +122,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the Election tab names the field that decided, and agrees with the stage', async () => {
     const page = await openAt(200, 'basics/election-of-five');
-    await page.getByRole('tab', { name: 'Election' }).click();
+    await openPanel(page, 'Election');
     await button(page, 'Next vote change').click();
     const title = await page.getByRole('heading', { name: /switches its vote/ }).textContent();
     const [, voter, candidate] = /^(s\d) .* (s\d)$/.exec(title!)!;

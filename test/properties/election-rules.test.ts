@@ -35,7 +35,9 @@ test("a server may join a leader only with a quorum and that leader's word", () 
 test('a quorum may not elect a candidate if another has a later epoch or zxid', () => {
   const proposal = { leader: 3, zxid: 5, electionEpoch: 1, peerEpoch: 2 };
   const against = (peerEpoch: number, zxid: number) => {
-    const recvset = [{ ...proposal, leader: 1, peerEpoch, zxid }, proposal, proposal].map((vote, i) => receivedVote(vote, i + 1, 'LOOKING', 0));
+    const recvset = [{ ...proposal, leader: 1, peerEpoch, zxid }, proposal, proposal].map((vote, i) =>
+      receivedVote(vote, i + 1, 'LOOKING', 0),
+    );
     return findElectionMistake(electionOf({ recvset, proposal }), 3, { type: 'elected', leader: 3, round: 1, how: 'quorum' });
   };
   expect([against(3, 4), against(2, 6), against(2, 5), against(1, 9)]).toEqual(['elected-outdated', 'elected-outdated', null, null]);

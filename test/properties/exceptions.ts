@@ -57,7 +57,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     'I-UNC',
     'A reply from a tree with uncommitted data',
     'It answers a ping',
-    'name: idle\nensemble: { readOnlyModeEnabled: true }\nclients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: false }]\nscript: [alice: create /a, pause: followers, { alice: set /a 1, async: true }, wait: 1s, kill: s3, start: s3, wait: 5s, start: bob, wait: 10s]',
+    'name: idle\nensemble: { readOnlyModeEnabled: true }\nclients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: false }]\nscript: [until: all serving, alice: create /a, pause: followers, { alice: set /a 1, async: true }, wait: 1s, kill: s3, start: s3, wait: 5s, start: bob, wait: 10s]',
     change('replied', () => ({ operation: { op: 'whoAmI' } })),
   ],
   [

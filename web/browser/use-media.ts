@@ -1,10 +1,12 @@
 /** Media queries as React state. */
 import { useCallback, useSyncExternalStore } from 'react';
 
-/** Matches phones, where the ensemble diagram sits above one tabbed pane and menus open as bottom drawers. */
+/** Matches phones, which show one pane at a time and open menus as bottom drawers. */
 export const NARROW_SCREEN_QUERY = '(max-width: 839px)';
 /** Matches windows with room for the Ensemble, Znodes, and side panes in one row. */
 export const WIDE_SCREEN_QUERY = '(min-width: 1200px)';
+/** Matches laptops, which are as wide but lack the height for Logs below that row. */
+export const SHORT_SCREEN_QUERY = `${WIDE_SCREEN_QUERY} and (max-height: 779px)`;
 
 const lists = new Map<string, MediaQueryList>();
 

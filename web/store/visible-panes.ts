@@ -21,14 +21,16 @@ export function hasRunBar({ route: { page }, guide, isProjecting }: State): bool
   return page === 'compare' || (page === 'workbench' && guide === null && !isProjecting);
 }
 
-export function currentLayout({ isNarrow, isBroad, isEditing, stage, run }: State): PaneSplit {
+export function currentLayout({ isNarrow, isBroad, isShort, isEditing, stage, run }: State): PaneSplit {
   // An embedded editor can't be closed, so it must leave room for the other panes at any width.
   if (isEditing) return isNarrow && EMBEDDED === null ? LAYOUTS.narrowEditing : LAYOUTS.editing;
   if (run?.hasPrograms === true) {
-    if (isNarrow) return LAYOUTS.narrowApplication;
+    if (isNarrow) return LAYOUTS.narrow;
     return isBroad ? LAYOUTS.broadApplication : LAYOUTS.mediumApplication;
   }
-  if (isNarrow) return stage.sites.length > 0 ? LAYOUTS.narrowSites : LAYOUTS.narrow;
+  if (isNarrow && EMBEDDED === null) return LAYOUTS.narrow;
+  if (isNarrow) return stage.sites.length > 0 ? LAYOUTS.narrowEmbedSites : LAYOUTS.narrowEmbed;
+  if (isShort) return LAYOUTS.short;
   if (isBroad && stage.sites.length > 0) return LAYOUTS.broadSites;
   return isBroad ? LAYOUTS.broad : LAYOUTS.medium;
 }

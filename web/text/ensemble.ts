@@ -19,6 +19,14 @@ export const roleName = ({ role, paused }: ServerViewModel): string => (paused ?
 
 export const SERVER_CARD_TEXT = { epoch: 'epoch', zxid: 'zxid', empty: 'empty log', none: 'none', vote: 'vote' } as const;
 
+export const GROUP_TEXT = {
+  title: (role: string, count: number): string => (count === 1 ? role : `${role} × ${count}`),
+  votesFor: (candidate: string): string => `voting for ${candidate}`,
+  otherVotes: 'voting for others',
+  epoch: (epoch: number): string => `epoch ${epoch}`,
+  client: 'Client',
+} as const;
+
 export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check', string>> = {
   check: 'steps down',
   follower: 'syncLimit',
@@ -148,6 +156,7 @@ export const removeFaultLabel = (title: string, detail: string): string => `Remo
 
 export const SELECTION_TEXT = {
   label: 'Selected',
+  names: (names: readonly string[]): string => (names.length > 5 ? `${names.length} selected` : names.join(', ')),
   partition: 'Partition from the rest',
   kill: 'Kill',
   pause: 'Pause',

@@ -23,6 +23,7 @@ export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
 };
 
 export const HUNT_TEXT = {
+  advanced: 'Advanced',
   title: 'Hunt for bugs',
   lede: 'Run thousands of simulations in your browser, each with different faults, until one violates an invariant.',
   how: [

@@ -9,6 +9,8 @@ import type { Pace } from '../../src/view/live/shown-steps.ts';
 import { secondsText } from './captions.ts';
 
 export const TIMELINE_TEXT = {
+  jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
+  stopJump: 'Stop',
   controls: 'Playback',
   previousKey: 'Previous key event',
   nextKey: 'Next key event',

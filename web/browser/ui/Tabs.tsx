@@ -1,7 +1,12 @@
-/** Tabs above the content of the selected one. */
+/** Tabs above the content of the selected one. Those beyond the first few are in a menu, until one is selected. */
 import type { ReactElement, ReactNode } from 'react';
-import { Tab, TabList, TabPanel, Tabs as AriaTabs } from 'react-aria-components';
+import { MenuTrigger, Tab, TabList, TabPanel, Tabs as AriaTabs } from 'react-aria-components';
+import { CONTROLS_TEXT } from '../../text/controls.ts';
+import { Button } from './Button.tsx';
+import { Menu, MenuItem } from './Menu.tsx';
 import './ui.css';
+
+const TABS_MAX = 4;
 
 interface Props<Id extends string> {
   readonly label: string;
@@ -14,6 +19,12 @@ interface Props<Id extends string> {
 }
 
 export function Tabs<Id extends string>({ label, tabs, value, onChange, controls, children }: Props<Id>): ReactElement {
+  const last = Math.max(
+    TABS_MAX - 1,
+    tabs.findIndex(({ id }) => id === value),
+  );
+  const shown = tabs.filter((_, i) => i < TABS_MAX - 1 || i === last);
+  const others = tabs.filter((tab) => !shown.includes(tab));
   return (
     <AriaTabs
       className="ui-tabs"
@@ -24,18 +35,32 @@ export function Tabs<Id extends string>({ label, tabs, value, onChange, controls
       }}
     >
       <div className="pane-head">
-        <TabList className="ui-tab-list" aria-label={label}>
-          {tabs.map((tab) => (
-            <Tab
-              key={tab.id}
-              id={tab.id}
-              className={`ui-tab ${tab.isBad === true ? 'ui-bad' : ''}`}
-              {...(tab.id === value && { ref: scrollToTab })}
-            >
-              {tab.label}
-            </Tab>
-          ))}
-        </TabList>
+        <div className="ui-tab-row">
+          <TabList className="ui-tab-list" aria-label={label}>
+            {shown.map((tab) => (
+              <Tab
+                key={tab.id}
+                id={tab.id}
+                className={`ui-tab ${tab.isBad === true ? 'ui-bad' : ''}`}
+                {...(tab.id === value && { ref: scrollToTab })}
+              >
+                {tab.label}
+              </Tab>
+            ))}
+          </TabList>
+          {others.length > 0 && (
+            <MenuTrigger>
+              <Button variant="plain" hasMenu aria-label={CONTROLS_TEXT.moreTabs}>
+                {CONTROLS_TEXT.more}
+              </Button>
+              <Menu title={CONTROLS_TEXT.moreTabs}>
+                {others.map((tab) => (
+                  <MenuItem key={tab.id} label={tab.label} onAction={() => onChange(tab.id)} />
+                ))}
+              </Menu>
+            </MenuTrigger>
+          )}
+        </div>
         {controls}
       </div>
       <TabPanel key={value} id={value} className="pane-body">

@@ -9,7 +9,7 @@ import { endHunt, huntStore } from './run-hunt.ts';
 import { MutationPicker } from './MutationPicker.tsx';
 
 export function HuntForm(): ReactElement {
-  const { preset, mutations, property, start, strategy } = huntFormStore.use();
+  const { preset, mutations, start } = huntFormStore.use();
   const isRunning = huntStore.use().phase === 'running';
   const openName = useStore((state) => state.run?.name);
   const [problem, setProblem] = useState('');
@@ -29,12 +29,6 @@ export function HuntForm(): ReactElement {
         />
         <MutationPicker selected={mutations} onChange={(ids) => huntFormStore.set({ mutations: ids })} />
         <SelectField
-          label={HUNT_TEXT.property}
-          value={property ?? ''}
-          options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, `${id}: ${propertyTitle(id)}`] as const)]}
-          onChange={(value) => huntFormStore.set({ property: PROPERTY_IDS.find((id) => id === value) ?? null })}
-        />
-        <SelectField
           label={HUNT_TEXT.ensemble}
           value={start}
           options={[
@@ -45,16 +39,11 @@ export function HuntForm(): ReactElement {
           ]}
           onChange={(value) => huntFormStore.set({ start: HUNT_STARTS.find((each) => each === value) ?? '' })}
         />
-        <SelectField
-          label={HUNT_TEXT.strategy}
-          value={strategy}
-          options={Object.entries(STRATEGY_TEXT)}
-          onChange={(value) => isStrategy(value) && huntFormStore.set({ strategy: value })}
-        />
         <div className="hunt-seeds">
           <SeedField which="first" />
           <SeedField which="last" />
         </div>
+        <AdvancedFields />
       </fieldset>
       <button type="submit" className="btn primary big">
         {isRunning ? HUNT_TEXT.stop : HUNT_TEXT.start}
@@ -65,6 +54,29 @@ export function HuntForm(): ReactElement {
         </p>
       )}
     </form>
+  );
+}
+
+function AdvancedFields(): ReactElement {
+  const { property, strategy } = huntFormStore.use();
+  // Another page may have preset them.
+  const [isOpenAtFirst] = useState(property !== null || strategy !== 'full');
+  return (
+    <details className="hunt-advanced" open={isOpenAtFirst}>
+      <summary>{HUNT_TEXT.advanced}</summary>
+      <SelectField
+        label={HUNT_TEXT.strategy}
+        value={strategy}
+        options={Object.entries(STRATEGY_TEXT)}
+        onChange={(value) => isStrategy(value) && huntFormStore.set({ strategy: value })}
+      />
+      <SelectField
+        label={HUNT_TEXT.property}
+        value={property ?? ''}
+        options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, `${id}: ${propertyTitle(id)}`] as const)]}
+        onChange={(value) => huntFormStore.set({ property: PROPERTY_IDS.find((id) => id === value) ?? null })}
+      />
+    </details>
   );
 }
 

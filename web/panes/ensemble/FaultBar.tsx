@@ -165,7 +165,7 @@ export function SelectionBar(): ReactElement {
   return (
     <fieldset className="fault-bar" aria-label={SELECTION_TEXT.label}>
       <div className="fault-chips">
-        <b>{names.join(', ')}</b>
+        <b>{SELECTION_TEXT.names(names)}</b>
         {button(SELECTION_TEXT.partition, ['partition', [names]])}
         {button(SELECTION_TEXT.kill, ['kill', names])}
         {button(SELECTION_TEXT.pause, ['pause', names])}

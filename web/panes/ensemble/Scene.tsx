@@ -27,6 +27,8 @@ import { CommitPulses } from './scene/Pulses.tsx';
 import { ServerCard } from './scene/ServerCard.tsx';
 import { clockOf, MessageTraffic, type AnimationClock } from './scene/Traffic.tsx';
 import { longTransfers, nodeName, tallyVotes } from './lookups.ts';
+import { GroupedScene } from './scene/GroupedScene.tsx';
+import { RING_SERVERS_MAX } from './scene/server-groups.ts';
 import './scene/scene.css';
 
 interface Props {
@@ -51,6 +53,16 @@ const SIZE_MIN = { width: 300, height: 200 };
 const SIZE_MAX = { width: 860, height: 470 };
 
 export function EnsembleScene(props: Props): ReactElement {
+  const { stage, marked = NONE, marks = NONE, onPress = null } = props;
+  if (stage.servers.length <= RING_SERVERS_MAX) return <Diagram {...props} />;
+  return (
+    <PressContext value={onPress}>
+      <GroupedScene stage={stage} selected={marked} marks={marks} />
+    </PressContext>
+  );
+}
+
+function Diagram(props: Props): ReactElement {
   const {
     stage,
     time,

@@ -132,7 +132,7 @@ export async function clearFaults(): Promise<void> {
 }
 
 /** The largest ensemble that the scene is designed to show. */
-export const SERVERS_MAX = 15;
+export const SERVERS_MAX = 99;
 
 export async function setEnsembleSize(voters: number, observers: number): Promise<void> {
   const { resizeEnsemble } = await import('../../../src/scenario/resize.ts');

@@ -11,6 +11,13 @@ export function isStopped({ role }: ServerViewModel): boolean {
   return role === 'down' || role === 'off';
 }
 
+const SERVER_FAULTS: readonly string[] = ['off', 'paused', 'stalled', 'disk', 'clock'];
+
+/** The faults on the server itself, as opposed to its links. */
+export function serverFaults({ faults }: Pick<StageViewModel, 'faults'>, node: number): StageViewModel['faults'] {
+  return faults.filter(({ kind, nodes }) => SERVER_FAULTS.includes(kind) && nodes.includes(node));
+}
+
 /** Whether all of the site's servers are without power. */
 export function isSiteLost({ servers }: Pick<StageViewModel, 'servers'>, site: SiteViewModel | undefined): boolean {
   const own = servers.filter(({ node }) => site?.servers.includes(node) === true);

@@ -16,7 +16,7 @@ import { showWholeRun, zoomTimeline } from './zoom.ts';
 
 export function TimelineOptions(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
-  const isBroad = useStore((state) => state.isBroad);
+  const isBroad = useStore((state) => state.isBroad && !state.isShort);
   const until = usePopup('until');
   const speed = useStore((state) => (state.speed === null ? TIMELINE_TEXT.auto : speedText(state.speed)));
   const isWhole = useStore(({ timeline }) => timeline === null || (timeline.from === 0 && timeline.to >= timeline.length));

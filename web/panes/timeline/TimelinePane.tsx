@@ -1,7 +1,7 @@
 /** The Timeline pane: playback controls, the clock, the caption, and the lanes. */
 import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
-import { step, stepNarration } from '../../run/controller.ts';
+import { pause, step, stepNarration } from '../../run/controller.ts';
 import { togglePlay } from '../../run/play.ts';
 import { useStore } from '../../store/store.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
@@ -14,13 +14,26 @@ import './timeline.css';
 
 export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
+  const longJumpTo = useStore((state) => state.longJumpTo);
   return (
     <div className="timeline" data-narrow={isNarrow || undefined}>
       <Buttons isNarrow={isNarrow} />
       <Clock />
-      <Caption />
+      {longJumpTo === null ? <Caption /> : <JumpProgress to={longJumpTo} />}
       <TimelineOptions />
       <TimelineLanes />
+    </div>
+  );
+}
+
+function JumpProgress({ to }: { readonly to: number }): ReactElement {
+  const time = useStore(({ cursor }) => cursor.time);
+  const label = TIMELINE_TEXT.jumping(to);
+  return (
+    <div className="timeline-caption timeline-jump">
+      {label}
+      <progress aria-label={label} value={time} max={to} />
+      <Button onPress={pause}>{TIMELINE_TEXT.stopJump}</Button>
     </div>
   );
 }

@@ -63,7 +63,8 @@ export function layOutLanes(
   separate: readonly number[] | 'all',
 ): LaneLayout {
   const spare = room.height - AXIS_HEIGHT - 22 - Math.min(viewModel.lanes.length, 5) * (room.width < 600 ? PITCH.named : 16);
-  const hasRequests = viewModel.requests !== null && room.height >= 62 + Math.max(10, PITCH.least * viewModel.lanes.length);
+  const hasRequests =
+    viewModel.requests !== null && room.height >= 62 + Math.max(10, PITCH.least * Math.min(viewModel.lanes.length, SEPARATE_LANES_MAX));
   const clientsHeight = hasRequests ? Math.max(CLIENTS_HEIGHT.least, Math.min(CLIENTS_HEIGHT.most, spare - 4)) : 0;
   const taken = hasRequests ? clientsHeight + 4 : 0;
   const size = { width: room.width, height: room.height - taken };

@@ -5,7 +5,7 @@ import type { ServerViewModel } from '../../../../src/view/stage/nodes.ts';
 import { Icon } from '../../../browser/icons.tsx';
 import { SERVER_CARD_TEXT, partitionSideText, roleName, serverLabel, serverTags, shownEpoch } from '../../../text/ensemble.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
-import { isStopped } from '../lookups.ts';
+import { isStopped, serverFaults } from '../lookups.ts';
 import { classNames, Pressable, type CardView } from './context.tsx';
 import { FAULT_ICONS } from './fault-icons.ts';
 import { selectCardRecords } from './records.ts';
@@ -18,7 +18,6 @@ interface Props {
   readonly view: CardView;
 }
 
-const BADGES: readonly string[] = ['off', 'paused', 'stalled', 'disk', 'clock'];
 /** Width in pixels that each card size has for zxids. */
 const ZXID_ROW_WIDTH = { large: 112, medium: 108, small: 0, tiny: 0, bare: 0 } as const;
 /** The longest name that fits beside everything else, and the longest that fits once the card drops a detail for it. */
@@ -27,7 +26,7 @@ const NAME_LENGTHS = { large: [4, 11], medium: [3, 8], small: [3, 10], tiny: [3,
 export const ServerCard = memo(({ server, box, hasBar, view }: Props): ReactElement => {
   const { layout, selection, marked, marks, culprit, favorite, islands, isMixed } = view;
   const { node, name, role, vote, votedFor } = server;
-  const faults = view.faults.filter(({ kind, nodes }) => BADGES.includes(kind) && nodes.includes(node));
+  const faults = serverFaults(view, node);
   const wrong = marks.flatMap((mark) => (mark.on === 'node' && mark.node === node ? [mark.label] : []));
   const [shortLength, lengthMax] = NAME_LENGTHS[layout.card.name];
   const tags = serverTags(server, isMixed);

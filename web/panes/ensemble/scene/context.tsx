@@ -34,7 +34,7 @@ interface Props {
   readonly subject: MenuTarget;
   readonly label: string;
   readonly className: string;
-  readonly style: CSSProperties;
+  readonly style?: CSSProperties;
   readonly tabIndex?: number;
   readonly children?: ReactNode;
 }

@@ -7,7 +7,7 @@ import { CANNOT_RESIZE_TEXT, RESIZE_RESTARTS_TEXT, ENSEMBLE_SIZE_TEXT, quorumSiz
 import { performEnsembleActions, SERVERS_MAX, setEnsembleSize } from '../actions.ts';
 import './settings.css';
 
-const SIZES = [1, 2, 3, 4, 5, 7, 9, 15];
+const SIZES = [1, 2, 3, 4, 5, 7, 9, 15, 31, 51, SERVERS_MAX];
 
 export function EnsembleSizeSettings(): ReactElement {
   const { servers, quorum, freeName } = useStore((state) => state.stage);

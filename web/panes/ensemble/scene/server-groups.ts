@@ -1,0 +1,41 @@
+/** Groups the servers of a large ensemble that are alike, so that an election or a partition takes a few lines at any size. */
+import { groupByKey } from '../../../../src/view/logs/collapse.ts';
+import type { DisplayRole, ServerViewModel } from '../../../../src/view/stage/nodes.ts';
+import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
+import { GROUP_TEXT, roleName, serverTags, shownEpoch } from '../../../text/ensemble.ts';
+import { isStopped, serverFaults, tallyVotes } from '../lookups.ts';
+
+/** Larger ensembles are grouped instead of drawn as a ring. */
+export const RING_SERVERS_MAX = 15;
+const CANDIDATES_MAX = 3;
+const ROLE_ORDER: readonly DisplayRole[] = ['leading', 'looking', 'down', 'off', 'starting', 'following', 'observing'];
+
+export interface ServerGroup {
+  /** What the servers have in common, starting with their role. */
+  readonly traits: readonly string[];
+  readonly servers: readonly ServerViewModel[];
+}
+
+export function groupServers(stage: StageViewModel, servers: readonly ServerViewModel[]): ServerGroup[] {
+  const favorites = tallyVotes(stage)
+    .slice(0, CANDIDATES_MAX)
+    .map(({ candidate }) => candidate);
+  const isMixed = stage.servers.some(({ preset }) => preset !== stage.servers[0]?.preset);
+  const traitsOf = (server: ServerViewModel): string[] => [
+    roleName(server),
+    ...stage.sites.filter((site) => site.servers.includes(server.node)).map(({ name }) => name),
+    ...describeVoteOrEpoch(server, favorites),
+    ...serverTags(server, isMixed),
+    ...(isStopped(server) || server.paused ? [] : serverFaults(stage, server.node).map(({ title }) => title)),
+  ];
+  const sorted = servers.toSorted((a, b) => ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role) || a.sid - b.sid);
+  return groupByKey(sorted, (server) => traitsOf(server).join()).map((members) => ({ traits: traitsOf(members[0]), servers: members }));
+}
+
+function describeVoteOrEpoch(server: ServerViewModel, favorites: readonly string[]): string[] {
+  const { vote, membership } = server;
+  if (vote !== null && membership === 'voter')
+    return [favorites.includes(vote.for) ? GROUP_TEXT.votesFor(vote.for) : GROUP_TEXT.otherVotes];
+  const epoch = server.serving ? shownEpoch(server) : null;
+  return epoch === null ? [] : [GROUP_TEXT.epoch(epoch)];
+}
