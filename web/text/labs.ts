@@ -15,15 +15,23 @@ export const LABS_TEXT = {
   hints: 'Hints',
   output: 'Your code printed:',
   failure: 'This is where the run goes wrong',
-  gap: 'There is no lab 5. Lab 6 is the exam, and lab 7 is the project.',
+  run: 'Run',
+  steps: 'Steps to grade',
+  unstored: "This browser can't keep your work. Before you leave, download it with Save on the lab's page.",
   damaged: "This site's own labs couldn't be read. Ask your instructor to export the site again.",
   verdict: 'Results',
   show: 'Open the failing run',
 } as const;
 
 export const nextHintText = (next: number, of: number): string => `Show hint ${next} of ${of}`;
-export const gradeText = (points: number, of: number): string => `${points} of ${of} points`;
-export const practiceRunsText = (runs: number, of: number): string => `${runs} of ${of} practice runs`;
+export const stepText = (step: number): string => (step === 0 ? 'All steps' : `Step ${step}`);
+
+export function gradeText(marks: readonly Record<'points' | 'of', number>[], isFinished: boolean): string {
+  const sum = (field: 'points' | 'of'): number => marks.reduce((total, mark) => total + mark[field], 0);
+  return `${sum('points')} of ${sum('of')} points${isFinished ? '' : ' so far'}`;
+}
+
+export const practiceRunsText = (runs: number, of: number): string => `${runs} of ${of} runs`;
 
 const TASKS: Readonly<Record<string, string>> = {
   happen: 'Write scripts that cause two leaders at once, a stale read, and a discarded write.',

@@ -1,4 +1,4 @@
-/** Text of the page that shows a saved run of lab 7. */
+/** Text of the page that shows a run of lab 7. */
 import { formatCount } from '../../src/base/english.ts';
 import { truncateText, escapeControlChars } from '../../src/base/text.ts';
 import type { TraceAction, TraceEvent } from '../../src/lab/trace/schema.ts';
@@ -37,6 +37,10 @@ export const TRACE_TEXT = {
   empty: 'The disk is empty.',
   after: 'after this event',
   byTime: 'To scale',
+  entries: 'committed and applied entries',
+  inSnapshot: 'snap',
+  noLines: 'Click a message or an event to see the lines behind it.',
+  error: 'error',
   legend: 'Legend',
   leader: 'last elected',
   partition: 'partitioned',
@@ -48,6 +52,8 @@ export const TRACE_PANE_TITLES = {
   events: 'Events',
   event: 'Inspect',
   servers: 'Servers',
+  logs: 'Logs',
+  code: 'Code',
 } as const;
 
 export const TRACE_MARK_LABELS = [
@@ -73,8 +79,19 @@ export const deliveryText = (isAgain: boolean, us: number): string =>
 export const noneSinceEventText = (event: number): string => `none since #${formatCount(event)}`;
 export const writtenAtEventText = (event: number): string => `from event ${formatCount(event)}`;
 
-export function serverStatusText(isUp: boolean, isIsolated: boolean, epoch: number | null): string {
-  return [isUp ? 'Up' : 'Down', ...(isIsolated ? ['cut off'] : []), ...(epoch === null ? [] : [`won epoch ${epoch}`])].join(', ');
+export const lineText = (place: string, isCaller: boolean): string => (isCaller ? `from ${place}` : place);
+export const entryTitle = (server: string, index: number, entry: string): string =>
+  `${server}, entry ${index}: ${truncateText(entry, 200)}`;
+export const cutLinksText = (others: readonly string[]): string => `no link to ${others.join(', ')}`;
+
+/** Names a log entry after its request, whatever the student's format. Every write has a unique value. */
+export function entryLabel(entry: unknown): string {
+  const [, value, read] = /\b([abc]\d+) "|"(get)"/.exec(JSON.stringify(entry ?? null)) ?? [];
+  return value ?? read ?? truncateText(formatJsonValue(entry), 12);
+}
+
+export function serverStatusText(isUp: boolean, isIsolated: boolean, epoch: number | null, role = 'Up'): string {
+  return [isUp ? role : 'Down', ...(isIsolated ? ['cut off'] : []), ...(epoch === null ? [] : [`won epoch ${epoch}`])].join(', ');
 }
 
 /** Formats a JSON value on one line, without quotes around simple keys. */

@@ -1,4 +1,5 @@
 /** Grades lab 7. The student's program may be in any language and runs with the grader's permissions. */
+import { extname } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { assert } from '../../base/assert.ts';
 import type { Grade } from '../../lab/grade.ts';
@@ -31,7 +32,7 @@ export async function gradeLogLab(task: LabTask, onRuns: (runs: number) => void,
     if (failure !== null) return { notJudged: failure };
     const late = verdict.failed.find((each) => each?.violation?.rule === 'response time limit') ?? null;
     if (late !== null) return { notJudged: `in step ${late.plan.step}, seed ${late.plan.seed}: ${late.violation?.text}` };
-    return { grade: totalLogLabGrade(gradeLogSteps(verdict)) };
+    return { grade: totalLogLabGrade(gradeLogSteps(verdict, { [`log${extname(task.file)}`]: task.source, ...task.helpers })) };
   } catch (error) {
     if (error instanceof MissingToolError) return { notJudged: error.message };
     if (!(error instanceof InputError)) throw error;

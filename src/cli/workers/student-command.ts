@@ -51,7 +51,7 @@ export function prepareStudentProgram(
     case '.ts':
       write(['package.json', '{ "type": "module" }']);
       for (const [name, text] of importedBy(source, others)) write([`${parse(name).name}.js`, transpileToJavaScript(text, name)]);
-      return [node, write(['log.js', transpileToJavaScript(source, file)])];
+      return [node, write(['log.js', transpileToJavaScript(source, 'log.ts')])];
     default: {
       const isModule = /^\s*(import|export)\b/m.test(source);
       write(['package.json', JSON.stringify({ type: isModule ? 'module' : 'commonjs' })]);

@@ -10,6 +10,7 @@ import { executePlan } from './run.ts';
 import { faultSeeds } from './search/cases.ts';
 import { shrinkRun } from './shrink.ts';
 import type { RunOutcome } from './state.ts';
+import { requestStacks } from './source-lines.ts';
 
 export interface ProcessSource {
   /** Processes that are reused for several servers in turn, because starting a process takes longer than a run. */
@@ -24,6 +25,10 @@ export interface RerunFilter {
   readonly seed?: number;
   /** Whether to narrate every event. */
   readonly isFull?: boolean;
+  /** A seed that failed last time, which runs before the others. */
+  readonly suspect?: number;
+  /** Whether to skip minimizing and narrating a failure, because the student already has one to read. */
+  readonly isBrief?: boolean;
 }
 
 export interface ProgramVerdict {
@@ -87,15 +92,32 @@ export function* checkProgram(
     yield programCheck.done;
     const outcome =
       rerun.seed === undefined
-        ? yield* firstFailure(programCheck, step)
+        ? yield* firstFailure(programCheck, step, rerun.suspect)
         : runAndConfirm(programCheck, step, rerun.seed, RESTART_CHECK_STEPS.includes(step));
     const failure = withDifference(programCheck, outcome?.violation === null ? null : outcome, wasRepeatable);
     failed.push(failure);
     if (rerun.seed !== undefined) shown[i] = failure ?? (steps.length > 1 ? null : outcome);
   }
   const found = failed.find((each) => each !== null) ?? null;
-  if (found !== null && rerun.seed === undefined) shown[failed.indexOf(found)] = yield* minimizeFailure(programCheck, found);
-  return { steps, failed, shown, isFull: rerun.isFull === true, remembers: programCheck.remembers };
+  if (found !== null && rerun.seed === undefined && rerun.isBrief !== true)
+    shown[failed.indexOf(found)] = yield* minimizeFailure(programCheck, found);
+  const traced = new Set(failed.flatMap((each, i) => shown[i] ?? each ?? []));
+  const located = new Map([...traced].map((outcome) => [outcome, replayWithLines(programCheck, outcome)]));
+  const withLines = (outcome: RunOutcome | null): RunOutcome | null => (outcome === null ? null : (located.get(outcome) ?? outcome));
+  return {
+    steps,
+    failed: failed.map(withLines),
+    shown: shown.map(withLines),
+    isFull: rerun.isFull === true,
+    remembers: programCheck.remembers,
+  };
+}
+
+/** Adds the line behind each action. The replay never affects the grade: if it turns out differently, it's discarded. */
+function replayWithLines({ source, remembers, unrepeatable }: ProgramCheck, outcome: RunOutcome): RunOutcome {
+  if (unrepeatable !== null || outcome.violation?.rule === 'response time limit') return outcome;
+  const { hash, entries } = executePlan(outcome.plan, requestStacks(remembers ? source.fresh : source.used));
+  return hash === outcome.hash ? { ...outcome, entries } : outcome;
 }
 
 /** Merges any nondeterminism into a step's failure. If the step has another violation, only the first such step mentions both. */
@@ -122,8 +144,10 @@ function* minimizeFailure({ source, remembers, unrepeatable, done }: ProgramChec
   }
 }
 
-function* firstFailure(programCheck: ProgramCheck, step: number): Generator<number, RunOutcome | null> {
+function* firstFailure(programCheck: ProgramCheck, step: number, suspect?: number): Generator<number, RunOutcome | null> {
   const { first, seeds, remembers, lab } = programCheck;
+  const repeated = suspect === undefined ? null : runAndConfirm(programCheck, step, suspect, false);
+  if (repeated !== null && repeated.violation !== null) return repeated;
   for (const seed of seedsForStep(step, first, seeds, lab.schedules)) {
     yield programCheck.done;
     const outcome = runAndConfirm(programCheck, step, seed, seed === first && RESTART_CHECK_STEPS.includes(step));

@@ -82,7 +82,7 @@ function send(run: LogRun, client: LogClient): void {
   const retry = (): void => {
     if (client.attempt !== attempt) return;
     // Retry only in a random run or after the faults end, because a running script decides where requests go.
-    if (run.plan.script === null || run.isCalm) send(run, client);
+    if (run.plan.script === null || run.isCalm || run.isManual) send(run, client);
     else scheduleTask(run, run.world.now + RETRY_TIMEOUT_US, 'again', retry);
   };
   scheduleTask(run, run.world.now + RETRY_TIMEOUT_US, 'again', retry);

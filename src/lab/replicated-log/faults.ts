@@ -1,5 +1,5 @@
 /** Applies and ends the faults of a run: crashes, partitions, and slow links. */
-import { healAll, partition } from '../../kernel/network-faults.ts';
+import { healAll, partition, setBlocked } from '../../kernel/network-faults.ts';
 import { setLinkQuality } from '../../kernel/link-path.ts';
 import type { LinkQuality } from '../../kernel/network-state.ts';
 import { boot, powerLoss } from '../../kernel/node.ts';
@@ -72,7 +72,7 @@ function victimsOf({ names, leader, formerLeader, leads, processes }: LogRun, wh
 }
 
 export function injectFault(run: LogRun, { do: kind, who, lasts: time, moment }: PlannedFault): void {
-  if (run.isCalm) return;
+  if (run.isCalm || run.isManual) return;
   const nodes = victimsOf(run, who);
   const [first = 0] = nodes;
   const lasts = time === 'relay' ? 0 : time;
@@ -122,6 +122,17 @@ function setCuts(run: LogRun, cuts: LogRun['cuts']): void {
   run.cuts = cuts;
   healAll(run.world);
   for (const side of cuts) partition(run.world, [side]);
+  for (const [a, b] of run.cutLinks) {
+    setBlocked(run.world, a, b, true);
+    setBlocked(run.world, b, a, true);
+  }
+}
+
+export function setServerLink(run: LogRun, ends: readonly [number, number], isCut: boolean): void {
+  const others = run.cutLinks.filter((link) => !link.every((node) => ends.includes(node)));
+  run.cutLinks = isCut ? [...others, ends] : others;
+  setCuts(run, run.cuts);
+  recordEntry(run, -1, { event: 'link', from: run.names[ends[0]] ?? '', to: run.names[ends[1]] ?? '', isCut });
 }
 
 type SendAction = Extract<ProgramAction, { do: 'send' }>;

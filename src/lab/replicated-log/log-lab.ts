@@ -7,6 +7,7 @@ import { drawRunDiagram } from './diagram.ts';
 import type { RunOutcome } from './state.ts';
 import { runHeading, narrateOutcome } from './narration.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
+import type { ProgramFiles } from '../../programs/program.ts';
 
 export const LOG_LAB: ProgramLab = {
   id: 'log',
@@ -18,9 +19,14 @@ export const LOG_LAB: ProgramLab = {
   schedules: [],
 };
 
-function renderFailedRun(run: RunOutcome, isMinimized: boolean, isFull: boolean): Pick<GradedItem, 'story' | 'diagram' | 'trace'> {
+function renderFailedRun(
+  run: RunOutcome,
+  isMinimized: boolean,
+  isFull: boolean,
+  files: ProgramFiles,
+): Pick<GradedItem, 'story' | 'diagram' | 'trace'> {
   const story = [runHeading(run.plan, isMinimized), ...narrateOutcome(run, isFull)].join('\n');
-  return { story, trace: serializeTrace(run), ...(isFull ? {} : { diagram: drawRunDiagram(run) }) };
+  return { story, trace: serializeTrace(run, files), ...(isFull ? {} : { diagram: drawRunDiagram(run) }) };
 }
 
 export function totalLogLabGrade(marks: readonly GradedItem[]): Grade {
@@ -31,16 +37,16 @@ export function totalLogLabGrade(marks: readonly GradedItem[]): Grade {
 /** Grade of a file that cannot be run. */
 export function unrunnableGrade({ steps }: ProgramLab, why: string): Grade {
   const of = steps.reduce((sum, { points }) => sum + points, 0);
-  return totalLogLabGrade([{ title: 'the file loads', points: 0, of, why: why.split('\n'), scenario: null }]);
+  return { ...totalLogLabGrade([{ title: 'the file loads', points: 0, of, why: why.split('\n'), scenario: null }]), isUnrunnable: true };
 }
 
 /** Returns a graded item for each step. A step earns all its points if it passed, and none otherwise. */
-export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: ProgramVerdict): GradedItem[] {
+export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: ProgramVerdict, files: ProgramFiles = {}): GradedItem[] {
   const marks = steps.map(({ step, points: of }, i): GradedItem => {
     const title = LOG_LAB_STEPS[step - 1]?.title ?? '';
     const outcome = failed[i] ?? null;
     const run = shown[i] ?? null;
-    const trace = run === null ? {} : renderFailedRun(run, outcome !== null && run !== outcome, isFull);
+    const trace = run === null ? {} : renderFailedRun(run, outcome !== null && run !== outcome, isFull, files);
     const mark = { title: `${step}. ${title}`, of, scenario: null, ...trace };
     if (outcome === null || outcome.violation === null) return { ...mark, points: of, why: [] };
     const origin = failed.indexOf(outcome);
@@ -60,7 +66,7 @@ export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: Progr
       ...mark,
       points: 0,
       why,
-      trace: mark.trace ?? serializeTrace(outcome),
+      trace: mark.trace ?? serializeTrace(outcome, files),
       ...(isFull && run === outcome ? {} : { rerun: { step: outcome.plan.step, seed: outcome.plan.seed } }),
     };
   });

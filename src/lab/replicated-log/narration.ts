@@ -7,6 +7,7 @@ import type { ProgramAction, Json, JsonObject } from './protocol.ts';
 import { classifyArrival, relevantEntries } from './relevant-events.ts';
 import type { RunEntry, RunOutcome } from './state.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
+import { conflictWrites } from './conflict.ts';
 
 const LINES_MAX = 45;
 /** Number of lines to keep at the beginning of a truncated narration. */
@@ -14,7 +15,7 @@ const LEADING_LINES_KEPT = 5;
 
 /** Returns the lines of the narration. `isWhole` includes all entries and disables truncation. */
 export function narrateOutcome(outcome: RunOutcome, isWhole = false): string[] {
-  const steps = pickViolationSteps(outcome);
+  const steps = [...pickViolationSteps(outcome), ...conflictWrites(outcome)];
   const ids = isWhole ? [...outcome.entries.keys()] : [...new Set([...relevantEntries(outcome), ...steps])].sort((a, b) => a - b);
   const lines = ids.map((id) => sentenceOf(outcome, id, isWhole));
   if (isWhole || lines.length <= LINES_MAX) return lines;
@@ -92,6 +93,8 @@ function subjectOf({ server, line }: RunEntry, names: readonly string[], show: V
       return `a partition separates ${listOf(line['side'])} from the rest`;
     case 'heal':
       return line['side'] === undefined ? 'the network heals' : `the partition around ${listOf(line['side'])} heals`;
+    case 'link':
+      return `the link between ${textOf(line['from'])} and ${textOf(line['to'])} ${line['isCut'] === true ? 'is cut' : 'heals'}`;
     case 'hold':
       return `the network delays ${show(line['message'] ?? null)} from ${textOf(line['from'])} to ${textOf(line['to'])}`;
     case 'slow':
@@ -124,20 +127,24 @@ function actionTexts(
   const receivers = new Map<string, string[]>();
   for (const action of actions) {
     if (action.do !== 'send') continue;
-    const text = show(action.message);
+    const text = show(action.message) + lineSuffix(action);
     receivers.set(text, [...(receivers.get(text) ?? []), names[action.to] ?? '']);
   }
   const applied = actions.flatMap((action) => (action.do === 'apply' && action.entry !== null ? [action] : []));
   const isRange = applied.length > 2 && applied.every(({ index }, i) => index === (applied[0]?.index ?? 0) + i);
   return actions.flatMap((action): string[] => {
     if (isRange && action.do === 'apply' && action.entry !== null)
-      return action === applied[0] ? [`applies entries ${action.index} to ${applied.at(-1)?.index}`] : [];
-    if (action.do !== 'send') return actionText(action, calls, names, show);
-    const text = show(action.message);
+      return action === applied[0] ? [`applies entries ${action.index} to ${applied.at(-1)?.index}${lineSuffix(action)}`] : [];
+    if (action.do !== 'send') return actionText(action, calls, names, show).map((text) => text + lineSuffix(action));
+    const text = show(action.message) + lineSuffix(action);
     const to = receivers.get(text);
     receivers.delete(text);
-    return to === undefined ? [] : [`sends ${text} to ${to.join(', ')}`];
+    return to === undefined ? [] : [`sends ${show(action.message)} to ${to.join(', ')}${lineSuffix(action)}`];
   });
+}
+
+function lineSuffix({ lines: [first] = [] }: ProgramAction): string {
+  return first === undefined ? '' : ` (${first.file}:${first.line})`;
 }
 
 function actionText(

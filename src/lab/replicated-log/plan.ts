@@ -226,6 +226,13 @@ export function generateRunPlan(step: number, seed: number, schedules: readonly 
   };
 }
 
+/** A plan with a good network, which leaves all faults and requests to the student. */
+export function makeManualPlan(servers: number): LogRunPlan {
+  return { ...generateRunPlan(SEARCH_STEP, FIRST_SCRIPTED_SEED), seed: 1, servers, script: null };
+}
+
+export const isManualPlan = ({ script, calm }: LogRunPlan): boolean => script === null && calm === Infinity;
+
 /** Number of operations of each client that never pauses. */
 const RIVAL_OPS = 40;
 /** Step 7 has more operations than the disk can hold, so that programs must take snapshots. */

@@ -2,6 +2,7 @@
  * The protocol between the simulator and a student's program, which acts as one server of the log. Messages are lines of JSON.
  * docs/labs/07-a-log-of-your-own/protocol.md documents them.
  */
+import type { SourceLine } from '../../programs/program.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 export type JsonObject = { readonly [key: string]: Json };
@@ -20,8 +21,11 @@ export interface StudentProcessProvider {
   readonly giveBack: (process: StudentProcess) => void;
 }
 
-/** A validated action of a server. Times are in milliseconds. */
-export type ProgramAction =
+/** A validated action of a server. `lines` are the line that made it and its callers, if the program reported them. */
+export type ProgramAction = ActionFields & { readonly lines?: SourceLine[] };
+
+/** Times are in milliseconds. */
+type ActionFields =
   | { readonly do: 'send'; readonly to: number; readonly message: Json }
   | { readonly do: 'persist'; readonly values: JsonObject }
   | { readonly do: 'timer'; readonly name: string; readonly after: readonly [least: number, most: number] | null }

@@ -1,8 +1,9 @@
 /** Picks the events of a run that a student needs to see in order to understand its violation. */
 import type { Json } from './protocol.ts';
 import type { RunEntry, RunOutcome } from './state.ts';
+import { conflictWrites } from './conflict.ts';
 
-const FAULTS: readonly Json[] = ['crash', 'cut', 'heal', 'slow', 'hold'];
+const FAULTS: readonly Json[] = ['crash', 'cut', 'heal', 'link', 'slow', 'hold'];
 /** A run with at most this many disk writes shows them all. */
 const WRITES_MAX = 24;
 /** A longer run shows this many of the latest events of each suspicious kind. */
@@ -19,7 +20,12 @@ export function relevantEntries(outcome: RunOutcome): number[] {
   // The run goes on after a wrong reply, but nothing later can have caused it.
   const end = violation?.rule === 'linearizability' ? (violation.entries.at(-1) ?? 0) : entries.length;
   const replies = calls.filter(({ key, entry }) => key === violation?.key && entry <= end).map(({ entry }) => entry);
-  const all = [...chosen, ...turningPoints(entries), ...suspectWrites(outcome, end), ...replies.slice(-2 * SUSPECTS_MAX)];
+  const conflict = conflictWrites(outcome);
+  // A request that stores neither of two conflicting entries is for another index.
+  const context = [...turningPoints(entries), ...suspectWrites(outcome, end)].filter(
+    (id) => conflict.length === 0 || entries[id]?.line['event'] !== 'request',
+  );
+  const all = [...chosen, ...conflict, ...context, ...replies.slice(-2 * SUSPECTS_MAX)];
   return [...new Set(all)].filter((id) => id >= 0 && id <= end).sort((a, b) => a - b);
 }
 

@@ -33,8 +33,9 @@ import { playCase } from './search/play-case.ts';
 import { countPoint, holdsBack, makeSearchState, searchTimerBias } from './search/points.ts';
 import { FSYNC_TIMES, logNotesOf, serverProgram } from './server.ts';
 import { scheduleTask, type RunEntry, type LogRun, type RunOutcome, type ScheduledTask } from './state.ts';
+import { parseStack } from './source-lines.ts';
 
-const LINES_MAX = 30_000;
+export const LINES_MAX = 30_000;
 /**
  * Maximum time without progress after the last fault, in virtual microseconds. Within it, a client must receive an answer, or all servers must have
  * applied the whole log.
@@ -44,6 +45,16 @@ const PROGRESS_TIMEOUT_US = 5_000_000;
 const EXTRA_WRITES_END_US = 30_000_000;
 
 export function executePlan(plan: LogRunPlan, programs: StudentProcessProvider): RunOutcome {
+  const run = startRun(plan, programs);
+  while (run.violation === null && !isPlanFinished(run)) {
+    run.violation = checkLimits(run);
+    if (run.violation === null) runNextEvent(run);
+  }
+  closeRun(run);
+  return outcomeSoFar(run);
+}
+
+export function startRun(plan: LogRunPlan, programs: StudentProcessProvider): LogRun {
   const run = openRun(plan, programs);
   plan.faults.forEach((fault) => {
     if (fault.led === null) scheduleTask(run, fault.at * 1000, 'fault', () => injectFault(run, fault));
@@ -53,25 +64,38 @@ export function executePlan(plan: LogRunPlan, programs: StudentProcessProvider):
   for (const client of run.clients.list) scheduleNextRequest(run, client);
   if (plan.script?.search !== undefined) run.search.moves = playCase(run, plan.script.search, makeSeededDraws(plan.seed));
   if (plan.script !== null) scheduleTask(run, 0, 'cue', () => advanceScript(run));
+  return run;
+}
+
+export const isPlanFinished = (run: LogRun): boolean => run.isCalm && findUnfinishedWork(run) === null;
+
+export const nextEventTime = ({ tasks, world }: LogRun): number => Math.min(tasks[0]?.at ?? Infinity, nextTime(world));
+
+/** Checks that the next event is within the limits on time and messages. */
+export function checkLimits(run: LogRun): RuleViolation | null {
   // A script can leave a server far behind, and a correct program may be slow or wasteful in catching it up.
-  const slack = plan.script === null ? 1 : 2;
-  while (run.violation === null && !(run.isCalm && findUnfinishedWork(run) === null)) {
-    const [task] = run.tasks;
-    const at = Math.min(task?.at ?? Infinity, nextTime(run.world));
-    if (at > run.lastProgressAt + slack * PROGRESS_TIMEOUT_US) run.violation = livenessViolation(run);
-    else if (run.lines > slack * LINES_MAX) run.violation = messageLimitViolation(run);
-    else {
-      if (task !== undefined && task.at === at) perform(run, task);
-      else runNext(run.world);
-      processEvent(run);
-    }
-    if (run.isCalm) offerWrite(run);
-  }
+  const slack = run.plan.script === null ? 1 : 2;
+  if (nextEventTime(run) > run.lastProgressAt + slack * PROGRESS_TIMEOUT_US) return livenessViolation(run);
+  return run.lines > slack * LINES_MAX ? messageLimitViolation(run) : null;
+}
+
+export function runNextEvent(run: LogRun): void {
+  const [task] = run.tasks;
+  if (task !== undefined && task.at <= nextTime(run.world)) perform(run, task);
+  else runNext(run.world);
+  processEvent(run);
+  if (run.isCalm) offerWrite(run);
+}
+
+export function closeRun(run: LogRun): void {
   run.processes.forEach((_, node) => releaseServerProcess(run, node));
+}
+
+export function outcomeSoFar(run: LogRun): RunOutcome {
   const history = [...run.calls, ...unansweredCalls(run.clients)];
   const odd = firstNonLinearizableCall(history);
   const isOdd = odd !== null && (run.violation === null || run.violation.rule === 'liveness');
-  const { names, entries, calls, lines, isLeaderless } = run;
+  const { plan, names, entries, calls, lines, isLeaderless } = run;
   return {
     plan,
     names,
@@ -117,6 +141,8 @@ function openRun(plan: LogRunPlan, programs: StudentProcessProvider): LogRun {
     plannedCrashes: names.map(() => null),
     hash: makeHash(),
     cuts: [],
+    cutLinks: [],
+    isManual: false,
     leader: -1,
     formerLeader: -1,
     resting: -1,
@@ -161,7 +187,8 @@ function receive(run: LogRun, node: number, line: JsonObject, cause: number): { 
     return { entry, actions: [] };
   }
   for (const each of said.actions) {
-    const answer = JSON.stringify(each);
+    const { stack } = each;
+    const answer = JSON.stringify(stack === undefined ? each : { ...each, stack: undefined });
     rollText(run.hash, answer);
     response.push(answer);
     const state = reportedState(each);
@@ -170,7 +197,7 @@ function receive(run: LogRun, node: number, line: JsonObject, cause: number): { 
       continue;
     }
     const action = parseProgramAction(each, names);
-    if (typeof action !== 'string') actions.push(action);
+    if (typeof action !== 'string') actions.push(typeof stack === 'string' ? { ...action, lines: parseStack(stack) } : action);
     else run.violation ??= makeRuleViolation('I/O protocol', `${names[node]} printed ${answer.slice(0, 200)}, but ${action}.`, [entry]);
   }
   return { entry, actions };

@@ -79,6 +79,10 @@ export interface LogRun {
   readonly plannedCrashes: ({ readonly moment: FaultPoint; readonly lasts: PlannedFault['lasts'] } | null)[];
   readonly hash: Hash64;
   cuts: readonly (readonly number[])[];
+  /** Pairs of servers whose link is cut in both directions. */
+  cutLinks: readonly (readonly [number, number])[];
+  /** Whether a student has taken over, so that the plan no longer decides the faults and requests. */
+  isManual: boolean;
   /** Server that began to lead last; -1 if none did. */
   leader: number;
   /** Server that led before `leader`; -1 if none did. */

@@ -59,10 +59,15 @@ export async function gradeInSandbox(
 }
 
 /** Grades lab 7 without separate processes, for programs in TypeScript or JavaScript. */
-function* gradeLog(sandbox: Sandbox, lab: ProgramLab, { source, file, seed, seeds }: GradeTask): Generator<number, Grade> {
+function* gradeLog(sandbox: Sandbox, lab: ProgramLab, { source, file, seed, seeds, rerun }: LabTask): Generator<number, Grade> {
   try {
     const programs = openLogPrograms(sandbox, source, file);
-    return totalLogLabGrade(gradeLogSteps(yield* checkProgram({ used: programs, fresh: programs }, lab, seed, seeds)));
+    const verdict = yield* checkProgram({ used: programs, fresh: programs }, lab, seed, seeds, rerun);
+    const marks = gradeLogSteps(verdict).map((mark, i) => {
+      const plan = (verdict.shown[i] ?? verdict.failed[i])?.plan;
+      return plan === undefined ? mark : { ...mark, plan };
+    });
+    return totalLogLabGrade(marks);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return unrunnableGrade(lab, error.message);

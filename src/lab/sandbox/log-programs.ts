@@ -14,13 +14,14 @@ const MAIN_LOOP_MARKER = /^\/\/ -+ the loop$/m;
  */
 const LINE_HANDLER_SOURCE = `
 let out = []; let server = null;
-function act(what, fields = {}) { out.push({ do: what, ...fields }); }
+function act(what, fields = {}) { out.push(JSON.stringify({ do: what, ...fields, stack: act.stacks && new Error().stack })); }
 export function hear(e) {
+  if (e.event === 'start') act.stacks = e.stacks;
   if (e.event === 'start') server = new Server(e.me, e.servers, e.disk);
   else if (e.event === 'request') server.onRequest(e);
   else if (e.event === 'message') server.onMessage(e.from, e.message);
   else if (e.event === 'timer') server.onTimer(e.name);
-  const said = out;
+  const said = '[' + out.join() + ']';
   out = [];
   return said;
 }`;
@@ -58,10 +59,10 @@ function processOf(code: SandboxedCode): StudentProcess {
       lines += 1;
       try {
         // The line number makes each call unique. Otherwise the sandbox would return the stored result of an earlier, equal call.
-        return { actions: code.call('hear', [JSON.parse(line), lines]) as readonly JsonObject[] };
+        return { actions: JSON.parse(String(code.call('hear', [JSON.parse(line), lines]))) as readonly JsonObject[] };
       } catch (error) {
         if (!(error instanceof InputError)) throw error;
-        return { protocolError: `threw an error: ${error.message}`, isLate: false };
+        return { protocolError: `threw an error: ${error.message.replace(/`hear` (threw an error: )?/, '')}`, isLate: false };
       }
     },
   };

@@ -76,15 +76,25 @@ const PRELUDE = `(() => {
   const client = { get: method('get', 1), exists: method('exists', 1), children: method('children', 1) };
   for (const name of ['create', 'set', 'delete', 'multi', 'sync']) client[name] = method(name, -1);
   client.sleep = (ms) => new Promise((resolve) => sleeps.push({ ms: Math.max(0, Math.min(Math.floor(Number(ms) || 0), 1e7)), resolve }));
+  const methods = Object.keys(client);
+  // Only a call fails, so that a program can still test for a property or keep its own on the client.
+  let missing = '';
+  const withHints = (own) => new Proxy(own, { get: (target, key) => ((missing = key in target ? '' : String(key)), target[key]) });
+  const explain = (error) => {
+    if (missing === '' || error?.message !== 'not a function') return error;
+    const near = methods.filter((each) => missing.toLowerCase().includes(each)).sort((a, b) => b.length - a.length)[0];
+    error.message = 'Client has no method ' + missing + '. ' + (near ? 'Did you mean ' + near + '?' : 'It has ' + methods.join(', ') + '.');
+    return error;
+  };
   return {
     read: (code, name) => stringify(code[name]),
     call: (code, name, args) => stringify(apply(code[name], undefined, parse(args))),
     start: (code, name, args) => {
-      [calls, watches, sleeps, outcome] = [[], [], [], null];
+      [calls, watches, sleeps, outcome, missing] = [[], [], [], null, ''];
       const [who, ...rest] = parse(args);
       const isDone = (value) => void (outcome = { is: 'done', value });
-      const hasFailed = (error) => void (outcome = typeof error?.code === 'string' ? { is: 'failed', error: error.code } : { thrown: error });
-      (async () => apply(code[name], undefined, [{ ...client, name: who }, ...rest]))().then(isDone, hasFailed);
+      const hasFailed = (error) => void (outcome = typeof error?.code === 'string' ? { is: 'failed', error: error.code } : { thrown: explain(error) });
+      (async () => apply(code[name], undefined, [withHints({ ...client, name: who }), ...rest]))().then(isDone, hasFailed);
     },
     answer: (code, name, text) => {
       const answer = parse(text);

@@ -93,8 +93,12 @@ function eventOf(made: Conversion, entry: RunEntry, id: number): TraceEventInput
     case 'crash':
       return { at, type: 'crash', node };
     default:
-      return { at, type: 'network', text: describeEntry(made.outcome, id), isolated: isolatedAfter(made, entry) };
+      return { at, type: 'network', text: describeEntry(made.outcome, id), isolated: isolatedAfter(made, entry), ...changedLink(entry) };
   }
+}
+
+function changedLink({ line: { event, from, to, isCut } }: RunEntry): { link?: { ends: string[]; isCut: boolean } } {
+  return event === 'link' ? { link: { ends: [from, to].filter((name) => typeof name === 'string'), isCut: isCut === true } } : {};
 }
 
 function isolatedAfter(made: Conversion, { line: { event, side } }: RunEntry): string[] {
@@ -128,14 +132,15 @@ function pairsOf({ cut }: Conversion, values: Json | undefined): [string, unknow
 /** Converts every action that the program printed for an entry, including those that never took effect. */
 function actionsOf(made: Conversion, { actions, printed = actions }: RunEntry, id: number): TraceAction[] {
   const answered = new Set<string>();
-  return printed.map((action): TraceAction => {
+  const convert = (action: ProgramAction): TraceAction => {
     if (action.do !== 'reply') return actionOf(made, action);
     const { client, n, value } = action;
     const call = answered.has(client) ? undefined : completedBy(made.outcome, id, client);
     const isWanted = call !== undefined && made.outcome.attempts.find((each) => each.client === client && each.at >= call.from)?.n === n;
     if (isWanted) answered.add(client);
     return { do: 'reply', to: client, n, command: isWanted ? commandOf(call) : null, value: made.cut(value) };
-  });
+  };
+  return printed.map((action) => (action.lines === undefined ? convert(action) : { ...convert(action), lines: action.lines }));
 }
 
 function actionOf(made: Conversion, action: Exclude<ProgramAction, { do: 'reply' }>): TraceAction {

@@ -13,19 +13,22 @@ const eventNumber = z.int().positive();
 /** A JSON value from the student's program. It's never inspected, so that keys such as `__proto__` survive. */
 const payload = z.unknown();
 
+/** `lines` are the line of the program that made an action, and its callers. */
+const located = z.object({ lines: z.array(z.object({ file: z.string(), line: count })).optional() });
+
 const action = z.discriminatedUnion('do', [
-  z.object({ do: z.literal('send'), to: name, message: payload }),
-  z.object({ do: z.literal('request'), to: name, n: z.number(), command: z.string() }),
+  located.extend({ do: z.literal('send'), to: name, message: payload }),
+  located.extend({ do: z.literal('request'), to: name, n: z.number(), command: z.string() }),
   /** `command` is the request that the reply completes. It's null if the client ignores the reply because it's no longer waiting for it. */
-  z.object({ do: z.literal('reply'), to: z.string(), n: z.number(), command: z.string().nullable(), value: z.string().nullable() }),
-  z.object({ do: z.literal('reject'), to: z.string(), n: z.number(), try: name.nullable() }),
-  z.object({ do: z.literal('persist'), values: z.array(z.tuple([z.string(), payload])) }),
+  located.extend({ do: z.literal('reply'), to: z.string(), n: z.number(), command: z.string().nullable(), value: z.string().nullable() }),
+  located.extend({ do: z.literal('reject'), to: z.string(), n: z.number(), try: name.nullable() }),
+  located.extend({ do: z.literal('persist'), values: z.array(z.tuple([z.string(), payload])) }),
   /** `after` is a range in milliseconds, or null to cancel the timer. */
-  z.object({ do: z.literal('timer'), name: z.string(), after: z.tuple([z.number(), z.number()]).nullable() }),
-  z.object({ do: z.literal('lead'), epoch: z.number().nullable() }),
-  z.object({ do: z.literal('apply'), index: count, entry: payload }),
-  z.object({ do: z.literal('snapshot'), index: count }),
-  z.object({ do: z.literal('log'), text: z.string() }),
+  located.extend({ do: z.literal('timer'), name: z.string(), after: z.tuple([z.number(), z.number()]).nullable() }),
+  located.extend({ do: z.literal('lead'), epoch: z.number().nullable() }),
+  located.extend({ do: z.literal('apply'), index: count, entry: payload }),
+  located.extend({ do: z.literal('snapshot'), index: count }),
+  located.extend({ do: z.literal('log'), text: z.string() }),
 ]);
 
 const common = {
@@ -49,8 +52,14 @@ const event = z.discriminatedUnion('type', [
   /** A client sends a request, or retries it. */
   z.object({ ...common, type: z.literal('call'), node: name, retry: z.boolean() }),
   z.object({ ...common, type: z.literal('crash'), node: name }),
-  /** The network changes. `isolated` lists the servers that are on the cut-off side of a partition from now on. */
-  z.object({ ...common, type: z.literal('network'), text: z.string(), isolated: z.array(name) }),
+  /** The network changes. `isolated` lists the servers that are on the cut-off side of a partition from now on. `link` is one that's cut or healed. */
+  z.object({
+    ...common,
+    type: z.literal('network'),
+    text: z.string(),
+    isolated: z.array(name),
+    link: z.object({ ends: z.array(name), isCut: z.boolean() }).optional(),
+  }),
 ]);
 
 export const traceSchema = z.object({
@@ -65,6 +74,8 @@ export const traceSchema = z.object({
   latency: count,
   /** `steps` are the events that explain the violation, in order. The last one is where it shows. */
   violation: z.object({ rule: z.string(), text: z.string(), steps: z.array(eventNumber).min(1).max(99) }).nullable(),
+  /** The files that the actions' lines refer to, each with its text. */
+  sources: z.array(z.tuple([z.string(), z.string()])).optional(),
   events: z.array(event).min(1),
 });
 

@@ -3,6 +3,7 @@ import { lastTimerEntries } from '../replicated-log/diagnosis.ts';
 import { canonicalJson, messageKind } from '../replicated-log/protocol.ts';
 import { classifyArrival, relevantEntries } from '../replicated-log/relevant-events.ts';
 import type { RunEntry, RunOutcome } from '../replicated-log/state.ts';
+import { conflictSignature } from '../replicated-log/conflict.ts';
 
 const STEPS_MAX = 16;
 const ELECTION_MESSAGES_MAX = 5;
@@ -19,7 +20,7 @@ export function pickViolationSteps(outcome: RunOutcome): number[] {
   const idle = violation?.rule === 'liveness' ? lostTimers(outcome) : [];
   const stuck = violation?.stuck === undefined ? [] : stuckSince(outcome, violation.stuck);
   if (stuck.length > 0) return inOrder([...stuck, ...idle]);
-  const origins = violation?.rule === 'state machine safety' ? named.map((id) => writeOfConflict(outcome, id, named)) : [];
+  const origins = violation?.rule === 'state machine safety' ? named.map((id) => writeOfConflict(outcome, id)) : [];
   const chosen = idle.length > 0 ? idle : [...named, ...origins, ...pathOfWrite(outcome, named), ...senders(outcome, named)];
   const first = Math.min(...chosen.filter((id) => id >= 0));
   const isOverwrite = origins.length > 0 || violation?.symptom === 'lost';
@@ -38,14 +39,9 @@ function inOrder(ranked: readonly number[]): number[] {
 }
 
 /** Finds the write that put one of two conflicting entries on the disk of the server that applies it in entry `id`; -1 if there's none. */
-function writeOfConflict({ entries }: RunOutcome, id: number, both: readonly number[]): number {
-  const appliedIn = (at: number): ReadonlyMap<number, string | null> =>
-    new Map(entries[at]?.actions.flatMap((action) => (action.do === 'apply' ? [[action.index, action.entry] as const] : [])));
-  // The run stops when the second conflicting entry is applied, so the last applied index is the conflict's.
-  const index = [...appliedIn(both.at(-1) ?? id).keys()].at(-1) ?? 0;
-  const text = appliedIn(id).get(index) ?? '';
-  // A program may store an entry in another shape than it applies it, but every write has a unique value.
-  const needle = /"[abc]\d+ "/.exec(text)?.[0] ?? text;
+function writeOfConflict(outcome: RunOutcome, id: number): number {
+  const { entries } = outcome;
+  const needle = conflictSignature(outcome, id);
   const keys = new Set<string>();
   let found = -1;
   let latest = -1;

@@ -7,10 +7,14 @@ import { Button } from '../../browser/ui/Button.tsx';
 import '../../panes/timeline/timeline.css';
 import { eventPositionText, TIMELINE_TEXT } from '../../text/timeline.ts';
 import { describeTraceEvent, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
-import { currentNode, step, stepToKeyEvent, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { currentNode, goTo, step, stepToKeyEvent, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
+import { liveStore, moveForward, pause, play } from '../../run/lab-trace/live.ts';
+import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 
 export function TraceControls({ run }: { readonly run: TracedRun }): ReactElement {
-  const number = traceViewerStore.use().event;
+  const { event: number, isPlaying, playhead } = traceViewerStore.use();
+  const { setup, speed } = liveStore.use();
   const event = run.events[number - 1];
   const sentence = event === undefined ? '' : truncateText(describeTraceEvent(run, event), 200);
   useEffect(() => {
@@ -22,25 +26,62 @@ export function TraceControls({ run }: { readonly run: TracedRun }): ReactElemen
       <fieldset className="timeline-buttons" aria-label={TIMELINE_TEXT.controls}>
         <Button variant="plain" icon="previousKeyEvent" label={TIMELINE_TEXT.previousKey} keys="P" onPress={() => stepToKeyEvent(-1)} />
         <Button variant="plain" icon="previous" label={TIMELINE_TEXT.stepBack} keys="←" onPress={() => step(-1)} />
-        <Button variant="plain" icon="next" label={TIMELINE_TEXT.stepForward} keys="→" onPress={() => step(1)} />
-        <Button variant="plain" icon="nextKeyEvent" label={TIMELINE_TEXT.nextKey} keys="N" onPress={() => stepToKeyEvent(1)} />
+        {setup !== null && (
+          <Button
+            variant="primary"
+            icon={isPlaying ? 'pause' : 'play'}
+            label={isPlaying ? LIVE_LOG_TEXT.pause : LIVE_LOG_TEXT.play}
+            keys="Space"
+            onPress={togglePlayback}
+          />
+        )}
+        <Button variant="plain" icon="next" label={TIMELINE_TEXT.stepForward} keys="→" onPress={() => moveForward(() => step(1))} />
+        <Button
+          variant="plain"
+          icon="nextKeyEvent"
+          label={TIMELINE_TEXT.nextKey}
+          keys="N"
+          onPress={() => moveForward(() => stepToKeyEvent(1))}
+        />
       </fieldset>
       <p className="timeline-clock">
-        <b>{timeText(event?.at ?? 0)}</b> <span>{eventPositionText(number, run.events.length)}</span>
+        <b>{timeText(playhead ?? event?.at ?? 0)}</b> <span>{eventPositionText(number, run.events.length)}</span>
       </p>
-      <output className="timeline-caption">
+      <input
+        type="range"
+        min={1}
+        max={run.events.length}
+        value={number}
+        aria-label={LIVE_LOG_TEXT.position}
+        onChange={({ target }) => goTo(Number(target.value))}
+      />
+      <output className="timeline-caption" aria-live={isPlaying ? 'off' : 'polite'}>
         <span>{sentence}</span>
       </output>
+      {setup !== null && (
+        <SegmentedControl
+          label={LIVE_LOG_TEXT.speed}
+          options={LIVE_LOG_TEXT.speeds}
+          value={speed}
+          onChange={(id) => liveStore.set({ speed: id })}
+        />
+      )}
     </div>
   );
 }
+
+const togglePlayback = (): void => (traceViewerStore.get().isPlaying ? pause() : play());
 
 /** The same keys as in a simulated run. */
 function onKeyDown(event: KeyboardEvent): void {
   const { key, shiftKey } = event;
   if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || isKeyHandledByFocus(event)) return;
-  if (key === 'ArrowLeft' || key === 'ArrowRight') step(key === 'ArrowRight' ? 1 : -1, shiftKey ? currentNode() : -1);
-  else if (key === 'n' || key === 'p') stepToKeyEvent(key === 'n' ? 1 : -1);
+  const node = shiftKey ? currentNode() : -1;
+  if (key === 'ArrowLeft') step(-1, node);
+  else if (key === 'ArrowRight') moveForward(() => step(1, node));
+  else if (key === 'p') stepToKeyEvent(-1);
+  else if (key === 'n') moveForward(() => stepToKeyEvent(1));
+  else if (key === ' ' && liveStore.get().setup !== null) togglePlayback();
   else return;
   event.preventDefault();
 }

@@ -3,14 +3,18 @@ import type { ReactElement } from 'react';
 import { truncateText, escapeControlChars } from '../../../src/base/text.ts';
 import type { TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
 import { timeSpanText } from '../../../src/text/time.ts';
-import { actionText, causeText, deliveryText, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
+import { actionText, causeText, deliveryText, lineText, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
 import { payloadOf, describeTraceEvent, deliveredAction, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
-import { traceViewerStore } from '../../run/lab-trace/store.ts';
+import { showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { liveStore } from '../../run/lab-trace/live.ts';
+import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 
 export function TraceInspect({ run }: { readonly run: TracedRun }): ReactElement | null {
   const number = traceViewerStore.use().event;
+  const { setup, end } = liveStore.use();
+  const unfinished = setup !== null && end === null ? LIVE_LOG_TEXT.pending : TRACE_TEXT.ended;
   const event = run.events[number - 1];
   if (event === undefined) return null;
   const input = event.type === 'start' ? Object.fromEntries(event.disk) : payloadOf(deliveredAction(run, event));
@@ -30,6 +34,7 @@ export function TraceInspect({ run }: { readonly run: TracedRun }): ReactElement
         <div>
           <h4>{event.type === 'start' ? TRACE_TEXT.recovered : TRACE_TEXT.message}</h4>
           <ExpandableText key={number} text={formatJsonValue(input)} />
+          <LineLinks action={deliveredAction(run, event)} />
         </div>
       )}
       {(isResponse || event.actions.length > 0) && (
@@ -50,7 +55,7 @@ export function TraceInspect({ run }: { readonly run: TracedRun }): ReactElement
       )}
       {event.dropped.length > 0 && (
         <div className="trace-dropped">
-          <h4>{run.interrupted.has(event) ? TRACE_TEXT.crashed : TRACE_TEXT.ended}</h4>
+          <h4>{run.interrupted.has(event) ? TRACE_TEXT.crashed : unfinished}</h4>
           <ExpandableList key={number} items={event.dropped} row={row} />
         </div>
       )}
@@ -83,6 +88,21 @@ function Action({
       </p>
       {payload !== undefined && <ExpandableText text={formatJsonValue(payload)} />}
       {action.do === 'log' && <ExpandableText text={escapeControlChars(action.text, '\n\t')} />}
+      <LineLinks action={action} />
     </>
+  );
+}
+
+function LineLinks({ action }: { readonly action: TraceAction | undefined }): ReactElement | null {
+  if (action?.lines === undefined) return null;
+  const places = new Map(action.lines.map((place) => [`${place.file}:${place.line}`, place]));
+  return (
+    <div className="trace-lines">
+      {[...places].map(([text, place], i) => (
+        <button key={text} type="button" className="link trace-link" onClick={() => showLine(action, place)}>
+          {lineText(text, i > 0)}
+        </button>
+      ))}
+    </div>
   );
 }

@@ -1,5 +1,11 @@
-/** The workbench for a saved run of lab 7. The student's program can't run here, so every pane reads from the trace. */
-import type { ComponentType, ReactElement } from 'react';
+/** The workbench for a run of lab 7. Every pane reads from a trace, which is either saved or still growing. */
+import { useEffect, useMemo, type ComponentType, type ReactElement } from 'react';
+import { MenuTrigger } from 'react-aria-components';
+import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
+import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { liveStore, pause, restoreLiveRun, startOver } from '../../run/lab-trace/live.ts';
+import { showPage } from '../../run/navigate.ts';
+import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Pane } from '../../browser/ui/Pane.tsx';
 import { column, row, type PaneLayout, type TabGroup } from '../../store/layout.ts';
@@ -8,13 +14,16 @@ import { TRACE_TEXT, TRACE_PANE_TITLES } from '../../text/trace.ts';
 import { pickFile } from '../../panes/editor/open-file.ts';
 import { SplitLayout } from '../../panes/SplitLayout.tsx';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { LiveActions } from './LiveActions.tsx';
+import { TraceCode } from './TraceCode.tsx';
+import { TraceLogs } from './TraceLogs.tsx';
 import { TraceControls } from './TraceControls.tsx';
 import { TraceDiagram } from './TraceDiagram.tsx';
 import { TraceEvents } from './TraceEvents.tsx';
 import { TraceInspect } from './TraceInspect.tsx';
 import { TraceServers } from './TraceServers.tsx';
 import { TraceViolation } from './TraceViolation.tsx';
-import { goTo, traceViewerStore, type TracePane } from '../../run/lab-trace/store.ts';
+import { goTo, showTab, traceViewerStore, type TracePane } from '../../run/lab-trace/store.ts';
 import './trace.css';
 
 const PANES: Readonly<Record<TracePane, ComponentType<{ readonly run: TracedRun }>>> = {
@@ -23,6 +32,8 @@ const PANES: Readonly<Record<TracePane, ComponentType<{ readonly run: TracedRun 
   events: TraceEvents,
   event: TraceInspect,
   servers: TraceServers,
+  logs: TraceLogs,
+  code: TraceCode,
 };
 
 function tabs(panes: readonly TracePane[], size?: number | string): TabGroup<TracePane> {
@@ -41,9 +52,28 @@ const LAYOUTS: Readonly<Record<'broad' | 'medium' | 'narrow', PaneLayout<TracePa
   narrow: column('trace-narrow', tabs(['diagram']), tabs(['violation', 'events', 'event', 'servers'], '50%')),
 };
 
+const DETAILS = ['violation', 'event', 'events', 'servers'] as const;
+
+/** The layouts of a run that has its code. Logs needs a row for each server. */
+function layoutsWithCode(servers: number): typeof LAYOUTS {
+  const ensemble = column(`trace-ensemble-${servers}`, tabs(['logs'], Math.max(140, 62 + 26 * servers)), tabs(['diagram']));
+  return {
+    broad: row('trace-code-broad', ensemble, tabs(DETAILS, 340), tabs(['code'], '33%')),
+    medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '40%'), tabs(['code'])), size: '48%' }),
+    narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs([...DETAILS, 'code'], '52%')),
+  };
+}
+
 export function TracePage(): ReactElement {
   const { run, opened } = traceViewerStore.use();
-  const layout = useStore(({ isNarrow, isBroad }) => LAYOUTS[isNarrow ? 'narrow' : isBroad ? 'broad' : 'medium']);
+  const { setup } = liveStore.use();
+  const width = useStore(({ isNarrow, isBroad }) => (isNarrow ? 'narrow' : isBroad ? 'broad' : 'medium'));
+  const servers = run?.sources === undefined ? 0 : run.servers.length;
+  const layout = useMemo(() => (servers === 0 ? LAYOUTS : layoutsWithCode(servers))[width], [servers, width]);
+  useEffect(() => {
+    if (traceViewerStore.get().run === null) restoreLiveRun();
+    return pause;
+  }, []);
   if (run === null) return <Welcome />;
   const violated = run.steps.at(-1);
   return (
@@ -54,37 +84,58 @@ export function TracePage(): ReactElement {
           {run.file} · {run.summary}
         </p>
         {violated !== undefined && (
-          <Button
-            className="trace-jump"
-            icon="bad"
-            aria-label={TRACE_TEXT.jump}
-            onPress={() => (goTo(violated), traceViewerStore.set({ tab: 'violation' }))}
-          >
+          <Button className="trace-jump" icon="bad" aria-label={TRACE_TEXT.jump} onPress={() => (goTo(violated), showTab('violation'))}>
             <span>{TRACE_TEXT.jump}</span>
           </Button>
         )}
-        <Button icon="file" aria-label={TRACE_TEXT.another} onPress={pickFile}>
-          <span>{TRACE_TEXT.another}</span>
-        </Button>
+        {setup === null ? (
+          <Button icon="file" aria-label={TRACE_TEXT.another} onPress={pickFile}>
+            <span>{TRACE_TEXT.another}</span>
+          </Button>
+        ) : (
+          <LiveRunButtons lab={setup.lab} />
+        )}
       </div>
+      {setup !== null && <LiveActions run={run} setup={setup} />}
       <SplitLayout layout={layout} Tabbed={Tabbed} regionOf={(pane) => TRACE_PANE_TITLES[pane]} />
       <TraceControls run={run} />
     </div>
   );
 }
 
-function Tabbed({ group: { panes } }: { readonly group: TabGroup<TracePane> }): ReactElement | null {
-  const { run, tab } = traceViewerStore.use();
-  const pane = panes.includes(tab) ? tab : panes[0];
+function LiveRunButtons({ lab }: { readonly lab: string }): ReactElement {
+  return (
+    <>
+      <MenuTrigger>
+        <Button icon="plus" aria-label={LIVE_LOG_TEXT.newRun} hasMenu>
+          <span>{LIVE_LOG_TEXT.newRun}</span>
+        </Button>
+        <Menu title={LIVE_LOG_TEXT.newRun}>
+          {[1, 3, 5].map((servers) => (
+            <MenuItem key={servers} label={LIVE_LOG_TEXT.servers(servers)} onAction={() => startOver(makeManualPlan(servers))} />
+          ))}
+        </Menu>
+      </MenuTrigger>
+      <Button icon="left" aria-label={LIVE_LOG_TEXT.back} onPress={() => showPage('labs', lab)}>
+        <span>{LIVE_LOG_TEXT.back}</span>
+      </Button>
+    </>
+  );
+}
+
+function Tabbed({ group }: { readonly group: TabGroup<TracePane> }): ReactElement | null {
+  const { run, tabs: recent } = traceViewerStore.use();
+  const panes = group.panes.filter((id) => id !== 'violation' || run?.violation !== null || group.panes.length === 1);
+  const pane = recent.find((id) => panes.includes(id)) ?? panes[0];
   if (run === null || pane === undefined) return null;
   const Content = PANES[pane];
   return (
     <Pane
       label={TRACE_PANE_TITLES[pane]}
-      className={panes.includes('violation') ? 'pane-side' : ''}
+      className={group.panes.includes('violation') ? 'pane-side' : ''}
       tabs={panes.map((id) => ({ id, label: TRACE_PANE_TITLES[id], isBad: id === 'violation' }))}
       value={pane}
-      onChange={(id) => traceViewerStore.set({ tab: id })}
+      onChange={showTab}
       corner={null}
     >
       <Content run={run} />

@@ -1,26 +1,22 @@
 /** Course labs: the task, an editor for the student's program, and its grade. */
 import { useMemo, type ReactElement, type ReactNode } from 'react';
+import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { maxGradingRuns, type GradedItem } from '../../../src/lab/grade.ts';
-import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName } from '../../../src/lab/lab.ts';
+import type { GradedItem } from '../../../src/lab/grade.ts';
+import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName, type ProgramLab } from '../../../src/lab/lab.ts';
+import { makeManualPlan, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
+import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
+import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { labProgramStore } from '../../store/lab-programs.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { showPage } from '../../run/navigate.ts';
 import { addressOf } from '../../store/route.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import './labs.css';
-import { gradeText, LABS_TEXT, labTaskText, practiceRunsText } from '../../text/labs.ts';
-import {
-  gradeProgram,
-  runBugScript,
-  runPublicScenario,
-  practiceRunCount,
-  showFailure,
-  showTrace,
-  stopGrading,
-  useGrading,
-} from './grading.ts';
+import { gradeText, LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
+import { gradeProgram, runBugScript, runPublicScenario, chooseStep, showFailure, runLive, stopGrading, useGrading } from './grading.ts';
 import { Handout } from './Handout.tsx';
 import { useLab } from './selected-lab.ts';
 import { SITE_LABS } from './site-labs.ts';
@@ -31,6 +27,7 @@ export function LabsPage(): ReactElement | null {
   if (lab === undefined) return null;
   const handout = `${lab.files['handout.md'] ?? ''}\n${lab.files['protocol.md'] ?? ''}`
     .replace(/^# .*\s+/, '')
+    .replace(/^## In a terminal\r?\n[^]*?(?=^#{1,2} |(?![^]))/gm, '')
     .replaceAll(starterFileName(lab), submissionFileName(lab));
   return (
     <div className="site-page">
@@ -45,7 +42,6 @@ export function LabsPage(): ReactElement | null {
             <span className="muted num">{number}</span> {title}
           </Button>
         ))}
-        {!SITE_LABS.labs.some(({ number }) => number === 5) && <p className="muted">{LABS_TEXT.gap}</p>}
       </nav>
       {SITE_LABS.problems.map((problem) => (
         <p key={problem} className="error">
@@ -58,11 +54,11 @@ export function LabsPage(): ReactElement | null {
           <p className="muted">{lab.about || labTaskText(lab.id)}</p>
           <Handout key={lab.name} text={handout} hints={lab.hints} />
         </div>
-        <div>
+        <div className="lab-program">
           <Program key={lab.name} lab={lab} />
           <Scenarios lab={lab} />
-          <Verdict lab={lab} />
         </div>
+        <Verdict lab={lab} />
       </div>
     </div>
   );
@@ -90,8 +86,8 @@ function Scenarios({ lab }: { readonly lab: LoadedLab }): ReactElement | null {
 
 function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
   const { canUndoReset } = useEditor();
-  const { runs } = useGrading();
-  const most = maxGradingRuns(lab, practiceRunCount(lab));
+  const { runs, runsMax: most } = useGrading();
+  const { unstored } = labProgramStore.use();
   const mount = useMemo(() => mountProgramEditor(lab, () => void gradeProgram(lab)), [lab]);
   return (
     <>
@@ -104,11 +100,44 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
         <Button onPress={() => downloadBlob(new Blob([loadProgram(lab)], { type: 'text/plain' }), submissionFileName(lab))}>
           {LABS_TEXT.save}
         </Button>
+        {isProgramLab(lab) && <LogButtons lab={lab} />}
         <Button variant="primary" onPress={() => (runs === null ? void gradeProgram(lab) : stopGrading())}>
           {runs === null ? LABS_TEXT.grade : LABS_TEXT.stop}
         </Button>
       </div>
+      {unstored.size > 0 && (
+        <p role="alert" className="error">
+          {LABS_TEXT.unstored}
+        </p>
+      )}
       <EditorContainer mount={mount} />
+    </>
+  );
+}
+
+function LogButtons({ lab }: { readonly lab: LoadedLab & ProgramLab }): ReactElement {
+  const wanted = useGrading().step;
+  const steps = [0, ...lab.steps.map(({ step }) => step)];
+  const chosen = steps.includes(wanted) ? wanted : 0;
+  return (
+    <>
+      <Button icon="play" onPress={() => void runLive(lab, makeManualPlan(3))}>
+        {LABS_TEXT.run}
+      </Button>
+      <MenuTrigger>
+        <Button hasMenu>{stepText(chosen)}</Button>
+        <Menu title={LABS_TEXT.steps}>
+          {steps.map((step) => (
+            <MenuItem
+              key={step}
+              label={stepText(step)}
+              hint={LOG_LAB_STEPS[step - 1]?.title}
+              isChecked={step === chosen}
+              onAction={() => chooseStep(step)}
+            />
+          ))}
+        </Menu>
+      </MenuTrigger>
     </>
   );
 }
@@ -120,13 +149,17 @@ function Verdict({ lab }: { readonly lab: LoadedLab }): ReactElement {
   const { runs, grade, problem } = useGrading();
   return (
     <section className="lab-marks" aria-label={LABS_TEXT.verdict}>
-      {problem !== '' && <p className="error">{problem}</p>}
-      {runs === null && grade !== null && grade.name === lab.name && (
+      {problem !== '' && (
+        <p className="error" ref={scrollToHeading}>
+          {problem}
+        </p>
+      )}
+      {grade !== null && grade.name === lab.name && (
         <>
-          <h3 ref={scrollToHeading}>{gradeText(grade.points, grade.of)}</h3>
+          <h3 ref={scrollToHeading}>{gradeText(grade.marks, runs === null)}</h3>
           <ul>
             {grade.marks.map((mark) => (
-              <GradeItem key={mark.title} mark={mark} />
+              <GradeItem key={mark.title} mark={mark} onOpen={(plan) => void runLive(lab, plan, grade.source)} />
             ))}
           </ul>
         </>
@@ -135,10 +168,10 @@ function Verdict({ lab }: { readonly lab: LoadedLab }): ReactElement {
   );
 }
 
-function GradeItem({ mark }: { readonly mark: GradedItem }): ReactElement {
-  const { title, points, of, why, scenario, story, trace, output = [] } = mark;
+function GradeItem({ mark, onOpen }: { readonly mark: GradedItem; readonly onOpen: (plan: LogRunPlan) => void }): ReactElement {
+  const { title, points, of, why, scenario, story, plan, output = [] } = mark;
   // In lab 7, the program's own error output follows the first two lines.
-  const [reasons, quoted] = trace === undefined ? [why, []] : [why.slice(0, 2), why.slice(2)];
+  const [reasons, quoted] = plan === undefined ? [why, []] : [why.slice(0, 2), why.slice(2)];
   return (
     <li>
       <p>
@@ -153,7 +186,7 @@ function GradeItem({ mark }: { readonly mark: GradedItem }): ReactElement {
       {quoted.length > 0 && <pre>{quoted.join('\n')}</pre>}
       {output.length > 0 && <pre>{[LABS_TEXT.output, ...output].join('\n')}</pre>}
       {scenario !== null && <Button onPress={() => void showFailure(scenario, mark)}>{LABS_TEXT.show}</Button>}
-      {trace !== undefined && <Button onPress={() => void showTrace(trace)}>{LABS_TEXT.show}</Button>}
+      {plan !== undefined && <Button onPress={() => onOpen(plan)}>{LABS_TEXT.show}</Button>}
       {story !== undefined && <pre>{story}</pre>}
     </li>
   );

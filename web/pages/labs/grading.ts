@@ -1,10 +1,10 @@
 /** Grades a program in the browser with the same rules as the CLI, but with practice runs instead of the hidden ones. */
 import { scenarioForBugAnswer } from '../../../src/lab/find-lab.ts';
 import { taskForLab, type LoadedLab } from '../../../src/lab/directory/load.ts';
-import type { Grade, GradedItem, PublicScenario } from '../../../src/lab/grade.ts';
+import { maxGradingRuns, maxPoints, type GradedItem, type PublicScenario } from '../../../src/lab/grade.ts';
 import { readStudentLines, insertStudentLines } from '../../../src/lab/happen-lab.ts';
-import { submissionFileName, isCodeLab, isProgramLab, isScriptLab, type Lab } from '../../../src/lab/lab.ts';
-import { PRACTICE_SEEDS } from '../../../src/lab/replicated-log/plan.ts';
+import { submissionFileName, isCodeLab, isProgramLab, isScriptLab, type Lab, type ProgramLab } from '../../../src/lab/lab.ts';
+import { isManualPlan, PRACTICE_SEEDS, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
@@ -12,28 +12,37 @@ import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 import { loadProgram } from './program.ts';
+import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
+import { prefersReducedMotion } from '../../run/clock.ts';
+import { showPage } from '../../run/navigate.ts';
 
 /** Lab 7 needs `PRACTICE_SEEDS` runs, as many as `npm test` makes, to cover every kind of run. */
-export const practiceRunCount = (lab: Lab): number => (isProgramLab(lab) ? PRACTICE_SEEDS : 60);
+const practiceRunCount = (lab: Lab): number => (isProgramLab(lab) ? PRACTICE_SEEDS : 60);
 
 interface Grading {
   /** Number of practice runs so far; null while nothing is being graded. */
   readonly runs: number | null;
-  /** The latest grade, with the name of its lab. */
-  readonly grade: (Grade & { readonly name: string }) | null;
+  readonly runsMax: number;
+  /** The latest results, with the lab's name and the program that they're for. Lab 7's arrive one step at a time. */
+  readonly grade: { readonly name: string; readonly source: string; readonly marks: readonly GradedItem[] } | null;
+  /** The step of lab 7 to grade. If the lab doesn't have it, all are graded. */
+  readonly step: number;
   readonly problem: string;
 }
 
-const grading = createStore<Grading>({ runs: null, grade: null, problem: '' });
+const grading = createStore<Grading>({ runs: null, runsMax: 0, grade: null, step: 0, problem: '' });
+export const chooseStep = (step: number): void => grading.set({ step });
 export const useGrading = grading.use;
 
 let worker: JobClient | null = null;
+/** The seed with which each step of lab 7 last failed, by the lab's name and the step. */
+const failedSeeds = new Map<string, number>();
 
 export async function gradeProgram(lab: LoadedLab): Promise<void> {
   stopGrading();
   const mine = startJobClient();
   worker = mine;
-  grading.set({ runs: 0 });
+  grading.set({ runs: 0, runsMax: maxGradingRuns(lab, practiceRunCount(lab)), grade: null });
   const task = {
     ...taskForLab(lab),
     source: loadProgram(lab),
@@ -43,12 +52,43 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     seeds: practiceRunCount(lab),
   };
   try {
-    const grade = await mine.run('grade', task, ({ runs }) => grading.set({ runs }));
-    grading.set({ grade: { ...grade, name: lab.name }, runs: null });
+    const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { name: lab.name, source: task.source, marks } });
+    if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
+    else show((await mine.run('grade', task, ({ runs }) => grading.set({ runs }))).marks);
+    grading.set({ runs: null });
   } catch (error) {
     grading.set({ runs: null, problem: jobFailureMessage(error) });
   }
   mine.end();
+}
+
+/** Starts with the first run that failed last time, so that the student soon learns whether their fix works. */
+async function gradeSteps(
+  client: JobClient,
+  lab: LoadedLab & ProgramLab,
+  task: LabTask,
+  show: (marks: GradedItem[]) => void,
+): Promise<void> {
+  const chosen = lab.steps.filter(({ step }) => step === grading.get().step);
+  const steps = chosen.length > 0 ? chosen : lab.steps;
+  const failed = steps.filter(({ step }) => failedSeeds.has(`${lab.name} ${step}`));
+  const results = new Map<ProgramLab['steps'][number], readonly GradedItem[]>();
+  grading.set({ runsMax: maxGradingRuns({ ...lab, steps }, task.seeds) });
+  for (const each of new Set([...failed.slice(0, 1), ...steps])) {
+    const key = `${lab.name} ${each.step}`;
+    const suspect = failedSeeds.get(key);
+    const isBrief = [...results.values()].flat().some(({ story }) => story !== undefined);
+    const rerun = { isBrief, ...(suspect === undefined ? {} : { suspect }) };
+    const before = maxGradingRuns({ ...lab, steps: [...results.keys()] }, task.seeds);
+    const { marks, isUnrunnable } = await client.run('grade', { ...task, steps: [each.step], rerun }, ({ runs }) =>
+      grading.set({ runs: before + runs }),
+    );
+    if (isUnrunnable === true) return show(marks.map((mark) => ({ ...mark, of: maxPoints({ ...lab, steps }) })));
+    if (marks[0]?.rerun?.step === each.step) failedSeeds.set(key, marks[0].rerun.seed);
+    else failedSeeds.delete(key);
+    results.set(each, marks);
+    show(steps.flatMap((step) => results.get(step) ?? []));
+  }
 }
 
 export function stopGrading(): void {
@@ -77,8 +117,17 @@ export async function showFailure(text: string, { event, why }: GradedItem): Pro
     });
 }
 
-export async function showTrace(text: string): Promise<void> {
-  (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, 'log.ts');
+/** Runs lab 7's program live. A failing run opens with the source that was graded. */
+export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadProgram(lab)): Promise<void> {
+  try {
+    const live = await import('../../run/lab-trace/live.ts');
+    await live.openLiveRun({ lab: lab.name, file: submissionFileName(lab), source, plan, actions: [] });
+    grading.set({ problem: '' });
+    showPage('trace');
+    if (isManualPlan(plan) && !prefersReducedMotion()) live.play();
+  } catch (error) {
+    grading.set({ problem: jobFailureMessage(error) });
+  }
 }
 
 /** Plays a public scenario of the lab with the student's program. */

@@ -8,12 +8,10 @@ import { EditorView } from '@codemirror/view';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { starterFileName } from '../../../src/lab/lab.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { saveSetting, readSetting } from '../../store/saved-settings.ts';
+import { readLabProgram, saveLabProgram } from '../../store/lab-programs.ts';
 import { baseExtensions, createDomElement } from '../../panes/editor/editor-base.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 
-const storageKey = ({ name }: LoadedLab): string => `lab-${name}`;
-const discardedKey = ({ name }: LoadedLab): string => `discarded-lab-${name}`;
 const starterOf = (lab: LoadedLab): string => lab.files[starterFileName(lab)] ?? '';
 
 let view: EditorView | null = null;
@@ -22,19 +20,19 @@ const editor = createStore({ canUndoReset: false });
 export const useEditor = editor.use;
 
 export function loadProgram(lab: LoadedLab): string {
-  return readSetting(storageKey(lab)) ?? starterOf(lab);
+  return readLabProgram(lab.name) ?? starterOf(lab);
 }
 
 /** Replaces the program with the starter. The old one is stored, so that it can be restored even after a reload. */
 export function resetProgram(lab: LoadedLab): void {
   const program = view?.state.doc.toString() ?? '';
   if (isStarter(lab, program)) return;
-  saveSetting(discardedKey(lab), program);
+  saveLabProgram(lab.name, program, 'discarded-lab');
   replaceProgram(starterOf(lab));
 }
 
 export function undoReset(lab: LoadedLab): void {
-  replaceProgram(readSetting(discardedKey(lab)) ?? '');
+  replaceProgram(readLabProgram(lab.name, 'discarded-lab') ?? '');
 }
 
 /** This is an ordinary edit, so the editor's own Undo works too. */
@@ -46,7 +44,7 @@ function replaceProgram(text: string): void {
 const isStarter = (lab: LoadedLab, program: string): boolean => program === starterOf(lab).replaceAll('\r\n', '\n');
 
 function updateEditorState(lab: LoadedLab, program: string): void {
-  editor.set({ canUndoReset: isStarter(lab, program) && readSetting(discardedKey(lab)) !== null });
+  editor.set({ canUndoReset: isStarter(lab, program) && readLabProgram(lab.name, 'discarded-lab') !== null });
 }
 
 export function mountProgramEditor(lab: LoadedLab, onRun: () => void): (root: ShadowRoot) => () => void {
@@ -76,7 +74,7 @@ function editorExtensions(lab: LoadedLab, onRun: () => void) {
     }),
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (!docChanged) return;
-      saveSetting(storageKey(lab), state.doc.toString());
+      saveLabProgram(lab.name, state.doc.toString());
       updateEditorState(lab, state.doc.toString());
     }),
   ];

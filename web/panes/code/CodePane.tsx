@@ -1,24 +1,21 @@
 /** An application's code: where each process waits, and buttons that run it with the reader's edits. */
-import { useEffect, useMemo, useState, type ReactElement } from 'react';
-import { MenuTrigger } from 'react-aria-components';
-import { mainFileOf, type SourceLine } from '../../../src/programs/program.ts';
+import { useEffect, useMemo, type ReactElement } from 'react';
+import { mainFileOf } from '../../../src/programs/program.ts';
 import { readProgramFiles } from '../../../src/scenario/programs/embed.ts';
 import { listSwitches, withOption } from '../../../src/scenario/programs/options.ts';
 import { Button } from '../../browser/ui/Button.tsx';
-import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { Switch } from '../../browser/ui/Switch.tsx';
 import { openedRunCount } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
 import { CODE_TEXT } from '../../text/code.ts';
-import { EditorContainer } from '../editor/Editor.tsx';
 import { completeClient } from './client-completion.ts';
 import { CodeEditor } from './code-editor.ts';
 import { applyDrafts, discardDrafts, draftStore, saveProgramDraft } from './drafts.ts';
 import { placeMarks } from './line-marks.ts';
 import { findBug, replayWithEdits, showStatus, statusStore, stopSearching } from './run-edits.ts';
 import type { CodeMark } from '../../worker/code-marks.ts';
-import './code-pane.css';
+import { CodeView, FileMenu, useFocusedFile } from './CodeView.tsx';
 
 const editor = new CodeEditor(() => void replayWithEdits(), completeClient);
 
@@ -37,18 +34,18 @@ export function CodePane(): ReactElement {
   const inFile = useMemo(() => (marks ?? []).filter((mark) => mark.file === file), [marks, file]);
   const focusedLine = focus?.file === file ? focus.line : 0;
 
-  useEffect(() => {
+  const shown = useMemo(() => {
     const onChange = (changed: string): void => {
       saveProgramDraft(file, original, changed);
       if (statusStore.get().error !== null) showStatus('');
     };
-    editor.show({ name: file, source, onChange });
+    return { name: file, source, onChange };
   }, [file, original, source]);
-  useEffect(() => {
-    editor.mark(
+  const lineMarks = useMemo(
+    () =>
       error?.file === file ? [{ line: error.line, label: '', title: error.message, isBad: true }] : placeMarks(inFile, original, source),
-    );
-  }, [inFile, error, file, original, source]);
+    [inFile, error, file, original, source],
+  );
   useEffect(() => editor.reveal(focusedLine), [focusedLine]);
 
   const isEdited = Object.keys(files).some((name) => files[name] !== edited[name]);
@@ -60,11 +57,13 @@ export function CodePane(): ReactElement {
         <FindBugButton />
       </div>
       <WaitingList marks={inFile} original={original} source={source} />
-      <EditorContainer mount={editor.mount} />
-      <output className="code-status" data-bad={error !== null}>
-        {error === null ? message : CODE_TEXT.error(error.file, error.line, error.message)}
-      </output>
-      {isEdited && <EditButtons onDiscard={() => discardDrafts(files)} />}
+      <CodeView
+        {...{ editor, message, isEdited }}
+        file={shown}
+        marks={lineMarks}
+        problem={error === null ? '' : CODE_TEXT.error(error.file, error.line, error.message)}
+        onDiscard={() => discardDrafts(files)}
+      />
     </div>
   );
 }
@@ -74,35 +73,6 @@ function useStatus(): Pick<ReturnType<typeof statusStore.get>, 'message' | 'erro
   const status = statusStore.use();
   const isCurrent = useStore(({ light }) => status.run === openedRunCount() && status.isViolated === (light.first !== null));
   return isCurrent ? status : { message: '', error: null };
-}
-
-/** The reader's choice of file holds until another line comes into focus. */
-function useFocusedFile(focus: SourceLine | null): readonly [string, (file: string) => void] {
-  const key = focus === null ? '' : `${focus.file}:${focus.line}`;
-  const [chosen, setChosen] = useState({ key: '', file: '' });
-  if (chosen.key !== key) setChosen({ key, file: focus?.file ?? chosen.file });
-  return [chosen.file, (file) => setChosen({ key, file })];
-}
-
-interface FileMenuProps {
-  readonly names: readonly string[];
-  readonly file: string;
-  readonly onChoose: (file: string) => void;
-}
-
-function FileMenu({ names, file, onChoose }: FileMenuProps): ReactElement {
-  return (
-    <MenuTrigger>
-      <Button variant="plain" className="code-file" hasMenu>
-        <span>{file}</span>
-      </Button>
-      <Menu title={CODE_TEXT.files}>
-        {names.map((name) => (
-          <MenuItem key={name} label={name} isChecked={name === file} onAction={() => onChoose(name)} />
-        ))}
-      </Menu>
-    </MenuTrigger>
-  );
 }
 
 function OptionSwitches({ text }: { readonly text: string }): ReactElement[] {
@@ -140,18 +110,5 @@ function FindBugButton(): ReactElement {
     <Button icon={isSearching ? 'x' : 'find'} onPress={() => (isSearching ? stopSearching() : void findBug())}>
       {isSearching ? CODE_TEXT.stop : CODE_TEXT.find}
     </Button>
-  );
-}
-
-function EditButtons({ onDiscard }: { readonly onDiscard: () => void }): ReactElement {
-  return (
-    <div className="code-tools">
-      <Button variant="primary" icon="play" onPress={() => void replayWithEdits()}>
-        {CODE_TEXT.replay}
-      </Button>
-      <Button variant="plain" onPress={onDiscard}>
-        {CODE_TEXT.revert}
-      </Button>
-    </div>
   );
 }

@@ -13,22 +13,25 @@ export interface LineMark {
   readonly isBad: boolean;
 }
 
-interface ShownFile {
+export interface ShownFile {
   readonly name: string;
   readonly source: string;
-  readonly onChange: (source: string) => void;
+  /** Null for a file that can't be edited. */
+  readonly onChange: ((source: string) => void) | null;
 }
 
 export class CodeEditor {
   readonly #states = new Map<string, EditorState>();
   readonly #marks = new Compartment();
-  readonly #onRun: () => void;
+  readonly #label: string;
+  readonly replay: () => void;
   readonly #complete: CompletionSource;
   #view: EditorView | null = null;
   #file: ShownFile | null = null;
 
-  constructor(onRun: () => void, complete: CompletionSource) {
-    this.#onRun = onRun;
+  constructor(replay: () => void, complete: CompletionSource, label: string = CODE_TEXT.editor) {
+    this.replay = replay;
+    this.#label = label;
     this.#complete = complete;
   }
 
@@ -62,16 +65,17 @@ export class CodeEditor {
     this.#view?.dispatch({ effects: EditorView.scrollIntoView(doc.line(line).from, { y: 'center' }) });
   }
 
-  #createState({ name, source }: ShownFile): EditorState {
+  #createState({ name, source, onChange }: ShownFile): EditorState {
     const extensions = [
-      baseExtensions(CODE_TEXT.editor, this.#onRun),
-      javascript({ typescript: true }),
+      baseExtensions(this.#label, this.replay),
+      name.endsWith('.py') ? [] : javascript({ typescript: true }),
+      EditorState.readOnly.of(onChange === null),
       autocompletion({ icons: false, positionInfo: () => ({}), override: [this.#complete, localCompletionSource] }),
       EditorView.editorAttributes.of({ class: 'cm-program' }),
       this.#marks.of([]),
       EditorView.updateListener.of(({ state, docChanged }) => {
         this.#states.set(name, state);
-        if (docChanged) this.#file?.onChange(state.doc.toString());
+        if (docChanged) this.#file?.onChange?.(state.doc.toString());
       }),
     ];
     return EditorState.create({ doc: source, extensions });

@@ -14,7 +14,7 @@ export function placeMarks(marks: readonly CodeMark[], original: string, edited:
 }
 
 /** Returns a line's new number; 0 if it was changed, or if a line just like it was added or removed. */
-function followLine(before: readonly string[], after: readonly string[], line: number): number {
+export function followLine(before: readonly string[], after: readonly string[], line: number): number {
   const findCopies = (lines: readonly string[]): number[] => lines.flatMap((text, i) => (text === before[line - 1] ? [i + 1] : []));
   const [old, now] = [findCopies(before), findCopies(after)];
   return old.length === now.length ? (now[old.indexOf(line)] ?? 0) : 0;

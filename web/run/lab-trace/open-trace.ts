@@ -6,6 +6,7 @@ import { dismiss, notify } from '../notify.ts';
 import { FILE_ERROR_TEXT } from '../../text/editor.ts';
 import { indexTrace } from './indexed-trace.ts';
 import { showTracedRun } from './store.ts';
+import { closeLiveRun } from './live.ts';
 
 export function openTrace(text: string, file: string): void {
   try {
@@ -14,6 +15,7 @@ export function openTrace(text: string, file: string): void {
     if (!(error instanceof InputError)) throw error;
     return notify({ id: 'file', of: 'page', kind: 'warning', title: FILE_ERROR_TEXT.title, text: error.message, offers: [] });
   }
+  closeLiveRun();
   dismiss('file');
   showPage('trace');
 }

@@ -1,9 +1,11 @@
 /** The open trace, its cursor, and the filters of its event list. */
 import type { SpaceTimeAxis } from '../../../src/view/space-time/window.ts';
 import { createStore } from '../../browser/create-store.ts';
-import type { TRACE_PANE_TITLES } from '../../text/trace.ts';
+import { actionText, type TRACE_PANE_TITLES } from '../../text/trace.ts';
 import type { EventFilter } from './filter.ts';
 import { isKeyEvent, subjectOf, type TracedRun } from './indexed-trace.ts';
+import type { TraceAction } from '../../../src/lab/trace/schema.ts';
+import type { SourceLine } from '../../../src/programs/program.ts';
 
 export type TracePane = keyof typeof TRACE_PANE_TITLES;
 
@@ -13,11 +15,16 @@ interface Viewer extends EventFilter {
   readonly opened: number;
   readonly event: number;
   readonly axis: SpaceTimeAxis;
-  /** The selected tab, in layouts where panes share a place. */
-  readonly tab: TracePane;
+  /** The most recently selected tabs, latest first. */
+  readonly tabs: readonly TracePane[];
+  /** The line of code that the reader has asked for, and what it did. Moving the cursor clears it. */
+  readonly focus: (SourceLine & { readonly label: string }) | null;
+  readonly isPlaying: boolean;
+  /** The time that playback has reached, which may lie between two events; null if the reader chose the event. */
+  readonly playhead: number | null;
 }
 
-const FRESH = { axis: 'order', tab: 'violation', mode: 'all', search: '', only: null } as const;
+const FRESH = { axis: 'order', tabs: [], focus: null, isPlaying: false, playhead: null, mode: 'all', search: '', only: null } as const;
 
 export const traceViewerStore = createStore<Viewer>({ run: null, opened: 0, event: 1, ...FRESH });
 
@@ -26,7 +33,23 @@ export function showTracedRun(run: TracedRun): void {
 }
 
 export function goTo(event: number): void {
-  traceViewerStore.set({ event: Math.max(1, Math.min(traceViewerStore.get().run?.events.length ?? 1, event)) });
+  traceViewerStore.set({
+    event: Math.max(1, Math.min(traceViewerStore.get().run?.events.length ?? 1, event)),
+    focus: null,
+    isPlaying: false,
+    playhead: null,
+  });
+}
+
+export function showTab(pane: TracePane): void {
+  traceViewerStore.set({ tabs: [...new Set([pane, ...traceViewerStore.get().tabs])] });
+}
+
+/** Shows the line that made an action, or one of that line's callers. */
+export function showLine(action: TraceAction, place = action.lines?.[0]): void {
+  if (place === undefined) return;
+  traceViewerStore.set({ focus: { ...place, label: actionText(action) }, isPlaying: false });
+  showTab('code');
 }
 
 function moveTo(direction: 1 | -1, isWanted: (run: TracedRun, event: number) => boolean): void {

@@ -54,6 +54,7 @@ const JOB_HANDLERS: JobHandlers = {
   onset,
   faultSearch,
   grade,
+  liveLog: async (setup) => (await import('./live-log.ts')).playLiveLog(setup),
   explain: async ({ text }) => (await import('./explain-file.ts')).explainFile(text),
   files: async (files, sign) => (await import('./read-files.ts')).readFiles(files, sign),
   excerpt: async (wanted, sign) => (await import('./read-files.ts')).readLogExcerpt(wanted, () => sign(null)),

@@ -16,6 +16,7 @@ import type { ManualAction } from '../../../src/scenario/click.ts';
 import type { RunOutcome } from '../../protocol/run-grid.ts';
 import type { Overrides } from '../../protocol/protocol.ts';
 import type { DroppedFile, LogExcerpt, DroppedFilesResult } from './read-files.ts';
+import type { LiveLogResult, LiveLogSetup } from './live-log.ts';
 
 interface Job<Requested, Sign, Result> {
   readonly requested: Requested;
@@ -71,6 +72,7 @@ export interface Jobs {
   readonly onset: Job<RunJobInput, OnsetAnalysisProgress, OnsetSummary | null>;
   /** Grades a student's program for a lab. */
   readonly grade: Job<LabTask, { readonly runs: number }, Grade>;
+  readonly liveLog: Job<LiveLogSetup, never, LiveLogResult>;
   /** Event of the decision that the violation depends on; null if no single one exists. */
   readonly decisive: Job<RunJobInput, never, number | null>;
   /** Parses an experiment and checks each of its settings. */

@@ -1,0 +1,91 @@
+/** The student's code, with the lines behind the current event's actions. In a live run, it edits the lab's program. */
+import { useEffect, useEffectEvent, useMemo, type ReactElement } from 'react';
+import type { SourceLine } from '../../../src/programs/program.ts';
+import { CodeEditor } from '../../panes/code/code-editor.ts';
+import { CodeView, FileMenu, useFocusedFile } from '../../panes/code/CodeView.tsx';
+import { followLine } from '../../panes/code/line-marks.ts';
+import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { liveStore, pause, replayWithEdits } from '../../run/lab-trace/live.ts';
+import { traceViewerStore } from '../../run/lab-trace/store.ts';
+import { labProgramStore, readLabProgram, saveLabProgram } from '../../store/lab-programs.ts';
+import { CODE_TEXT } from '../../text/code.ts';
+import { LABS_TEXT } from '../../text/labs.ts';
+import { actionText, TRACE_TEXT } from '../../text/trace.ts';
+
+type LabeledLine = SourceLine & { readonly label: string };
+
+const makeEditor = (): CodeEditor => new CodeEditor(replayWithEdits, () => null, LABS_TEXT.editor);
+/** A saved trace's code must stay out of the undo history of the student's own. */
+const EDITORS = { live: makeEditor(), saved: makeEditor() };
+
+export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
+  const { event, focus, isPlaying } = traceViewerStore.use();
+  const { setup, message, problem } = liveStore.use();
+  const { unstored } = labProgramStore.use();
+  const lab = setup?.lab ?? null;
+  const editor = lab === null ? EDITORS.saved : EDITORS.live;
+  const lines = useMemo(() => (isPlaying ? [] : linesOfEvent(run, event)), [run, event, isPlaying]);
+  const error = useMemo(() => lineInError(problem), [problem]);
+  const focused = error ?? focus ?? lines.at(-1) ?? null;
+  const [wanted, chooseFile] = useFocusedFile(focused);
+  const { sources = [] } = run;
+  const [name = '', original = ''] = sources.find(([each]) => each === wanted) ?? sources[0] ?? [];
+  const source = (lab === null ? null : readLabProgram(lab)) ?? original;
+  const file = useMemo(
+    () => ({ name, source, onChange: lab === null ? null : (text: string) => edit(lab, source, text) }),
+    [name, source, lab],
+  );
+  const currentLine = (place: SourceLine | null): number => {
+    if (place?.file !== name) return 0;
+    return place === error ? place.line : followLine(original.split('\n'), source.split('\n'), place.line);
+  };
+  const marked = focused === null || (focused === lines.at(-1) && focus === null) ? lines : [focused];
+  const marks = marked.map((each) => ({ line: currentLine(each), label: '', title: each.label, isBad: each === error }));
+  // Typing moves the lines, and mustn't scroll the editor.
+  const reveal = useEffectEvent((place: SourceLine | null) => editor.reveal(currentLine(place)));
+  useEffect(() => reveal(focused), [focused]);
+  return (
+    <div className="code-pane">
+      {sources.length > 1 && (
+        <div className="code-tools">
+          <FileMenu names={sources.map(([each]) => each)} file={name} onChoose={chooseFile} />
+        </div>
+      )}
+      <div className="code-waiting">
+        {focus === null && lines.length === 0 && TRACE_TEXT.noLines}
+        {(focus === null || lines.includes(focus) ? lines : [focus]).map((each) => (
+          <button key={`${each.file}:${each.line}`} type="button" onClick={() => traceViewerStore.set({ focus: each })}>
+            {CODE_TEXT.waitsAt(each.label, each.file === name ? currentLine(each) : each.line)}
+          </button>
+        ))}
+      </div>
+      <CodeView
+        {...{ editor, file, marks, problem }}
+        message={message || (unstored.size > 0 ? LABS_TEXT.unstored : '')}
+        isEdited={source !== original}
+        onDiscard={() => file.onChange?.(original)}
+      />
+    </div>
+  );
+}
+
+function edit(lab: string, before: string, source: string): void {
+  if (source === before) return;
+  pause();
+  saveLabProgram(lab, source);
+  liveStore.set({ message: '', problem: '' });
+}
+
+/** Timers come first, because the pane scrolls to the last line, and they rarely matter. */
+function linesOfEvent({ events, violation, steps }: TracedRun, event: number): LabeledLine[] {
+  const thrown = event === steps.at(-1) && violation?.rule === 'I/O protocol' ? lineInError(violation.text) : null;
+  if (thrown !== null) return [thrown];
+  const actions = events[event - 1]?.actions.toSorted((a, b) => Number(b.do === 'timer') - Number(a.do === 'timer')) ?? [];
+  const lines = actions.flatMap((action) => action.lines?.slice(0, 1).map((place) => ({ ...place, label: actionText(action) })) ?? []);
+  return [...new Map(lines.map((each) => [`${each.file}:${each.line}`, each])).values()];
+}
+
+function lineInError(text: string): LabeledLine | null {
+  const [, file, line] = /\b(\w+\.[jt]s):(\d+)/.exec(text) ?? [];
+  return file === undefined ? null : { file, line: Number(line), label: TRACE_TEXT.error };
+}

@@ -1,0 +1,101 @@
+/** Each server's role and the entries that it has applied, drawn like the workbench's logs. */
+import { useMemo, useRef, type ReactElement } from 'react';
+import { escapeControlChars, truncateText } from '../../../src/base/text.ts';
+import { Icon } from '../../browser/icons.tsx';
+import { PaneNote } from '../../browser/ui/Pane.tsx';
+import { useSize } from '../../browser/use-size.ts';
+import '../../panes/logs/logs.css';
+import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { goTo, showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { cutLinksText, entryLabel, entryTitle, formatJsonValue, serverStatusText, TRACE_TEXT } from '../../text/trace.ts';
+import { ServerMenu } from './LiveActions.tsx';
+import { latestLeader, serverStatesAfter, type ServerState } from './server-state.ts';
+
+const HEADER_PX = 240;
+const ENTRY_PX = 46;
+
+export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {
+  const { event } = traceViewerStore.use();
+  const box = useRef<HTMLDivElement>(null);
+  const columns = Math.max(3, Math.floor((useSize(box).width - HEADER_PX) / ENTRY_PX));
+  const servers = useMemo(() => serverStatesAfter(run, event), [run, event]);
+  const conflict = conflictingIndex(run, event);
+  const last = Math.min(Math.max(...servers.map(({ applied }) => applied)), (conflict ?? Infinity) + columns - 1);
+  const indexes = Array.from({ length: columns }, (_, i) => Math.max(0, last - columns) + i + 1);
+  return (
+    <div className="log-box" ref={box}>
+      <PaneNote>{TRACE_TEXT.entries}</PaneNote>
+      <table className="trace-logs">
+        <thead>
+          <tr>
+            {[TRACE_TEXT.server, TRACE_TEXT.status, ...indexes].map((title) => (
+              <th key={title} scope="col">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {servers.map((server) => (
+            <tr key={server.name} className={server.isUp ? undefined : 'muted'}>
+              <th scope="row">
+                <ServerMenu run={run} server={server} />
+              </th>
+              <td title={describeRole(server)}>
+                {server === latestLeader(servers) && <Icon name="crown" size={12} />} {describeRole(server)}
+              </td>
+              {indexes.map((index) => (
+                <td key={index}>
+                  <Entry server={server} index={index} isConflict={index === conflict} />
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function conflictingIndex({ violation, steps, events }: TracedRun, event: number): number | undefined {
+  if (violation?.rule !== 'state machine safety' || event !== steps.at(-1)) return undefined;
+  return events[event - 1]?.actions.findLast((action) => action.do === 'apply')?.index;
+}
+
+function describeRole({ isUp, isIsolated, epoch, variables, cutLinks }: ServerState): string {
+  const role = variables.get('role')?.value;
+  const status = serverStatusText(
+    isUp,
+    isIsolated,
+    epoch,
+    typeof role === 'string' ? escapeControlChars(truncateText(role, 20)) : undefined,
+  );
+  return cutLinks.size === 0 ? status : `${status}, ${cutLinksText([...cutLinks])}`;
+}
+
+function Entry({
+  server,
+  index,
+  isConflict,
+}: {
+  readonly server: ServerState;
+  readonly index: number;
+  readonly isConflict: boolean;
+}): ReactElement {
+  const { action, event = 0 } = server.entries.get(index) ?? {};
+  if (action === undefined && index > server.snapshot) return <span className="log-record" data-storage="absent" />;
+  if (action === undefined)
+    return (
+      <span className="log-record" data-calm>
+        {TRACE_TEXT.inSnapshot}
+      </span>
+    );
+  const title = entryTitle(server.name, index, formatJsonValue(action.entry));
+  return (
+    <button type="button" title={title} aria-label={title} onClick={() => (goTo(event), showLine(action))}>
+      <span className="log-record" data-committed data-mark={isConflict || undefined}>
+        <span>{entryLabel(action.entry)}</span>
+      </span>
+    </button>
+  );
+}
