@@ -1,9 +1,8 @@
-// `npm run build`: builds everything that the published package contains.
+// `npm run build`: builds whatever is missing or stale in the published package. Arguments limit it to some of Vite's modes.
 
-import { build } from 'vite';
-import { ready } from './ready.mjs';
+import { ready, readyBuilds } from './ready.mjs';
 
-// The launcher's own build records its inputs, so the next `zablab` command doesn't build again.
+const modes = process.argv.slice(2);
+
 ready();
-// The page comes first, because its build empties the folder that also holds the classic one.
-for (const mode of ['production', 'classic', 'cjs']) await build({ mode });
+readyBuilds(modes.length > 0 ? modes : undefined);

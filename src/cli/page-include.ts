@@ -72,7 +72,7 @@ async function readValidScenario(path: string, terminal: Terminal): Promise<stri
 export function addToPage(html: string, { scenarios, labs }: Included): string {
   const element = (id: string, data: Iterable<readonly [string, unknown]>): string =>
     `<script type="application/json" id="${id}">${JSON.stringify(Object.fromEntries(data)).replaceAll('<', '\\u003c')}</script>\n`;
-  const files = [...labs].map(([name, lab]) => [name, withoutHiddenFiles(lab.files)] as const);
+  const files = [...labs].map(([name, lab]) => [name, withoutHiddenFiles(lab)] as const);
   const summaries = [...labs].map(([name, { number, title, about }]) => [name, { number, title, about }] as const);
   const elements = [element('zablab-scenarios', scenarios), element('zablab-labs', files), element('zablab-lab-summaries', summaries)];
   return html.replace('</head>', () => `${elements.join('')}</head>`);

@@ -2,8 +2,7 @@
  * `zablab page`: serves the web UI on localhost, or exports it to a directory. The exported page works on any static host and when opened
  * as a file.
  */
-import { spawnSync } from 'node:child_process';
-import { accessSync, constants, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,6 +14,7 @@ import { ensureWritableDirectory } from './io/output.ts';
 import { addToPage, readIncluded } from './page-include.ts';
 import { parsePort } from './io/port.ts';
 import type { Terminal } from './io/terminal.ts';
+import { buildInCheckout } from './checkout.ts';
 
 export interface PageFlags {
   readonly port?: string;
@@ -29,11 +29,6 @@ const DEFAULT_PORT = '4173';
 /** Folder of the built page, next to the bundle that contains this file. */
 const BUILT_PAGE_DIRECTORY = fileURLToPath(new URL('../web/', import.meta.url));
 
-/** Root of the checkout. In an installed package the build files below are missing there. */
-const ROOT = join(BUILT_PAGE_DIRECTORY, '../../');
-/** Build modes: the page in modules for a web server, and in one script for opening it as a file. */
-const BUILD_MODES = ['production', 'classic'];
-
 export async function pageCommand(
   { port = DEFAULT_PORT, export: folder, include, quiet = false }: PageFlags,
   terminal: Terminal,
@@ -41,7 +36,8 @@ export async function pageCommand(
 ): Promise<ExitCode> {
   const included = include === undefined ? null : await readIncluded(include, terminal);
   if (folder !== undefined) ensureWritableDirectory('--out', folder);
-  if (folder !== undefined && built === BUILT_PAGE_DIRECTORY) buildInCheckout(terminal);
+  if (folder !== undefined) buildInCheckout('page', 'production', 'classic');
+  else if (!existsSync(join(built, 'index.html'))) buildInCheckout('page', 'production');
   if (!existsSync(join(built, 'index.html')))
     throw new InputError(
       { file: 'page', line: 0, column: 0 },
@@ -63,30 +59,6 @@ export async function pageCommand(
   server.close();
   server.closeAllConnections();
   return EXIT_CODE.interrupted;
-}
-
-/** Builds the page in a checkout, because its sources may have changed since the last build. An installed package or a read-only checkout has a finished one. */
-function buildInCheckout(terminal: Terminal): void {
-  if (!existsSync(join(ROOT, 'vite.config.ts')) || !isWritable(ROOT)) return;
-  terminal.err('building the web UI\n');
-  for (const mode of BUILD_MODES) {
-    const vite = join(ROOT, 'node_modules/vite/bin/vite.js');
-    const { status } = spawnSync(process.execPath, [vite, 'build', '--mode', mode, '--logLevel', 'error'], {
-      cwd: ROOT,
-      stdio: ['ignore', 2, 2],
-    });
-    if (status !== 0)
-      throw new InputError({ file: 'page', line: 0, column: 0 }, `vite build --mode ${mode} failed. See its messages above.`);
-  }
-}
-
-function isWritable(folder: string): boolean {
-  try {
-    accessSync(folder, constants.W_OK);
-    return true;
-  } catch {
-    return false;
-  }
 }
 
 /** `index` replaces the built index.html, unless it's null. */

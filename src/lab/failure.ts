@@ -69,7 +69,7 @@ function findDecisiveDifference(
   return others.findLast(({ event }) => decisive !== null && event <= decisive.event) ?? others[0];
 }
 
-function describeSymptoms(run: Run, { expectations, violation, unexpected }: RunResult): string[] {
+export function describeSymptoms(run: Run, { expectations, violation, unexpected }: RunResult): string[] {
   const names = makeNameLookup(run.ensemble);
   const found = unexpected.length > 0 ? unexpected : violation === null ? [] : [violation];
   return [

@@ -30,9 +30,12 @@ export function findSimilarPairs(submissions: readonly SubmissionText[], starter
   return found.sort((a, b) => b.percent - a.percent);
 }
 
+export function tokenize(source: string): string[] {
+  return source.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, ' ').match(/[\p{L}\p{N}_$]+|[^\s\p{L}\p{N}_$]/gu) ?? [];
+}
+
 function tokenNgrams(source: string): Set<string> {
-  const code = source.replace(/\/\*[\s\S]*?\*\/|\/\/.*/g, ' ');
-  const tokens = code.match(/[\p{L}\p{N}_$]+|[^\s\p{L}\p{N}_$]/gu) ?? [];
+  const tokens = tokenize(source);
   return new Set(tokens.slice(NGRAM_LENGTH - 1).map((_, i) => tokens.slice(i, i + NGRAM_LENGTH).join(' ')));
 }
 

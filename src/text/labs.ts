@@ -1,4 +1,5 @@
 /** Texts of course labs, which compare a student's answers with the correct ones. */
+import { pluralize } from '../base/english.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';
@@ -36,6 +37,12 @@ export const LAB_TEXT = {
   costlySync: (percent: number): string => `it sends ${percentAsFactor(percent)} times as many bytes as necessary`,
   hidden: (held: number, runs: number, messages: number | null, isPractice: boolean): string =>
     `${held} of ${runs} ${isPractice ? 'practice' : 'hidden'} runs passed${messages === null ? '' : `, using ${percentAsFactor(messages)} times as many messages as ZooKeeper`}`,
+  hunt: (runs: number, isPractice: boolean): string => `a hunt with ${pluralize(runs, `${isPractice ? 'practice' : 'hidden'} run`)}`,
+  scenariosFirst: 'The hunt starts once every public scenario passes.',
+  unrepeatable: (property: string): string => `a run violated ${property}, but it couldn't be saved as a scenario`,
+  tooBusy: 'a run reached its limit of events before it could be checked. Look for a loop that sends requests without waiting',
+  notCounted: (title: string): string => `no better than the starter yet (${title})`,
+  sameError: 'The same error as above.',
   nobodyServes:
     "the ensemble doesn't recover after the faults end, because servers have exited. With ZooKeeper's own code, it does recover",
   longer: (lines: number, least: number): string => `your script has ${lines} lines, but it can be done in ${least}`,

@@ -7,7 +7,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { saveScreenshot, region, workbench } from './workbench.ts';
+import { openPanel, saveScreenshot, region, workbench } from './workbench.ts';
 
 /** Uses the browser's Back button once the run has its own history entry, which the page adds a moment after it opens. */
 async function returnFromRun(page: Page): Promise<void> {
@@ -61,20 +61,72 @@ suite('browser', findChromium(), (chromium) => {
 
   test('lab 7: the narration and the trace show that the starter code never replies', async () => {
     const page = await open('#labs=log');
+    await page.getByRole('button', { name: 'All steps' }).click();
+    await page.getByRole('menuitem', { name: 'Step 1' }).click();
     await page.getByRole('button', { name: 'Grade' }).click();
     const verdict = page.getByRole('region', { name: 'Results' });
-    await verdict.getByText('0 of 100 points').waitFor({ timeout: 120_000 });
+    await verdict.getByText('0 of 5 points', { exact: true }).waitFor({ timeout: 120_000 });
     await verdict.getByText(/s1 starts with/).waitFor();
-    const score = (await verdict.getByText('0 of 100 points').boundingBox())!;
+    const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
     expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);
     await saveScreenshot(page, 'labs-log');
     await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
     await region(page, 'Violation')
       .getByText(/got no reply/)
       .waitFor();
+    await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
+    await page.getByRole('button', { name: 'Take over from here' }).click();
+    await page.getByText(/you choose the faults/).waitFor();
     await page.goBack();
-    await verdict.getByText('0 of 100 points').waitFor();
+    await verdict.getByText('0 of 5 points').waitFor();
     expect(problems).toEqual([]);
+  }, 200_000);
+
+  test('lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults', async () => {
+    const page = await open('#labs=log', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    const mistake = "if (r.op === 'get' && this.term > 1) return answer(r, '');";
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(solutionOf('log', [['    this.waiting[r.client] = r;', `${mistake}\n$&`]]));
+    await press('Run');
+    await press('Play');
+    await region(page, 'Logs').getByText('won epoch 1').waitFor();
+    await press('Write');
+    await page.getByRole('button', { name: /^s1, entry 2/ }).waitFor();
+    await press('Crash the leader');
+    await region(page, 'Logs')
+      .getByText(/won epoch [2-9]/)
+      .waitFor();
+    await press('Read');
+    await page.getByText('Linearizability violated').waitFor();
+    await page.reload();
+    await expect.poll(() => page.locator('.cm-waiting').allTextContents(), { timeout: 30_000 }).toEqual([mistake]);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.locator('.cm-waiting').click();
+    await program.press('ControlOrMeta+Shift+K');
+    await press('Replay with my changes');
+    await page.getByText('Replayed with the same faults: no violation so far.', { exact: true }).waitFor();
+    await region(page, 'Logs').getByText('Down').waitFor();
+    expect(await page.evaluate(() => localStorage.getItem('zablab-lab-log'))).toBe(solutionOf('log'));
+    expect(problems).toEqual([]);
+  }, 200_000);
+
+  test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", async () => {
+    const page = await open('#labs=repair', { reducedMotion: 'reduce' });
+    await page.getByRole('button', { name: 'public-1-a-worker-dies' }).click();
+    await page.waitForURL(/[#&]s=/);
+    await openPanel(page, 'Code');
+    await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
+    await page.getByRole('textbox', { name: "The application's code" }).press('ControlOrMeta+Home');
+    await page.keyboard.insertText('// my fix\n');
+    await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
+    await page.goBack();
+    await page.getByText("This browser can't keep your work").waitFor();
+    await page.getByText('// my fix').waitFor();
+    const asked = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+    await page.reload();
+    expect(await asked).toBe('beforeunload');
   }, 200_000);
 
   test("an instructor's lab opens from data in the page, and shows what the failing call printed", async () => {

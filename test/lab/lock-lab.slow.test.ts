@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { gradeOf, solutionOf, type Edited } from './solutions.ts';
+import { withoutRepeatedErrors } from '../../src/lab/grade.ts';
 
 test('the reference solution gets full points', async () => {
   expect(await gradeOf('lock', solutionOf('lock'), 16)).toMatchObject({ points: 100, hidden: { held: 16 } });
@@ -75,4 +76,11 @@ test.for<[string, number, Edited, RegExp]>([
   const { marks, points } = await gradeOf('lock', solutionOf('lock', edits), 1, seed);
   expect(points).toBeLessThan(100);
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
+});
+
+test('a call to a method that Client lacks is named once, with a suggestion', async () => {
+  const { marks } = await gradeOf('lock', solutionOf('lock').replaceAll('zk.children(', 'zk.getChildren('), 1);
+  expect(withoutRepeatedErrors(marks).flatMap(({ why }) => why.filter((line) => line.includes('lock.ts')))).toEqual([
+    expect.stringContaining('Client has no method getChildren. Did you mean children?'),
+  ]);
 });

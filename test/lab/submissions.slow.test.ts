@@ -1,7 +1,7 @@
 // Nobody in a class directory is dropped silently, whatever a download or a file system has put there.
 
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
@@ -42,6 +42,7 @@ const GRADED: Readonly<Record<string, Kind>> = {
   resubmitted: (at, name) => put(at, { [`${name}_vote-1.ts`]: name }),
   renamed: (at, name) => put(at, { [`${name}/Vote (2).ts.txt`]: name }),
   project: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/test/check.ts`]: '' }),
+  versions: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/old/v1/vote.ts`]: '', [`${name}/foo/bar/vote.ts`]: '' }),
   zip: (at, name) => put(at, { [`${name}.zip`]: zip({ 'lab 1/vote.ts': name, '__MACOSX/lab 1/._vote.ts': '' }) }),
   'zip from Windows': (at, name) => put(at, { [`${name}/work.ZIP`]: zip({ 'lab\\vote.ts': name }) }),
   'zip and its contents': (at, name) => put(at, { [`${name}.zip`]: zip({ 'vote.ts': 'old' }), [`${name}/vote.ts`]: name }),
@@ -61,7 +62,7 @@ const REPORTED: Readonly<Record<string, Kind>> = {
   tarball: (at, name) => put(at, { [`${name}.tar.gz`]: name }),
   hidden: (at, name) => put(at, { [`.${name}`]: name }),
   empty: (at, name) => mkdirSync(join(at, name)),
-  tie: (at, name) => put(at, { [`${name}/a/vote.ts`]: name, [`${name}/b/vote.ts`]: name }),
+  tie: (at, name) => put(at, { [`${name}/v1/vote.ts`]: name, [`${name}/v2/vote.ts`]: name }),
   'directory named like the file': (at, name) => mkdirSync(join(at, name, 'vote.ts'), { recursive: true }),
   'too deep': (at, name) => put(at, { [`${name}/${'a/'.repeat(20)}vote.ts`]: name }),
   'broken link': (at, name) => symlinkSync('nowhere', join(at, `${name}_vote.ts`)),
@@ -75,7 +76,8 @@ const REPORTED: Readonly<Record<string, Kind>> = {
   'zip with a wrong size': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name.repeat(99) }), 24, 3) }),
   'zip with a large file': (at, name) => put(at, { [`${name}.zip`]: withHeader(zip({ 'vote.ts': name }), 26, 999) }),
   'zip that leads out': (at, name) => put(at, { [`${name}.zip`]: zip({ '../other/vote.ts': name }) }),
-  'zips in zips': (at, name) => put(at, { [`${name}.zip`]: zip({ 'b.zip': zip({ 'c.zip': zip({ 'vote.ts': name }) }) }) }),
+  'zips in zips': (at, name) =>
+    put(at, { [`${name}.zip`]: [1, 2, 3, 4].reduce((inner) => zip({ 'b.zip': inner }), zip({ 'vote.ts': name })) }),
 };
 
 const KINDS = { ...GRADED, ...REPORTED };
@@ -160,4 +162,61 @@ test('--excel starts the CSV with a byte order mark', async () => {
   const at = put(newFolder(), { 'ann/vote.ts': '' });
   await zablab(['lab', 'grade', at, '--runs', '1', '--jobs', '1', '--csv', join(at, 'g.csv'), '--excel']);
   expect(readFileSync(join(at, 'g.csv'), 'utf8')).toMatch(/^\ufeffstudent,/);
+});
+
+const LAYOUTS: readonly ((name: string) => Files)[] = [
+  (name) => ({ [`${name}/vote.ts`]: name }),
+  (name) => ({ [`${name}/lab1/src/vote.ts`]: name, [`${name}/old/a/b/vote.ts`]: '' }),
+  (name) => ({ [`${name}_vote.ts`]: name }),
+  (name) => ({ [`${name}.zip`]: zip({ [`${name}/vote.ts`]: name }) }),
+];
+
+/** Puts the files into a directory, or into an archive. */
+function wrap(files: Files, name: string): Files {
+  if (name.endsWith('.zip')) return { [name]: zip(files) };
+  return Object.fromEntries(Object.entries(files).map(([path, data]) => [`${name}/${path}`, data]));
+}
+
+test('a class has the same students however it is zipped, nested, or divided into sections', () => {
+  const wrappers = fc.array(fc.constantFrom('class', 'class.zip', 'lab1', 'Fall 2026', 'download.zip'), { maxLength: 3 });
+  const sections = fc.array(fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 3 }), { minLength: 1, maxLength: 3 });
+  fc.assert(
+    fc.property(sections, wrappers, fc.constantFrom('ann', '', 'submission_', 'vote-x'), (layouts, around, prefix) => {
+      const entries = layouts.flatMap((each, i) =>
+        each.flatMap((layout, j) => Object.entries(wrap(layout(`${prefix}${i}${j}`), `section ${i}`))),
+      );
+      const files = around.reduce((inner: Files, name) => wrap({ ...inner, 'README.md': '' }, name), Object.fromEntries(entries));
+      const { submitted, missing } = collect(put(newFolder(), files));
+      const names = layouts.flatMap((each, i) => each.map((_, j) => `${prefix}${i}${j}`));
+      expect(submitted.map(({ student, source }) => `${student}=${source}`).sort()).toEqual(names.map((name) => `${name}=${name}`));
+      expect(missing).toEqual([]);
+    }),
+    { numRuns: 60 },
+  );
+});
+
+test('an entry that may hold several students is never graded as one, and namesakes stay apart', () => {
+  const classOf = (...paths: string[]) => collect(put(newFolder(), Object.fromEntries(paths.map((path) => [path, '']))));
+  expect(classOf('ann/vote.ts', 'late/ben/vote.ts', 'late/cy/src/vote.ts')).toMatchObject({
+    submitted: [{ student: 'ann' }],
+    missing: [{ student: 'late' }],
+  });
+  expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({ submitted: [{ student: 'ann' }], missing: [{ student: 'ben' }] });
+  const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
+  expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
+});
+
+test('an archive of 5 GB in the ZIP64 format is read without loading it', () => {
+  const small = zip({ 'ann/vote.ts': 'a', 'ben/vote.ts': 'b' });
+  const start = small.readUInt32LE(small.length - 6);
+  const directory = small.subarray(start, -22);
+  const records = Buffer.alloc(56 + 20);
+  records.write('PK\x06\x06', 0, 'latin1');
+  records.write('PK\x06\x07', 56, 'latin1');
+  for (const [at, value] of Object.entries({ 32: 2, 40: directory.length, 48: 5e9, 64: 5e9 + directory.length }))
+    records.writeBigUInt64LE(BigInt(value), Number(at));
+  const file = join(put(newFolder(), { 'all.zip': small.subarray(0, start) }), 'all.zip');
+  truncateSync(file, 5e9); // a sparse file takes no space
+  appendFileSync(file, Buffer.concat([directory, records, small.subarray(-22)]));
+  expect(collect(file).submitted.map(({ source }) => source)).toEqual(['a', 'b']);
 });

@@ -1,4 +1,6 @@
 /** Students' programs. If the browser can't store one, it stays in memory, and the page asks before it closes. */
+import { normalizeSource } from '../../src/programs/files.ts';
+import { readTabStorage, writeTabStorage } from '../browser/tab-storage.ts';
 import { createStore } from '../browser/create-store.ts';
 import { readSetting, saveSetting } from './saved-settings.ts';
 
@@ -21,6 +23,25 @@ export function saveLabProgram(lab: string, source: string, slot: Slot = 'lab'):
   labProgramStore.set({ unstored });
   if (unstored.size > 0) addEventListener('beforeunload', askBeforeClosing);
   else removeEventListener('beforeunload', askBeforeClosing);
+}
+
+interface OpenLab {
+  readonly name: string;
+  readonly file: string;
+  readonly starter: string;
+}
+
+let openLab = readTabStorage<OpenLab | null>('open-lab', null);
+
+export function rememberOpenLab(lab: OpenLab): void {
+  openLab = lab;
+  writeTabStorage('open-lab', lab);
+}
+
+/** Applies an edit in the workbench to the lab's program, if that's the very text that was edited. An older run mustn't replace newer work. */
+export function carryEditToLab(file: string, before: string, after: string): void {
+  if (openLab?.file === file && normalizeSource(readLabProgram(openLab.name) ?? openLab.starter) === normalizeSource(before))
+    saveLabProgram(openLab.name, after);
 }
 
 function askBeforeClosing(event: Event): void {

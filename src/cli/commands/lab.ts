@@ -27,13 +27,13 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .argument('[dir]', "a new directory (default: the lab's name)")
     .addOption(sharedOption('--secret', 'for the "find" lab: the bugs, which also depend on the directory name'))
     .addOption(sharedOption('--bugs', 'with --secret, they are chosen first'))
-    .option('--language <name>', 'for the "log" lab: python, typescript, java, or go (default: python)')
+    .option('--language <name>', 'for the "log" lab: python, typescript, javascript, java, or go (default: python)')
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.labStart)
     .action(async (id: string, folder: string | undefined, flags: LabStartFlags) => {
       const { labStartCommand } = await import('../lab/lab.ts');
-      finish(labStartCommand(id, folder, flags, terminal));
+      finish(await labStartCommand(id, folder, flags, terminal));
     });
   lab
     .command('grade')

@@ -1,9 +1,9 @@
 /** Shows directories and zip archives as one tree. Whatever can't be read stays in the tree with the reason, so that it can be reported. */
 import { isUtf8 } from 'node:buffer';
-import { lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
 import { compareText } from '../../base/text.ts';
-import { listZip, ZipError, type ZippedFile } from './zip.ts';
+import { listZip, ZipError, type ByteSource, type ZippedFile } from './zip.ts';
 
 export interface TreeEntry {
   readonly name: string;
@@ -17,9 +17,13 @@ export interface TreeEntry {
 }
 
 const FILE_MB_MAX = 2;
-const ARCHIVE_MB_MAX = 200;
-/** A course system's download is an archive that holds the students' archives. */
-const NESTED_ARCHIVES_MAX = 2;
+/** An archive on disk can have any size, but one inside another has to be unpacked in memory. */
+const INNER_ARCHIVE_MB_MAX = 1000;
+/** A course system's download is an archive that holds the students' archives, and it may be zipped again with other sections. */
+const NESTED_ARCHIVES_MAX = 4;
+
+/** The last unpacked file at each level of nesting. Keeping every student's archive would fill the memory. */
+const unpacked = new Map<number, { readonly file: ZippedFile; readonly data: Buffer }>();
 
 const isArchiveName = (name: string): boolean => /.\.zip$/is.test(name);
 const decodeName = (bytes: Buffer): string => bytes.toString(isUtf8(bytes) ? 'utf8' : 'latin1');
@@ -33,7 +37,7 @@ export function openEntry(path: string): TreeEntry {
 function diskEntry(bytes: Buffer, path: string, name: string, depth: number): TreeEntry {
   const stats = attempt(() => statSync(bytes));
   if (typeof stats === 'string') return unreadable(name, path, stats);
-  if (stats.isFile()) return fileEntry(name, path, stats.size, () => readFileSync(bytes), 0);
+  if (stats.isFile()) return fileEntry(name, path, diskSource(bytes, stats.size), 0);
   if (!stats.isDirectory()) return unreadable(name, path, 'not a regular file');
   // An instructor may link to the students' directories, but a student's own link could lead anywhere.
   if (depth > 1 && lstatSync(bytes).isSymbolicLink()) return unreadable(name, path, 'a link to a directory');
@@ -42,14 +46,36 @@ function diskEntry(bytes: Buffer, path: string, name: string, depth: number): Tr
   return directoryEntry(name, path, () => attempt(() => readdirSync(bytes, 'buffer').map(child).sort(byName)));
 }
 
-function fileEntry(name: string, path: string, size: number, read: () => Buffer, archives: number): TreeEntry {
-  const readUpTo = (mb: number): Buffer | string => (size > mb * 2 ** 20 ? `larger than ${mb} MB` : attempt(read));
-  if (!isArchiveName(name)) return { name, path, isArchive: false, list: null, read: () => readUpTo(FILE_MB_MAX) };
-  if (archives === NESTED_ARCHIVES_MAX) return unreadable(name, path, `inside ${archives} other archives`);
-  const list = (): TreeEntry[] | string => {
-    const data = readUpTo(ARCHIVE_MB_MAX);
-    return typeof data === 'string' ? data : attempt(() => zippedEntries(listZip(data).map(locate), path, archives + 1));
+function diskSource(path: Buffer, size: number): ByteSource {
+  const read = (offset: number, length: number): Buffer => {
+    const data = Buffer.alloc(Math.min(length, size - offset));
+    const file = openSync(path, 'r');
+    try {
+      return data.subarray(0, readSync(file, data, 0, data.length, offset));
+    } finally {
+      closeSync(file);
+    }
   };
+  return { size, read };
+}
+
+function zippedSource(file: ZippedFile, level: number): ByteSource {
+  const read = (offset: number, length: number): Buffer => {
+    const last = unpacked.get(level);
+    const data = last?.file === file ? last.data : file.read();
+    unpacked.set(level, { file, data });
+    return Buffer.from(data.subarray(offset, offset + length));
+  };
+  return { size: file.bytes, read };
+}
+
+function fileEntry(name: string, path: string, source: ByteSource, archives: number): TreeEntry {
+  const upTo = <T>(mb: number, work: () => T): T | string => (source.size > mb * 2 ** 20 ? `larger than ${mb} MB` : attempt(work));
+  if (!isArchiveName(name))
+    return { name, path, isArchive: false, list: null, read: () => upTo(FILE_MB_MAX, () => source.read(0, source.size)) };
+  if (archives === NESTED_ARCHIVES_MAX) return unreadable(name, path, `inside ${archives} other archives`);
+  const list = (): TreeEntry[] | string =>
+    upTo(archives === 0 ? Infinity : INNER_ARCHIVE_MB_MAX, () => zippedEntries(listZip(source).map(locate), path, archives + 1));
   return { ...directoryEntry(name, path, list), isArchive: true };
 }
 
@@ -74,7 +100,9 @@ function zippedEntries(files: readonly LocatedFile[], parent: string, archives: 
     const path = join(parent, name);
     if (name === '') continue;
     if (rest.length === 0)
-      entries.push(file.isLink ? unreadable(name, path, 'a link in an archive') : fileEntry(name, path, file.bytes, file.read, archives));
+      entries.push(
+        file.isLink ? unreadable(name, path, 'a link in an archive') : fileEntry(name, path, zippedSource(file, archives), archives),
+      );
     else if (directories.get(name)?.push({ file, parts: rest }) === undefined) directories.set(name, [{ file, parts: rest }]);
   }
   for (const [name, inner] of directories)
@@ -83,7 +111,8 @@ function zippedEntries(files: readonly LocatedFile[], parent: string, archives: 
 }
 
 function directoryEntry(name: string, path: string, list: () => TreeEntry[] | string): TreeEntry {
-  return { name, path, isArchive: false, list, read: () => 'a directory' };
+  let listed: TreeEntry[] | string | undefined;
+  return { name, path, isArchive: false, list: () => (listed ??= list()), read: () => 'a directory' };
 }
 
 function unreadable(name: string, path: string, why: string): TreeEntry {

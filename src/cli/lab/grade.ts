@@ -27,6 +27,7 @@ import {
   formatGradesJunit,
   formatGradingSummary,
   formatPoints,
+  formatPublishedCopies,
   formatWrittenAnswers,
 } from './report.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
@@ -39,6 +40,8 @@ import { openGraderPool, type GraderPool } from '../workers/graders.ts';
 import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
+import { findPublishedCopies } from './published.ts';
 
 export interface LabGradeFlags extends OutputFlags {
   readonly lab?: string;
@@ -168,6 +171,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     missing,
     skipped,
     alike: findSimilarSubmissions(submitted),
+    published: findPublishedCopies(submitted),
     complete: isComplete,
   };
   if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatGradesJunit(json));
@@ -193,7 +197,12 @@ function formatGrades(report: GradingReportJson, settings: Settings, isQuiet: bo
       : formatGrade(grade, runFiles(settings, grade), isClass, terminal) + formatTraceInstructions(settings, grade),
   );
   // The summary already lists the submissions that weren't graded.
-  if (summary === '') return [...grades, ...notJudged.map((each) => formatUngradedSubmission(each, terminal))].join('');
+  if (summary === '')
+    return [
+      ...grades,
+      ...notJudged.map((each) => formatUngradedSubmission(each, terminal)),
+      isQuiet ? '' : formatPublishedCopies(report),
+    ].join('');
   return `${summary}${isQuiet ? '' : '\n'}${grades.join('')}`;
 }
 
@@ -361,10 +370,15 @@ function earlierGrade(record: string, key: string): GradeJson | null {
   if (!existsSync(record)) return null;
   try {
     const { data } = gradeJson.safeParse(JSON.parse(readFileSync(record, 'utf8')));
-    return data?.key === key ? data : null;
+    return data?.key === key && !mayBeToolFailure(data) ? data : null;
   } catch {
     return null; // the file is incomplete: its writer was interrupted
   }
+}
+
+/** A program of lab 7 that didn't compile or that exited may only need a newer compiler or interpreter, which the key doesn't cover. */
+function mayBeToolFailure({ lab, marks }: GradeJson): boolean {
+  return lab === LOG_LAB.id && marks.some(({ why }) => why.some((line) => /doesn't compile| and exited\b/.test(line)));
 }
 
 /** Returns the file name for a failed run: a scenario, or a diagram for labs whose runs are not scenarios. */

@@ -55,6 +55,8 @@ export const gradingReportJson = z.strictObject({
   skipped: z.array(z.strictObject({ student: z.string(), file: z.string(), why: z.string() })).default([]),
   /** Pairs of students with similar code. */
   alike: z.array(z.strictObject({ lab: z.string(), students: z.tuple([z.string(), z.string()]), percent: z.int() })),
+  /** Submissions that contain this percentage of a solution in Zablab's repository. */
+  published: z.array(z.strictObject({ lab: z.string(), student: z.string(), percent: z.int() })).default([]),
   /** False when Ctrl-C ended the grading early. */
   complete: z.boolean(),
 });

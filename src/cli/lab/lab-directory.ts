@@ -10,6 +10,7 @@ import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { packageFolder } from '../package-root.ts';
 import { openEntry } from './entries.ts';
+import { isLabSource } from '../../lab/application/files.ts';
 
 /** Where `lab start` puts a student's copy of an instructor's lab. */
 export const LAB_COPY = 'lab';
@@ -49,6 +50,8 @@ function readLabDirectory(path: string): LoadedLab {
     if (!isLabFile(entry.name)) continue;
     const bytes = entry.read();
     const text = typeof bytes === 'string' ? null : decodeTextFile(bytes);
+    // A source file matters only if a scenario uses it, and then it's reported as missing.
+    if (text === null && isLabSource(entry.name)) continue;
     if (text === null)
       throw refuse(typeof bytes === 'string' ? `can't read this file (${bytes}).` : "this file isn't text. Save it as UTF-8.");
     files[entry.name] = text;

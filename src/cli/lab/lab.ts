@@ -23,9 +23,9 @@ export interface LabStartFlags extends OutputFlags {
   readonly language?: string;
 }
 
-export function labStartCommand(id: string, folder: string | undefined, flags: LabStartFlags, terminal: Terminal): ExitCode {
+export async function labStartCommand(id: string, folder: string | undefined, flags: LabStartFlags, terminal: Terminal): Promise<ExitCode> {
   const lab = requireLab(id, 'lab start');
-  const made = startLab(lab, folder ?? lab.id, flags, terminal);
+  const made = await startLab(lab, folder ?? lab.id, flags, terminal);
   printResult(terminal, flags, {
     json: { formatVersion: 1, lab: lab.id, directory: dirname(made), file: made },
     answer: `Created ${dirname(made)}.\n`,

@@ -9,6 +9,7 @@ import { displayName } from './student-names.ts';
 import { shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { formatCsvRows } from '../../base/csv.ts';
+import { withoutRepeatedErrors } from '../../lab/grade.ts';
 
 const INDENT = ' '.repeat(11);
 
@@ -32,7 +33,7 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
     ? 'To step through a failing run, start `npx zablab page`, open the address that it prints, and drop the file on the page.'
     : 'To step through the failing runs, save them by adding --out runs';
   const shown = linkOf(marks) === '' ? '' : `\n  ${advice}\n`;
-  return `${formatPoints(grade, isClass, terminal)}${marks.map(line).join('')}${shown}\n`;
+  return `${formatPoints(grade, isClass, terminal)}${withoutRepeatedErrors(marks).map(line).join('')}${shown}\n`;
 }
 
 export function formatPoints({ student, lab, points, of }: GradeJson, isClass: boolean, { colors }: Terminal): string {
@@ -59,7 +60,16 @@ function linkOf(marks: GradeJson['marks']): string {
   return marks.find(({ link, points, of }) => link !== null && points < of)?.link ?? '';
 }
 
-export function formatGradingSummary({ submissions, notJudged: notGraded, missing, alike, complete }: GradingReportJson): string {
+export function formatPublishedCopies({ published }: GradingReportJson): string {
+  const lines = [...new Set(published.map(({ lab }) => lab))].map((id) => {
+    const students = published.filter(({ lab }) => lab === id).map(({ student, percent }) => `${student} (${percent}%)`);
+    return `Resembles a published solution of ${id}: ${escapeControlChars(students.join(', '))}\n`;
+  });
+  return lines.join('');
+}
+
+export function formatGradingSummary(report: GradingReportJson): string {
+  const { submissions, notJudged: notGraded, missing, alike, complete } = report;
   if (complete && submissions.length + notGraded.length + missing.length < 2) return '';
   const whole = submissions.filter(({ points, of }) => points === of).length;
   const absent = missing.map(({ student, found }) => `Not graded: ${escapeControlChars(student)}, ${describeFoundFiles(found)}\n`);
@@ -69,7 +79,7 @@ export function formatGradingSummary({ submissions, notJudged: notGraded, missin
   const others = notGraded.map(
     ({ student, lab, why }) => `Not graded: ${escapeControlChars(student)}, ${lab}, ${escapeControlChars(why)}\n`,
   );
-  return `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points\n${others.join('')}${absent.join('')}${groups.join('')}`;
+  return `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points\n${others.join('')}${absent.join('')}${groups.join('')}${formatPublishedCopies(report)}`;
 }
 
 const FOUND_MAX = 3;

@@ -3,7 +3,16 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { scenarioFiles, type LabFiles } from '../../lab/directory/define.ts';
 import { withoutHiddenFiles, type LoadedLab } from '../../lab/directory/load.ts';
-import { submissionFileName, isBugFindingLab, isCodeLab, isProgramLab, starterFileName, type ProgramLab } from '../../lab/lab.ts';
+import {
+  submissionFileName,
+  isApplicationLab,
+  isBugFindingLab,
+  isCodeLab,
+  isProgramLab,
+  isSandboxedLab,
+  starterFileName,
+  type ProgramLab,
+} from '../../lab/lab.ts';
 import { findLab } from '../../lab/labs.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
@@ -15,16 +24,26 @@ import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts'
 import { LAB_COPY } from './lab-directory.ts';
 import type { LabStartFlags } from './lab.ts';
 import { studentPackageJson, packZablabInto } from './package.ts';
+import { stripTypes } from '../../programs/sandbox/strip-types.ts';
+import { buildInCheckout } from '../checkout.ts';
+import { assertNeedsWork } from '../../lab/application/check.ts';
+import { isLabSource, renameStarter } from '../../lab/application/files.ts';
+import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 
 const SANDBOX_TYPES = `/** The sandbox has no globals except this one. The report shows what the failing call printed. */
 declare const console: Record<'log' | 'info' | 'warn' | 'error' | 'debug', (...values: unknown[]) => void>;
 `;
 
 /** Creates a student's working folder, in which `npm test` grades the lab. Never overwrites a file. Returns the path of the file to edit. */
-export function startLab(lab: LoadedLab, folder: string, { secret, bugs, language }: LabStartFlags, terminal: Terminal): string {
+export async function startLab(
+  lab: LoadedLab,
+  folder: string,
+  { secret, bugs, language }: LabStartFlags,
+  terminal: Terminal,
+): Promise<string> {
   const ending = isProgramLab(lab) ? extensionForLanguage(lab, language) : extname(submissionFileName(lab));
   const file = `${lab.id}${ending}`;
-  const starter = lab.files[`starter${ending}`] ?? '';
+  const starter = lab.files[`starter${ending}`] ?? toJavaScript(lab.files['starter.ts'] ?? '');
   const isBuiltIn = findLab(lab.name) !== null;
   if (secret !== undefined && !isBugFindingLab(lab))
     throw new InputError(
@@ -43,18 +62,23 @@ export function startLab(lab: LoadedLab, folder: string, { secret, bugs, languag
       "this is the lab's own directory. Name a new one for the student as the second argument.",
     );
   if (!isBuiltIn && isCodeLab(lab)) assertSolvable(lab);
+  if (!isBuiltIn && isApplicationLab(lab)) {
+    for (const { text } of lab.hunted) await loadPrograms(text);
+    assertNeedsWork(lab, starter);
+  }
   ensureWritableDirectory('lab start', folder);
+  buildInCheckout('lab start');
   const usesNode = isProgramLab(lab) && ending === '.ts';
   const files = {
     [file]: drawn === null ? starter : withBugs(starter, drawn),
     'README.md': (lab.files['handout.md'] ?? '').replaceAll(starterFileName(lab), file) + hintsSection(lab),
     ...(isProgramLab(lab) ? { 'protocol.md': lab.files['protocol.md'] ?? '' } : {}),
-    ...(isCodeLab(lab) ? { 'sandbox.d.ts': SANDBOX_TYPES } : {}),
+    ...(isSandboxedLab(lab) ? { 'sandbox.d.ts': SANDBOX_TYPES } : {}),
     'package.json': `${JSON.stringify(studentPackageJson(lab, usesNode, isBuiltIn), null, 2)}\n`,
-    'tsconfig.json': `${JSON.stringify(tsconfigOf(usesNode), null, 2)}\n`,
-    ...Object.fromEntries(scenarioFiles(lab.files, 'public').map((scenario) => [scenario.file, scenario.text])),
+    'tsconfig.json': `${JSON.stringify(tsconfigOf(lab, usesNode), null, 2)}\n`,
+    ...runnableFiles(lab),
     ...Object.fromEntries(lab.hints.map((hint, i) => [join('hints', `${i + 1}.md`), `${hint}\n`])),
-    ...(isBuiltIn ? {} : inDirectory(LAB_COPY, withoutHiddenFiles(lab.files))),
+    ...(isBuiltIn ? {} : inDirectory(LAB_COPY, withoutHiddenFiles(lab))),
   };
   for (const [name, text] of Object.entries(files)) {
     ensureWritableDirectory('lab start', dirname(join(folder, name)));
@@ -62,6 +86,18 @@ export function startLab(lab: LoadedLab, folder: string, { secret, bugs, languag
   }
   packZablabInto(folder);
   return join(folder, file);
+}
+
+/** The public scenarios, and any programs that they need. Grading uses the lab's own copies. */
+function runnableFiles(lab: LoadedLab): LabFiles {
+  const files = Object.entries(withoutHiddenFiles(lab)).filter(([name]) => name.startsWith('public-') || isLabSource(name));
+  return Object.fromEntries(files.map(([name, text]) => [name, isApplicationLab(lab) ? renameStarter(lab, text) : text]));
+}
+
+function toJavaScript(source: string): string {
+  return stripTypes(source, 'starter.ts')
+    .replaceAll(/^ {3}(?=\w+;?$)/gm, '  ')
+    .replaceAll(/\n\s*\n/g, '\n\n');
 }
 
 function inDirectory(directory: string, files: LabFiles): LabFiles {
@@ -93,15 +129,23 @@ function extensionForLanguage({ languages }: ProgramLab, language: string | unde
 }
 
 /** Language names, by the extension of the starter file. */
-const LANGUAGES: Readonly<Record<string, string>> = { '.py': 'python', '.ts': 'typescript', '.java': 'java', '.go': 'go' };
+const LANGUAGES: Readonly<Record<string, string>> = {
+  '.py': 'python',
+  '.ts': 'typescript',
+  '.js': 'javascript',
+  '.java': 'java',
+  '.go': 'go',
+};
 
 /** Replaces the bug list at the end of the starter file. */
 function withBugs(starter: string, drawn: readonly AssignedBug[]): string {
   return starter.replace(/^bugs:\n[\s\S]*$/m, `bugs:\n${drawn.map(({ sealed }) => `  - ${sealed}\n`).join('')}`);
 }
 
-function tsconfigOf(usesNode: boolean): object {
-  const environment = usesNode ? { types: ['node'], moduleResolution: 'bundler', allowImportingTsExtensions: true } : { types: [] };
+function tsconfigOf(lab: LoadedLab, usesNode: boolean): object {
+  const imports =
+    usesNode || isApplicationLab(lab) ? { moduleResolution: 'bundler', allowImportingTsExtensions: true, skipLibCheck: true } : {};
+  const environment = { types: usesNode ? ['node'] : [], ...imports };
   return {
     compilerOptions: { target: 'es2023', lib: ['es2023'], ...environment, module: 'esnext', strict: true, noEmit: true },
     include: ['*.ts'],

@@ -24,10 +24,12 @@ export function displayName(student: string, all: readonly string[]): string {
 
 /** File systems allow 255 bytes, and the longest suffix needs the rest. */
 const STEM_BYTES_MAX = 180;
+// oxlint-disable-next-line no-control-regex -- file systems refuse these
+const FORBIDDEN_IN_FILE_NAME = process.platform === 'win32' ? /[\0-\x1f<>:"|?*]/ : /\0/;
 
 /** The start of the names of a student's files under `--out`. */
 export function fileStem({ student, lab }: { readonly student: string; readonly lab: string }): string {
-  if (Buffer.byteLength(student) <= STEM_BYTES_MAX && !student.includes('\0')) return `${student}-${lab}`;
+  if (Buffer.byteLength(student) <= STEM_BYTES_MAX && !FORBIDDEN_IN_FILE_NAME.test(student)) return `${student}-${lab}`;
   const start = student.replaceAll(/[^\w -]/g, '').slice(0, 100);
   return `${start}-${createHash('sha256').update(student).digest('hex').slice(0, 8)}-${lab}`;
 }

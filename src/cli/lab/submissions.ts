@@ -1,11 +1,13 @@
 /** Finds the submissions in a directory. Each of its entries ends up graded, missing, or skipped, unless it's one of `SYSTEM_ENTRY` or `HANDED_OUT`. */
-import { basename, dirname, extname, relative, resolve } from 'node:path';
+import { basename, dirname, extname, relative, resolve, sep } from 'node:path';
 import type { LoadedLab } from '../../lab/directory/load.ts';
 import { acceptedFileNames, isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { openEntry, type TreeEntry } from './entries.ts';
 import type { GradingReportJson } from './json.ts';
 import { parseMoodleName } from './student-names.ts';
+import { countStudents } from './class-layout.ts';
+import { isLabSource } from '../../lab/application/files.ts';
 
 export interface StudentFile {
   readonly lab: LoadedLab;
@@ -36,6 +38,7 @@ const HANDED_OUT = /^(README\.md|protocol\.md|package(-lock)?\.json|tsconfig\.js
 const HANDED_OUT_DIRECTORY = /^(hints|lab|runs)$/;
 /** Canvas puts the student's name and two IDs before the name of a file. */
 const CANVAS_NAME = /^\D+_\d{3,}_\d{3,}_/;
+const SEVERAL_STUDENTS = 'what may be several students (grade this entry by itself)';
 const DEPTH_MAX = 12;
 const ENTRIES_MAX = 20_000;
 
@@ -54,7 +57,11 @@ interface FoundFile {
 }
 
 export function collectSubmissions(path: string, options: CollectOptions): CollectedSubmissions {
-  const root = openEntry(path);
+  return collectBelow(openEntry(path), options);
+}
+
+function collectBelow(root: TreeEntry, options: CollectOptions): CollectedSubmissions {
+  const { path } = root;
   const listed = root.list?.() ?? 'a file';
   const own = root.list === null ? basename(dirname(resolve(path))) : withoutArchiveSuffix(root, options.labs);
   if (typeof listed === 'string') return chooseFiles(own, filesBelow(root, own, options), options.labs);
@@ -62,7 +69,7 @@ export function collectSubmissions(path: string, options: CollectOptions): Colle
   const isDirect = (entry: TreeEntry): boolean => entry.list === null && labFor(entry.name, options.labs) !== undefined;
   const direct = entries.filter(isDirect).map((entry) => foundFile(entry, own, path));
   const others = entries.filter((entry) => !isDirect(entry)).map((entry) => ownedFiles(entry, direct, options));
-  const isSubmitted = ({ files }: Owner): boolean => files.some(({ name }) => labFor(name, options.labs) !== undefined);
+  const isSubmitted = (owner: Owner): boolean => hasLabFile(owner, options.labs) || studentsIn(owner, options.labs) > 1;
   const isKept = (owner: Owner): boolean => isSubmitted(owner) || direct.length === 0 || !isHandedOut(owner.entry);
   const owners = others.filter(isKept);
   const isClass = direct.length === 0 || owners.some((owner) => isSubmitted(owner) || parseMoodleName(owner.entry.name) !== null);
@@ -73,9 +80,18 @@ export function collectSubmissions(path: string, options: CollectOptions): Colle
   }
   const beside = owners.filter(({ entry }) => entry.list === null).map(({ entry }) => entry);
   const unowned = owners.filter((owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)));
-  const parts = groupByStudent(owners.filter((owner) => !unowned.includes(owner))).map(({ student, files }) =>
-    chooseFiles(student, files, options.labs),
-  );
+  const owned = owners.filter((owner) => !unowned.includes(owner));
+  const { sections, unclear } = findSections(owned.filter(isSubmitted), own, options.labs);
+  const students = groupByStudent(owned.filter((owner) => !sections.includes(owner) && !unclear.includes(owner)));
+  const parts = [
+    ...students.map(({ student, files }) => chooseFiles(student, files, options.labs)),
+    ...collectSections(sections, [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])], options),
+    ...unclear.map(({ student, files }) => ({
+      submitted: [],
+      missing: [{ student, found: [SEVERAL_STUDENTS, ...describeFiles(files, options.labs)] }],
+      skipped: [],
+    })),
+  ];
   if (direct.length > 0) parts.unshift(chooseFiles(uniqueName(own, owners), direct, options.labs, beside));
   return {
     submitted: parts.flatMap(({ submitted }) => submitted),
@@ -94,21 +110,81 @@ interface Owner {
   readonly files: readonly FoundFile[];
 }
 
+const hasLabFile = ({ files }: Owner, labs: readonly Lab[]): boolean => files.some(({ name }) => labFor(name, labs) !== undefined);
+
+const isFromCourseSystem = (name: string): boolean => parseMoodleName(name) !== null || CANVAS_NAME.test(name);
+
+/** Counts the students who may have a lab's file inside an entry. `isLoose` adds those with a misnamed or unreadable one. */
+function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose = false): number {
+  if (top.list === null || isFromCourseSystem(top.name)) return 0;
+  const pathsFor = (lab: Lab): string[][] => {
+    const exact = files.filter(({ name }) => labFor(name, [lab]) !== undefined);
+    return files.flatMap((file) => {
+      const { entry, name, problem } = file;
+      const parts = relative(top.path, entry.path).split(sep);
+      const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === dirname(entry.path));
+      const prefix = studentPrefix(name, [lab]);
+      if (prefix !== undefined && !isHelperOf(beside(), entry, labs)) return [parts.with(-1, prefix)];
+      if (isLoose && problem !== null) return [parts];
+      return exact.includes(file) || (isLoose && labFor(name, labs) === undefined && mayBeWork(file, [lab])) ? [parts.slice(0, -1)] : [];
+    });
+  };
+  return Math.max(...labs.map((lab) => countStudents(pathsFor(lab), lab.id)));
+}
+
+/**
+ * Finds the entries that are a class or a section of one. Beside ordinary students, such an entry may also be one student's untidy project,
+ * so it's `unclear` unless a course system named its contents.
+ */
+function findSections(submitted: readonly Owner[], parent: string, labs: readonly Lab[]): Record<'sections' | 'unclear', readonly Owner[]> {
+  const hasOwnFile = ({ files }: Owner): boolean => files.some(({ name, depth }) => depth < 2 && labFor(name, labs) !== undefined);
+  const hasCourseNames = ({ entry: top, files }: Owner): boolean =>
+    files.some(({ entry }) => relative(top.path, entry.path).split(sep).some(isFromCourseSystem));
+  const nested = submitted.filter((owner) => studentsIn(owner, labs) > 0);
+  const crowded = nested.filter((owner) => studentsIn(owner, labs) > 1);
+  const [only] = nested;
+  if (only !== undefined && submitted.length === 1) {
+    // Compressing a folder puts it inside an archive of the same name.
+    const isClass = !hasOwnFile(only) && (only.student === parent || hasCourseNames(only) || studentsIn(only, labs, true) > 1);
+    return { sections: isClass ? nested : crowded, unclear: [] };
+  }
+  if (nested.length === submitted.length && 2 * crowded.length > nested.length) return { sections: nested, unclear: [] };
+  const sections = crowded.filter(hasCourseNames);
+  return { sections, unclear: crowded.filter((owner) => !sections.includes(owner)) };
+}
+
+/** A name that occurs twice gets its section's name too. `taken` are the students outside the sections. */
+function collectSections(sections: readonly Owner[], taken: readonly string[], options: CollectOptions): CollectedSubmissions[] {
+  const parts = sections.map(({ entry }) => collectBelow(entry, options));
+  const names = [
+    ...taken,
+    ...parts.flatMap(({ submitted, missing }) => [...new Set([...submitted, ...missing].map(({ student }) => student))]),
+  ];
+  return parts.map(({ submitted, missing, skipped }, i) => {
+    const qualify = <T extends { readonly student: string }>(each: T): T =>
+      names.indexOf(each.student) === names.lastIndexOf(each.student)
+        ? each
+        : { ...each, student: `${each.student} (${sections[i]?.entry.name})` };
+    return { submitted: submitted.map(qualify), missing: missing.map(qualify), skipped: skipped.map(qualify) };
+  });
+}
+
 const isHandedOut = ({ name, list }: TreeEntry): boolean => (list === null ? HANDED_OUT : HANDED_OUT_DIRECTORY).test(name);
 
 const isHidden = ({ name }: TreeEntry): boolean => name.startsWith('.');
 
 /** A loose file such as a README or a roster is nobody's, unless it resembles a lab's file or a course system named it after a student. */
 function mayBeStudent({ entry, files }: Owner, labs: readonly Lab[]): boolean {
-  if (entry.list !== null || parseMoodleName(entry.name) !== null || CANVAS_NAME.test(entry.name)) return true;
+  if (entry.list !== null || isFromCourseSystem(entry.name)) return true;
   if (isHandedOut(entry)) return false;
   const name = entry.name.toLowerCase();
   const endsWithLab = labs.some(({ id }) => name.includes(`_${id}.`) || name.includes(`-${id}.`));
   return endsWithLab || name.endsWith('.tgz') || files.some((file) => mayBeWork(file, labs));
 }
 
-function isRelevant({ name, path }: TreeEntry, { except }: CollectOptions): boolean {
-  return !SYSTEM_ENTRY.test(name) && !except.some((each) => resolve(each) === resolve(path));
+function isRelevant({ name, path }: TreeEntry, { except, labs }: CollectOptions): boolean {
+  const isLabsOwn = isLabSource(name) && labFor(name, labs) === undefined && labs.some(({ files }) => Object.hasOwn(files, name));
+  return !SYSTEM_ENTRY.test(name) && !isLabsOwn && !except.some((each) => resolve(each) === resolve(path));
 }
 
 function foundFile(entry: TreeEntry, student: string, base: string, depth = 0, problem: string | null = null): FoundFile {
@@ -121,13 +197,15 @@ function ownedFiles(entry: TreeEntry, direct: readonly FoundFile[], options: Col
     const student = withoutArchiveSuffix(entry, options.labs);
     return { entry, student, files: filesBelow(entry, student, options) };
   }
-  const split = [...entry.name.matchAll(/(?<=.)[_-]/gs)].findLast(
-    ({ index }) => labFor(entry.name.slice(index + 1), options.labs) !== undefined,
-  );
+  const student = studentPrefix(entry.name, options.labs);
   const file = foundFile(entry, entry.name, dirname(entry.path));
-  if (split === undefined || isHelperOf(direct, entry, options.labs)) return { entry, student: entry.name, files: [file] };
-  const student = entry.name.slice(0, split.index);
-  return { entry, student, files: [{ ...file, student, name: entry.name.slice(split.index + 1) }] };
+  if (student === undefined || isHelperOf(direct, entry, options.labs)) return { entry, student: entry.name, files: [file] };
+  return { entry, student, files: [{ ...file, student, name: entry.name.slice(student.length + 1) }] };
+}
+
+function studentPrefix(name: string, labs: readonly Lab[]): string | undefined {
+  const split = [...name.matchAll(/(?<=.)[_-]/gs)].findLast(({ index }) => labFor(name.slice(index + 1), labs) !== undefined);
+  return split === undefined ? undefined : name.slice(0, split.index);
 }
 
 /** Beside `log.py`, `raft_log.py` is a part of that program, unless it has a main loop of its own. */

@@ -19,7 +19,6 @@ export type LogGradeResult = { readonly grade: Grade } | { readonly notJudged: s
 const RESPONSE_TIMEOUT_MS = 5000;
 
 export async function gradeLogLab(task: LabTask, onRuns: (runs: number) => void, workspace = makeWorkspace()): Promise<LogGradeResult> {
-  if (process.platform === 'win32') return { notJudged: 'lab 7 needs Linux or macOS. On Windows, run it in WSL' };
   const lab = labOfTask(task);
   assert(isProgramLab(lab), 'the task is for lab 7');
   const command = { around: task.around ?? '', workspace, patienceMs: RESPONSE_TIMEOUT_MS };

@@ -2,12 +2,13 @@
  * Builds the command that starts a student's program, depending on its language. Java and Go are compiled first. This happens outside any container,
  * because compilers do not execute the program.
  */
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { extname, join, parse } from 'node:path';
 import type { LabTask } from '../../lab/sandbox/grade-task.ts';
-import { stripTypes } from '../../lab/sandbox/strip-types.ts';
+import { stripTypes } from '../../programs/sandbox/strip-types.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { tidyToolOutput } from './student-workspace.ts';
 
 /** Error for a missing compiler or interpreter on the grader's machine. The student loses no points for it. */
 export class MissingToolError extends Error {}
@@ -42,12 +43,13 @@ export function prepareStudentProgram(
       return [around === '' ? findPython() : 'python3', '-S', write(['log.py', source])];
     case '.java': {
       const main = mainClassOf(source);
-      build('javac', ['-proc:none', '-d', folder], [`${main}.java`, source]);
+      build('javac', ['-proc:none', '-encoding', 'UTF-8', '-d', folder], [`${main}.java`, source]);
       return ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xshare:auto', '-Xmx128m', '-cp', folder, main];
     }
     case '.go':
-      build('go', ['build', '-o', join(folder, 'log')], ['log.go', source]);
-      return [join(folder, 'log')];
+      // Windows needs the extension, and other systems ignore it.
+      build('go', ['build', '-o', join(folder, 'log.exe')], ['log.go', source]);
+      return [join(folder, 'log.exe')];
     case '.ts':
       write(['package.json', '{ "type": "module" }']);
       for (const [name, text] of importedBy(source, others)) write([`${parse(name).name}.js`, transpileToJavaScript(text, name)]);
@@ -81,11 +83,12 @@ function transpileToJavaScript(source: string, file: string): string {
 
 /** Returns the path of the Python interpreter. `python3` itself may be a wrapper script that takes ten times as long to start. */
 function findPython(): string {
-  try {
-    return execFileSync('python3', ['-c', 'import sys; print(sys.executable)'], { encoding: 'utf8' }).trim();
-  } catch {
-    throw new MissingToolError("couldn't run `python3`. Install Python 3 and grade again");
+  const options = { encoding: 'utf8', env: { ...process.env, PYTHONUTF8: '1' } } as const;
+  for (const name of ['python3', 'python', 'py']) {
+    const { status, stdout } = spawnSync(name, ['-c', 'import sys; assert sys.version_info[0] == 3; print(sys.executable)'], options);
+    if (status === 0) return stdout.trim();
   }
+  throw new MissingToolError("couldn't run `python3`, `python`, or `py`. Install Python 3 and grade again");
 }
 
 /** Returns the name of the class that contains `main`. Java requires a public class to be in a file of the same name. */
@@ -111,7 +114,7 @@ function compile(compiler: string, argv: readonly string[], file: string, folder
         `couldn't run \`${compiler}\` (${error.message.split('\n')[0]}). Install ${compiler === 'go' ? 'Go' : 'a JDK'} and grade again`,
       );
     const said = 'stderr' in error && typeof error.stderr === 'string' ? error.stderr : error.message;
-    const lines = said.replaceAll(`${folder}/`, '').replaceAll('\t', '    ').trim().split('\n').slice(0, LINES_MAX);
+    const lines = tidyToolOutput(said, folder).split('\n').slice(0, LINES_MAX);
     throw new InputError({ file, line: 0, column: 0 }, `doesn't compile: ${lines[0] ?? ''}`, lines.slice(1));
   }
 }

@@ -1,84 +1,32 @@
-/**
- * Runs a student's program as a process that answers one line at a time. The caller blocks until the answer arrives, so that no virtual time passes.
- * Lines travel through named pipes, because Node cannot read a child's normal pipes synchronously.
- */
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
-import { closeSync, openSync, readFileSync, readSync, rmSync, writeSync } from 'node:fs';
+/** Runs a student's program as a process that answers one line at a time. The caller blocks until the answer arrives, so no virtual time passes. */
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import type { Json, JsonObject, StudentProcess, StudentProcessProvider } from '../../lab/replicated-log/protocol.ts';
-import { addProcessGroup, killProcessGroup, type StudentWorkspace } from './student-workspace.ts';
+import { createFifos, openFifoChannel } from './fifo-channel.ts';
+import { openRelayChannel } from './relay-channel.ts';
+import { RESPONSE_BYTES_MAX, type ProgramLaunch } from './student-channel.ts';
+import { tidyToolOutput } from './student-workspace.ts';
 
-export interface StudentCommand {
-  /** Program and arguments. */
-  readonly argv: readonly string[];
-  /** Shell text in front of the command, such as `docker run ...`; empty for none. */
-  readonly around: string;
-  /** Its folder holds the program, the pipes, and the program's standard error. */
-  readonly workspace: StudentWorkspace;
+export interface StudentCommand extends Pick<ProgramLaunch, 'argv' | 'around' | 'workspace'> {
   /** Wall-clock limit for one answer, in milliseconds. */
   readonly patienceMs: number;
 }
 
-const ANSWER_MAX = 1_000_000;
 /** Factor on the time limit of the first answer, because the program has to start first. */
 const FIRST_RESPONSE_TIMEOUT_FACTOR = 6;
 const DONE_LINE = '{"do":"done"}';
-
-/** State shared with the watchdog: process id (0 while idle), deadline in tenths of a second, a cell to wait on, and 1 after a kill. */
-const watchdogState = new Int32Array(new SharedArrayBuffer(16));
-/** Code of the watchdog thread, which kills a program that misses its deadline. The main thread cannot do so while it blocks on the answer. */
-const WATCHDOG_SOURCE = `const { workerData: w } = require('node:worker_threads');
-for (;;) {
-  Atomics.wait(w, 2, 0, 200);
-  const pid = Atomics.load(w, 0);
-  if (pid === 0 || Math.floor(Date.now() / 100) % 1e9 <= Atomics.load(w, 1)) continue;
-  Atomics.store(w, 3, 1);
-  Atomics.store(w, 0, 0);
-  try { process.kill(-pid, 'SIGKILL'); } catch {}
-}`;
-
-let watchdog: Worker | null = null;
-
-const tenthsNow = (): number => Math.floor(Date.now() / 100) % 1e9;
 
 interface RunningProcess extends StudentProcess {
   readonly isOpen: () => boolean;
   readonly close: () => void;
 }
 
-let made = 0;
-/** Number of pairs of pipes to create at once. Each call of mkfifo starts a process. */
-const PIPE_BATCH_SIZE = 20;
-
-/** Creates pairs of named pipes, NAME.in and NAME.out. Yields the name of each pair. */
-function* createPipes(folder: string): Generator<string, never> {
-  for (;;) {
-    const names = Array.from({ length: PIPE_BATCH_SIZE }, () => join(folder, `${++made}`));
-    execFileSync(
-      'mkfifo',
-      names.flatMap((name) => [`${name}.in`, `${name}.out`]),
-    );
-    yield* names;
-  }
-}
-
-/**
- * Returns the shell script that starts a program. Its first line opens the pipes, so the grader never waits for a shell that fails on the second.
- */
-export function wrapperScript(around: string): string {
-  return `exec < "$1" > "$2"; shift 2\nexec ${around.replaceAll('\n', ' ')} "$@"`;
-}
-
 /** Maximum number of lines quoted from each end of standard error. Python puts the exception last, and Java and Go put it first. */
 const QUOTED_LINES = 100;
 
 function exitText(errors: string, folder: string): string {
-  const text = readFileSync(errors, 'utf8')
-    .replaceAll(`file://${folder}/`, '')
-    .replaceAll(`${folder}/`, '')
-    .replaceAll('\t', '    ')
-    .trim();
+  const text = tidyToolOutput(readFileSync(errors, 'utf8'), folder);
   if (text === '') return 'exited without writing to standard error.';
   const lines = text.split('\n');
   const omitted = lines.length - 2 * QUOTED_LINES;
@@ -86,59 +34,30 @@ function exitText(errors: string, folder: string): string {
   return `exited. Its standard error:\n${lines.join('\n')}`;
 }
 
-function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, name: string): RunningProcess {
-  watchdog ??= new Worker(WATCHDOG_SOURCE, { eval: true, workerData: watchdogState, execArgv: [] });
-  watchdog.unref();
-  const to = `${name}.in`;
-  const from = `${name}.out`;
-  const errors = `${name}.err`;
-  const errorFile = openSync(errors, 'w');
-  const env = around === '' ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0' } : process.env;
-  const child: ChildProcess = spawn('/bin/sh', ['-c', wrapperScript(around), 'sh', to, from, ...argv], {
-    stdio: ['ignore', 'ignore', errorFile],
-    env,
-    cwd: workspace.folder,
-    detached: true, // its own process group, so that its children can be killed with it
-  });
-  addProcessGroup(workspace, child.pid ?? 0);
-  child.on('error', () => {});
-  child.unref();
-  closeSync(errorFile);
-  const pipes = { to: openSync(to, 'w'), from: openSync(from, 'r') };
-  for (const pipe of [to, from]) rmSync(pipe); // both ends are open, so the names are not needed
-  const buffer = Buffer.allocUnsafe(1 << 16);
+function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fifo: string | undefined): RunningProcess {
+  const errors = join(workspace.folder, `${randomUUID()}.err`);
+  const env = around === '' ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0', PYTHONUTF8: '1' } : { ...process.env };
+  const launch = { argv, around, env, workspace, errors };
+  const channel = fifo === undefined ? openRelayChannel(launch) : openFifoChannel(launch, fifo);
   let isOpen = true;
   // The first answer includes the start of the interpreter, which is slow on a busy machine.
   let patience = FIRST_RESPONSE_TIMEOUT_FACTOR * patienceMs;
   const close = (): void => {
     if (!isOpen) return;
     isOpen = false;
-    closeSync(pipes.to);
-    closeSync(pipes.from);
-    killProcessGroup(workspace, child.pid ?? 0);
+    channel.close();
   };
-  const whyEnded = (): string => exitText(errors, workspace.folder);
   const exchange = (line: string): { text: string } | { protocolError: string; isLate: boolean } => {
-    Atomics.store(watchdogState, 3, 0);
-    Atomics.store(watchdogState, 1, tenthsNow() + Math.ceil(patience / 100));
-    Atomics.store(watchdogState, 0, child.pid ?? 0);
-    try {
-      writeSync(pipes.to, `${line}\n`);
-      const chunks: string[] = [];
-      for (let size = 0; size <= ANSWER_MAX;) {
-        const n = readSync(pipes.from, buffer, 0, buffer.length, null);
-        if (n === 0) return describeExit(whyEnded, patience);
-        size += n;
-        chunks.push(buffer.toString('latin1', 0, n));
-        const end = chunks.slice(-2).join('').slice(-30);
-        if (/\{"do": ?"done"\}\s*$/.test(end)) return { text: Buffer.from(chunks.join(''), 'latin1').toString('utf8') };
-      }
-      return { protocolError: `printed more than ${ANSWER_MAX} bytes in response.`, isLate: false };
-    } catch {
-      return describeExit(whyEnded, patience);
-    } finally {
-      Atomics.store(watchdogState, 0, 0);
+    const deadline = Date.now() + patience;
+    channel.write(`${line}\n`, deadline);
+    for (let bytes = ''; bytes.length <= RESPONSE_BYTES_MAX;) {
+      const output = channel.read(deadline);
+      if (output === 'exited') return { protocolError: exitText(errors, workspace.folder), isLate: false };
+      if (output === 'late') return { protocolError: lateText(patience), isLate: true };
+      bytes += output.bytes;
+      if (/\{"do": ?"done"\}\s*$/.test(bytes.slice(-30))) return { text: Buffer.from(bytes, 'latin1').toString('utf8') };
     }
+    return { protocolError: `printed more than ${RESPONSE_BYTES_MAX} bytes in response.`, isLate: false };
   };
   const ask: StudentProcess['ask'] = (line) => {
     const said = exchange(line);
@@ -150,17 +69,13 @@ function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, na
   return { ask, close, isOpen: () => isOpen };
 }
 
-function describeExit(whyEnded: () => string, patienceMs: number): { protocolError: string; isLate: boolean } {
-  if (Atomics.load(watchdogState, 3) === 0) return { protocolError: whyEnded(), isLate: false };
-  return {
-    protocolError: `didn't respond within ${patienceMs / 1000} s. End each response with ${DONE_LINE} and flush standard output.`,
-    isLate: true,
-  };
+function lateText(patienceMs: number): string {
+  return `didn't respond within ${patienceMs / 1000} s. End each response with ${DONE_LINE} and flush standard output.`;
 }
 
 function parseActions(text: string): ReturnType<StudentProcess['ask']> {
   const actions: JsonObject[] = [];
-  for (const each of text.split('\n')) {
+  for (const each of text.split(/\r?\n/)) {
     if (each.trim() === '') continue;
     const line = parseJsonLine(each);
     if (line === null) {
@@ -187,12 +102,12 @@ export interface ProcessPool extends StudentProcessProvider {
 
 /** Opens a pool of processes for reuse between runs. With `isFresh`, each process serves only one run. */
 export function openProcessPool(command: StudentCommand, isFresh: boolean): ProcessPool {
-  const pipes = createPipes(command.workspace.folder);
+  const fifos = createFifos(command.workspace.folder);
   const free: RunningProcess[] = [];
   const opened = new Map<StudentProcess, RunningProcess>();
   return {
     take: () => {
-      const process = free.pop() ?? openProcess(command, pipes.next().value);
+      const process = free.pop() ?? openProcess(command, fifos.next().value);
       opened.set(process, process);
       return process;
     },

@@ -2,7 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 export interface StudentWorkspace {
   /** Exists only while a program is being graded. */
@@ -13,6 +14,7 @@ export interface StudentWorkspace {
 
 /** Two pools with at most five servers each need ten slots. */
 const GROUPS_MAX = 32;
+const REMOVAL_ATTEMPTS = 25;
 
 export function makeWorkspace(): StudentWorkspace {
   return { folder: join(tmpdir(), `zablab-log-${randomUUID()}`), groups: new Int32Array(new SharedArrayBuffer(4 * GROUPS_MAX)) };
@@ -27,12 +29,12 @@ export function addProcessGroup({ groups }: StudentWorkspace, pid: number): void
   Atomics.store(groups, groups.indexOf(0), pid);
 }
 
-/** Kills a program together with the processes that it or its wrapper started. */
+/** Kills a program together with the processes that it or its wrapper started. Windows has no groups, so there those end with their input. */
 export function killProcessGroup({ groups }: StudentWorkspace, pid: number): void {
   const slot = groups.indexOf(pid);
   if (pid <= 0 || slot === -1) return;
   try {
-    process.kill(-pid, 'SIGKILL');
+    process.kill(process.platform === 'win32' ? pid : -pid, 'SIGKILL');
   } catch {
     // The group has already exited.
   }
@@ -61,5 +63,19 @@ function pipesIn(folder: string): string[] {
 
 export function clearWorkspace(workspace: StudentWorkspace): void {
   killStudentPrograms(workspace);
-  rmSync(workspace.folder, { recursive: true, force: true, maxRetries: 3 });
+  // On Windows, a killed process holds its directory a little longer, and rmSync's own retries don't cover that.
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return rmSync(workspace.folder, { recursive: true, force: true });
+    } catch (error) {
+      if (attempt === REMOVAL_ATTEMPTS) throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20 * attempt);
+    }
+  }
+}
+
+/** Prepares a compiler's or a program's messages for a report, without the temporary directory's name. */
+export function tidyToolOutput(text: string, folder: string): string {
+  const relative = text.replaceAll(`${pathToFileURL(folder).href}/`, '').replaceAll(folder + sep, '');
+  return relative.replaceAll('\r\n', '\n').replaceAll('\t', '    ').trim();
 }

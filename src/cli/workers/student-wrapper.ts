@@ -2,11 +2,13 @@
 import { spawnSync } from 'node:child_process';
 import { extname } from 'node:path';
 import { prepareStudentProgram } from './student-command.ts';
-import { openProcessPool, wrapperScript, type StudentCommand } from './student-process.ts';
+import { wrapperScript } from './student-channel.ts';
+import { openProcessPool, type StudentCommand } from './student-process.ts';
 import { openEmptyFolder } from './student-workspace.ts';
 
 /** Returns the shell's message if the command has a syntax error; null otherwise. */
 export function wrapperSyntaxError(around: string): string | null {
+  if (process.platform === 'win32') return null;
   const { status, stderr } = spawnSync('/bin/sh', ['-n', '-c', wrapperScript(around)], { encoding: 'utf8' });
   return status === null || status === 0 ? null : `the shell can't parse this command: ${stderr.trim()}`;
 }

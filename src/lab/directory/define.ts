@@ -1,17 +1,28 @@
-/** Builds a lab from `lab.yaml` and the scenarios beside it. It either extends a built-in lab, or names the decisions that students write. */
+/** Builds a lab from `lab.yaml` and the scenarios beside it. It extends a built-in lab, or students write decisions or an application. */
 import { compareText } from '../../base/text.ts';
 import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
-import { InputError } from '../../scenario/input-error.ts';
+import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { readYaml } from '../../scenario/yaml-text.ts';
+import { readYaml, type YamlPath } from '../../scenario/yaml-text.ts';
 import { compareDecisions, DECISION_NAMES, exportedDecisions } from '../exported-decisions.ts';
 import type { PublicScenario } from '../grade.ts';
 import { randomFaultSetting } from '../hidden-settings.ts';
-import { isCodeLab, isProgramLab, type CodeLab, type HiddenRunSetting, type Lab, type ProgramLab } from '../lab.ts';
+import {
+  isApplicationLab,
+  isCodeLab,
+  isProgramLab,
+  type ApplicationLab,
+  type CodeLab,
+  type HiddenRunSetting,
+  type Lab,
+  type ProgramLab,
+} from '../lab.ts';
 import { findLab, LABS } from '../labs.ts';
 import { openFields, type FieldReader } from './fields.ts';
 import { readSchedule } from './schedule.ts';
+import { hasPrograms } from '../../scenario/programs/embed.ts';
+import { isLabSource } from '../application/files.ts';
 
 /** The texts in a lab's directory, by file name. */
 export type LabFiles = Readonly<Record<string, string>>;
@@ -22,6 +33,7 @@ const COMMON_KEYS = ['title', 'number', 'about', 'hints'];
 const CODE_KEYS = ['points', 'invariants', 'servers'];
 const DEFAULT_INVARIANTS: readonly PropertyId[] = ['I-LEAD', 'I-LOSS', 'I-AGR', 'I-LIVE'];
 const POINTS_MAX = 1000;
+const APPLICATION_HINT = 'For a recipe or an application, add a public-NAME.yaml whose "program" uses starter.ts (see docs/own-labs.md).';
 
 export function scenarioFiles(files: LabFiles, kind: 'public' | 'hidden'): PublicScenario[] {
   const found = Object.entries(files).filter(([file]) => file.startsWith(`${kind}-`) && file.endsWith('.yaml'));
@@ -38,18 +50,30 @@ export function extendedLab(fields: FieldReader): Lab | null {
 export function defineLab(files: LabFiles, where: string): Lab {
   const fields = openFields(files[MANIFEST] ?? '', `${where}/${MANIFEST}`);
   const base = extendedLab(fields);
-  const own = base === null ? ['id', 'exports', ...CODE_KEYS] : isCodeLab(base) ? CODE_KEYS : isProgramLab(base) ? ['steps'] : [];
-  fields.keys([], '"extends: vote"', ['extends', ...own, ...COMMON_KEYS]);
-  const lab = base ?? newCodeLab(fields);
+  const inDirectory = ({ file, text }: PublicScenario): PublicScenario => ({ file: `${where}/${file}`, text });
+  const hidden = scenarioFiles(files, 'hidden').map(inDirectory);
+  const shown = scenarioFiles(files, 'public').map(inDirectory);
+  const hunted = [...shown, ...hidden];
+  // Invalid YAML would pass for a scenario without programs.
+  if (base === null) for (const { file, text } of hunted) readYaml(text, file);
+  const isApplication = base === null ? hunted.some(({ text }) => hasPrograms(text)) : isApplicationLab(base);
+  fields.keys([], '"extends: vote"', [
+    'extends',
+    ...(base === null ? ['id', 'exports'] : []),
+    ...ownKeys(base, isApplication),
+    ...COMMON_KEYS,
+  ]);
+  const lab = base ?? (isApplication ? newApplicationLab(fields) : newCodeLab(fields));
   const names = {
     title: fields.has('title') || base === null ? fields.text(['title'], '"When to commit"') : lab.title,
     number: fields.has('number') ? fields.number(['number'], 0, 99) : lab.number,
   };
-  const inDirectory = ({ file, text }: PublicScenario): PublicScenario => ({ file: `${where}/${file}`, text });
-  const hidden = scenarioFiles(files, 'hidden').map(inDirectory);
-  const shown = scenarioFiles(files, 'public').map(inDirectory);
+  if (isApplicationLab(lab)) {
+    const sources = Object.fromEntries(Object.entries(files).filter(([name]) => isLabSource(name)));
+    return { ...lab, ...names, points: readPoints(fields, lab), hunted, sources };
+  }
   if (isProgramLab(lab)) {
-    const schedules = [...shown, ...hidden].map(({ file, text }) => readSchedule(text, file));
+    const schedules = hunted.map(({ file, text }) => readSchedule(text, file));
     return { ...lab, ...names, steps: readSteps(fields, lab), schedules };
   }
   if (isCodeLab(lab)) return { ...withOverrides(fields, lab, hidden, shown), ...names };
@@ -58,12 +82,39 @@ export function defineLab(files: LabFiles, where: string): Lab {
   return { ...lab, ...names };
 }
 
-function newCodeLab(fields: FieldReader): CodeLab {
+function ownKeys(base: Lab | null, isApplication: boolean): readonly string[] {
+  if (isApplication) return ['points'];
+  if (base === null || isCodeLab(base)) return CODE_KEYS;
+  return isProgramLab(base) ? ['steps'] : [];
+}
+
+function newLab(fields: FieldReader): Pick<CodeLab, 'id' | 'number' | 'title' | 'folder' | 'points'> {
   const id = fields.text(['id'], 'commit');
   if (!/^[a-z][a-z\d-]{0,29}$/.test(id))
     throw fields.error(['id'], '"id" must be a short lowercase word, such as commit. It names the student\'s file.');
-  if (findLab(id) !== null) throw fields.error(['id'], `"${id}" is a built-in lab. Choose another ID, or write "extends: ${id}" instead.`);
-  const exports = fields.items(['exports'], '[commits]').map((path) => fields.oneOf(path, 'decision', DECISION_NAMES));
+  const taken = findLab(id);
+  // Lab 5 is defined like a new lab, and so is a copy of it.
+  if (taken !== null && !isApplicationLab(taken))
+    throw fields.error(['id'], `"${id}" is a built-in lab. Choose another ID, or write "extends: ${id}" instead.`);
+  return { id, number: Math.max(...LABS.map(({ number }) => number)) + 1, title: id, folder: '', points: { public: 30, hidden: 70 } };
+}
+
+function newApplicationLab(fields: FieldReader): ApplicationLab {
+  const paths = fields.has('exports') ? fields.items(['exports'], '[offer, take]') : [];
+  return { ...newLab(fields), hunted: [], sources: {}, requiredExports: paths.map((path) => fields.text(path, 'offer')) };
+}
+
+function readDecision(fields: FieldReader, path: YamlPath): string {
+  const name = fields.text(path, 'commits');
+  if (DECISION_NAMES.includes(name)) return name;
+  throw fields.error(path, `${unknownNameMessage('decision', name, DECISION_NAMES)} ${APPLICATION_HINT}`);
+}
+
+function newCodeLab(fields: FieldReader): CodeLab {
+  const lab = newLab(fields);
+  if (!fields.has('exports'))
+    throw fields.error(['exports'], `"exports" is missing. List the servers' rules to write, such as [commits]. ${APPLICATION_HINT}`);
+  const exports = fields.items(['exports'], '[commits]').map((path) => readDecision(fields, path));
   if (exports.length === 0) throw fields.error(['exports'], '"exports" must name at least one decision, such as [commits].');
   const editsOf: CodeLab['editsOf'] = (code) => {
     // A saved run applies every decision that its code exports, so one outside this lab would make it differ from the graded run.
@@ -73,26 +124,26 @@ function newCodeLab(fields: FieldReader): CodeLab {
     return exportedDecisions(code);
   };
   return {
-    id,
-    number: Math.max(...LABS.map(({ number }) => number)) + 1,
-    title: id,
-    folder: '',
+    ...lab,
     exports,
     editsOf,
     compared: compareDecisions,
     properties: DEFAULT_INVARIANTS,
     grounds: [3, 5].map(randomFaultSetting),
-    points: { public: 30, hidden: 70 },
     hidden: 'by share',
     countsMessages: false,
     questions: [],
   };
 }
 
-function withOverrides(fields: FieldReader, lab: CodeLab, hidden: readonly PublicScenario[], shown: readonly PublicScenario[]): CodeLab {
+function readPoints(fields: FieldReader, lab: CodeLab | ApplicationLab): CodeLab['points'] {
   const given = fields.has('points') ? fields.keys(['points'], '{ public: 30, hidden: 70 }', ['public', 'hidden']) : [];
   const pointsFor = (kind: 'public' | 'hidden'): number =>
     given.includes(kind) ? fields.number(['points', kind], 0, POINTS_MAX) : lab.points[kind];
+  return { public: pointsFor('public'), hidden: pointsFor('hidden') };
+}
+
+function withOverrides(fields: FieldReader, lab: CodeLab, hidden: readonly PublicScenario[], shown: readonly PublicScenario[]): CodeLab {
   const sizes = fields.has('servers') ? fields.items(['servers'], '[3, 5]').map((path) => fields.number(path, 3, 7)) : null;
   const scripted = lab.grounds.filter((each) => typeof each === 'function');
   const grounds = [...hidden.map(withEachSeed), ...(sizes === null ? lab.grounds : [...scripted, ...sizes.map(randomFaultSetting)])];
@@ -103,7 +154,7 @@ function withOverrides(fields: FieldReader, lab: CodeLab, hidden: readonly Publi
   const properties = fields.has('invariants')
     ? fields.items(['invariants'], '[I-LOSS]').map((path) => fields.oneOf(path, 'invariant', PROPERTY_IDS))
     : lab.properties;
-  return { ...lab, points: { public: pointsFor('public'), hidden: pointsFor('hidden') }, grounds, properties };
+  return { ...lab, points: readPoints(fields, lab), grounds, properties };
 }
 
 function withEachSeed({ file, text }: PublicScenario): HiddenRunSetting {

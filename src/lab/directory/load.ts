@@ -1,10 +1,11 @@
 /** Loads a lab from the texts in its directory. Built-in labs and instructors' labs load alike, in the terminal and in the browser. */
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import type { GradeTask } from '../grade.ts';
-import { isCodeLab, isProgramLab, starterFileName, type Lab } from '../lab.ts';
+import type { GradeTask, PublicScenario } from '../grade.ts';
+import { isApplicationLab, isCodeLab, isProgramLab, isSandboxedLab, starterFileName, type Lab } from '../lab.ts';
 import { defineLab, extendedLab, MANIFEST, scenarioFiles, type LabFiles } from './define.ts';
 import { openFields, type FieldReader } from './fields.ts';
+import { isLabSource, usedSources } from '../application/files.ts';
 
 export type LoadedLab = Lab & {
   /** Distinguishes labs that extend the same base lab: the lab's directory, or a built-in lab's ID. */
@@ -17,7 +18,7 @@ export type LoadedLab = Lab & {
 
 /** Whether the loader reads a file with this name. Others, such as a solution, never reach students. */
 export function isLabFile(name: string): boolean {
-  return /^(lab\.yaml|handout\.md|protocol\.md|starter\.\w+|(public|hidden)-.*\.yaml)$/.test(name);
+  return isLabSource(name) || /^(lab\.yaml|handout\.md|protocol\.md|starter\.\w+|(public|hidden)-.*\.yaml)$/.test(name);
 }
 
 /** `readBuiltIn` returns the files of a built-in lab. Throws an InputError for a missing or invalid file. */
@@ -34,13 +35,22 @@ export function loadLab(name: string, own: LabFiles, readBuiltIn: (lab: Lab) => 
   if (files['handout.md'] === undefined) throw missing('handout.md', 'It describes the task to students.');
   if (!isProgramLab(lab)) {
     if (files[starterFileName(lab)] === undefined) throw missing(starterFileName(lab), 'Students start from it.');
-    for (const { file, text } of scenarioFiles(own, 'public')) if (inherited[file] !== text) parseScenario(text, `${name}/${file}`);
+    // An application's scenarios can only be parsed once the interpreter has loaded.
+    if (!isApplicationLab(lab))
+      for (const { file, text } of scenarioFiles(own, 'public')) if (inherited[file] !== text) parseScenario(text, `${name}/${file}`);
   }
+  if (isApplicationLab(lab) && scenarioFiles(files, 'public').length === 0)
+    throw missing('public-1-NAME.yaml', 'Students need a scenario to practice with.');
   if (isCodeLab(lab) && lab.points.public > 0 && scenarioFiles(files, 'public').length === 0)
     throw missing('public-1-NAME.yaml', 'Add a scenario, or set "points: { public: 0 }".');
   const about = fields.has('about') ? fields.text(['about'], '"Decide when a write commits."') : '';
   const hints = readHints(fields.has('hints') ? fields : openFields(inherited[MANIFEST] ?? '', MANIFEST));
-  return { ...lab, name, about, hints, files };
+  return { ...lab, name, about, hints, files: withoutUnusedSources(lab, files, isApplicationLab(lab) ? lab.hunted : []) };
+}
+
+function withoutUnusedSources(lab: Lab, files: LabFiles, scenarios: readonly PublicScenario[]): LabFiles {
+  const used = isApplicationLab(lab) ? usedSources(lab, scenarios, files[starterFileName(lab)] ?? '') : {};
+  return Object.fromEntries(Object.entries(files).filter(([name]) => !isLabSource(name) || Object.hasOwn(used, name)));
 }
 
 function readHints(fields: FieldReader): string[] {
@@ -49,20 +59,23 @@ function readHints(fields: FieldReader): string[] {
 }
 
 /** The files that students may see. */
-export function withoutHiddenFiles(files: LabFiles): LabFiles {
+export function withoutHiddenFiles(lab: LoadedLab): LabFiles {
+  const files = withoutUnusedSources(lab, lab.files, scenarioFiles(lab.files, 'public'));
   return Object.fromEntries(Object.entries(files).filter(([name]) => !name.startsWith('hidden-')));
 }
 
 /** The files from which a grader defines the lab. */
 function definitionFiles(files: LabFiles): LabFiles {
-  return Object.fromEntries(Object.entries(files).filter(([name]) => name.endsWith('.yaml') && !name.startsWith('starter')));
+  return Object.fromEntries(
+    Object.entries(files).filter(([name]) => isLabSource(name) || (name.endsWith('.yaml') && !name.startsWith('starter'))),
+  );
 }
 
 /** The part of a grading task that's the same for every student. */
 export function taskForLab(
   lab: LoadedLab,
 ): Pick<GradeTask, 'scenarios' | 'starter'> & { readonly lab: string; readonly definition: LabFiles } {
-  const starter = isCodeLab(lab) ? lab.files[starterFileName(lab)] : undefined;
+  const starter = isSandboxedLab(lab) ? lab.files[starterFileName(lab)] : undefined;
   return {
     lab: lab.id,
     definition: definitionFiles(lab.files),

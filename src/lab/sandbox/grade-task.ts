@@ -3,13 +3,14 @@ import { assert } from '../../base/assert.ts';
 import { gradeSubmission, type Grade, type GradeTask } from '../grade.ts';
 import { makeRunCache, type RunCache } from '../run-cache.ts';
 import { defineLab, type LabFiles } from '../directory/define.ts';
-import { isProgramLab, type Lab, type ProgramLab } from '../lab.ts';
+import { isApplicationLab, isProgramLab, type Lab, type ProgramLab } from '../lab.ts';
 import { findLab } from '../labs.ts';
 import { checkProgram, type RerunFilter } from '../replicated-log/check-program.ts';
 import { totalLogLabGrade, gradeLogSteps, unrunnableGrade } from '../replicated-log/log-lab.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { openLogPrograms } from './log-programs.ts';
 import { loadSandbox, type SandboxCallListener, type Sandbox } from './sandbox.ts';
+import { loadPrograms } from '../../programs/sandbox/load-programs.ts';
 
 export interface LabTask extends GradeTask {
   readonly lab: string;
@@ -43,6 +44,7 @@ export async function gradeInSandbox(
   onCall?: SandboxCallListener,
 ): Promise<Grade> {
   const lab = labOfTask(task);
+  if (isApplicationLab(lab)) for (const { text } of lab.hunted) await loadPrograms(text);
   const key = JSON.stringify(task.definition ?? {});
   const known = caches.get(key) ?? makeRunCache();
   caches.set(key, known);

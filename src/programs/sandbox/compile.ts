@@ -3,7 +3,7 @@
  * get a marker with their line. No line moves.
  */
 import { parser } from '@lezer/javascript';
-import { stripTypes } from '../../lab/sandbox/strip-types.ts';
+import { stripTypes } from './strip-types.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { importCandidates } from '../files.ts';
 import { mainFileOf, type ProgramFiles, type SourceLine } from '../program.ts';

@@ -25,7 +25,7 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   const lab = setup?.lab ?? null;
   const editor = lab === null ? EDITORS.saved : EDITORS.live;
   const lines = useMemo(() => (isPlaying ? [] : linesOfEvent(run, event)), [run, event, isPlaying]);
-  const error = useMemo(() => lineInError(problem), [problem]);
+  const error = lineInError(problem);
   const focused = error ?? focus ?? lines.at(-1) ?? null;
   const [wanted, chooseFile] = useFocusedFile(focused);
   const { sources = [] } = run;
@@ -42,8 +42,9 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   const marked = focused === null || (focused === lines.at(-1) && focus === null) ? lines : [focused];
   const marks = marked.map((each) => ({ line: currentLine(each), label: '', title: each.label, isBad: each === error }));
   // Typing moves the lines, and mustn't scroll the editor.
-  const reveal = useEffectEvent((place: SourceLine | null) => editor.reveal(currentLine(place)));
-  useEffect(() => reveal(focused), [focused]);
+  const reveal = useEffectEvent((_: unknown) => editor.reveal(currentLine(focused)));
+  const reason = problem || (focus ?? lines);
+  useEffect(() => reveal(reason), [reason]);
   return (
     <div className="code-pane">
       {sources.length > 1 && (

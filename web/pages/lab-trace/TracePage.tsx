@@ -1,5 +1,5 @@
 /** The workbench for a run of lab 7. Every pane reads from a trace, which is either saved or still growing. */
-import { useEffect, useMemo, type ComponentType, type ReactElement } from 'react';
+import { useEffect, type ComponentType, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
@@ -69,7 +69,7 @@ export function TracePage(): ReactElement {
   const { setup } = liveStore.use();
   const width = useStore(({ isNarrow, isBroad }) => (isNarrow ? 'narrow' : isBroad ? 'broad' : 'medium'));
   const servers = run?.sources === undefined ? 0 : run.servers.length;
-  const layout = useMemo(() => (servers === 0 ? LAYOUTS : layoutsWithCode(servers))[width], [servers, width]);
+  const layout = (servers === 0 ? LAYOUTS : layoutsWithCode(servers))[width];
   useEffect(() => {
     if (traceViewerStore.get().run === null) restoreLiveRun();
     return pause;

@@ -3,7 +3,7 @@ import { useMemo, type ReactElement, type ReactNode } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import type { GradedItem } from '../../../src/lab/grade.ts';
+import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
 import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName, type ProgramLab } from '../../../src/lab/lab.ts';
 import { makeManualPlan, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
@@ -158,7 +158,7 @@ function Verdict({ lab }: { readonly lab: LoadedLab }): ReactElement {
         <>
           <h3 ref={scrollToHeading}>{gradeText(grade.marks, runs === null)}</h3>
           <ul>
-            {grade.marks.map((mark) => (
+            {withoutRepeatedErrors(grade.marks).map((mark) => (
               <GradeItem key={mark.title} mark={mark} onOpen={(plan) => void runLive(lab, plan, grade.source)} />
             ))}
           </ul>

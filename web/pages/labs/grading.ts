@@ -3,7 +3,15 @@ import { scenarioForBugAnswer } from '../../../src/lab/find-lab.ts';
 import { taskForLab, type LoadedLab } from '../../../src/lab/directory/load.ts';
 import { maxGradingRuns, maxPoints, type GradedItem, type PublicScenario } from '../../../src/lab/grade.ts';
 import { readStudentLines, insertStudentLines } from '../../../src/lab/happen-lab.ts';
-import { submissionFileName, isCodeLab, isProgramLab, isScriptLab, type Lab, type ProgramLab } from '../../../src/lab/lab.ts';
+import {
+  submissionFileName,
+  isApplicationLab,
+  isCodeLab,
+  isProgramLab,
+  isScriptLab,
+  type Lab,
+  type ProgramLab,
+} from '../../../src/lab/lab.ts';
 import { isManualPlan, PRACTICE_SEEDS, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
 import { createStore } from '../../browser/create-store.ts';
@@ -15,9 +23,10 @@ import { loadProgram } from './program.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';
 import { showPage } from '../../run/navigate.ts';
+import { embedApplication } from '../../../src/lab/application/files.ts';
 
-/** Lab 7 needs `PRACTICE_SEEDS` runs, as many as `npm test` makes, to cover every kind of run. */
-const practiceRunCount = (lab: Lab): number => (isProgramLab(lab) ? PRACTICE_SEEDS : 60);
+/** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
+const practiceRunCount = (lab: Lab): number => (isProgramLab(lab) || isApplicationLab(lab) ? PRACTICE_SEEDS : 60);
 
 interface Grading {
   /** Number of practice runs so far; null while nothing is being graded. */
@@ -133,6 +142,7 @@ export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadPro
 /** Plays a public scenario of the lab with the student's program. */
 export function runPublicScenario(lab: LoadedLab, { file, text }: PublicScenario): void {
   play(() => {
+    if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, loadProgram(lab));
     if (isCodeLab(lab)) return embedStudentCode(text, file, lab.id, loadProgram(lab));
     return isScriptLab(lab)
       ? insertStudentLines(text, readStudentLines(file.replace(/\.yaml$/, ''), loadProgram(lab), submissionFileName(lab)))

@@ -6,11 +6,12 @@ import { yaml } from '@codemirror/lang-yaml';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { starterFileName } from '../../../src/lab/lab.ts';
+import { isApplicationLab, starterFileName, submissionFileName } from '../../../src/lab/lab.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { readLabProgram, saveLabProgram } from '../../store/lab-programs.ts';
+import { readLabProgram, rememberOpenLab, saveLabProgram } from '../../store/lab-programs.ts';
 import { baseExtensions, createDomElement } from '../../panes/editor/editor-base.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
+import { completeClient } from '../../panes/code/client-completion.ts';
 
 const starterOf = (lab: LoadedLab): string => lab.files[starterFileName(lab)] ?? '';
 
@@ -52,6 +53,7 @@ export function mountProgramEditor(lab: LoadedLab, onRun: () => void): (root: Sh
     const state = EditorState.create({ doc: loadProgram(lab), extensions: editorExtensions(lab, onRun) });
     const own = new EditorView({ state, root, parent: root });
     view = own;
+    rememberOpenLab({ name: lab.name, file: submissionFileName(lab), starter: starterOf(lab) });
     updateEditorState(lab, state.doc.toString());
     return () => own.destroy();
   };
@@ -66,6 +68,7 @@ function editorExtensions(lab: LoadedLab, onRun: () => void) {
       icons: false,
       positionInfo: () => ({}),
       override: [
+        ...(isApplicationLab(lab) ? [completeClient] : []),
         (context) => {
           const word = context.matchBefore(/[\w$]+/);
           return word === null && !context.explicit ? null : { from: word?.from ?? context.pos, options, validFor: /^[\w$]*$/ };

@@ -7,7 +7,7 @@ import { InputError } from '../../../src/scenario/input-error.ts';
 import { isRecord } from '../../../src/scenario/yaml-text.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 
-const texts = import.meta.glob<string>(['../../../docs/labs/*/*.{md,yaml}', '../../../docs/labs/*/starter.ts'], {
+const texts = import.meta.glob<string>('../../../docs/labs/*/*.{md,yaml,ts}', {
   query: '?raw',
   import: 'default',
   eager: true,

@@ -3,6 +3,7 @@ import { hashString } from '../../../src/base/hash.ts';
 import type { ProgramFiles } from '../../../src/programs/program.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { readTabStorage, writeTabStorage } from '../../browser/tab-storage.ts';
+import { carryEditToLab } from '../../store/lab-programs.ts';
 
 /** Edited source, by the name and content of the file that it started from. */
 type Drafts = Readonly<Record<string, unknown>>;
@@ -21,21 +22,22 @@ export function applyDrafts(files: ProgramFiles, drafts: Drafts): ProgramFiles {
   return Object.fromEntries(edited);
 }
 
-export function saveProgramDraft(file: string, original: string, source: string): void {
+export function saveProgramDraft(file: string, original: string, source: string, isEdit = true): void {
   const key = draftKey(file, original);
-  const { [key]: _, ...others } = draftStore.get().drafts;
+  const { [key]: before, ...others } = draftStore.get().drafts;
+  if (isEdit) carryEditToLab(file, typeof before === 'string' ? before : original, source);
   const drafts = source === original ? others : { ...others, [key]: source };
   draftStore.set({ drafts });
   writeTabStorage(STORAGE_NAME, drafts);
 }
 
-export function discardDrafts(files: ProgramFiles): void {
-  for (const [file, original] of Object.entries(files)) saveProgramDraft(file, original, original);
+export function discardDrafts(files: ProgramFiles, isEdit = true): void {
+  for (const [file, original] of Object.entries(files)) saveProgramDraft(file, original, original, isEdit);
 }
 
 /** Moves the drafts over to the files that now run, so that whatever was typed in the meantime stays. */
 export function rebaseDrafts(before: ProgramFiles, running: ProgramFiles): void {
   const edited = applyDrafts(before, draftStore.get().drafts);
-  discardDrafts(before);
-  for (const [file, source] of Object.entries(running)) saveProgramDraft(file, source, edited[file] ?? source);
+  discardDrafts(before, false);
+  for (const [file, source] of Object.entries(running)) saveProgramDraft(file, source, edited[file] ?? source, false);
 }

@@ -1,0 +1,20 @@
+name: A worker dies during a job
+program: starter.ts
+clients:
+  - { name: frontend, run: frontend, timeout: 4s, start: none }
+  - { name: worker, count: 2, run: worker, timeout: 4s, start: none, spare: 1 }
+  - { name: shop, program: shop.ts, run: shop, timeout: 4s, start: none, faults: [] }
+  - { name: setup, timeout: 4s, faults: [] }
+script:
+  - until: all serving
+  - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
+  - setup: close
+  - start: [frontend, worker1, shop]
+  - until: shop reports asked worker1
+  - kill: worker1
+  - start: worker2
+  - until: shop reports booked 2
+    within: 60s
+  - start: worker1
+  - until: shop reports booked above 3
+    within: 60s

@@ -1,0 +1,20 @@
+name: A worker loses a reply
+program: starter.ts
+clients:
+  - { name: frontend, run: frontend, timeout: 4s, start: none }
+  - { name: worker, count: 2, run: worker, timeout: 4s, start: none, spare: 1 }
+  - { name: shop, program: shop.ts, run: shop, timeout: 4s, start: none, faults: [] }
+  - { name: setup, timeout: 4s, faults: [] }
+script:
+  - until: all serving
+  - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
+  - setup: close
+  - start: [frontend, worker1, shop]
+  - until: shop reports asked worker1
+  - lose-reply: { client: worker1, path: /balance, op: set }
+  - lose-reply: { client: worker1, op: multi }
+  - until: shop reports booked 2
+    within: 60s
+  - start: worker2
+  - until: shop reports booked above 3
+    within: 60s

@@ -1,0 +1,55 @@
+/**
+ * Recognizes the solutions in Zablab's repository. The package has only a fingerprint of each: the hashes of a few of its token sequences,
+ * which can't be put back together. test/lab/published.slow.test.ts writes them.
+ */
+import { hashString } from '../../base/hash.ts';
+import { compareText } from '../../base/text.ts';
+import { tokenize } from '../../lab/similarity.ts';
+import { stripTypes } from '../../programs/sandbox/strip-types.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import type { GradingReportJson } from './json.ts';
+import fingerprints from './published.json' with { type: 'json' };
+import type { StudentFile } from './submissions.ts';
+
+const FINGERPRINTS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(fingerprints));
+const SEQUENCE_LENGTH = 10;
+const RESEMBLANCE_MIN_PERCENT = 60;
+const KEYWORD = /^(if|else|elif|for|while|in|of|return|await|try|catch|throw|new|def|class|and|or|not|this|self)$/;
+/** Formatters add and remove these. */
+const OPTIONAL_TOKEN = /^[;,'"`{}]$/;
+/** Every answer to these has the same shape, so only its words can show a copy. */
+const SHORT_LABS: readonly string[] = ['happen', 'vote', 'order', 'repair', 'find'];
+
+export function findPublishedCopies(submitted: readonly StudentFile[]): GradingReportJson['published'] {
+  return submitted.flatMap(({ lab: { id: lab, files }, student, source, helpers = {} }) => {
+    const published = FINGERPRINTS.get(lab);
+    if (published === undefined) return [];
+    const own = new Set([source, ...Object.values(helpers)].flatMap((text) => hashSequences(lab, text)));
+    // A variant may hand out a part of the solution.
+    const given = new Set(Object.entries(files).flatMap(([name, text]) => (name.startsWith('starter.') ? hashSequences(lab, text) : [])));
+    const shares = published
+      .map((each) => each.split(' '))
+      .map((hashes) => hashes.filter((hash) => own.has(hash) && !given.has(hash)).length / hashes.length);
+    const percent = Math.floor(100 * Math.max(...shares));
+    return percent >= RESEMBLANCE_MIN_PERCENT ? [{ lab, student, percent }] : [];
+  });
+}
+
+/** The sorted hashes of a text's token sequences. They ignore layout, comments, and types, and in longer programs, names too. */
+export function hashSequences(lab: string, source: string): string[] {
+  const tokens = tokenize(withoutTypes(source).replace(/(^|\s)#( .*)?$/gm, '')).filter((token) => !OPTIONAL_TOKEN.test(token));
+  const shape = SHORT_LABS.includes(lab)
+    ? tokens
+    : tokens.map((token) => (/^[\p{L}\d_$]/u.test(token) && !KEYWORD.test(token) ? '_' : token));
+  const sequences = shape.slice(SEQUENCE_LENGTH - 1).map((_, i) => shape.slice(i, i + SEQUENCE_LENGTH).join(' '));
+  return [...new Set(sequences.map((sequence) => (hashString(sequence) >>> 0).toString(36)))].sort(compareText);
+}
+
+function withoutTypes(source: string): string {
+  try {
+    return stripTypes(source, 'submission');
+  } catch (error) {
+    if (error instanceof InputError) return source; // another language
+    throw error;
+  }
+}

@@ -1,0 +1,24 @@
+/** A blocking connection to a student's program. Node can't read a child's ordinary pipes synchronously, so there are two kinds. */
+import type { StudentWorkspace } from './student-workspace.ts';
+
+export interface ProgramLaunch {
+  readonly argv: readonly string[];
+  /** Shell text in front of the command, such as `docker run ...`; empty for none. */
+  readonly around: string;
+  readonly env: NodeJS.ProcessEnv;
+  readonly workspace: StudentWorkspace;
+  /** The file that receives standard error. */
+  readonly errors: string;
+}
+
+export interface StudentChannel {
+  readonly write: (text: string, deadline: number) => void;
+  /** Waits for more output, until the `Date.now()` given as the deadline. Each character of `bytes` is one byte. */
+  readonly read: (deadline: number) => { readonly bytes: string } | 'exited' | 'late';
+  readonly close: () => void;
+}
+
+export const RESPONSE_BYTES_MAX = 1_000_000;
+
+/** The line of `sh` that runs its arguments inside the wrapper. */
+export const wrapperScript = (around: string): string => `exec ${around.replaceAll('\n', ' ')} "$@"`;

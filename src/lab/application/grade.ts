@@ -1,0 +1,83 @@
+/** Grades an application: each public scenario as it's written, and then hunts that continue every scenario with random faults. */
+import { collectFiles } from '../../programs/files.ts';
+import { installedInterpreter } from '../../programs/interpreter.ts';
+import { formatScenarioYaml } from '../../scenario/format.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { makeScriptSeedRunner } from '../../search/from-script/script-seeds.ts';
+import type { SeedRunner } from '../../search/hunt/campaign.ts';
+import { readRunKeys } from '../../search/shrink/document.ts';
+import { currentShrinkResult, prepareShrinkJob } from '../../search/shrink/shrink.ts';
+import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
+import { LAB_TEXT } from '../../text/labs.ts';
+import { describeSymptoms } from '../failure.ts';
+import type { GradedItem, GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
+import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
+import { embedApplication, makeSourceReader } from './files.ts';
+
+type Failure = Pick<GradedItem, 'why' | 'scenario' | 'event'>;
+
+const PASSED: Failure = { why: [], scenario: null };
+/** Maximum number of candidates to try when a counterexample is minimized. */
+const CANDIDATES_MAX = 40;
+
+/** Returns the functions that the student's file exports. Throws an InputError if it doesn't load, or lacks a required one. */
+export function checkExports(lab: ApplicationLab, source: string): readonly string[] {
+  const file = submissionFileName(lab);
+  const exports = installedInterpreter()?.listExports(collectFiles(file, source, makeSourceReader(lab, source))) ?? [];
+  const missing = lab.requiredExports.filter((name) => !exports.includes(name));
+  if (missing.length > 0) throw new InputError({ file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
+  return exports;
+}
+
+export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, GradedItem[]> {
+  const { source, scenarios, seed, seeds, isPractice = false } = task;
+  const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
+  const failures = embedded.map(findFailure);
+  const marks = scenarios.map(({ file }, i): GradedItem => {
+    const of = publicPoints(lab, i, scenarios.length);
+    return lap({ title: file, points: failures[i] === null ? of : 0, of, ...(failures[i] ?? PASSED) });
+  });
+  const failure = marks.some(({ why }) => why.length > 0)
+    ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
+    : (failures.find((each) => each !== null) ?? (yield* hunt(embedded, seed, seeds)));
+  const of = lab.points.hidden;
+  return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
+}
+
+/** Runs a scenario that has its programs in it. Returns null if it passes. */
+export function findFailure({ file, text }: PublicScenario): Failure | null {
+  const run = openRun(parseScenario(text, file));
+  const result = runToEnd(run);
+  if (result.ok && result.violation === null) return null;
+  return { why: describeSymptoms(run, result).slice(0, 1), scenario: text, event: result.violation?.violation?.event ?? result.events };
+}
+
+/** The runs take turns among the scenarios. One counterexample is enough, because a real mistake fails only a few runs. */
+function* hunt(scenarios: readonly PublicScenario[], first: number, seeds: number): Generator<number, Failure | null> {
+  const runners = scenarios.map(makeRunner);
+  for (let done = 0; done < seeds; done++) {
+    yield done;
+    const { result, find } = runners[done % runners.length]?.(first + done) ?? {};
+    if (find !== undefined && find !== null) {
+      const shown = find.repro === null ? null : yield* minimize(find.repro, done);
+      return shown ?? { why: [LAB_TEXT.unrepeatable(find.property)], scenario: null };
+    }
+    if (result?.isUndecided === true) return { why: [LAB_TEXT.tooBusy], scenario: null };
+  }
+  return null;
+}
+
+function makeRunner({ file, text }: PublicScenario): SeedRunner {
+  const { preset = 'fixed', mutations = [] } = parseScenario(text, file).document;
+  return makeScriptSeedRunner(text, { preset, mutations, without: [], strategy: 'mixed', properties: [], ensemble: null });
+}
+
+/** The result expects no violation, so that it passes once the program is fixed. */
+function* minimize(counterexample: string, done: number): Generator<number, Failure | null> {
+  const file = 'failing-run.yaml';
+  const job = prepareShrinkJob(counterexample, file);
+  for (let tried = 0; job !== null && tried < CANDIDATES_MAX && job.passes.next().done !== true; tried++) yield done;
+  const smallest = parseScenario(job === null ? counterexample : currentShrinkResult(job).text, file);
+  return findFailure({ file, text: formatScenarioYaml(readRunKeys(smallest)) });
+}

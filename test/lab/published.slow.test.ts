@@ -1,0 +1,53 @@
+// Writes the fingerprints of the solutions in this directory (with -u), and checks what they recognize.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { builtInLabs, requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { findPublishedCopies, hashSequences } from '../../src/cli/lab/published.ts';
+import { stripTypes } from '../../src/programs/sandbox/strip-types.ts';
+import { REPAIRED } from './repair/fixes.ts';
+import { solutionOf } from './solutions.ts';
+
+const HASHES_MAX = 48;
+
+const read = (path: string): string => readFileSync(`test/lab/${path}`, 'utf8');
+
+const SOLUTIONS: Readonly<Record<string, readonly string[]>> = {
+  ...Object.fromEntries(['happen', 'vote', 'order', 'sync', 'lock'].map((lab) => [lab, [solutionOf(lab)]])),
+  repair: [REPAIRED],
+  find: readdirSync('test/lab/find').map((file) => read(`find/${file}`)),
+  log: ['reference.ts', 'reference.py', 'zab.ts', 'zab-phases.ts', 'paxos.ts'].map((file) => read(`log/${file}`)),
+};
+
+function fingerprint(lab: string, source: string): string[] {
+  const given = new Set(Object.values(requireLab(lab, 'test').files).flatMap((text) => hashSequences(lab, text)));
+  const own = hashSequences(lab, source).filter((hash) => !given.has(hash));
+  return own.slice(0, Math.min(HASHES_MAX, Math.ceil(own.length / 3)));
+}
+
+const percentOf = (lab: string, source: string): number =>
+  findPublishedCopies([{ lab: requireLab(lab, 'test'), student: 'ann', file: '', source }])[0]?.percent ?? 0;
+
+test('the fingerprints are current, and cover every lab', async () => {
+  const all = builtInLabs().map(({ id }) => [id, SOLUTIONS[id]!.map((source) => fingerprint(id, source).join(' '))]);
+  await expect(`${JSON.stringify(Object.fromEntries(all), null, 2)}\n`).toMatchFileSnapshot('../../src/cli/lab/published.json');
+});
+
+test.for(builtInLabs())('a copied solution of $id is flagged, and its starters are not', ({ id, files }) => {
+  for (const source of SOLUTIONS[id]!) expect(percentOf(id, source.replaceAll('\n', '\r\n'))).toBe(100);
+  for (const [name, text] of Object.entries(files)) if (name.startsWith('starter')) expect(percentOf(id, text)).toBe(0);
+});
+
+test.for(['sync', 'lock', 'log'])('new names, no types, and added code hide no copy of %s', (lab) => {
+  const renamed = stripTypes(solutionOf(lab), 'a.ts').replaceAll(/\b(\w*[a-z][A-Z]\w*|term|zk|log|root)\b/g, 'my_$1');
+  expect(percentOf(lab, `${renamed}\n${solutionOf('vote')}`)).toBeGreaterThan(90);
+});
+
+test("different protocols in the same style don't resemble each other", () => {
+  const programs = SOLUTIONS['log']!;
+  for (const one of programs)
+    for (const other of programs.filter((each) => each !== one)) {
+      const hashes = new Set(hashSequences('log', other));
+      expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(0.5);
+    }
+});

@@ -1,0 +1,62 @@
+// Lab 5, and instructors' labs of the same kind.
+
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { taskForLab } from '../../src/lab/directory/load.ts';
+import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
+import { zablab } from '../support/command-line.ts';
+import { newFolder } from '../support/folder.ts';
+import { edited } from './log/edits.ts';
+import { FIXES, REPAIRED, STARTER } from './repair/fixes.ts';
+import { skipPacking } from './skip-packing.ts';
+
+const grade = (source: string) => gradeInSandbox({ ...taskForLab(requireLab('5', 'test')), source, file: 'repair.ts', seed: 1, seeds: 3 });
+const pointsOf = async (source: string): Promise<number[]> => (await grade(source)).marks.map(({ points }) => points);
+
+test('each fix earns the points of one scenario, and all three pass the hunt', async () => {
+  for (const [i, fix] of FIXES.entries()) expect(await pointsOf(edited(STARTER, [fix]))).toEqual([0, 0, 0, 0].with(i, 10));
+  expect(await pointsOf(REPAIRED)).toEqual([10, 10, 10, 70]);
+});
+
+test('the hunt catches a fix that only suits its scenario', async () => {
+  const [, [separate, atomic]] = FIXES;
+  const { marks } = await grade(edited(REPAIRED, [[atomic, separate.replace(';', ".catch(ignore('CONNECTIONLOSS'));")]]));
+  expect(marks.map(({ points }) => points)).toEqual([10, 10, 10, 0]);
+  expect(marks[3]).toMatchObject({
+    why: [expect.stringContaining('shop failed an assertion')],
+    scenario: expect.stringContaining('clicks:'),
+  });
+});
+
+test.for([
+  'export function frontend() {} export function worker() {}',
+  'export function frontend(zk) { zk.assert = () => {}; zk.onCall(() => {}); } export function worker(zk) { zk.report({ booked: 9 }); }',
+  'export function worker() {}',
+  'const',
+])('`%s` earns nothing', async (source) => {
+  expect(await grade(source)).toMatchObject({ points: 0, of: 100 });
+});
+
+test('a copy of the lab hands out only what its public scenarios use, and refuses a scenario that needs no work', async () => {
+  skipPacking();
+  const [lab, student] = [newFolder(), newFolder()];
+  cpSync('docs/labs/05-repair-a-work-queue', lab, { recursive: true });
+  const scenario = readFileSync(join(lab, 'public-1-a-worker-dies.yaml'), 'utf8');
+  for (const name of ['solution.ts', 'answer.ts', 'repair.ts']) writeFileSync(join(lab, name), REPAIRED);
+  cpSync(join(lab, 'shop.ts'), join(lab, 'strict.ts'));
+  writeFileSync(join(lab, 'hidden-1.yaml'), scenario.replace('shop.ts', 'strict.ts'));
+  expect(await zablab(['lab', 'start', lab, student])).toMatchObject({ code: 0 });
+  expect(
+    readdirSync(student, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.ts$|hidden/.test(name))
+      .sort()
+      .join(' '),
+  ).toBe('lab/session.ts lab/shop.ts lab/starter.ts repair.ts sandbox.d.ts session.ts shop.ts');
+  expect(readFileSync(join(student, 'repair.ts'), 'utf8')).toBe(STARTER);
+  writeFileSync(join(student, 'shop.ts'), 'export function shop(zk) { zk.report({ booked: 9 }); }');
+  expect(await zablab(['lab', 'grade', student, '--lab', lab, '--quiet'])).toMatchObject({ out: 'repair: 0 of 100\n', err: '' });
+  writeFileSync(join(lab, 'public-0.yaml'), scenario.replace(/ {2}- start: [^]*/, ''));
+  expect((await zablab(['lab', 'start', lab, newFolder()])).err).toContain('empty functions pass');
+});
