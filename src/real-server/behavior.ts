@@ -42,6 +42,9 @@ export class BehaviorRecorder {
   readonly #observations: Observation[] = [];
   readonly #counts = new Map<string, number>();
   readonly #owners = new Map<string, string>();
+  /** A recipe names its znode after its client and its call. A call's number is an event's, so each client's calls are counted from 1 instead. */
+  readonly #calls = new Map<RegExp, string>();
+  readonly #renumber = (text: string): string => [...this.#calls].reduce((all, [name, counted]) => all.replaceAll(name, counted), text);
 
   observe(ensemble: Ensemble): void {
     const { record, events: event } = ensemble.world;
@@ -52,15 +55,19 @@ export class BehaviorRecorder {
     };
     for (const note of notesOf(record)) {
       if (note.type === 'client-session') this.#owners.set(note.session, nameOf(record.node));
+      if (note.type === 'client-sequence') {
+        const client = nameOf(record.node);
+        this.#calls.set(new RegExp(`${client}-${note.call}\\b`, 'g'), `${client}-#${this.#count(client)}`);
+      }
       if (note.type === 'client-event')
-        this.#observations.push({ kind: 'event', subject: next('watch event'), value: `${note.event} ${note.path}`, event, server: null });
+        this.#add({ kind: 'event', subject: next('watch event'), value: `${note.event} ${note.path}`, event, server: null });
       if (note.type !== 'client-returned') continue;
       const { operation, error, result } = note;
       const request = isClientOperation(operation) ? formatOperation(operation) : operation.op;
       const showsPorts = request.includes(CONFIG_NODE) || ('path' in operation && operation.path === CONFIG_NODE);
       const value = `${request} → ${this.#describeReply(error, showsPorts ? null : result)}`;
       const server = note.server === null || error === 'CONNECTIONLOSS' ? null : nameOf(note.server);
-      this.#observations.push({ kind: 'reply', subject: next('reply'), value, event, server });
+      this.#add({ kind: 'reply', subject: next('reply'), value, event, server });
     }
   }
 
@@ -80,16 +87,20 @@ export class BehaviorRecorder {
       if (!isVisibleFromOutside(text)) continue;
       const count = this.#count(text);
       const subject = count === 1 ? `"${text}"` : `"${text}" (number ${count})`;
-      this.#observations.push({ kind: 'expectation', subject, value: ok ? 'met' : 'not met', event: Infinity, server: null });
+      this.#add({ kind: 'expectation', subject, value: ok ? 'met' : 'not met', event: Infinity, server: null });
     }
     return { observations: bySubject(this.#observations), trees, isWhole: true };
+  }
+
+  #add(observation: Observation): void {
+    this.#observations.push({ ...observation, subject: this.#renumber(observation.subject), value: this.#renumber(observation.value) });
   }
 
   #addTree(server: string, tree: FinalTree): void {
     for (const { path, node } of tree.toSorted((a, b) => compareText(a.path, b.path))) {
       if (path === CONFIG_NODE) continue;
       const value = `${quoteData(node.data)} (${this.#describeStat(node)})`;
-      this.#observations.push({ kind: 'znode', subject: `${path} in ${server}'s final tree`, value, event: Infinity, server });
+      this.#add({ kind: 'znode', subject: `${path} in ${server}'s final tree`, value, event: Infinity, server });
     }
   }
 
@@ -105,8 +116,8 @@ export class BehaviorRecorder {
     if (error !== 'OK' || result === null) return error;
     // The model keeps a Stat for these two, but it never goes on the wire.
     const stat = 'stat' in result && result.op !== 'create' && result.op !== 'getChildren' ? result.stat : null;
-    if (stat === null) return describeContent(result);
-    return `${describeContent(result)} (${this.#describeStat(stat)}, dataLength ${stat.dataLength}, numChildren ${stat.numChildren})`;
+    if (stat === null) return describeContent(result, this.#renumber);
+    return `${describeContent(result, this.#renumber)} (${this.#describeStat(stat)}, dataLength ${stat.dataLength}, numChildren ${stat.numChildren})`;
   }
 
   #describeStat({ version, cversion, aversion, ephemeralOwner }: Omit<ComparedZnode, 'data'>): string {
@@ -115,8 +126,8 @@ export class BehaviorRecorder {
   }
 }
 
-function describeContent(result: Result): string {
-  const list = (items: readonly string[]): string => `[${items.toSorted(compareText).join(', ')}]`;
+function describeContent(result: Result, renumber: (name: string) => string): string {
+  const list = (items: readonly string[]): string => `[${items.map(renumber).toSorted(compareText).join(', ')}]`;
   if ('data' in result) return quoteData(result.data);
   if ('children' in result) return list(result.children);
   if ('ephemerals' in result) return list(result.ephemerals);

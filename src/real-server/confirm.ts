@@ -168,7 +168,7 @@ async function runAttempt(options: RealRunOptions, { model, forecast, isExactPos
   );
   return {
     ...behavior,
-    reason: reviseVerdict(reason, behavior.difference?.cause, expected !== null),
+    reason: reviseVerdict(reason, behavior.difference?.cause, expected !== null || !behavior.compared.wholeRun),
     real,
     parting: findQuorumTrafficDifference(model.messages, messages),
   };

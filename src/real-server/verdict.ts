@@ -106,11 +106,14 @@ function decideWithoutViolation({ model, ofRelease, bug, isNoticeable, real }: R
  */
 export type DifferenceCause = 'release' | 'timing' | 'server' | 'unknown';
 
-/** Revises a verdict on the invariants by a difference in behavior. A run that tests a bug keeps its verdict unless the difference is certain. */
+/** Revises a verdict on the invariants by a difference in behavior. A run that has or expects a violation keeps its verdict unless the difference is certain. */
 export function reviseVerdict(reason: VerdictReason, cause: DifferenceCause | undefined, testsBug: boolean): VerdictReason {
   if (reason === 'unfinished' || VERDICT_BY_REASON[reason] === 'parted') return reason;
   if (cause === 'server') return 'different-behavior';
-  if (reason !== 'like-model' || testsBug) return reason;
+  if (testsBug) return reason;
+  // If everything agrees, including the script's waits, it doesn't matter how the server got there.
+  if (cause === undefined && (reason === 'off-schedule' || reason === 'slow-machine')) return 'like-model';
+  if (reason !== 'like-model') return reason;
   if (cause === 'unknown') return 'unexplained-behavior';
   return cause === 'release' ? 'like-preset' : reason;
 }

@@ -53,6 +53,14 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
   });
 
+  test("a different reply is traced to the release's bug, and the real tree is read", { timeout: 600_000 }, async () => {
+    const stdin = `name: x
+clients: [{ name: alice, servers: s1 }]
+script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;
+    const { out } = await zablab(['confirm', '-', '--real', 's1'], { ...UNINTERRUPTED, stdin });
+    expect(out).toMatch(/^SAME .*like its preset.*ZOOKEEPER-2590[^]*3 final trees \(including s1's\)[^]*model: stat \/a → NOAUTH/);
+  });
+
   test('a class path without a logger is refused as invalid input', async () => {
     const { code, err } = await zablab(['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--jar', jar], UNINTERRUPTED);
     expect(err).toMatch(/^zablab: --jar: /);
