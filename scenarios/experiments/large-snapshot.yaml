@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Is initLimit long enough for this much data?
 about: The leader dies just as s1 is replaced. The next leader needs s1 for a quorum, and gives up after initLimit ticks.
+preset: 3.9.5
+timing: realistic
 vary:
   data: [500MB, 3GB]
   initLimit: [10, 20, 40]
@@ -10,6 +12,8 @@ hardware: { bandwidth: 1Gbit/s, disk: 100MB/s, data: $data }
 clients: [admin]
 script:
   - until: all serving
+    within: 10min
+  - until: admin is connected
   - admin: create /k
   - until: /k exists on all
   - kill: s1

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: How much does a noisy tenant slow down the others?
 about: Large writes fill the leader's network link, and every other write waits behind them.
+preset: 3.9.5
+timing: realistic
 vary:
   size: [1KB, 100KB, 900KB]
 seeds: 1..3

@@ -1,6 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Does the order of a rolling restart matter?
 about: Ties in an election go to the highest ID, so one order can hit the leader several times.
+preset: 3.9.5
+timing: realistic
 vary:
   order: ["s1, s2, s3, s4, s5", "s5, s4, s3, s2, s1"]
 seeds: 1..20
@@ -11,6 +13,8 @@ script:
   - until: all serving
   - admin: create /k
   - workload: { clients: app, do: set /k x, rate: 5/s }
+  # Stopping the leader just as a write commits can trigger ZOOKEEPER-3598, which this release has.
+  - wait: 1s
   - repeat: $order
     do:
       - stop: $it

@@ -3,6 +3,8 @@ name: What does a watch storm cost other clients?
 about: >
   Twenty hosts join a registry, and every watcher lists it again whenever its watch fires. Another client's reads wait behind those listings,
   unless the watchers back off for a random time.
+preset: 3.9.5
+timing: realistic
 vary:
   watchers: [10, 300]
   backoff: [0, 500]

@@ -57,7 +57,7 @@ class Server:
         self.client, self.quorum, self.election = free_ports(3)
         self.line = f'server.{number}=127.0.0.1:{self.quorum}:{self.election}:participant;127.0.0.1:{self.client}'
 
-    def configure(self, members):
+    def configure(self, members, setting=''):
         os.makedirs(os.path.join(self.folder, 'data'))
         self.write('data/myid', str(self.number))
         self.write('members', ''.join(f'{line}\n' for line in members))
@@ -69,17 +69,18 @@ dynamicConfigFile={self.folder}/members
 reconfigEnabled=true
 admin.enableServer=false
 4lw.commands.whitelist=srvr
+{setting}
 ''')
 
     def write(self, name, text):
         with open(os.path.join(self.folder, name), 'w') as file:
             file.write(text)
 
-    def start(self):
+    def start(self, *flags):
         properties = ['-Dzookeeper.skipACL=yes', '-Djute.maxbuffer=4000000', '-Dorg.slf4j.simpleLogger.showDateTime=true']
         with open(os.path.join(self.folder, 'log'), 'a') as log:
             self.process = subprocess.Popen(
-                ['java', '-Xmx400m', *properties, '-cp', self.classpath,
+                ['java', '-Xmx400m', *properties, *flags, '-cp', self.classpath,
                  'org.apache.zookeeper.server.quorum.QuorumPeerMain', f'{self.folder}/zoo.cfg'],
                 stdout=log, stderr=log)
 
@@ -107,8 +108,8 @@ admin.enableServer=false
             return None
         return next((line[6:] for line in answer.splitlines() if line.startswith('Mode: ')), None)
 
-    def connect(self):
-        client = KazooClient(hosts=f'127.0.0.1:{self.client}', timeout=20.0)
+    def connect(self, **options):
+        client = KazooClient(hosts=f'127.0.0.1:{self.client}', timeout=20.0, **options)
         client.start(timeout=20)
         return client
 

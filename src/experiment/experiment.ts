@@ -15,7 +15,7 @@ import {
   type SeedRange,
   type Variable,
 } from '../scenario/variables.ts';
-import { openRun } from '../simulation/run-scenario.ts';
+import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { listShownMetrics } from '../simulation/shown-metrics.ts';
 import { misreadVariables } from '../simulation/warnings/misread-values.ts';
 import type { RunWarning } from '../simulation/warnings/warning.ts';
@@ -33,6 +33,9 @@ export interface Setting {
   readonly values: readonly string[];
   /** The experiment file's text with each variable fixed to this setting's value. It's a valid scenario. */
   readonly text: string;
+  /** The presets that the servers start with. */
+  readonly presets: readonly string[];
+  readonly timing: 'simple' | 'realistic';
   readonly units: ReadonlyMap<string, MeasurementUnit>;
   /** The conditions under `expect`. */
   readonly expectations: readonly string[];
@@ -64,7 +67,7 @@ export interface ExperimentOverrides {
   /** A range, or a single seed. */
   readonly seeds?: SeedRange | string;
   /** Checks that a setting's scenario can run, and throws InputError if it can't. The default opens the scenario without options. */
-  readonly open?: (scenario: Scenario) => unknown;
+  readonly open?: (scenario: Scenario) => Run;
 }
 
 /** Identifies one run. `setting` is an index into `Experiment.settings`. */
@@ -182,9 +185,10 @@ function listSeeds(seeds: SeedRange | string): string[] {
   return typeof seeds === 'string' ? [seeds] : Array.from({ length: seeds.last - seeds.first + 1 }, (_, i) => String(seeds.first + i));
 }
 
-function parseSetting(text: string, file: string, values: readonly string[], open: (scenario: Scenario) => unknown): Setting {
+function parseSetting(text: string, file: string, values: readonly string[], open: (scenario: Scenario) => Run): Setting {
   const scenario = parseScenario(text, file);
-  open(scenario);
+  const { servers } = open(scenario).ensemble;
+  const presets = [...new Set(servers.map(({ preset }) => preset))];
   const expectations = (scenario.document.expect ?? []).flatMap((each) => ('before' in each ? [] : (expectedCondition(each) ?? [])));
   const units = measurementUnits(scenario);
   const thresholds = expectations.flatMap((each) => {
@@ -192,7 +196,15 @@ function parseSetting(text: string, file: string, values: readonly string[], ope
     return threshold !== null && units.has(threshold.name) ? [{ ...threshold, text: each }] : [];
   });
   const metrics = listShownMetrics(scenario).map(({ name }) => [name, 'count'] as const);
-  return { values, text, units: new Map([...units, ...metrics]), expectations, thresholds };
+  return {
+    values,
+    text,
+    presets,
+    timing: scenario.document.timing ?? 'simple',
+    units: new Map([...units, ...metrics]),
+    expectations,
+    thresholds,
+  };
 }
 
 /** Points an error in a variable's value at the place where the value is listed. Other errors keep their position and name the setting. */

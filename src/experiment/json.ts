@@ -23,6 +23,8 @@ export function buildResultsJson<Extra extends object>(summary: Summary, extend:
     settings: rows.map((own, setting) => ({
       values: nameValues(experiment, setting),
       measurements: Object.fromEntries(columns.flatMap(({ name }) => spreadEntry(own, name))),
+      presets: [...settingAt(experiment, setting).presets],
+      timing: settingAt(experiment, setting).timing,
     })),
     runs: runs.map((run) => ({
       values: nameValues(experiment, run.setting),

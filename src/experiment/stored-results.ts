@@ -22,7 +22,15 @@ export interface StoredResults {
 /** Returns a summary that's just complete enough to plot. Its runs can't be opened. */
 export function restoreResults({ measurement: name, unit, kind, variables, rows }: StoredResults): Summary {
   const units = new Map([[name, unit]]);
-  const settings = rows.map(({ values }) => ({ values, text: '', units, expectations: [], thresholds: [] }));
+  const settings = rows.map(({ values }) => ({
+    values,
+    text: '',
+    units,
+    presets: [],
+    timing: 'realistic' as const,
+    expectations: [],
+    thresholds: [],
+  }));
   const seeds = (rows[0]?.figures ?? []).map((_, i) => String(i + 1));
   const experiment: Experiment = {
     file: '',

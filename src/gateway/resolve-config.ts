@@ -3,16 +3,17 @@
  * override it.
  */
 import { parseScenario } from '../scenario/parse-scenario.ts';
-import { scenarioClients, scenarioServers } from '../simulation/ensemble-spec.ts';
+import { scenarioClients, scenarioServers, tableSettingsOf } from '../simulation/ensemble-spec.ts';
 import { validateAppNames, type ClientApplication } from './app-ports.ts';
 import type { ListenAddress } from './start-serving.ts';
 import { createRecordingHeader, type RecordingHeader } from '../simulation/recording-file.ts';
 import type { SaslLogins } from './secure/logins.ts';
-import { withAuthProvider } from '../zoocfg/security-settings.ts';
+import { withAuthProvider } from '../scenario/settings/security-settings.ts';
 import { checkRequiredAuthSchemes, readSaslConfig } from './secure/security.ts';
 import { planTls, type TlsPlan } from './secure/tls-plan.ts';
 import { readZooCfg, type ZooCfg } from './zoo-cfg.ts';
-import { readSettings, type RawSetting, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
+import { readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 
 export interface ServeRequest {
   /** Text of the scenario or zoo.cfg; null for three default servers. A zoo.cfg has one character per byte, as Java reads it. */
@@ -171,9 +172,13 @@ function parseSource({ source, readFile, config = [], properties, preset }: Serv
     securePorts: servers.map(() => null),
     hasPlainPort: true,
     preset: document.preset,
-    isPlain: [document.preset, document.mutations, document.ensemble?.purgeInterval, ...servers.map(({ preset }) => preset)].every(
-      (said) => said === undefined,
-    ),
+    isPlain: [
+      document.preset,
+      document.mutations,
+      document.ensemble?.purgeInterval,
+      tableSettingsOf(document).zoo.purgeIntervalMs,
+      ...servers.map(({ preset }) => preset),
+    ].every((said) => said === undefined),
     differences: [],
   };
 }

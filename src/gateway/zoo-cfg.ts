@@ -10,7 +10,8 @@ import { hostText } from '../zookeeper/server/config/server-line.ts';
 import { withoutPasswords } from './secure/credentials.ts';
 import { findStartupError, formatStartupError, type StartupError } from '../zoocfg/zoo-cfg-errors.ts';
 import { NO_CLIENT_PORT_WARNING } from '../zoocfg/zoo-cfg-warnings.ts';
-import { parseSettings, readSettings, type RawSetting, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
+import { parseSettings, readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 
 export interface ZooCfg extends ResolvedSettings {
   /** Scenario with these servers, as JSON, which is valid YAML. */

@@ -1,6 +1,6 @@
 /**
  * Simulated disk. Operations take effect in the page cache immediately, and an fsync takes its own time. After a power loss, names are durable at
- * once, as on a journalling file system: create, rename, truncate and delete happen whole and in order. Contents are durable only after an fsync.
+ * once, as on a journalling file system: create, rename, truncate and delete happen whole and in order. Contents are durable after an fsync or a write-back.
  * With the fault `lateNames`, the name of a new file is durable some seconds later, or when its directory is synced.
  */
 import { unreachable } from '../base/assert.ts';
@@ -37,6 +37,7 @@ export function performDisk(world: World, handle: NodeHandle, effect: DiskEffect
   switch (effect.type) {
     case 'create': {
       const ref = createFile(parts, handle.disk, effect.file);
+      writeBack(world, ref);
       if (faults.lateNames) own(parts, ref).namedAt = world.now + NAMES_LATE_US;
       if (error !== null) appendRecord(parts, ref, PARTIAL_CREATE, 0);
       return error;
@@ -44,6 +45,7 @@ export function performDisk(world: World, handle: NodeHandle, effect: DiskEffect
     case 'append': {
       const ref = files.get(effect.file);
       if (ref === undefined) return 'io';
+      writeBack(world, ref);
       if (error === null) appendRecord(parts, ref, effect.record, effect.bytes);
       else appendRecord(parts, ref, PARTIAL_APPEND, effect.bytes >> 1);
       return error;
@@ -51,6 +53,20 @@ export function performDisk(world: World, handle: NodeHandle, effect: DiskEffect
     default:
       return error === 'io' ? error : changeNames(world, handle, effect);
   }
+}
+
+/**
+ * Makes a file durable if it has been dirty for long enough. Only a power loss can reveal that, so it needs no event: it's worked out before
+ * each write and each power loss.
+ */
+function writeBack({ config: { writeBackUs = null }, parts, now }: World, ref: Ref<FilePart>): void {
+  if (writeBackUs === null) return;
+  const file = own(parts, ref);
+  if (file.synced < file.length && now >= file.dirtiedAt + writeBackUs) {
+    file.synced = file.length;
+    file.durable = true;
+  }
+  if (file.synced === file.length) file.dirtiedAt = now;
 }
 
 /** Performs a rename, truncate, or delete. These work even on a full disk. */
@@ -159,6 +175,7 @@ export function loseUnsynced(world: World, handle: NodeHandle, how: PowerLoss): 
   for (const name of sortedKeys(disk.files)) {
     const ref = disk.files.get(name);
     if (ref === undefined) continue;
+    writeBack(world, ref);
     const { length, synced, durable, namedAt } = peek(parts, ref);
     if (namedAt > world.now) {
       removeFile(parts, handle.disk, name);

@@ -13,7 +13,7 @@ export function createFile(parts: Parts, ref: Ref<DiskPart>, name: string): Ref<
 }
 
 function makeFile(node: number, name: string): FilePart {
-  return { node, name, full: [], records: [], sizes: [], length: 0, bytes: 0, synced: 0, durable: false, namedAt: 0 };
+  return { node, name, full: [], records: [], sizes: [], length: 0, bytes: 0, synced: 0, durable: false, namedAt: 0, dirtiedAt: 0 };
 }
 
 export function appendRecord(parts: Parts, ref: Ref<FilePart>, record: Item, bytes: number): void {

@@ -414,6 +414,9 @@ export interface ExperimentResult {
 export interface ExperimentSetting {
   readonly values: Readonly<Record<string, string>>;
   readonly measurements: Readonly<Record<string, Readonly<Record<'lowest' | 'median' | 'highest', ExperimentFigure>>>>;
+  /** The presets that the servers start with. */
+  readonly presets: readonly string[];
+  readonly timing: 'simple' | 'realistic';
 }
 
 /** A value, and the seed of the run that had it. */

@@ -143,6 +143,8 @@ import { zookeeper5094 } from './bugs/zookeeper-5094.ts';
 import { zookeeper962 } from './bugs/zookeeper-962.ts';
 import { zookeeper975 } from './bugs/zookeeper-975.ts';
 import type { Mutation } from './mutation.ts';
+import { readOnlyServesUncommitted } from './bugs/read-only-serves-uncommitted.ts';
+import { zookeeper4728 } from './bugs/zookeeper-4728.ts';
 
 export const MUTATIONS: readonly Mutation[] = [
   zookeeper3911,
@@ -213,6 +215,7 @@ export const MUTATIONS: readonly Mutation[] = [
   zookeeper4306,
   throttledSetWatches,
   readOnlyNeedsLocalSessions,
+  zookeeper4728,
   release380VersionString,
   zookeeper4026,
   zookeeper4240,
@@ -251,6 +254,7 @@ export const MUTATIONS: readonly Mutation[] = [
   purgeBeforeSnapshotSynced,
   rootTrackedUnderTwoPaths,
   sequenceNumberSticks,
+  readOnlyServesUncommitted,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -9,7 +9,8 @@ export function resolveLegacyName(id: string): string {
   return id.replace(/^lessons\//, `${LEGACY_DIRECTORY}/`);
 }
 
-const CHANGED_AFTER_0_4 = ['failover', 'three-sites'];
+const CHANGED_AFTER_0_4 =
+  'distance ensemble-size failover large-snapshot noisy-tenant observers rolling-restart session-timeout slow-disks three-sites'.split(' ');
 
 /** Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old text. */
 export function resolveLinkedName(id: string, version: string | null): string {

@@ -6,6 +6,7 @@ import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-
 import { InputError, nearestName, unknownNameMessage } from './input-error.ts';
 import { guessLineFromText } from './line-error.ts';
 import { isRecord, valueAt, type YamlPath, type ParsedYaml } from './yaml-text.ts';
+import { describeUnusableSetting } from './settings/ensemble-keys.ts';
 
 type Issue = z.core.$ZodIssue;
 /** A schema issue with its path from the root of the file. */
@@ -96,6 +97,8 @@ function unknownKey(yaml: ParsedYaml, at: YamlPath, key: string, schema: Schema,
     const { from } = yaml.rangeOf(path);
     return new InputError(place, 'a dash needs a space after it', [], { text: `- ${key.slice(1)}:`, insert: '- ', from, to: from + 1 });
   }
+  const unusable = at.join() === 'ensemble' ? describeUnusableSetting(key) : null;
+  if (unusable !== null) return new InputError(place, unusable);
   const meant = SYNONYMS.get(key) ?? key;
   const home = at.length === 0 ? ['ensemble', 'network'].find((section) => knownKeys(schema, [section]).includes(meant)) : undefined;
   if (home !== undefined) {
@@ -107,7 +110,10 @@ function unknownKey(yaml: ParsedYaml, at: YamlPath, key: string, schema: Schema,
   const unused = known.filter((each) => valueAt(yaml.plain, [...at, each]) === undefined);
   const near = unused.includes(meant) ? meant : nearestName(key, unused);
   if (near !== null) return inputErrorAt(yaml, path, `unknown key "${key}". Did you mean ${near}?`, { place, key: near });
-  const message = unknownNameMessage('key', key, known);
+  const message =
+    at.join() === 'ensemble'
+      ? `unknown key "${key}": expected servers, observers, or a setting from \`zablab list settings\``
+      : unknownNameMessage('key', key, known);
   if (at.length > 0) return inputErrorAt(yaml, path, message, { place, at });
   const other = ['name', 'about', 'seed', 'traceVersion'].find((each) => unused.includes(each)) ?? 'about';
   return inputErrorAt(yaml, path, message, { place, key: other, value: exampleForPath([other], extractNodeNames(yaml.plain)) });

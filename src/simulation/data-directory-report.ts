@@ -86,7 +86,20 @@ export function buildDirectoryReport(
   };
 }
 
-export function directoryWarnings(servers: readonly InspectedDirectory[], { preset }: StartPrediction): string[] {
+export function directoryWarnings(servers: readonly InspectedDirectory[], next: StartPrediction): string[] {
+  return [
+    ...next.servers.flatMap(({ name, joinFailure }) =>
+      joinFailure === null ? [] : `${name} doesn't end up serving, because ${joinFailure}.`,
+    ),
+    ...next.racing.map(
+      (name) =>
+        `The outcome depends on which follower connects first. If ${next.leader} picks its epoch without ${name}, that epoch can be below ${name}'s acceptedEpoch, and ${name} will reject it.`,
+    ),
+    ...fileWarnings(servers, next),
+  ];
+}
+
+function fileWarnings(servers: readonly InspectedDirectory[], { preset }: StartPrediction): string[] {
   const missing = servers.flatMap(({ name, directory, misplaced }) =>
     misplaced === null
       ? (describeMissingFiles(name, directory) ?? [])
@@ -103,13 +116,18 @@ export function directoryWarnings(servers: readonly InspectedDirectory[], { pres
   return [...renamed, ...missing, upgrade];
 }
 
-function startText({ name, lastZxid, refusal, snapshot, replayed, digests, sync }: ServerStartPrediction, next: StartPrediction): string {
+function startText(
+  { name, lastZxid, refusal, snapshot, replayed, digests, sync, joinFailure }: ServerStartPrediction,
+  next: StartPrediction,
+): string {
   if (refusal !== null) return refusal;
   const from = snapshot === null ? 'starts without a snapshot' : `loads snapshot ${zxidText(snapshot)}`;
   const replay =
     replayed === 0 ? 'has nothing to replay' : `replays ${pluralize(replayed, 'transaction')} through ${zxidText(lastZxid ?? 0)}`;
   const hasAll = next.servers.find((server) => server.name === next.leader)?.lastZxid === lastZxid;
-  const then = name === next.leader ? 'becomes the leader' : sync === null ? null : hasAll ? 'is already up to date' : SYNC_MODE_TEXT[sync];
+  const joins =
+    name === next.leader ? 'becomes the leader' : sync === null ? null : hasAll ? 'is already up to date' : SYNC_MODE_TEXT[sync];
+  const then = joinFailure === null ? joins : "can't join";
   const wrong = `. ${digests.wrong} of ${digests.compared} digests don't match, starting at ${zxidText(digests.firstWrong ?? 0)}`;
   return `${then === null ? `${from} and ${replay}` : `${from}, ${replay}, and ${then}`}${digests.wrong === 0 ? '' : wrong}`;
 }

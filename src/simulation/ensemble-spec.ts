@@ -22,6 +22,8 @@ import type { ScenarioDocument } from '../scenario/document.ts';
 import { scenarioSites } from './scenario-sites.ts';
 import { clientProgramOf } from '../scenario/programs/client-programs.ts';
 import { declaredSets, expandDeclared, type DeclaredSets } from '../scenario/declared-names.ts';
+import { TIMINGS } from '../ensemble/timing.ts';
+import type { ConfigChange } from '../scenario/settings/ensemble-keys.ts';
 
 /**
  * Settings for runs with real clients. Disks and network are fast unless the scenario says otherwise; `zoo` and `server` override the configuration.
@@ -52,14 +54,16 @@ export interface RunSettings {
 export function buildEnsembleSpec(document: ScenarioDocument, choices: RunSettings, driver: Driver | null, guard = false): EnsembleSpec {
   const servers = scenarioServers(document);
   const showsConfig = document.ensemble?.reconfigEnabled === true;
+  const changes = tableSettingsOf(document);
   return makeEnsembleSpec({
     ...choices,
     servers,
     clients: scenarioClients(document),
-    zoo: buildZooConfig(document),
-    server: { ...(showsConfig ? { quorumConfig: quorumConfigOf(servers) } : {}), ...serverConfigOf(document) },
+    zoo: { ...buildZooConfig(document), ...changes.zoo },
+    server: { ...(showsConfig ? { quorumConfig: quorumConfigOf(servers) } : {}), ...serverConfigOf(document), ...changes.server },
     network: networkOf(document, LAN_NETWORK),
     hardware: hardwareOf(document),
+    timing: TIMINGS[document.timing ?? 'simple'],
     driver,
     guard,
   });
@@ -149,6 +153,17 @@ function listedServers(sets: DeclaredSets, text: string): string[] {
   const names = expandDeclared(sets, [text]);
   const initial = names.filter((name) => sets.get('all')?.includes(name));
   return initial.length > 0 ? initial : names;
+}
+
+/** Merges the settings that the table of settings has parsed. */
+export function tableSettingsOf({ ensemble = {} }: ScenarioDocument): ConfigChange {
+  const isChange = (value: unknown): value is ConfigChange => typeof value === 'object' && value !== null && 'zoo' in value;
+  const all: ConfigChange = { zoo: {}, server: {} };
+  for (const { zoo, server } of Object.values<unknown>(ensemble).filter(isChange)) {
+    Object.assign(all.zoo, zoo);
+    Object.assign(all.server, server);
+  }
+  return all;
 }
 
 function buildZooConfig({ ensemble }: ScenarioDocument): ZooConfig {

@@ -1,4 +1,5 @@
 /** Predicts what servers would do if they started from the given data directories, by simulating servers of the same release. */
+import { peek } from '../base/parts.ts';
 import { zxidText } from '../base/zxid.ts';
 import type { DataDirectory } from '../datadir/directory.ts';
 import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
@@ -9,6 +10,8 @@ import { describeNote, narratedNotes } from '../text/narration/narrate.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { openRun } from './run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from './simulation.ts';
+import { serverAt } from '../ensemble/views.ts';
+import { LEAVE_REASONS } from '../text/narration/zab.ts';
 
 export interface ServerWithDirectory {
   readonly name: string;
@@ -31,12 +34,16 @@ export interface ServerStartPrediction {
   readonly digests: { readonly compared: number; readonly wrong: number; readonly firstWrong: number | null };
   /** Synchronization mode that the leader chooses for this server; null for the leader itself, or without a leader. */
   readonly sync: 'DIFF' | 'TRUNC' | 'SNAP' | null;
+  /** Why the server doesn't serve although it starts and there's a leader; null otherwise. */
+  readonly joinFailure: string | null;
 }
 
 export interface StartPrediction {
   readonly preset: string;
   readonly leader: string | null;
   readonly epoch: number | null;
+  /** Servers whose acceptedEpoch is too high unless they're among the first to connect to the leader. */
+  readonly racing: readonly string[];
   readonly servers: readonly ServerStartPrediction[];
   /** Narration of the start. `atMs` is virtual milliseconds. */
   readonly narration: readonly { readonly atMs: number; readonly server: string; readonly text: string }[];
@@ -61,6 +68,7 @@ export function predictStart(servers: readonly ServerWithDirectory[], preset: st
     replayed: 0,
     digests: { compared: 0, wrong: 0, firstWrong: null },
     sync: null,
+    joinFailure: null,
   }));
   const made: { leader: string | null; epoch: number | null } = { leader: null, epoch: null };
   const narration: { atMs: number; server: string; text: string }[] = [];
@@ -79,8 +87,13 @@ export function predictStart(servers: readonly ServerWithDirectory[], preset: st
   };
   const { ensemble } = run;
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR }, onEvent);
-  advanceSimulation(simulation, { until: run.untilUs ?? 0, stops: () => isSettled(drafts, made.leader) });
-  return { preset, ...made, servers: drafts, narration };
+  const isSettled = ({ refusal }: DraftPrediction, node: number): boolean =>
+    refusal !== null || peek(ensemble.world.parts, serverAt(ensemble, node).refs.peer).serving;
+  advanceSimulation(simulation, { until: run.untilUs ?? 0, stops: () => made.leader !== null && drafts.every(isSettled) });
+  for (const [node, draft] of drafts.entries())
+    draft.joinFailure =
+      made.leader === null || isSettled(draft, node) ? null : (draft.joinFailure ?? `it isn't synchronized within ${ELECTION_TIMEOUT}`);
+  return { preset, ...made, racing: findRacingServers(servers, drafts, made.leader), servers: drafts, narration };
 }
 
 function updatePrediction(draft: DraftPrediction, note: EventNote, names: NameLookup): void {
@@ -93,6 +106,8 @@ function updatePrediction(draft: DraftPrediction, note: EventNote, names: NameLo
   } else if (note.type === 'refused-to-start') {
     draft.refusal ??= describeNote(note, names);
     draft.lastZxid = null;
+  } else if (note.type === 'left-role') {
+    draft.joinFailure = LEAVE_REASONS[note.why];
   } else if (note.type === 'digest' && note.expected !== '') {
     const { compared, wrong, firstWrong } = draft.digests;
     const isWrong = note.digest !== note.expected;
@@ -104,9 +119,16 @@ function updatePrediction(draft: DraftPrediction, note: EventNote, names: NameLo
   }
 }
 
-/** Whether a leader is established and has planned the synchronization of every other server that started. */
-function isSettled(drafts: readonly DraftPrediction[], leader: string | null): boolean {
-  return leader !== null && drafts.every(({ name, refusal, sync }) => name === leader || refusal !== null || sync !== null);
+/** A leader's epoch is one more than the highest acceptedEpoch in the first quorum that connects (Leader.getEpochToPropose). */
+function findRacingServers(servers: readonly ServerWithDirectory[], drafts: readonly DraftPrediction[], leader: string | null): string[] {
+  const started = servers
+    .filter((_, i) => drafts[i]?.refusal === null)
+    .map(({ name, directory }) => ({ name, accepted: directory.epochs.acceptedEpoch ?? 0 }));
+  const own = started.find(({ name }) => name === leader);
+  if (own === undefined) return [];
+  const followers = started.filter((each) => each !== own).sort((a, b) => a.accepted - b.accepted);
+  const lowestEpoch = 1 + Math.max(own.accepted, followers[Math.floor(servers.length / 2) - 1]?.accepted ?? 0);
+  return followers.filter(({ accepted }) => accepted > lowestEpoch).map(({ name }) => name);
 }
 
 function startScenarioText(servers: readonly ServerWithDirectory[]): string {

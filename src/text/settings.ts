@@ -38,6 +38,7 @@ export const ZOO_CFG_SETTING_TEXT = {
     default: 'false',
   },
   secureClientPort: { does: "the first server's TLS port, or 0 for any free ones; the others count up from it", default: '' },
+  quorumListenOnAllIPs: { does: 'whether a server binds its ports without looking up its own host name', default: 'false' },
   electionAlg: { does: 'election algorithm; only 3 is supported', default: '3' },
   'metricsProvider.className': { does: "set this to the Prometheus provider's class to open a metrics port on each server", default: '' },
   'metricsProvider.httpPort': { does: "the first server's Prometheus port; the others count up from it", default: '7000' },
@@ -85,7 +86,10 @@ export const SYSTEM_PROPERTY_TEXT = {
     does: 'maximum number of requests that a server processes at once, or 0 for no limit',
     default: '0',
   },
-  'zookeeper.request_throttle_stall_time': { does: 'milliseconds that a request waits when that limit is reached', default: '100' },
+  'zookeeper.request_throttle_stall_time': {
+    does: 'milliseconds that a request waits when request_throttle_max_requests is reached',
+    default: '100',
+  },
   'zookeeper.request_throttle_drop_stale': { does: 'whether stale requests are dropped', default: 'true' },
   'zookeeper.request_stale_connection_check': { does: 'whether a request is stale once its connection has closed', default: 'true' },
   'zookeeper.request_stale_latency_check': {
@@ -112,6 +116,7 @@ export const SYSTEM_PROPERTY_TEXT = {
   'zookeeper.enableEagerACLCheck': { does: 'whether a server checks ACLs before forwarding a write to the leader', default: 'false' },
   'zookeeper.leaderServes': { does: 'whether the leader accepts client connections (yes or no)', default: 'yes' },
   'zookeeper.skipACL': { does: 'whether ACL checks are skipped (yes or no)', default: 'no' },
+  'zookeeper.electionPortBindRetry': { does: 'attempts to bind the election port before a server exits, or 0 for no limit', default: '3' },
   'zookeeper.extendedTypesEnabled': { does: 'whether TTL znodes are allowed', default: 'false' },
   'zookeeper.DigestAuthenticationProvider.superDigest': { does: "the superuser's credentials, as user:hash", default: '' },
   'zookeeper.DigestAuthenticationProvider.digestAlg': {

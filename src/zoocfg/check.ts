@@ -4,7 +4,8 @@ import { InputError } from '../scenario/input-error.ts';
 import { parseComposeFile, type ComposeService } from './compose-file.ts';
 import { configFileKind, type ConfigFileKind } from './file-kind.ts';
 import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
-import { parseSettings, unknownSettingWarnings, type RawSetting } from './zoo-cfg-settings.ts';
+import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
+import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
 
 export interface ConfigCheck {

@@ -2,16 +2,9 @@
 import { closestMatch } from '../base/text.ts';
 import { InputError, type SourceLocation } from '../scenario/input-error.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
-import { requiresSasl, type SecureSettings } from './security-settings.ts';
-import { InvalidSettingError, type SettingsDraft } from './setting-handlers.ts';
-import { ZOOKEEPER_SETTINGS, type SettingRow } from './setting-table.ts';
-
-/** A setting as written, with where it came from: a line of a file, or a property on the command line. */
-export interface RawSetting {
-  readonly key: string;
-  readonly value: string;
-  readonly place: SourceLocation;
-}
+import { requiresSasl, type SecureSettings } from '../scenario/settings/security-settings.ts';
+import { InvalidSettingError, makeSettingsDraft, type RawSetting, type SettingsDraft } from '../scenario/settings/setting-handlers.ts';
+import { matchesKey, ZOOKEEPER_SETTINGS, type SettingRow } from '../scenario/settings/setting-table.ts';
 
 export interface ResolvedSettings {
   readonly zoo: Readonly<SettingsDraft['zoo']>;
@@ -29,15 +22,7 @@ export interface ResolvedSettings {
 
 /** Applies the settings of the file, then those of the command line, which take precedence. Throws InputError for an invalid value. */
 export function readSettings(file: readonly RawSetting[], properties: readonly RawSetting[]): ResolvedSettings {
-  const draft: SettingsDraft = {
-    zoo: {},
-    server: {},
-    adminPort: null,
-    hasAdmin: null,
-    metricsPort: METRICS_PORT,
-    enforcesAuth: false,
-    secure: new Map(),
-  };
+  const draft = makeSettingsDraft();
   const warnings = [
     ...file.flatMap((setting) => apply(draft, setting, rowOfLine(setting.key))),
     ...properties.flatMap((setting) => apply(draft, setting, rowOfProperty(setting.key))),
@@ -70,9 +55,6 @@ export function optionsToSettings(values: Readonly<Record<string, string | numbe
   return Object.entries(values).map(([key, value]) => ({ key, value: String(value), place: { file: key, line: 0, column: 0 } }));
 }
 
-/** Default port of PrometheusMetricsProvider. */
-const METRICS_PORT = 7000;
-
 const NO_LOCATION: SourceLocation = { file: 'settings', line: 0, column: 0 };
 
 function checkTimeouts({ zoo, server }: SettingsDraft, file: readonly RawSetting[]): void {
@@ -94,19 +76,15 @@ function checkAuth({ enforcesAuth, server, secure }: SettingsDraft, all: readonl
 
 function rowOfLine(key: string): SettingRow | null {
   const name = `zookeeper.${key}`;
-  return find((row) => (row.property === null ? matches(row.key, key) : matches(row.property, name)));
+  return find((row) => (row.property === null ? matchesKey(row.key, key) : matchesKey(row.property, name)));
 }
 
 function rowOfProperty(key: string): SettingRow | null {
-  return find(({ property }) => property !== null && matches(property, key));
+  return find(({ property }) => property !== null && matchesKey(property, key));
 }
 
 function find(isMeant: (row: SettingRow) => boolean): SettingRow | null {
   return ZOOKEEPER_SETTINGS.find(isMeant) ?? null;
-}
-
-function matches(pattern: string, key: string): boolean {
-  return pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern;
 }
 
 /** Returns warnings about the lines of a zoo.cfg that no ZooKeeper server recognizes, such as misspelled ones. */

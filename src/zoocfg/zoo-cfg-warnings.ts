@@ -1,7 +1,7 @@
 /** Finds errors in a zoo.cfg that a real server accepts, but that keep it from working. */
 import { isInReleases, isRelease } from '../mutations/releases.ts';
 import { parseProperties } from '../zookeeper/server/config/java-properties.ts';
-import { isTrue } from './setting-handlers.ts';
+import { isTrue } from '../scenario/settings/setting-handlers.ts';
 
 interface Member {
   readonly key: string;

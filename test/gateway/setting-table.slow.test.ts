@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unsupportedSettings, ZOOKEEPER_SETTINGS } from '../../src/zoocfg/setting-table.ts';
+import { unsupportedSettings, ZOOKEEPER_SETTINGS } from '../../src/scenario/settings/setting-table.ts';
 import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../../src/text/settings.ts';
 
 /** Every key in the administrator's guide of the master branch. A system property may follow after a colon; by default it is `zookeeper.<key>`. */

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { readZooCfg, type ZooCfg } from '../../src/gateway/zoo-cfg.ts';
 import { ZOO_DEFAULTS } from '../../src/ensemble/spec.ts';
-import { readSettings, type RawSetting } from '../../src/zoocfg/zoo-cfg-settings.ts';
+import { readSettings } from '../../src/zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../../src/scenario/settings/setting-handlers.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { makeServerConfig } from '../../src/zookeeper/server/config/config.ts';
 import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT } from '../../src/text/settings.ts';

@@ -10,6 +10,7 @@ export const WITHOUT_SCENARIO: Readonly<Record<string, string>> = {
   'ZOOKEEPER-4799': 'only I-REF asks who must not be told, and test/properties/boundaries has that scenario',
   'ZOOKEEPER-2590': 'what exists tells without READ is true: no property asks who may know it',
   'read-only-needs-local-sessions': 'no property promises an answer while there is no quorum',
+  'ZOOKEEPER-4728': 'the modeled half of it only lets a server lead that otherwise could not',
   'release-3.8.0': 'a name that no property reads',
   'ZOOKEEPER-4026': 'what a create in a multi makes and tells is what the release says: no property compares releases',
   'ZOOKEEPER-4240': 'who may be named in an ACL is what the release says: no property compares releases',

@@ -43,7 +43,7 @@ test('every scenario is on the list', () => {
 
 test("the manual gives the list's figures", () => {
   const count = (wanted: string): number => tried.filter(([, { status }]) => status === wanted).length;
-  expect(readFileSync('docs/model.md', 'utf8')).toContain(
+  expect(readFileSync('docs/fidelity.md', 'utf8')).toContain(
     `| ${[tried.length, count('whole'), count('partial'), count('not expressed')].join(' | ')} | 0 |`,
   );
 });

@@ -27,7 +27,7 @@ export async function measurePaperDeviation(isQuick: boolean): Promise<Benchmark
 }
 
 export async function measureOutages(seeds: number): Promise<BenchmarkResult[]> {
-  const text = `${readBuiltInScenario('experiments/failover')}preset: 3.8.0\n`;
+  const text = readBuiltInScenario('experiments/failover').replace(/^preset: .*/m, 'preset: 3.8.0');
   const result = await runExperiment(text, { set: { fault: ['kill', 'pause'], tick: '2s' }, seeds: `1..${seeds}` });
   return (['outage-kill', 'outage-pause'] as const).map((id, setting) =>
     makeBenchmarkResult(id, { value: medianOf(result, setting, 'app outage') / 1000, runs: [] }),

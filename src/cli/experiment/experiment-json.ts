@@ -37,7 +37,12 @@ export const experimentJson = z.strictObject({
   answer: z.string(),
   units: z.record(z.string(), z.enum(['ms', 'per-second', 'count'])),
   settings: z.array(
-    z.strictObject({ values, measurements: z.record(z.string(), z.strictObject({ lowest: figure, median: figure, highest: figure })) }),
+    z.strictObject({
+      values,
+      measurements: z.record(z.string(), z.strictObject({ lowest: figure, median: figure, highest: figure })),
+      presets: z.array(z.string()),
+      timing: z.enum(['simple', 'realistic']),
+    }),
   ),
   runs: z.array(
     z.strictObject({

@@ -6,7 +6,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { describeBadSeeds, overrideVariables, parseSeedRange, type SeedRange } from '../../scenario/variables.ts';
 import { isRecordingFile } from '../../simulation/recording-format.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
+import { openRun, type Run } from '../../simulation/run-scenario.ts';
 import { parseIntegerFlag } from '../hunt/options.ts';
 import { assertWritableFile } from '../io/output.ts';
 import { loadInitialData } from '../io/run-input.ts';
@@ -48,7 +48,7 @@ export function planExperiment(written: ScenarioInput, flags: ExperimentFlags, t
   checkFlags(input, flags, [...formatSetFlags(variables), `--seed ${keys.seeds?.first ?? 1}`].join(' '));
   const { seed, entries: _, ...options } = parseRunOptions(flags, input.link);
   const seeds = flags.seeds === undefined ? seed : parseSeedsFlag(flags.seeds);
-  const open = (scenario: Scenario): unknown => {
+  const open = (scenario: Scenario): Run => {
     const data = loadInitialData(scenario, dirname(input.file), terminal);
     if (data.size > 0 && flags.queue !== undefined)
       throw flagError('--queue', "workers can't read this machine's data directories. Embed them with `zablab inspect --out`.");

@@ -16,6 +16,7 @@ import { formatTable, type Terminal } from '../io/terminal.ts';
 import type { ExecutedExperiment } from './execute.ts';
 import type { ExperimentJson } from './experiment-json.ts';
 import type { ExperimentFlags } from './options.ts';
+import { describeRealism } from '../../experiment/realism.ts';
 
 /** Returns the command that narrates one run. */
 export type ReplayCommand = (run: RunKey) => string;
@@ -57,6 +58,7 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
     '',
     `${escapeControlChars(describeSize(summary))}${experiment.seeds.length > 1 ? ': median (lowest to highest)' : ''}`,
     formatTable(tabulate(summary), ''),
+    describeRealism(experiment),
     ...findings.flatMap((finding) => [paints[finding.status](escapeControlChars(finding.text)), ...formatOccurrences(finding, replay)]),
     ...(isComplete ? [] : [colors.yellow('The experiment was interrupted, so these results are partial.')]),
     ...(isComplete && needsMoreSeeds(summary, name)

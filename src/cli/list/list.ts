@@ -13,7 +13,7 @@ import { bugDocument, scenarioDocument, settingDocument } from '../../text/searc
 import { searchDocuments, makeSearchIndex } from '../../text/search/search-index.ts';
 import { indirectMatches, type MatchReason } from '../../text/search/match-reasons.ts';
 import { explainLogMessage } from '../../serverlog/rules/match.ts';
-import { unsupportedSettings } from '../../zoocfg/setting-table.ts';
+import { unsupportedSettings } from '../../scenario/settings/setting-table.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { readRules, ruleSummary } from './rules.ts';
 import type { ListJson } from './list-json.ts';
@@ -83,7 +83,7 @@ function searchLists({ formatVersion, scenarios = [], mutations = [], settings =
     ...mutations.map(bugDocument),
     ...settings.map(({ name, does }) => settingDocument(name, does)),
   ];
-  const meaning = explainLogMessage(wanted);
+  const meaning = explainLogMessage(wanted) ?? (mutations.length === 0 ? null : explainUnmodeledBug(wanted));
   const hits = searchDocuments(makeSearchIndex(findables), wanted).filter(({ isPartial }) => meaning === null || isPartial !== true);
   const among = <T>(entries: readonly T[], keyOf: (entry: T) => string): T[] =>
     hits.flatMap(({ entry }) => entries.find((each) => keyOf(each) === entry.key) ?? []);
@@ -96,6 +96,15 @@ function searchLists({ formatVersion, scenarios = [], mutations = [], settings =
     mutations: among(mutations, ({ id }) => id),
     ...(settings.length === 0 ? {} : { settings: among(settings, ({ name }) => name) }),
   };
+}
+
+function explainUnmodeledBug(wanted: string): { title: string; advice: string } | null {
+  const number = Number(/^(?:zookeeper[- ])?(\d+)$/i.exec(wanted.trim())?.[1]);
+  for (const { reports, reason } of UNMODELED_BUGS) {
+    const report = reports.find(({ issue, versions }) => issue === number && versions !== '');
+    if (report !== undefined) return { title: `ZOOKEEPER-${number}: ${report.title}`, advice: `It isn't modeled: ${reason}.` };
+  }
+  return null;
 }
 
 function buildLists(kinds: readonly ListKind[]): ListJson {

@@ -10,7 +10,7 @@ import { makeResettable, type ResettableEnsemble } from '../../gateway/reset.ts'
 import { resolveServeConfig, type ServeConfig } from '../../gateway/resolve-config.ts';
 import { isServing, startServing, type ServedEnsemble, type ServingOptions } from '../../gateway/start-serving.ts';
 import { buildEnsembleStatus } from '../../gateway/status.ts';
-import type { RawSetting } from '../../zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { runArgumentsFromHeader } from '../../simulation/recording-run.ts';
 import { scenarioServers } from '../../simulation/ensemble-spec.ts';

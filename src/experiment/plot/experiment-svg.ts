@@ -9,6 +9,7 @@ import type { LatencyData } from './latency-data.ts';
 import { layOutLatencies } from './latency-plot.ts';
 import { layOutSpread } from './spread-plot.ts';
 import { formatSvg, type SvgPanel } from './svg.ts';
+import { describePresets } from '../realism.ts';
 
 const WIDTH = 852;
 const WARNINGS_MAX = 3;
@@ -24,7 +25,7 @@ export function formatExperimentSvg(
   const panels: SvgPanel[] = [
     {
       title: name,
-      note: `${describeSize(summary)}. Each dot is one run${experiment.seeds.length > 1 ? ', and the bar is the median' : ''}.`,
+      note: `${describeSize(summary)}. Each dot is one run${experiment.seeds.length > 1 ? ', and the bar is the median' : ''}. ${describePresets(experiment)}`,
       plot: layOutSpread(summary, name, { width: WIDTH, circled: shown?.run ?? null }),
     },
   ];

@@ -3,7 +3,7 @@ import { EOL, homedir, userInfo } from 'node:os';
 import { delimiter, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { InputError } from '../../scenario/input-error.ts';
-import type { RawSetting } from '../../zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 import { parseJaas } from './jaas.ts';
 import { readFileNamedBySetting, decodeTextFile, type RelativeFileReader } from './read-file.ts';
 

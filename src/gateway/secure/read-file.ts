@@ -1,7 +1,7 @@
 /** Reads the files that security settings name: JAAS files, key stores, trust stores, and password files. */
 import { readFileSync, statSync } from 'node:fs';
 import { InputError } from '../../scenario/input-error.ts';
-import type { RawSetting } from '../../zoocfg/zoo-cfg-settings.ts';
+import type { RawSetting } from '../../scenario/settings/setting-handlers.ts';
 
 /** Reads a file next to the zoo.cfg, with one character per byte. Returns null if it can't be read. */
 export type RelativeFileReader = (name: string) => string | null;

@@ -3,9 +3,9 @@
  * here, as long as the ensemble is still useful without the feature.
  */
 import { InputError } from '../../scenario/input-error.ts';
-import { authProviderLine, requiresSasl, type SecureSettings } from '../../zoocfg/security-settings.ts';
-import { isTrue } from '../../zoocfg/setting-handlers.ts';
-import type { RawSetting, ResolvedSettings } from '../../zoocfg/zoo-cfg-settings.ts';
+import { authProviderLine, requiresSasl, type SecureSettings } from '../../scenario/settings/security-settings.ts';
+import { isTrue, type RawSetting } from '../../scenario/settings/setting-handlers.ts';
+import type { ResolvedSettings } from '../../zoocfg/zoo-cfg-settings.ts';
 import { readSaslLogins, type SaslLogins } from './logins.ts';
 import type { RelativeFileReader } from './read-file.ts';
 

@@ -1,9 +1,9 @@
 /** Decides from the settings which ports speak TLS, and how. It doesn't open the stores. */
 import { isInReleases, isRelease } from '../../mutations/releases.ts';
-import { isTrue } from '../../zoocfg/setting-handlers.ts';
+import { isTrue } from '../../scenario/settings/setting-handlers.ts';
 import type { ResolvedSettings } from '../../zoocfg/zoo-cfg-settings.ts';
 import type { RelativeFileReader } from './read-file.ts';
-import { authProviderLine, type SecureSettings } from '../../zoocfg/security-settings.ts';
+import { authProviderLine, type SecureSettings } from '../../scenario/settings/security-settings.ts';
 
 export interface TlsPlan {
   /** Secure port of each server, 0 for any free one. Empty without a secureClientPort. */

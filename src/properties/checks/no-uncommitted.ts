@@ -14,6 +14,7 @@ import type { NoteOrigin } from '../fact.ts';
 import type { ServerGhost } from '../ghost/ghost.ts';
 import { absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
+import { changesZnodes } from '../../zookeeper/server/tree/txn-body.ts';
 
 /** A server sent a reply or a watch event while its tree contained `uncommitted`. */
 interface Finding {
@@ -37,19 +38,21 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   const server = check.ghost.servers[where.node];
   if (server === undefined) return null;
   if (note.type === 'watch-fired') return checkExposedHistory(check, server, 'fired', note.session);
+  if (note.type === 'replied' && note.operation.op === 'closeSession' && server.state === 'LOOKING') return null;
   return note.type === 'replied' && note.operation.op !== 'ping' ? checkExposedHistory(check, server, 'replied', note.session) : null;
 }
 
 function checkExposedHistory(
   { ghost, counts }: CheckState,
-  { line, sid }: ServerGhost,
+  { line, sid, state }: ServerGhost,
   kind: 'replied' | 'fired',
   session: string,
 ): Finding | null {
   counts['I-UNC'] += 1;
   if (line.tail.length === 0) return null;
   absorbCommittedTail(line, ghost.committed);
-  const [first] = line.tail;
+  // A read-only server has replayed its log, but its clients can't see the transactions that change no znode.
+  const first = state === 'LOOKING' ? line.tail.find(changesZnodes) : line.tail[0];
   return first === undefined ? null : { property: 'I-UNC', kind, operands: { sid, session, uncommitted: first.zxid } };
 }
 

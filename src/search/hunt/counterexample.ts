@@ -65,7 +65,7 @@ export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number
 
 /** Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead of the preset. */
 function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {
-  const { mode, ensemble, network, clients } = head;
+  const { mode, timing, ensemble, network, clients } = head;
   const listed = selection.without.length > 0 ? mutations : selection.mutations;
   return {
     name: '',
@@ -73,6 +73,7 @@ function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutat
     ...(selection.preset === 'fixed' || selection.without.length > 0 ? {} : { preset: selection.preset }),
     ...(listed.length === 0 ? {} : { mutations: listed }),
     mode,
+    ...(timing === undefined ? {} : { timing }),
     ensemble,
     network,
     clients,

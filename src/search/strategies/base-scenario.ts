@@ -31,6 +31,11 @@ export function fixedEnsembleOf(scenario: Scenario): FixedEnsemble {
   return {
     voters: servers.filter(({ learnerType }) => learnerType === 'PARTICIPANT').length,
     observers: servers.filter(({ learnerType }) => learnerType === 'OBSERVER').length,
-    head: { ensemble, network, clients: clients.length === 0 ? [{ name: 'c1' }] : members },
+    head: {
+      ...(document.timing === undefined ? {} : { timing: document.timing }),
+      ensemble,
+      network,
+      clients: clients.length === 0 ? [{ name: 'c1' }] : members,
+    },
   };
 }

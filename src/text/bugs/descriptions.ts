@@ -48,6 +48,11 @@ export const MUTATION_TEXT: Readonly<Record<string, MutationText>> = {
     title: 'Read-only server refuses new clients unless local sessions are enabled',
     symptom: 'Without localSessionsEnabled, a client can never open a session on a server in read-only mode.',
   },
+  'ZOOKEEPER-4728': {
+    title: "ZOOKEEPER-4728: Leader doesn't look up its own name again",
+    symptom:
+      "A server can lead after its name stops resolving. If the name didn't resolve at startup, a real one can never lead, which isn't modeled.",
+  },
   'release-3.8.0': {
     title: 'Server reports its version as 3.8.0',
     symptom: "This isn't a bug. It makes a server identify itself as 3.8.0.",
@@ -140,6 +145,14 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     ],
     reason:
       "each simulated znode holds its own ACL, so there's no ACL cache for a fuzzy snapshot to get out of step with. The missing-parent case is ZOOKEEPER-1573",
+  },
+  {
+    letter: 'E8',
+    slug: 'acl-cache-locked-by-snapshot',
+    reports: [
+      { issue: 3531, title: 'Leader hangs when a snapshot stalls while holding the ACL cache', versions: '3.4.9-3.4.14, 3.5.2-3.5.10' },
+    ],
+    reason: 'simulated servers have no ACL cache or lock, so they keep committing while a snapshot stalls',
   },
   {
     letter: 'G5',

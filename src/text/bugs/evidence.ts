@@ -88,6 +88,10 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
   },
   'purge-before-snapshot-synced': { isInSource: true, on: ['3.8.0'], note: FOUND_BY_HUNT_NOTE },
   'read-only-needs-local-sessions': { on: ['3.9.4'], note: "ZooKeeper's ReadOnlyModeTest expects this behavior." },
+  'read-only-serves-uncommitted': {
+    on: ['3.8.0', '3.9.4'],
+    note: 'scenarios/real/read-only-serves-uncommitted.py shows it on three real servers.',
+  },
   'reconfig-behind-commit': { isInSource: true, note: NEEDS_RECONFIG },
   'recovered-log-not-fsynced': { on: ['3.8.0', 'master'], note: 'Real servers showed the missing fsync, but not the data loss.' },
   'rolled-log-not-fsynced': { isInSource: true, on: ['3.9.4'], note: FOUND_BY_HUNT_NOTE },

@@ -112,6 +112,10 @@ export const SERVER_DECISION_TEXT: DecisionTextTable<ServerDecisions> = {
   servesTopLevelCheck: { ask: ({ who }) => `A client sends a check outside a multi. Does ${who} accept it?`, answer: yesIf },
   undecodableReconfigIsTxn: { ask: ({ who }) => `${who} can't decode a reconfig request. Does it reply?`, answer: yesIf },
   reconfigAsksNewMembers: { ask: ({ who }) => `Does ${who} check that a quorum of the new voters is connected?`, answer: yesIf },
+  readOnlyHidesUncommitted: {
+    ask: ({ who }) => `${who} is read-only and has a write that may be uncommitted. Does it serve reads?`,
+    answer: noIf,
+  },
   readOnlySessions: {
     ask: ({ who }) => `${who} is in read-only mode. Which clients get a session?`,
     answer: (who) =>

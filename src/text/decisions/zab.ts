@@ -299,6 +299,7 @@ export const ZAB_DECISION_TEXT: DecisionTextTable<ZabDecisions> = {
     ask: ({ who }) => `${who} finds a closeSession that's too long for jute.maxbuffer. Does it read it?`,
     answer: yesIf,
   },
+  leaderResolvesOwnName: { ask: ({ who }) => `${who} is about to lead. Does it look up its own name again?`, answer: yesIf },
   syncsRolledLog: {
     ask: ({ who }) => `${who} rolls over to a new log file. Does it fsync the old one first?`,
     answer: yesIf,

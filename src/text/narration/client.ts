@@ -14,6 +14,7 @@ export const DISCONNECT_REASONS: Readonly<Record<LossReason | 'session-expired' 
   'unknown-host': "the server's host name doesn't resolve",
   'connect-timeout': 'the connection attempt timed out',
   'read-timeout': 'the server stopped responding',
+  'reply-too-long': 'a reply was longer than its jute.maxbuffer',
   'unexpected-reply': "it received a reply it didn't ask for",
   'xid-out-of-order': 'a reply arrived out of order',
   'read-write-found': 'it found a read-write server',

@@ -16,6 +16,10 @@ export interface ClientConfig {
   readonly shufflesServers: boolean;
   /** Upper limit of the random pause before every reconnect, in milliseconds (CLI-05): 1000 in Java, 0 for no pause. */
   readonly connectDelayMs: number;
+  /** Fixed pause after a lost connection or a failed attempt. */
+  readonly cleanupPauseMs: number;
+  /** A longer reply breaks the connection (ClientCnxnSocket.readLength). */
+  readonly packetBytesMax: number;
   /** Whether the client accepts a read-only server while no other one is available (CLI-15). */
   readonly canBeReadOnly: boolean;
   /** The client's IP address, which other clients may share; null gives it a unique one. */
@@ -29,6 +33,8 @@ export function makeClientConfig(name: string, servers: readonly number[], optio
     sessionTimeoutMs: 30_000,
     shufflesServers: true,
     connectDelayMs: 1000,
+    cleanupPauseMs: 0,
+    packetBytesMax: Infinity,
     canBeReadOnly: false,
     address: null,
     ...options,

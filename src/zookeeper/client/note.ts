@@ -25,6 +25,7 @@ export type LossReason =
   | 'connect-timeout' // CLI-01
   | 'read-timeout' // CLI-03
   | 'unexpected-reply' // there was no request (CLI-10)
+  | 'reply-too-long'
   | 'xid-out-of-order' // CLI-10
   | 'read-write-found' // CLI-15
   | 'moved' // a `move` item

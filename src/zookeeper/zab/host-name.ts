@@ -11,9 +11,10 @@ export function resolvesPeer(ctx: ZabContext, node: number, isFromConfig = true)
   return false;
 }
 
-/** Whether this server has an address to bind a port to. The Listener and each new Leader look up the server's own name again. */
+/** Whether this server has an address to bind a port to (CFG-15). The Listener and each new Leader look up the server's own name again. */
 export function resolvesItself(ctx: ZabContext, port: 'election' | 'quorum'): boolean {
   if (ctx.config.quorumListenOnAllIPs || ctx.canResolve(ctx.node, false)) return true;
+  if (port === 'quorum' && !ctx.decide.zab.leaderResolvesOwnName && ctx.canResolve(ctx.node, true)) return true;
   ctx.note({ type: 'bind-failed', port });
   return false;
 }

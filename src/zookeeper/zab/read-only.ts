@@ -6,6 +6,7 @@ import { own, peek } from '../../base/parts.ts';
 import { threadId, type Item } from '../../base/step.ts';
 import type { ZabContext } from './context.ts';
 import { READ_ONLY } from './thread-kinds.ts';
+import { noZxid } from '../../base/zxid.ts';
 
 /** Shortest time without a leader after which the read-only server starts, in virtual microseconds. */
 const GRACE_MIN_US = 2_000_000;
@@ -16,9 +17,17 @@ const GRACE_MIN_US = 2_000_000;
 export function awaitReadOnly(ctx: ZabContext): void {
   if (!ctx.config.readOnlyModeEnabled) return;
   endReadOnly(ctx);
+  if (peek(ctx.parts, ctx.refs.database).lastServedZxid === noZxid) rememberServedZxid(ctx);
   const peer = own(ctx.parts, ctx.refs.peer);
   peer.incarnation += 1;
   ctx.effects.push({ type: 'start', thread: threadId(READ_ONLY, peer.incarnation), item: { type: 'wait' } });
+}
+
+/** Call it while the tree has only committed transactions. */
+export function rememberServedZxid(ctx: ZabContext): void {
+  if (!ctx.config.readOnlyModeEnabled) return;
+  const database = own(ctx.parts, ctx.refs.database);
+  database.lastServedZxid = database.lastProcessedZxid;
 }
 
 export function stepReadOnly(ctx: ZabContext, input: Item): void {

@@ -31,7 +31,7 @@ const builtIn = (name: string): string => readFileSync(`scenarios/experiments/${
 
 /** Returns the median of each measurement in the first setting, in milliseconds. "Never" is Infinity. */
 async function simulated(text: string, options: ExperimentOptions, ...names: string[]): Promise<number[]> {
-  const { settings } = await runExperiment(`${text}preset: 3.8.0\n`, options);
+  const { settings } = await runExperiment(text.replace(/^preset: .*/m, 'preset: 3.8.0'), options);
   return names.map((name) => settings[0]!.measurements[name]!.median.value ?? Infinity);
 }
 
@@ -41,20 +41,7 @@ function compare(what: string, real: number, model: number, slackMs: number): vo
   else expect(Math.abs(model - real), what).toBeLessThanOrEqual(Math.max(slackMs, real / 4));
 }
 
-const REJOIN = `name: rejoin
-vary: { initLimit: [5], down: [s1] }
-ensemble: { tickTime: 1s, initLimit: $initLimit }
-hardware: { bandwidth: 2.5MB/s, data: 30MB }
-script:
-  - until: all serving
-  - check: s3 is leader
-  - kill: $down
-  - wipe: s1
-  - start: s1
-  - until: s1 serving
-    within: 60s
-    measure: rejoin
-`;
+const REJOIN = readFileSync('test/real/what-if/rejoin.yaml', 'utf8');
 
 let ensemble: Reference | null = null;
 let links: SlowLinks | null = null;

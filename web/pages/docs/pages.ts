@@ -39,7 +39,7 @@ const CHAPTERS = [
   ['operate', ['known-bugs', 'server-logs', 'data-folders', 'operating', 'real-servers']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lecture', 'lessons']],
   ['reference', ['reference', 'scenario-format', 'rules', 'api', 'json', 'bug-evidence', 'limits', 'glossary', 'shortcuts', 'legend']],
-  ['project', ['model', 'comparison', 'benchmarks', 'architecture', 'contributing', 'changelog']],
+  ['project', ['fidelity', 'model', 'comparison', 'benchmarks', 'architecture', 'contributing', 'changelog']],
 ] as const;
 
 /** The pages grouped into chapters, as the sidebar lists them. */

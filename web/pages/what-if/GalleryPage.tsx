@@ -42,7 +42,7 @@ export function GalleryPage(): ReactElement {
       </ul>
       <p className="muted">
         {GALLERY_TEXT.caveat}{' '}
-        <a className="link" href={addressOf('docs', 'experiments#how-close-is-the-model')}>
+        <a className="link" href={addressOf('docs', 'fidelity#timings')}>
           {GALLERY_TEXT.model}
         </a>
       </p>

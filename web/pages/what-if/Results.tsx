@@ -20,6 +20,7 @@ import { EXPERIMENT_TEXT as TEXT } from '../../text/what-if.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
 import { openExperimentRun } from './run-experiment.ts';
 import { createStore } from '../../browser/create-store.ts';
+import { describeRealism } from '../../../src/experiment/realism.ts';
 
 interface Props {
   readonly summary: Summary;
@@ -67,6 +68,7 @@ export function Results({ summary }: Props): ReactElement {
           />
         )}
       </div>
+      <p className="small muted">{describeRealism(experiment)}</p>
       <Findings summary={summary} />
     </section>
   );

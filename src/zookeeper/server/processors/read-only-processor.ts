@@ -7,10 +7,15 @@ import { endRequest, sendResponse } from './request-accounting.ts';
 import { isQuorumRequest, type ServerRequest } from './request.ts';
 import { putSession, removeSession } from '../session-table.ts';
 import type { RequestProcessors } from '../thread-state.ts';
+import { changesZnodes } from '../tree/txn-body.ts';
+
+const SESSION_OPERATIONS: readonly string[] = ['createSession', 'closeSession', 'ping'];
 
 export function processReadOnly(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest): void {
   const { op } = request.operation;
   if (!isQuorumRequest(request) && op !== 'sync') {
+    if (!SESSION_OPERATIONS.includes(op) && mayHaveUncommittedWrite(ctx) && ctx.decide.server.readOnlyHidesUncommitted)
+      return refuse(ctx, chain, request);
     const rest = processRead(ctx, chain, request);
     if (rest !== null) ctx.effects.push({ type: 'continue', item: rest });
   } else if ((op === 'createSession' || op === 'closeSession') && ctx.decide.server.readOnlySessions === 'in-database') {
@@ -18,6 +23,14 @@ export function processReadOnly(ctx: ServerContext, chain: RequestProcessors, re
   } else {
     refuse(ctx, chain, request);
   }
+}
+
+function mayHaveUncommittedWrite(ctx: ServerContext): boolean {
+  const { lastProcessedZxid, lastServedZxid, committedLog } = peek(ctx.parts, ctx.refs.database);
+  if (lastProcessedZxid <= lastServedZxid) return false;
+  // Transactions from before the start of this list came in a snapshot, so they can't be examined.
+  const isListed = (committedLog[0]?.zxid ?? Infinity) <= lastServedZxid + 1;
+  return !isListed || committedLog.some((txn) => txn.zxid > lastServedZxid && changesZnodes(txn));
 }
 
 function refuse(ctx: ServerContext, chain: RequestProcessors, request: ServerRequest): void {

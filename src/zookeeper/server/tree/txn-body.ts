@@ -192,3 +192,10 @@ export function bytesOfText(text: string): number {
 export function bytesOfData(data: Bytes | null): number {
   return data === null ? 4 : 4 + bytesLength(data);
 }
+
+/** False for a transaction that no read can reveal. */
+export function changesZnodes(txn: Txn): boolean {
+  const body = bodyOf(txn);
+  if (body.type === 'closeSession') return body.paths2Delete.length > 0;
+  return body.type !== 'createSession' && body.type !== 'error';
+}

@@ -1,13 +1,19 @@
 /** Reads the settings for SASL and TLS. The gateway opens the files that they name. */
-import { InvalidSettingError, isTrue, supportedSetting, type SettingHandler, type SettingsDraft } from './setting-handlers.ts';
-import type { RawSetting } from './zoo-cfg-settings.ts';
+import {
+  InvalidSettingError,
+  isTrue,
+  serveOnlySetting,
+  type RawSetting,
+  type SettingHandler,
+  type SettingsDraft,
+} from './setting-handlers.ts';
 
 /** Security settings by name, without the prefix `zookeeper.`. They may hold passwords, so they stay in the gateway. */
 export type SecureSettings = ReadonlyMap<string, RawSetting>;
 
 /** Returns a handler that stores a setting for `readSaslConfig` or `planTls`, after `check` has accepted its value. */
 export function securitySettingHandler(check: (draft: SettingsDraft, value: string) => void = () => undefined): SettingHandler {
-  return supportedSetting((draft, value, setting) => {
+  return serveOnlySetting((draft, value, setting) => {
     check(draft, value);
     draft.secure.set(setting.key.replace(/^zookeeper\./, ''), setting);
   });

@@ -1,13 +1,15 @@
 /**
  * How Zablab handles every setting in ZooKeeper's administrator's guide, in the guide's order, plus a few others found in practice.
  *
- * As in ZooKeeper, a line of zoo.cfg that the file format doesn't define becomes the property `zookeeper.<key>`.
+ * Both `serve` and scenarios read it. As in ZooKeeper, a line of zoo.cfg that the file format doesn't define becomes the property `zookeeper.<key>`.
  */
-import { hashNamed } from '../zookeeper/server/tree/digest-hashes.ts';
+import { hashNamed } from '../../zookeeper/server/tree/digest-hashes.ts';
 import { addAuthProvider, securitySettingHandler } from './security-settings.ts';
 import {
   InvalidSettingError,
   parseStrictBoolean,
+  flagSetting,
+  serveOnlySetting,
   ignoredSetting,
   isTrue,
   refusedSetting,
@@ -110,11 +112,20 @@ function clientAuth(_: SettingsDraft, value: string): void {
   if (!/^(need|want|none|)$/i.test(value)) throw new InvalidSettingError('need, want, or none');
 }
 
-const saslSuperUser = supportedSetting(({ server }, value) => void (server.saslSuperUsers = [...(server.saslSuperUsers ?? []), value]));
+const saslSuperUser = serveOnlySetting(({ server }, value) => void (server.saslSuperUsers = [...(server.saslSuperUsers ?? []), value]));
 
 /** Rows for the key store or the trust store. */
 function storeRows(name: string): SettingRow[] {
   return ['location', 'password', 'passwordPath', 'type'].map((key) => setting(`${name}.${key}`, securitySettingHandler()));
+}
+
+/** The key in zoo.cfg, or the full name of a property that the file can't set. */
+export function settingName({ key, property }: SettingRow): string {
+  return property === null ? key : property.replace(/^zookeeper\./, '');
+}
+
+export function matchesKey(pattern: string, key: string): boolean {
+  return pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern;
 }
 
 /** A setting that Zablab refuses or ignores, with the reason. */
@@ -127,8 +138,9 @@ export interface UnsupportedSetting {
 
 /** Returns all settings that Zablab refuses or ignores. text/settings.ts describes the supported ones. */
 export function unsupportedSettings(): UnsupportedSetting[] {
-  return ZOOKEEPER_SETTINGS.flatMap(({ key, property, meaning }): UnsupportedSetting[] => {
-    const name = property === null ? key : property.replace(/^zookeeper\./, '');
+  return ZOOKEEPER_SETTINGS.flatMap((each): UnsupportedSetting[] => {
+    const name = settingName(each);
+    const { meaning } = each;
     if (meaning.use === 'works') return [];
     if (meaning.use === 'ignored') return [{ name, use: meaning.use, reason: meaning.reason }];
     return [{ name, use: meaning.use, reason: `Zablab has ${meaning.reason}${meaning.off === '' ? '' : `; ${meaning.off} is accepted`}` }];
@@ -136,21 +148,21 @@ export function unsupportedSettings(): UnsupportedSetting[] {
 }
 
 /** Settings that define the servers. zoo-cfg.ts reads them, so there is nothing to apply here. */
-const handledByZooCfg = supportedSetting(() => undefined);
+const handledByZooCfg = serveOnlySetting(() => undefined);
 
 export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   fileOnlyRow('clientPort', handledByZooCfg),
   fileOnlyRow('secureClientPort', securitySettingHandler()),
-  fileOnlyRow('observerMasterPort', ignoredSetting(BETWEEN_SERVERS)),
+  fileOnlyRow('observerMasterPort', ignoredSetting('observers always connect to the leader')),
   fileOnlyRow(
     'dataDir',
-    supportedSetting((draft, value) => void (draft.server.dataDir = value)),
+    serveOnlySetting((draft, value) => void (draft.server.dataDir = value)),
   ),
   fileOnlyRow('tickTime', zooIntegerSetting('tickTimeMs', 1)),
 
   fileOnlyRow(
     'dataLogDir',
-    supportedSetting((draft, value) => void (draft.server.dataLogDir = value)),
+    serveOnlySetting((draft, value) => void (draft.server.dataLogDir = value)),
   ),
   setting('globalOutstandingLimit', serverIntegerProperty('globalOutstandingLimit', 1)),
   setting('preAllocSize', zooIntegerProperty('preAllocBytes', 0, 1024)),
@@ -226,7 +238,7 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('snapshot.trust.empty', zooBooleanProperty('trustsEmptySnapshot')),
   setting('audit.enable', ignoredSetting('there is no audit log')),
   setting('audit.impl.class', ignoredSetting('there is no audit log')),
-  setting('largeRequestMaxBytes', ignoredSetting('a transaction may always exceed jute.maxbuffer by as much again')),
+  setting('largeRequestMaxBytes', ignoredSetting("the memory used by requests isn't modeled")),
   setting('largeRequestThreshold', ignoredSetting("the memory used by requests isn't modeled")),
   row('outstandingHandshake.limit', 'zookeeper.netty.server.outstandingHandshake.limit', ignoredSetting(NO_HANDSHAKE_LIMIT)),
   setting('netty.server.earlyDropSecureConnectionHandshakes', ignoredSetting(NO_HANDSHAKE_LIMIT)),
@@ -243,7 +255,7 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('connectToLearnerMasterLimit', ignoredSetting(BETWEEN_SERVERS)),
   setting(
     'leaderServes',
-    supportedSetting((draft, value) => void (draft.zoo.leaderServes = value !== 'no')),
+    flagSetting((draft, value) => void (draft.zoo.leaderServes = value !== 'no'), ['yes', 'no']),
   ),
   fileOnlyRow('server.*', handledByZooCfg),
   fileOnlyRow('syncLimit', zooIntegerSetting('syncLimit', 1)),
@@ -265,7 +277,7 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   ),
   setting('tcpKeepAlive', ignoredSetting(BETWEEN_SERVERS)),
   setting('clientTcpKeepAlive', ignoredSetting(NO_SOCKETS)),
-  setting('electionPortBindRetry', ignoredSetting(BETWEEN_SERVERS)),
+  setting('electionPortBindRetry', zooIntegerProperty('electionPortBindRetry', 0)),
   setting('observer.reconnectDelayMs', ignoredSetting(BETWEEN_SERVERS)),
   setting('observer.election.DelayMs', zooIntegerProperty('observerElectionDelayMs', 0)),
   fileOnlyRow(
@@ -282,11 +294,11 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
     'DigestAuthenticationProvider.superDigest',
     supportedSetting((draft, value) => void (draft.server.superDigest = value)),
   ),
-  setting('DigestAuthenticationProvider.digestAlg', supportedSetting(digestAlgorithm)),
+  setting('DigestAuthenticationProvider.digestAlg', serveOnlySetting(digestAlgorithm)),
   setting('IPAuthenticationProvider.usexforwardedfor', ignoredSetting('it only affects an AdminServer behind a proxy')),
   setting(
     'X509AuthenticationProvider.superUser',
-    supportedSetting((draft, value) => void (draft.server.x509SuperUser = value)),
+    serveOnlySetting((draft, value) => void (draft.server.x509SuperUser = value)),
   ),
   setting('superUser', saslSuperUser),
   setting('superUser.*', saslSuperUser),
@@ -295,7 +307,7 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('sessionRequireClientSASLAuth', securitySettingHandler()),
   setting(
     'enforce.auth.enabled',
-    supportedSetting((draft, value) => void (draft.enforcesAuth = isTrue(value))),
+    serveOnlySetting((draft, value) => void (draft.enforcesAuth = isTrue(value))),
   ),
   setting('enforce.auth.schemes', securitySettingHandler(enforcedSchemes)),
   setting('sslQuorum', ignoredSetting(BETWEEN_SERVERS)),
@@ -318,15 +330,11 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('client.certReload', ignoredSetting('the stores are read once, at startup')),
   setting('client.portUnification', securitySettingHandler()),
   setting('authProvider', ignoredSetting('ZooKeeper reads only keys with a suffix, such as authProvider.1')),
-  setting('authProvider.*', supportedSetting(addAuthProvider)),
+  setting('authProvider.*', serveOnlySetting(addAuthProvider)),
   setting('kerberos.*', ignoredSetting("Zablab doesn't support Kerberos")),
   setting('multiAddress.*', ignoredSetting(BETWEEN_SERVERS)),
   setting('fips-mode', securitySettingHandler()),
-  row(
-    'readonlymode.enabled',
-    'readonlymode.enabled',
-    supportedSetting((draft, value) => void (draft.zoo.readOnlyModeEnabled = isTrue(value))),
-  ),
+  row('readonlymode.enabled', 'readonlymode.enabled', zooBooleanProperty('readOnlyModeEnabled')),
   setting('follower.skipLearnerRequestToNextProcessor', ignoredSetting(NO_VISIBLE_EFFECT)),
   setting('forceSync', supportedSetting(forceSync)),
   row(
@@ -334,12 +342,12 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
     'jute.maxbuffer',
     supportedSetting((draft, value) => void (draft.zoo.juteMaxBuffer = parseInteger(value, 0))),
   ),
-  setting('jute.maxbuffer.extrasize', ignoredSetting("the memory used by requests isn't modeled")),
+  setting('jute.maxbuffer.extrasize', ignoredSetting('a transaction may always exceed jute.maxbuffer by as much again')),
   setting(
     'skipACL',
     supportedSetting((draft, value) => void (draft.server.skipACL = value === 'yes')),
   ),
-  fileOnlyRow('quorumListenOnAllIPs', ignoredSetting(BETWEEN_SERVERS, true)),
+  fileOnlyRow('quorumListenOnAllIPs', zooBooleanProperty('quorumListenOnAllIPs')),
   setting('datadir.autocreate', ignoredSetting(NO_FILES)),
   setting('db.autocreate', ignoredSetting('a server without data always starts with an empty database')),
   setting('nio.numSelectorThreads', ignoredSetting(NO_THREADS)),
@@ -364,12 +372,12 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   setting('admin.portUnification', ignoredSetting('the AdminServer has no TLS')),
   setting(
     'admin.enableServer',
-    supportedSetting((draft, value) => void (draft.hasAdmin = isTrue(value))),
+    serveOnlySetting((draft, value) => void (draft.hasAdmin = isTrue(value))),
   ),
   setting('admin.serverAddress', ignoredSetting('use serve --host to choose the address to listen on', true)),
   setting(
     'admin.serverPort',
-    supportedSetting((draft, value) => void (draft.adminPort = parseInteger(value, 0, 65_535))),
+    serveOnlySetting((draft, value) => void (draft.adminPort = parseInteger(value, 0, 65_535))),
   ),
   setting('admin.idleTimeout', ignoredSetting(NO_SOCKETS)),
   setting('admin.commandURL', ignoredSetting('the commands are always under /commands')),
@@ -381,14 +389,17 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   row('java.security.auth.login.config', 'java.security.auth.login.config', securitySettingHandler()),
   setting('sasl.serverconfig', securitySettingHandler()),
   setting('SASLAuthenticationProvider.superPassword', securitySettingHandler()),
-  setting('allowSaslFailedClients', serverBooleanProperty('allowSaslFailedClients')),
+  setting(
+    'allowSaslFailedClients',
+    serveOnlySetting((draft, value) => void (draft.server.allowSaslFailedClients = isTrue(value))),
+  ),
   fileOnlyRow('peerType', ignoredSetting('the server.N lines determine which servers are observers', true)),
   fileOnlyRow('portUnification', ignoredSetting(BETWEEN_SERVERS)),
   fileOnlyRow('oraclePath', refusedSetting('', 'no oracle quorum')),
-  fileOnlyRow('metricsProvider.className', supportedSetting(metricsProvider)),
+  fileOnlyRow('metricsProvider.className', serveOnlySetting(metricsProvider)),
   fileOnlyRow(
     'metricsProvider.httpPort',
-    supportedSetting((draft, value) => void (draft.metricsPort = parseInteger(value, 0, 65_535))),
+    serveOnlySetting((draft, value) => void (draft.metricsPort = parseInteger(value, 0, 65_535))),
   ),
   fileOnlyRow('metricsProvider.httpHost', ignoredSetting('use serve --host to choose the address to listen on', true)),
   fileOnlyRow('metricsProvider.exportJvmInfo', ignoredSetting("simulated servers don't run on Java", true)),

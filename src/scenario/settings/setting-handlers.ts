@@ -2,9 +2,16 @@
  * Handlers that say what Zablab does with a ZooKeeper setting: apply it to the ensemble's configuration, refuse it, or ignore it for a
  * stated reason.
  */
-import type { ZooConfig } from '../ensemble/spec.ts';
-import type { ServerConfig } from '../zookeeper/server/config/config.ts';
-import type { RawSetting } from './zoo-cfg-settings.ts';
+import type { ZooConfig } from '../../ensemble/spec.ts';
+import type { ServerConfig } from '../../zookeeper/server/config/config.ts';
+import type { SourceLocation } from '../input-error.ts';
+
+/** A setting as written, with where it came from: a line of a file, or a property on the command line. */
+export interface RawSetting {
+  readonly key: string;
+  readonly value: string;
+  readonly place: SourceLocation;
+}
 
 /** Server configuration in serializable form: the digest hash is given by its name. */
 export type SerializableServerConfig = Omit<ServerConfig, 'digestHash'> & { readonly digestAlg: string };
@@ -27,7 +34,8 @@ export interface SettingsDraft {
 type ApplySetting = (draft: SettingsDraft, value: string, setting: RawSetting) => string | void;
 
 export type SettingHandler =
-  | { readonly use: 'works'; readonly apply: ApplySetting }
+  /** `isServeOnly` marks what needs ports, files, or real clients. `words` are the values that turn a flag on and off. */
+  | { readonly use: 'works'; readonly apply: ApplySetting; readonly isServeOnly?: true; readonly words?: FlagWords }
   /**
    * A setting for a feature that Zablab lacks. Values that match `allows` leave the feature off and are accepted. `off` is an example of
    * one, or '' if there is none.
@@ -36,6 +44,7 @@ export type SettingHandler =
   /** Setting without an effect. `isUsual` suppresses the warning, because many files contain it. */
   | { readonly use: 'ignored'; readonly reason: string; readonly isUsual: boolean };
 
+type FlagWords = readonly [on: string, off: string];
 type NumberField<T> = { [Name in keyof T]: T[Name] extends number | null ? Name : never }[keyof T];
 type FlagField<T> = { [Name in keyof T]: T[Name] extends boolean ? Name : never }[keyof T];
 
@@ -44,6 +53,21 @@ export class InvalidSettingError extends Error {}
 
 export function supportedSetting(apply: ApplySetting): SettingHandler {
   return { use: 'works', apply };
+}
+
+/** Default port of PrometheusMetricsProvider. */
+const METRICS_PORT = 7000;
+
+export function makeSettingsDraft(): SettingsDraft {
+  return { zoo: {}, server: {}, adminPort: null, hasAdmin: null, metricsPort: METRICS_PORT, enforcesAuth: false, secure: new Map() };
+}
+
+export function serveOnlySetting(apply: ApplySetting): SettingHandler {
+  return { use: 'works', apply, isServeOnly: true };
+}
+
+export function flagSetting(apply: ApplySetting, words: FlagWords = ['true', 'false']): SettingHandler {
+  return { use: 'works', apply, words };
 }
 
 export function refusedSetting(off: string, reason: string, allows = new RegExp(`^${off}$`, 'i')): SettingHandler {
@@ -88,12 +112,12 @@ function withInteger(value: string, set: (n: number) => void): string | void {
 
 /** Handles a property that Java reads with Boolean.getBoolean: any text except `true` is false. */
 export function zooBooleanProperty(field: FlagField<ZooConfig>): SettingHandler {
-  return supportedSetting((draft, value) => void (draft.zoo[field] = isTrue(value)));
+  return flagSetting((draft, value) => void (draft.zoo[field] = isTrue(value)));
 }
 
 /** Like `zooBooleanProperty`, for a field of the server configuration. */
 export function serverBooleanProperty(field: FlagField<ServerConfig>): SettingHandler {
-  return supportedSetting((draft, value) => void (draft.server[field] = isTrue(value)));
+  return flagSetting((draft, value) => void (draft.server[field] = isTrue(value)));
 }
 
 export function isTrue(value: string): boolean {
