@@ -46,6 +46,9 @@
       button('Try again', retry),
       button('Dismiss', () => banner.remove()),
     );
+  addEventListener('zablab:start-error', ({ detail }) => {
+    if (!banner.isConnected) show(`Zablab couldn't start in this browser: ${detail}`, button('Try again', retry));
+  });
   addEventListener('vite:preloadError', showFailure);
   addEventListener('error', ({ target }) => (target.type === 'module' || target.rel === 'stylesheet') && showFailure(), true);
 })();

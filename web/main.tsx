@@ -44,7 +44,7 @@ const loadHomePage = () => import('./pages/home/open.tsx');
 const loadWorkbench = () => import('./workbench.tsx');
 
 function navigate(): void {
-  void show();
+  show().catch((error: unknown) => dispatchEvent(new CustomEvent('zablab:start-error', { detail: String(error) })));
 }
 
 // A sandboxed frame can't start workers, which load-failure.js also explains.

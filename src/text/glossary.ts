@@ -57,7 +57,7 @@ export const GLOSSARY: readonly GlossaryTerm[] = [
   { word: 'idempotent', is: 'Having the same effect whether it’s done once or several times.' },
   {
     word: 'invariant',
-    is: 'A rule that must always hold, such as I-LOSS: no committed write is lost. In options and files, it’s called a property.',
+    is: 'A rule that must always hold, such as I-LOSS: no committed write is lost. JSON calls it a property.',
   },
   { word: 'leader', is: 'The server that puts all writes in order and decides when each one is committed.' },
   { word: 'learner', is: 'A follower or an observer: any server that gets its transactions from the leader.' },

@@ -30,6 +30,13 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'load-failure-phone');
   });
 
+  test('an exception at startup is reported', async () => {
+    const page = await bench.browser.newPage();
+    await page.addInitScript(() => Object.assign(MediaQueryList.prototype, { addEventListener: undefined }));
+    await page.goto(`${bench.address}#what-if`);
+    expect(await page.getByRole('alert').textContent()).toMatch(/couldn't (start|be loaded)/);
+  });
+
   test('a sandboxed frame says what it lacks, and links to a tab', async () => {
     const page = await bench.browser.newPage();
     await page.goto(`${bench.address}without-server.js`);

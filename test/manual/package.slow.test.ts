@@ -7,16 +7,13 @@ import { beforeAll, expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { deadLinks } from '../tidy/pages.ts';
 import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES } from './blocks.ts';
+import { unpackPackage } from '../support/package.ts';
 
 let root = '';
 let manifest = '';
 
 beforeAll(() => {
-  const folder = newFolder();
-  const tarball = execFileSync('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', folder], { encoding: 'utf8' });
-  root = join(folder, 'node_modules', 'zablab');
-  mkdirSync(root, { recursive: true });
-  execFileSync('tar', ['-xzf', join(folder, tarball.trim()), '-C', root, '--strip-components=1']);
+  root = unpackPackage(newFolder());
   const empty = newFolder();
   execFileSync('npm', ['init', '-y'], { cwd: empty });
   manifest = readFileSync(join(empty, 'package.json'), 'utf8');
@@ -55,6 +52,7 @@ test.for(WITH_COMMANDS)('the commands in %s print what the page shows', { timeou
     }
     for (const { command, shown } of language === 'console' ? commandsOf(code) : []) {
       const { stdout, status } = spawnSync('bash', ['-c', `exec 2>&1\n${command}`], { cwd, env, encoding: 'utf8', timeout: 240_000 });
+      if (!shown.includes('Warning')) expect.soft(stdout, command).not.toMatch(/^Warning: /m);
       // A command that's shown without output has to succeed.
       const isRight = shown === '' ? status === 0 : isAsShown(shown, stdout);
       expect.soft(isRight, `$ ${command}\nThe page shows:\n${shown}\nBut it exited with ${status} and printed:\n${stdout}`).toBe(true);

@@ -27,7 +27,16 @@ export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void):
 }
 
 /** Suites that are too expensive for most machines, or not permitted there. ZABLAB_REQUIRE must name them; `all` does not include them. */
-const EXTRA: readonly string[] = ['labs in Java', 'labs in Go', 'labs in bubblewrap', 'other releases', 'real timings'];
+const EXTRA: readonly string[] = [
+  'labs in Java',
+  'labs in Go',
+  'labs in bubblewrap',
+  'other releases',
+  'real timings',
+  'wine',
+  'webkit',
+  'firefox',
+];
 
 export function isRequired(name: string, required = process.env['ZABLAB_REQUIRE'] ?? ''): boolean {
   const names = required.split(',').map((text) => text.trim());

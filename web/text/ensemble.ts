@@ -22,6 +22,7 @@ export const SERVER_CARD_TEXT = { epoch: 'epoch', zxid: 'zxid', empty: 'empty lo
 export const GROUP_TEXT = {
   title: (role: string, count: number): string => (count === 1 ? role : `${role} × ${count}`),
   votesFor: (candidate: string): string => `voting for ${candidate}`,
+  noVote: 'no vote yet',
   otherVotes: 'voting for others',
   epoch: (epoch: number): string => `epoch ${epoch}`,
   client: 'Client',

@@ -43,7 +43,7 @@ export function quorumSizeText(needed: number, voters: number): string {
   return `The quorum is ${needed}, so ${spare === 0 ? 'no server' : pluralize(spare, 'server')} can fail.`;
 }
 
-export const RESIZE_RESTARTS_TEXT = 'Changing the size restarts the run.';
+export const RESIZE_RESTARTS_TEXT = 'Changing the size restarts the run. With dozens of voters, each election takes a while to compute.';
 export const CANNOT_RESIZE_TEXT = "A recorded session can't change its size.";
 
 export const CHAOS_TEXT = {

@@ -83,6 +83,26 @@ test('rules.json matches the source', async () => {
   await expect(`[\n${RULES.map((rule) => JSON.stringify(rule)).join(',\n')}\n]\n`).toMatchFileSnapshot('../../../src/cli/list/rules.json');
 });
 
+const INTRODUCTION = `# Write your own bug
+
+Wherever ZooKeeper has had a bug, the simulated servers and clients consult a rule. A bug file replaces rules with your JavaScript or TypeScript. This one
+elects the server with the highest ID, whatever its log contains:
+
+\`\`\`js
+// highest-id.mjs
+export default {
+  id: 'highest-id',
+  edits: [{ layer: 'zab', set: 'voteBeats', to: (candidate, mine) => candidate.leader > mine.leader }],
+};
+\`\`\`
+
+Hunt it with \`npx zablab hunt --bug ./highest-id.mjs\`. A file can also export rules by name, as in a lab: \`export const commits = () => true\`.
+A counterexample stores only the file's hash, so pass the file again: \`--bug-file\` for \`replay\`, and \`--bug\` for \`explain\`.
+The type is \`Mutation\`, from \`zablab\`.
+
+The rest of this page is generated, and \`npx zablab list rules\` prints it too.
+`;
+
 test('the reference of rules matches the source', async () => {
   const rulesTable = (layer: string): string =>
     table(
@@ -101,7 +121,7 @@ test('the reference of rules matches the source', async () => {
     ),
   );
   const page = [
-    "# Rules and plans\n\nWherever ZooKeeper has had a bug, the simulated servers and clients consult a rule. [Your own bug](hunting.md) replaces one or more of them, and `zablab explain` names the one that differs. `npx zablab list rules` prints this list, which is generated from Zablab's own definitions.\n",
+    INTRODUCTION,
     `## Plans\n\nA plan is a rule of the \`zab\` layer that lists steps in order. A crash can come between any two steps, except those in a nested list.\n\n${plans}`,
     ...LAYERS.map((layer) => `## The ${layer} layer\n\n${rulesTable(layer)}`),
     `## Types\n\n\`\`\`ts\n${argumentTypes().join('\n\n')}\n\`\`\`\n`,

@@ -105,7 +105,7 @@ function Diagram(props: Props): ReactElement {
             isMeshed && 'is-meshed',
             onPress !== undefined && 'is-live',
           )}
-          style={{ ...size, scale }}
+          style={{ ...size, scale, ...touchTargetStyle(scale) }}
         >
           <PressContext value={onPress ?? null}>
             <SitePanels view={view} />
@@ -129,6 +129,9 @@ function Diagram(props: Props): ReactElement {
     </div>
   );
 }
+
+/** Scaling the scene down mustn't shrink its targets. */
+const touchTargetStyle = (scale: number): Record<string, string> => ({ '--touch-target': `${Math.ceil(24 / scale)}px` });
 
 function SideLetters({ letters }: { readonly letters: ReturnType<typeof placeSideLetters> }): ReactElement[] {
   return letters.map(({ node, side, ...style }) => (

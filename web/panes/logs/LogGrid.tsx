@@ -11,6 +11,7 @@ import { useStore } from '../../store/store.ts';
 import { columnTitle, describeColumn, epochTitle, serverGroupName, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
 import { LogLine, LogRowStatus } from './LogLine.tsx';
 import { divergedCellRanges, buildLogGridRows, hasLongRemark, type LogGridRow } from './rows.ts';
+import { TOUCH_QUERY, useMediaQuery } from '../../browser/use-media.ts';
 
 interface Props {
   readonly logs: LogViewModel;
@@ -34,10 +35,11 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
   // A divergence in the last column has no empty cells to write its explanation into.
   const isCramped = rows.some(({ remark, cells }) => remark?.kind === 'diverged' && cells.at(-1)?.storage !== 'absent');
   const remarkWidth = Math.max(marks.length > 0 ? 340 : 200, isCramped ? Math.min(440, width - 130 - 60 * columns.length) : 0);
+  const rowMin = useMediaQuery(TOUCH_QUERY) ? 28 : 18;
   const style = {
     gridTemplateColumns: `max-content ${tracks.join(' ')} ${isNarrow ? '' : `minmax(${remarkWidth}px, 1fr)`}`,
-    minHeight: 51 + rows.length * 18,
-    gridTemplateRows: `16px 31px ${rows.map((row) => `minmax(${hasLongRemark(row) && !isNarrow ? 'min-content' : '18px'}, ${isNarrow ? 25 : 36}px)`).join(' ')}`,
+    minHeight: 51 + rows.length * rowMin,
+    gridTemplateRows: `16px 31px ${rows.map((row) => `minmax(${hasLongRemark(row) && !isNarrow ? 'min-content' : `${rowMin}px`}, ${isNarrow ? 25 : 36}px)`).join(' ')}`,
   };
   const selection = columns.map((column) => isSelected(column, highlight));
   const bad = columns.map(({ from }) => marks.some((mark) => mark.on === 'record' && mark.zxid === from));

@@ -26,6 +26,7 @@ import {
 } from './lane-layout.ts';
 import { TimelinePlot } from './Plot.tsx';
 import { showTimelineRange, zoomTimeline } from './zoom.ts';
+import { TOUCH_QUERY, useMediaQuery } from '../../browser/use-media.ts';
 import './lanes.css';
 
 const NONE = [] as const;
@@ -111,6 +112,11 @@ function LaneNames({
   onSplit,
 }: LayoutProps & { readonly selected: readonly number[]; readonly onSplit: () => void }): ReactElement {
   const { lanes, faults, clients, bar, left } = layout;
+  const named = lanes
+    .filter(({ isNamed }) => isNamed)
+    .map(({ node, name, names, top }) => ({ node, names, top, name: names.length > 1 ? words.mergedLaneText(names) : name }));
+  // A lane is too thin for a finger, and the Ensemble pane selects servers too.
+  const [labels, buttons] = useMediaQuery(TOUCH_QUERY) ? [named, []] : [[], named];
   return (
     <>
       {faults > 0 && (
@@ -118,7 +124,7 @@ function LaneNames({
           {words.TIMELINE_TEXT.faults}
         </span>
       )}
-      {layout.application.map(({ name, top }) => (
+      {[...layout.application, ...labels].map(({ name, top }) => (
         <b key={top} className="lanes-name" style={{ top, height: bar, width: left - 20 }} title={name}>
           <span>{name}</span>
         </b>
@@ -132,22 +138,20 @@ function LaneNames({
         ({ node, top }) =>
           selected.includes(node) && <i key={node} className="lanes-highlight" style={{ top: top - 2, height: bar + 4 }} />,
       )}
-      {lanes
-        .filter(({ isNamed }) => isNamed)
-        .map(({ node, name, names, top }) => (
-          <button
-            key={node}
-            type="button"
-            className="lanes-name"
-            style={{ top, height: bar, width: left - 20 }}
-            title={names.join(', ')}
-            tabIndex={names.length > 1 ? 0 : -1}
-            aria-pressed={selected.includes(node)}
-            onClick={() => (names.length > 1 ? onSplit() : setSelection({ kind: 'server', node }))}
-          >
-            {names.length > 1 ? words.mergedLaneText(names) : name}
-          </button>
-        ))}
+      {buttons.map(({ node, name, names, top }) => (
+        <button
+          key={node}
+          type="button"
+          className="lanes-name"
+          style={{ top, height: bar, width: left - 20 }}
+          title={names.join(', ')}
+          tabIndex={names.length > 1 ? 0 : -1}
+          aria-pressed={selected.includes(node)}
+          onClick={() => (names.length > 1 ? onSplit() : setSelection({ kind: 'server', node }))}
+        >
+          {name}
+        </button>
+      ))}
     </>
   );
 }

@@ -36,6 +36,7 @@ function describeVoteOrEpoch(server: ServerViewModel, favorites: readonly string
   const { vote, membership } = server;
   if (vote !== null && membership === 'voter')
     return [favorites.includes(vote.for) ? GROUP_TEXT.votesFor(vote.for) : GROUP_TEXT.otherVotes];
+  if (server.role === 'looking' && membership === 'voter') return [GROUP_TEXT.noVote];
   const epoch = server.serving ? shownEpoch(server) : null;
   return epoch === null ? [] : [GROUP_TEXT.epoch(epoch)];
 }

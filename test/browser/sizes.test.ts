@@ -1,0 +1,66 @@
+// The workbench on small screens, and with many servers.
+
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
+import { dropText, openPanel, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+
+const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
+
+suite('browser', findChromium(), (chromium) => {
+  const { openAt } = workbench(chromium);
+
+  test('a low window shows every log and lane, and four side tabs', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1280, height: 585 } });
+    await page.locator('.log-who').nth(2).waitFor();
+    const [pane, row] = await Promise.all(['[data-pane=logs]', '.log-who'].map((each) => page.locator(each).last().boundingBox()));
+    expect(row!.y + row!.height).toBeLessThan(pane!.y + pane!.height);
+    await expect.poll(() => page.locator('.lanes-name').allTextContents()).toEqual(['Faults', 'Clients', 's1', 's2', 's3']);
+    await openPanel(page, 'Election');
+    expect(await page.locator('.pane-side').getByRole('tab').allTextContents()).toEqual(['Events', 'Inspect', 'Invariants', 'Election']);
+  });
+
+  test('a phone shows one pane at a time, with no control under 24 px', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 390, height: 664 }, hasTouch: true });
+    for (const name of ['Ensemble', 'Logs', 'Znodes', 'Events']) {
+      await openPanel(page, name);
+      await page.locator(`[data-pane=${name.toLowerCase()}] button`).nth(2).waitFor();
+      expect(await page.locator('[data-pane]:not([data-pane=timeline])').count()).toBe(1);
+      const small = await page
+        .locator('button:visible, a:visible')
+        .evaluateAll((all) =>
+          all
+            .filter((each) => Math.min(each.getBoundingClientRect().width, each.getBoundingClientRect().height) < 23.9)
+            .map((each) => each.outerHTML),
+        );
+      expect(small).toEqual([]);
+    }
+  });
+
+  test('many servers are grouped by side and role, and a long jump reaches its time unless it is stopped', async () => {
+    const page = await openAt(0, undefined, LAPTOP);
+    const script = '[until: all serving, partition: [[leader, s6, s7]]]';
+    await dropText(page, `name: Many\nensemble: { servers: 5, observers: 46, tickTime: 200ms }\nscript: ${script}\nuntil: 1h`);
+    await titled(page, 'Many').waitFor();
+    await runCommand(page, '12s', /^Jump to 12/);
+    await page
+      .locator('.timeline-clock')
+      .getByText(/^12\.0+ s/)
+      .waitFor();
+    expect(Number(await page.locator('.page').getAttribute('data-event'))).toBeGreaterThan(20_000);
+    expect((await page.locator('.grouped-side > p').allTextContents()).toSorted()).toEqual(['No quorum: 1 of 5', 'Quorum: 4 of 5']);
+    expect(await page.locator('.has-quorum .grouped-title').allTextContents()).toEqual([
+      'Leader epoch 2',
+      'Follower × 3 epoch 2',
+      'Observer × 44 epoch 2',
+    ]);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await saveScreenshot(page, 'many-servers');
+    await runCommand(page, '3000s', /^Jump to/);
+    await page.getByRole('button', { name: 'Stop', exact: true }).click();
+    await page.getByRole('progressbar').waitFor({ state: 'detached' });
+    await server(page, 's51').click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).first().waitFor();
+  });
+});
