@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { atEvent, eventOf, openPanel, server, titled, workbench } from './workbench.ts';
+import { atEvent, eventOf, openPanel, server, titled, workbench, SIDE_TABS } from './workbench.ts';
 
 const focused = (page: Page): Promise<string> =>
   page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent ?? '');
@@ -42,7 +42,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.getByRole('textbox', { name: 'Command for alice' }).inputValue()).toBe('get /greeting');
     await page.keyboard.press('Shift+Tab');
     await page.getByRole('tab', { name: 'Console' }).press('ArrowLeft');
-    await page.getByRole('tabpanel', { name: 'Invariants' }).waitFor();
+    await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -123,7 +123,7 @@ suite('browser', findChromium(), (chromium) => {
     };
     await server(page, 's1').waitFor();
     await check('page');
-    for (const name of await page.getByRole('tab', { selected: false }).allTextContents()) {
+    for (const name of new Set([...(await page.getByRole('tab', { selected: false }).allTextContents()), ...SIDE_TABS])) {
       await openPanel(page, name);
       await check(name, `[data-pane=${name.toLowerCase()}]:has(.pane-body > *)`);
     }
