@@ -1,6 +1,6 @@
 // Instructors' labs, and what the small labs tell a student.
 
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
@@ -17,9 +17,10 @@ import { inProcess } from './log/in-process.ts';
 import { skipPacking } from './skip-packing.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
 
-/** Saves the manual's example files, and these. */
+/** Saves the manual's example files, a lab about a server's rule, and these. */
 function examples(more: Readonly<Record<string, string>> = {}): string {
   const folder = newFolder();
+  cpSync('test/lab/commit-lab', join(folder, 'commit-lab'), { recursive: true });
   const blocks = [...readFileSync('docs/own-labs.md', 'utf8').matchAll(/^```\w+\n(?:#|\/\/) (\S+)\n([^]*?)^```/gm)];
   for (const [path, text] of [...blocks.map((block) => [block[1]!, block[2]!] as const), ...Object.entries(more)]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

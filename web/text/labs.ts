@@ -1,7 +1,7 @@
 /** Text of the Labs page. */
 export const LABS_TEXT = {
   title: 'Labs',
-  lede: 'Write part of the protocol yourself. Zablab tests your code with injected faults and shows you the smallest run in which it fails.',
+  lede: 'Write part of the system yourself. Zablab tests your code with injected faults and shows you the smallest run in which it fails.',
   back: 'Learn',
   which: 'Choose a lab',
   handout: 'Handout',
@@ -15,6 +15,7 @@ export const LABS_TEXT = {
   hints: 'Hints',
   output: 'Your code printed:',
   failure: 'This is where the run goes wrong',
+  story: 'Short trace',
   run: 'Run',
   steps: 'Steps to grade',
   unstored: "This browser can't keep your work. Before you leave, download it with Save on the lab's page.",

@@ -65,7 +65,7 @@ export interface LabGradeFlags extends OutputFlags {
 }
 
 const DEFAULT_SEED_COUNT = 400;
-/** Default wall-clock limit for one submission, in milliseconds. The slowest take 30 seconds on an idle core. */
+/** Default wall-clock limit for one submission, in milliseconds. The slowest take 90 seconds on an idle core. */
 const LIMIT_MS = 600_000;
 /** Interval at which the command checks for Ctrl-C while threads grade, in milliseconds. */
 const INTERRUPT_POLL_MS = 200;
@@ -164,6 +164,8 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (token !== null) terminal.out(`::stop-commands::${token}\n`);
   if (submitted.length === 0 && flags.json !== true) for (const { found } of missing) terminal.out(`${missingFileText(found, labs)}\n`);
   const { submissions, notJudged: notGraded, isComplete } = await gradeAll(submitted, settings, terminal);
+  // A student's own `npm test` shouldn't accuse them.
+  const isPractice = folder === '.' && submitted.length === 1 && flags.secret === undefined;
   const json: GradingReportJson = {
     formatVersion: 1,
     submissions,
@@ -171,7 +173,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     missing,
     skipped,
     alike: findSimilarSubmissions(submitted),
-    published: findPublishedCopies(submitted),
+    published: isPractice ? [] : findPublishedCopies(submitted),
     complete: isComplete,
   };
   if (flags.junit !== undefined) writeOutputFile('--junit', flags.junit, formatGradesJunit(json));

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { packageFolder } from '../package-root.ts';
 import { VERSION } from '../../base/version.ts';
-import { isApplicationLab, isCodeLab, isBugFindingLab, isProgramLab, type Lab } from '../../lab/lab.ts';
+import { isApplicationLab, isCodeLab, isBugFindingLab, isProgramLab, PRACTICE_HUNT_RUNS, type Lab } from '../../lab/lab.ts';
 import { PRACTICE_SEEDS } from '../../lab/replicated-log/plan.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -30,7 +30,8 @@ export function studentPackageJson(lab: Lab, usesNode: boolean, isBuiltIn: boole
 function optionsOf(lab: Lab): string {
   // `--out runs` keeps the failed runs for `zablab explain`. Runs of lab 7 are traces for the web UI.
   if (isBugFindingLab(lab)) return '--out runs';
-  return isProgramLab(lab) || isApplicationLab(lab) ? `--runs ${PRACTICE_SEEDS} --out runs` : '--runs 40 --out runs';
+  if (isApplicationLab(lab)) return `--runs ${PRACTICE_HUNT_RUNS} --out runs`;
+  return isProgramLab(lab) ? `--runs ${PRACTICE_SEEDS} --out runs` : '--runs 40 --out runs';
 }
 
 /** Packs Zablab into the folder with `npm pack`. Throws InputError if npm fails. */

@@ -124,7 +124,7 @@ function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose 
       const parts = relative(top.path, entry.path).split(sep);
       const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === dirname(entry.path));
       const prefix = studentPrefix(name, [lab]);
-      if (prefix !== undefined && !isHelperOf(beside(), entry, labs)) return [parts.with(-1, prefix)];
+      if (prefix !== undefined && !isHelperOf(beside(), entry, labs)) return [[...parts.slice(0, -1), prefix]];
       if (isLoose && problem !== null) return [parts];
       return exact.includes(file) || (isLoose && labFor(name, labs) === undefined && mayBeWork(file, [lab])) ? [parts.slice(0, -1)] : [];
     });

@@ -77,7 +77,7 @@ function makeRunner({ file, text }: PublicScenario): SeedRunner {
 function* minimize(counterexample: string, done: number): Generator<number, Failure | null> {
   const file = 'failing-run.yaml';
   const job = prepareShrinkJob(counterexample, file);
-  for (let tried = 0; job !== null && tried < CANDIDATES_MAX && job.passes.next().done !== true; tried++) yield done;
+  for (let tried = 0; tried < CANDIDATES_MAX && job?.passes.next().done === false; tried++) yield done;
   const smallest = parseScenario(job === null ? counterexample : currentShrinkResult(job).text, file);
   return findFailure({ file, text: formatScenarioYaml(readRunKeys(smallest)) });
 }

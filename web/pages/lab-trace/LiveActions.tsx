@@ -7,7 +7,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, Submenu } from '../../browser/ui/Menu.tsx';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { act, followsPlan, liveStore, type LiveSetup } from '../../run/lab-trace/live.ts';
-import { traceViewerStore } from '../../run/lab-trace/store.ts';
+import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { latestLeader, serverStatesAfter, type ServerState } from './server-state.ts';
 
@@ -34,7 +34,11 @@ export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly 
   );
   return (
     <fieldset className="trace-actions" aria-label={LIVE_LOG_TEXT.actions}>
-      {followsPlan(setup) && button(LIVE_LOG_TEXT.takeOver, 'branch', true, { do: 'take-over' })}
+      {followsPlan(setup) && (
+        <Button icon="branch" onPress={() => takeOver(run, event)}>
+          {LIVE_LOG_TEXT.takeOver}
+        </Button>
+      )}
       {button(LIVE_LOG_TEXT.write, 'pen', hasClients, { do: 'request', op: 'append', server })}
       {button(LIVE_LOG_TEXT.read, 'eye', hasClients, { do: 'request', op: 'get', server })}
       {button(LIVE_LOG_TEXT.crashLeader, 'bolt', leader !== -1, { do: 'crash', servers: [leader] })}
@@ -46,6 +50,12 @@ export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly 
       </p>
     </fieldset>
   );
+}
+
+/** A run ends at its violation, so the latest point to take over is just before it. */
+function takeOver({ steps }: TracedRun, event: number): void {
+  goTo(Math.min(event, (steps.at(-1) ?? Infinity) - 1));
+  act({ do: 'take-over' });
 }
 
 /** In a saved trace, this is only the server's name. */

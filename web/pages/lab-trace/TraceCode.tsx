@@ -26,8 +26,8 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   const editor = lab === null ? EDITORS.saved : EDITORS.live;
   const lines = useMemo(() => (isPlaying ? [] : linesOfEvent(run, event)), [run, event, isPlaying]);
   const error = lineInError(problem);
-  const focused = error ?? focus ?? lines.at(-1) ?? null;
-  const [wanted, chooseFile] = useFocusedFile(focused);
+  const chosen = error ?? focus;
+  const [wanted, chooseFile] = useFocusedFile(chosen ?? lines.at(-1) ?? null);
   const { sources = [] } = run;
   const [name = '', original = ''] = sources.find(([each]) => each === wanted) ?? sources[0] ?? [];
   const source = (lab === null ? null : readLabProgram(lab)) ?? original;
@@ -37,14 +37,13 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   );
   const currentLine = (place: SourceLine | null): number => {
     if (place?.file !== name) return 0;
-    return place === error ? place.line : followLine(original.split('\n'), source.split('\n'), place.line);
+    return error !== null ? place.line : followLine(original.split('\n'), source.split('\n'), place.line);
   };
-  const marked = focused === null || (focused === lines.at(-1) && focus === null) ? lines : [focused];
+  const marked = chosen === null ? lines : [chosen];
   const marks = marked.map((each) => ({ line: currentLine(each), label: '', title: each.label, isBad: each === error }));
   // Typing moves the lines, and mustn't scroll the editor.
-  const reveal = useEffectEvent((_: unknown) => editor.reveal(currentLine(focused)));
-  const reason = problem || (focus ?? lines);
-  useEffect(() => reveal(reason), [reason]);
+  const reveal = useEffectEvent((place: SourceLine | null) => editor.reveal(currentLine(place)));
+  useEffect(() => reveal(lineInError(problem) ?? focus ?? lines.at(-1) ?? null), [problem, focus, lines]);
   return (
     <div className="code-pane">
       {sources.length > 1 && (

@@ -11,7 +11,7 @@ import { cutLinksText, entryLabel, entryTitle, formatJsonValue, serverStatusText
 import { ServerMenu } from './LiveActions.tsx';
 import { latestLeader, serverStatesAfter, type ServerState } from './server-state.ts';
 
-const HEADER_PX = 240;
+const HEADER_PX = 280;
 const ENTRY_PX = 46;
 
 export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {

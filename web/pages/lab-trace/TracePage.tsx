@@ -60,7 +60,7 @@ function layoutsWithCode(servers: number): typeof LAYOUTS {
   return {
     broad: row('trace-code-broad', ensemble, tabs(DETAILS, 340), tabs(['code'], '33%')),
     medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '40%'), tabs(['code'])), size: '48%' }),
-    narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs([...DETAILS, 'code'], '52%')),
+    narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs(['violation', 'code', 'event', 'events', 'servers'], '52%')),
   };
 }
 

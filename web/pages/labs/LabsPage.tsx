@@ -30,12 +30,14 @@ export function LabsPage(): ReactElement | null {
     .replace(/^## In a terminal\r?\n[^]*?(?=^#{1,2} |(?![^]))/gm, '')
     .replaceAll(starterFileName(lab), submissionFileName(lab));
   return (
-    <div className="site-page">
-      <a className="link muted" href={addressOf('learn')}>
-        {LABS_TEXT.back}
-      </a>
-      <h1 className="display">{LABS_TEXT.title}</h1>
-      <p className="lede">{LABS_TEXT.lede}</p>
+    <div className="site-page labs-page">
+      <header>
+        <a className="link muted" href={addressOf('learn')}>
+          {LABS_TEXT.back}
+        </a>
+        <h1 className="display">{LABS_TEXT.title}</h1>
+        <p className="lede">{LABS_TEXT.lede}</p>
+      </header>
       <nav className="labs-list" aria-label={LABS_TEXT.which}>
         {SITE_LABS.labs.map(({ name, number, title }) => (
           <Button key={name} isOn={name === lab.name} onPress={() => (stopGrading(), showPage('labs', name))}>
@@ -187,7 +189,12 @@ function GradeItem({ mark, onOpen }: { readonly mark: GradedItem; readonly onOpe
       {output.length > 0 && <pre>{[LABS_TEXT.output, ...output].join('\n')}</pre>}
       {scenario !== null && <Button onPress={() => void showFailure(scenario, mark)}>{LABS_TEXT.show}</Button>}
       {plan !== undefined && <Button onPress={() => onOpen(plan)}>{LABS_TEXT.show}</Button>}
-      {story !== undefined && <pre>{story}</pre>}
+      {story !== undefined && (
+        <details>
+          <summary>{LABS_TEXT.story}</summary>
+          <pre>{story}</pre>
+        </details>
+      )}
     </li>
   );
 }

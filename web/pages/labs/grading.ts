@@ -9,6 +9,7 @@ import {
   isCodeLab,
   isProgramLab,
   isScriptLab,
+  PRACTICE_HUNT_RUNS,
   type Lab,
   type ProgramLab,
 } from '../../../src/lab/lab.ts';
@@ -26,7 +27,10 @@ import { showPage } from '../../run/navigate.ts';
 import { embedApplication } from '../../../src/lab/application/files.ts';
 
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
-const practiceRunCount = (lab: Lab): number => (isProgramLab(lab) || isApplicationLab(lab) ? PRACTICE_SEEDS : 60);
+function practiceRunCount(lab: Lab): number {
+  if (isApplicationLab(lab)) return PRACTICE_HUNT_RUNS;
+  return isProgramLab(lab) ? PRACTICE_SEEDS : 60;
+}
 
 interface Grading {
   /** Number of practice runs so far; null while nothing is being graded. */

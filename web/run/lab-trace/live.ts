@@ -165,11 +165,12 @@ export function moveForward(move: () => void): void {
 export function act(command: LiveCommand): void {
   enqueue(async (setup, run) => {
     const { playhead, event } = traceViewerStore.get();
-    const beforeNext = Math.max(timeOf(run, event), (run.events[event]?.at ?? setup.until + 1) - 1);
+    const beforeNext = Math.max(timeOf(run, event), (run.events[event]?.at ?? setup.until + 2) - 2);
     const at = (playhead ?? beforeNext) + 1;
     const actions = [...setup.actions.filter((each) => each.at < at), { ...command, at }];
     liveStore.set({ message: '' });
-    showTime(await compute({ ...setup, actions, until: at + MOMENT_US }), at + MOMENT_US);
+    const until = command.do === 'take-over' ? at : at + MOMENT_US;
+    showTime(await compute({ ...setup, actions, until }), until);
   });
 }
 
