@@ -25,4 +25,4 @@ script:
   - until: /alice = 1 on all
 begin: /alice = 1 on all
 expect:
-  - s3 is LEADING
+  - { state: leader elected, before: 10s }

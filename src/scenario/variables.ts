@@ -65,6 +65,11 @@ export function readScenarioYaml(text: string, file: string): ScenarioYaml {
   return { ...locateInWritten(substitution), plain: substituted, written, variables, uses: substitution.uses, seeds, shown };
 }
 
+/** Whether a file runs as an experiment, in the terminal and in the web UI alike. */
+export function hasSeveralRuns({ variables, seeds }: Pick<ScenarioYaml, 'variables' | 'seeds'>): boolean {
+  return (seeds !== null && seeds.last > seeds.first) || variables.some(({ values }) => values.length > 1);
+}
+
 /** Returns the text with these variables in place of its own. Every other line keeps its number, so errors still point into the file. */
 export function withValues(text: string, variables: readonly Variable[]): string {
   if (variables.length === 0) return text;

@@ -26,6 +26,8 @@ export type ScenarioSimulation = Simulation<ScenarioChecker>;
 export interface RequestedEnd {
   readonly at: number | null;
   readonly tailEvents: number | null;
+  /** The run doesn't end before this event. */
+  readonly throughEvent: number;
 }
 
 export function makeScenarioChecker(
@@ -43,10 +45,11 @@ export function makeScenarioChecker(
       updateExpectations(outcome, scenario, ensemble, measurements);
     },
     onMissed: (line, why) => void outcome.decided.push(unperformedLineResult(line, why)),
-    endsAt: (hasPendingWork) =>
-      isLoopingForever(checker) || measurements.submitted > REQUESTS_MAX
-        ? -Infinity
-        : (end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end.tailEvents)),
+    endsAt: (hasPendingWork) => {
+      if (isLoopingForever(checker) || measurements.submitted > REQUESTS_MAX) return -Infinity;
+      if (outcome.events < end.throughEvent) return Infinity;
+      return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end.tailEvents);
+    },
     copy: () =>
       makeScenarioChecker(
         scenario,

@@ -40,7 +40,7 @@ suite('browser', findChromium(), (chromium) => {
     const card = region(page, 'Result');
     await card.waitFor(LONG);
     expect(await card.getByRole('heading').textContent()).toMatch(
-      /^You isolated s3\. Writes stopped for [\d.]+ s\. s2 took over\. Nothing was lost\.$/,
+      /^You isolated s3\. Writes stopped for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
     );
     await card.getByRole('button', { name: 'Why?' }).click();
     await card.getByText('is now the leader of epoch 2').waitFor();

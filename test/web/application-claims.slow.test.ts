@@ -11,7 +11,7 @@ import { inspectObject } from '../../src/view/inspector/inspect.ts';
 import { isShown } from '../../src/view/live/shown-steps.ts';
 import { costRows } from '../../web/text/application.ts';
 import { statusCaptions, stepCaption } from '../../web/text/captions.ts';
-import { faultsText, impactText, outcomeText } from '../../web/text/fault-result.ts';
+import { impactText, outcomeText } from '../../web/text/fault-result.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
@@ -21,6 +21,7 @@ import { scenarioWith } from '../programs/run-program.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
 import { layOutApplicationLanes, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
+import { faultsText } from '../../web/text/injected-faults.ts';
 
 const APPS = ['master-failover', 'service-registry', 'configuration', 'shard-assignment', 'lock'];
 const appText = (name: string): string => SHIPPED.find(([file]) => file.endsWith(`apps/${name}.yaml`))![1];
@@ -180,7 +181,7 @@ test('the card says how long nobody began a request, and Key events has roles bu
   }`);
   const session = play(text, 4, { pause: 'w' }, 6.5, { resume: 'w' }, 16);
   expect(resultText(session)).toMatch(/^You paused w\. No request of jobs began for 2\.\d s/);
-  expect(faultsText(frameAt(session, NOTHING).live.results.at(-1)!, true)).toBe('w was paused.');
+  expect(faultsText(frameAt(session, NOTHING).live.results.at(-1)!)).toBe('w was paused.');
   const { list } = frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } });
   expect(JSON.stringify(list).match(/reports \w+/g)).toEqual(['reports role']);
   expect(() => performClick(session, '{"pause":"/lease"}', session.time)).toThrow("can't run pause: /lease right now");

@@ -8,6 +8,7 @@ import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, extendBranch } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { formatScenario, generateScenario } from '../support/generated-scenarios.ts';
+import { latestResults } from '../../src/view/live/fault-results.ts';
 
 const SEEDS = 20;
 const HARMLESS = ['clock: { server: S, speed: 101% }', 'link: { from: S, to: admin, latency: 7ms }'];
@@ -28,7 +29,7 @@ async function explain(seed: number, extra: string) {
   const { entries, live } = activeBranch(session).eventLog;
   const turns = entries.filter(({ notes }) => notes.some(({ type }) => EXPLAINED.includes(type)));
   const { out } = await zablab(['run', '-', '--client', 'app1'], { stdin: text });
-  const cards = live.faults.results.filter(
+  const cards = latestResults(live.faults, Infinity, Infinity).filter(
     ({ faults, impact }) => impact.kind === 'stopped' && !faults.every((each) => NAMES_HARMLESS.test(each.text)),
   );
   const explanations = [
@@ -82,7 +83,7 @@ test.for([
   extendBranch(session, 40e6, Infinity);
   const { entries, live } = activeBranch(session).eventLog;
   const expiry = entries.find(({ notes }) => notes.some(({ type }) => type === 'session-expired'));
-  const causes = fault === 'pause: a' ? allCauses(session, expiry!.event) : resultCauses(session, live.faults.results[0]!.event);
+  const causes = fault === 'pause: a' ? allCauses(session, expiry!.event) : resultCauses(session, live.faults.results.at(-1)!.event);
   const blamed = live.faults.actions.filter(({ event }) => causes.some((cause) => cause.event === event));
   expect(blamed.map(({ verb }) => verb)).toEqual(['pause']);
 });

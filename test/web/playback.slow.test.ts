@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { CAPTION_MIN_MS, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
-import { faultsText, impactText, longestWaitText, outcomeText, partLabel } from '../../web/text/fault-result.ts';
+import { headlineText, longestWaitText, partLabel } from '../../web/text/fault-result.ts';
 import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -52,8 +52,7 @@ function watch(session: Session, isDone: (state: State) => boolean, slowUntil = 
 }
 
 function cardOf(session: Session): string {
-  const result = stateOf(session).live.results.at(-1)!;
-  return `${faultsText(result)} ${impactText(result).join('')} ${outcomeText(result, null)}`.trim();
+  return headlineText(stateOf(session).live.results.at(-1)!, null);
 }
 
 test('isolating the leader tells the whole sequence, and ends with a card', () => {
@@ -71,7 +70,7 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
     s2 leads, and alice and bob are trying to reconnect.
     s2 is the new leader, and writes are flowing. One more failure would stop them."
   `);
-  expect(cardOf(session)).toMatch(/^You isolated s3\. Writes stopped for 1\d(\.\d)? s\. s2 took over\. Nothing was lost\.$/);
+  expect(cardOf(session)).toMatch(/^You isolated s3\. Writes stopped for 1\d(\.\d)? s\. s2 took over\. No confirmed write was lost\.$/);
   const result = stateOf(session).live.results[0]!;
   expect(result.parts.map((part) => partLabel(part, result))).toEqual([
     'The followers waited out syncLimit',
@@ -165,9 +164,12 @@ test('a second election gets one step, and a slow replay shows all four', () => 
 });
 
 test.for([
-  [[{ kill: 's1' }], /^You killed s1\. alice was interrupted, but other writes continued\. Nothing was lost\.$/],
+  [[{ kill: 's1' }], /^You killed s1\. alice was interrupted, but other writes continued\. No confirmed write was lost\.$/],
   [[{ 'cut-off': 'bob' }], /^You isolated bob\. bob was interrupted, but other writes continued\./],
-  [[{ link: { from: 's1', to: 's2', loss: '50%' } }], /^You injected a fault: .*\. Clients didn’t notice\. Nothing was lost\.$/],
+  [
+    [{ link: { from: 's1', to: 's2', loss: '50%' } }],
+    /^You changed the link from s1 to s2 \(50% loss\)\. Clients didn’t notice\. No confirmed write was lost\.$/,
+  ],
   [[{ network: { latency: '50ms' } }], /Writes took up to \d+ ms\./],
   [
     [{ kill: 's1' }, { kill: 's2' }],

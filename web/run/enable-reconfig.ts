@@ -1,17 +1,44 @@
 /** Runs the open scenario again with `reconfigEnabled`, and repeats the user's actions. A reconfiguration that was rejected can now succeed. */
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { getState } from '../store/store.ts';
-import { sendRequest } from './controller.ts';
+import { pause, sendRequest, waitUntilIdle } from './controller.ts';
 import { replaceOpenRun } from './open-run.ts';
 import { play } from './play.ts';
 import { buildFrameRequest } from './frame-request.ts';
+import { notify } from './notify.ts';
+import { RECONFIG_ENABLED_NOTICE } from '../text/notices.ts';
 
 /** Continues at the same virtual time. The new run has other events, so the event number can't be used. */
 export async function rerunWithReconfig(): Promise<void> {
   const { scenario, run, clicks, cursor } = getState();
   const text = enableReconfig(scenario.text) ?? scenario.text;
-  const again = { ...scenario, id: null, text, seed: run?.seed ?? null, clicks, event: cursor.event, plays: false };
+  const again = {
+    ...scenario,
+    id: null,
+    text,
+    seed: run?.seed ?? null,
+    clicks: clicks.filter(({ after }) => after < cursor.event),
+    event: 0,
+    plays: false,
+  };
   if ((await replaceOpenRun(again)) !== 'open') return;
-  await sendRequest({ type: 'frame', to: { time: cursor.time }, frameRequest: buildFrameRequest(getState()) });
+  await advanceTo(cursor.time);
   play();
+}
+
+/** Reruns a scenario whose settings would reject a reconfig. A lesson or a recording stays as it is. */
+export async function ensureReconfigEnabled(): Promise<void> {
+  const { scenario, run, guide } = getState();
+  if (run?.recorded !== null || guide !== null || (enableReconfig(scenario.text) ?? scenario.text) === scenario.text) return;
+  await rerunWithReconfig();
+  notify({ id: 'reconfig-enabled', of: 'run', kind: 'info', ...RECONFIG_ENABLED_NOTICE, offers: [] });
+}
+
+/** One request runs a limited number of events, so this may take several. */
+export async function advanceTo(time: number): Promise<void> {
+  pause();
+  for (let event = -1; (await waitUntilIdle()) && getState().cursor.time < time && getState().cursor.event > event;) {
+    ({ event } = getState().cursor);
+    await sendRequest({ type: 'frame', to: { jumpTo: time }, frameRequest: buildFrameRequest(getState()) });
+  }
 }

@@ -11,6 +11,7 @@ import type { LiveViewModel } from '../../src/view/live/view-model.ts';
 import type { Narration } from '../../src/view/timeline/event-list.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { applicationStateText, applicationStepText, staleText } from './application.ts';
+import type { Departure } from '../../src/view/live/loops.ts';
 
 export interface Caption {
   /** Stays the same while only a figure in the text changes. */
@@ -60,6 +61,7 @@ export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cur
     isAboutState: condition.kind !== 'not-started',
   });
   const aboutClients = (sentence: string): Caption => ({ ...captionOf(sentence), key: `${prefix}reconnecting`, isCounting: true });
+  if (live.loop !== null) return [captionOf(`${live.flow === 'stuck' ? 'Writes are stuck. ' : ''}${loopText(live.loop)}`)];
   const plain = conditionText(condition, cursor.time);
   const stale = live.application === null ? null : staleText(live.application);
   if (stale !== null && (condition.kind === 'working' || condition.kind === 'reconnecting')) return [captionOf(stale), captionOf(plain)];
@@ -70,6 +72,10 @@ export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cur
     captionOf(plain),
     ...(isRecovered ? [aboutClients(`${condition.leader} leads, and every client is connected again.`)] : []),
   ];
+}
+
+export function loopText({ name, note }: Departure): string {
+  return `${name} is in a loop: it ${describeLeftRole(note)}, and then tries again.`;
 }
 
 /** Adds what the writes are doing to `plain`, which describes the condition. */

@@ -9,6 +9,7 @@ export const CONSOLE_TEXT = {
   placeholder: 'create /path data',
   isOver: (client: string): string => `${client}'s session has ended.`,
   open: 'Open a new session',
+  answer: 'Answer to the four-letter word',
   silent: 'ok',
   stat: 'Stat',
   event: (event: number): string => `Jump to event ${event}`,

@@ -1,11 +1,13 @@
 /** Text of the result card and the scoreboard. */
-import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
-import { timeSpanText } from '../../src/text/time.ts';
-import type { FaultAction, FaultResult } from '../../src/view/live/fault-results.ts';
+import { formatCount, pluralize } from '../../src/base/english.ts';
+import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
+import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
 import type { RequestOutcome } from '../../src/measurements/samples.ts';
 import { conditionText, listText } from './captions.ts';
 import { costText, handoverText, type Emphasized } from './application.ts';
+import type { RequestTotals } from '../../src/view/live/request-totals.ts';
+import { faultsText } from './injected-faults.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
@@ -15,6 +17,16 @@ export const RESULT_TEXT = {
   replay: 'Replay slowly',
   undo: 'Undo',
   share: 'Share',
+  save: 'Save as a test',
+  vary: 'Vary this',
+  hunt: 'Hunt from here',
+  running: 'Its result card is counting the cost.',
+  figures: 'Figures',
+  requests: 'Requests',
+  before: 'Before',
+  during: 'During',
+  saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
+  notSaved: 'This run couldn’t be saved as a passing test',
   close: 'Fold the result',
   whereTimeWent: 'Where the time went',
 } as const;
@@ -27,35 +39,6 @@ export const OUTCOME_MEANINGS: Readonly<Record<RequestOutcome, string>> = {
   unknown: 'The write was sent, but no answer came',
   lost: 'The write was confirmed and is now gone',
 };
-
-/** Each verb as what the user did, and as what happened to the target. */
-const FAULT_VERBS: Partial<Record<FaultAction['verb'], readonly [active: string, passive: string]>> = {
-  isolate: ['isolated', 'isolated'],
-  kill: ['killed', 'killed'],
-  pause: ['paused', 'paused'],
-  stop: ['stopped', 'stopped'],
-  restart: ['restarted', 'restarted'],
-  wipe: ['wiped', 'wiped'],
-  remove: ['destroyed', 'destroyed'],
-  'power-loss': ['cut the power to', 'powered off'],
-};
-
-/** Says what was done, such as `You killed s1 and s2.` A hunt's faults enter the run as clicks too, but aren't the user's. */
-export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 'faultCount'>, isHunted = false): string {
-  const isByUser = !isHunted && faults.every((fault) => fault.isByUser);
-  const verbs = [...new Set(faults.map(({ verb }) => verb))];
-  const clauses = verbs.flatMap((verb) => {
-    const names = [...new Set(faults.flatMap((fault) => (fault.verb === verb ? fault.targets : [])))];
-    const [active, passive] = FAULT_VERBS[verb] ?? [];
-    if (active === undefined || names.length === 0) return [];
-    const who = listText(names, 'machine');
-    return [isByUser ? `${active} ${who}` : `${who} ${names.length === 1 ? 'was' : 'were'} ${passive}`];
-  });
-  if (faultCount === faults.length && clauses.length === verbs.length && verbs.length <= 2)
-    return `${isByUser ? 'You ' : ''}${joinWithAnd(clauses)}.`;
-  if (faultCount === 1) return `${isByUser ? 'You injected a fault' : 'A fault was injected'}: ${faults[0].text}.`;
-  return isByUser && faultCount === faults.length ? `You injected ${faultCount} faults.` : `${faultCount} faults were injected.`;
-}
 
 /** Lost writes come before any outage. */
 export function impactText(result: FaultResult): Emphasized {
@@ -71,6 +54,12 @@ function serviceText({ impact, at }: FaultResult): Emphasized {
     case 'still-stopped':
       return [`Writes are still stopped. ${conditionText(impact.condition, at)}`, '', ''];
     case 'stopped':
+      if (impact.count > 1)
+        return [
+          `Writes stopped ${impact.count} times, for ${impact.hasResumed ? '' : 'at least '}`,
+          timeSpanText(impact.durationUs),
+          ' in all.',
+        ];
       return [`Writes stopped for ${impact.hasResumed ? '' : 'at least '}`, timeSpanText(impact.durationUs), '.'];
     case 'interrupted': {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
@@ -99,7 +88,7 @@ export function outcomeText({ elected, writes, impact, canDetectLoss, applicatio
   const leader = elected === null ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
   if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
-  return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['Nothing was lost.'] : [])].join(' ');
+  return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');
 }
 
 export function partLabel({ phase }: OutagePart, { elected }: FaultResult): string {
@@ -113,8 +102,8 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
 }
 
 /** The label and figure of the longest wait of one client; null if it adds nothing to the headline. */
-export function longestWaitText({ impact, longestWait, isSettled }: FaultResult): readonly [label: string, figure: string] | null {
-  if (longestWait === null || !isSettled || (impact.kind !== 'stopped' && impact.kind !== 'interrupted')) return null;
+export function longestWaitText({ impact, longestWait }: FaultResult): readonly [label: string, figure: string] | null {
+  if (longestWait === null || !['stopped', 'still-stopped', 'interrupted'].includes(impact.kind)) return null;
   if (impact.kind === 'interrupted' && !impact.clients.includes(longestWait.client)) return null;
   const figure = timeSpanText(longestWait.durationUs);
   const isImplied = impact.kind === 'stopped' && (longestWait.durationUs < impact.durationUs || figure === timeSpanText(impact.durationUs));
@@ -136,10 +125,24 @@ export function failedLabel({ neverSent, writes, canDetectLoss }: FaultResult): 
 
 export const LOST_LABEL = 'Lost writes (confirmed, then gone)';
 
-/** The question behind each part of an outage, and the experiment that answers it. */
-export const WHAT_IF: Partial<Record<OutagePart['phase'], { readonly question: string; readonly experiment: string }>> = {
-  timeout: { question: 'What if tickTime were 500 ms?', experiment: 'experiments/failover' },
-  election: { question: 'How long does a failover usually take?', experiment: 'experiments/failover' },
-  reconnect: { question: 'How long does a failover usually take?', experiment: 'experiments/failover' },
-  'no-quorum': { question: 'What would more servers cost?', experiment: 'experiments/ensemble-size' },
+export function expiredLabel({ expired }: FaultResult): string {
+  return `Expired sessions (${listText([...new Set(expired)], 'client')})`;
+}
+
+/** The card's three sentences. */
+export function headlineText(result: FaultResult, violated: string | null): string {
+  return `${faultsText(result)} ${impactText(result).join('')} ${outcomeText(result, violated)}`.trim();
+}
+
+export function periodText({ faults: [first], at }: FaultResult, isCounting: boolean): string {
+  return `From ${shortTimeText(first.at)} to ${shortTimeText(at)}${isCounting ? ', and still counting' : ''}`;
+}
+
+const latencyText = (us: number | null): string => (us === null ? 'none' : timeSpanText(us));
+
+export const COMPARISON_ROWS: Readonly<Record<string, (totals: RequestTotals) => string>> = {
+  'Median latency': ({ p50 }) => latencyText(p50),
+  '99th percentile': ({ p99 }) => latencyText(p99),
+  Succeeded: ({ confirmed, failed, unknown, lost }) =>
+    `${formatCount(confirmed + lost)} of ${formatCount(confirmed + lost + failed + unknown)}`,
 };

@@ -7,6 +7,10 @@ const LINK_LENGTH_MAX = 8000;
 export const SHARE_TEXT = {
   link: 'Link to this moment',
   linkHint: 'The link contains the scenario, the seed, your actions, and the current event. Nothing is uploaded.',
+  test: 'Test',
+  testHint: 'A short scenario that repeats the run up to here, and expects the same result.',
+  picture: 'Picture',
+  more: 'Embed, replay, download, or present',
   copy: 'Copy',
   copyByHand: `Press ${MOD}+C`,
   embed: 'Embed in a page',
@@ -22,7 +26,7 @@ export const SHARE_TEXT = {
 
 export const EXPORT_TEXT = {
   title: 'Download',
-  hint: 'The scenario includes the seed and your actions, so it replays this run.',
+  hint: 'The scenario includes the seed and your actions, so it replays this run through this moment.',
   scenario: 'Scenario (YAML)',
   session: 'Recorded session (NDJSON)',
   files: {
@@ -31,4 +35,11 @@ export const EXPORT_TEXT = {
     'trace.ndjson': 'Trace (NDJSON)',
   },
   pane: 'Picture of',
+} as const;
+
+export const SAVED_RUN_TEXT = {
+  about: (card: string): string => (card === '' ? 'Saved from the workbench.' : `Saved from the workbench, whose card said: ${card}`),
+  question: (name: string, variable: string): string => `${name}: what if “${variable}” were different?`,
+  missed: (expectation: string, found: string): string => `It fails at “${expectation}” (${found}). Share can still download the scenario.`,
+  violated: (id: string): string => `${id} is violated if the run ends here. Play on, and try again.`,
 } as const;

@@ -16,8 +16,8 @@ export interface AlignedBranches {
   readonly until: number;
 }
 
-/** Long enough for the default timeouts to end and a new leader to take over, in virtual microseconds. */
-const CONSEQUENCES_US = 15_000_000;
+/** Long enough for the default timeouts to end and a result card to be due, in virtual microseconds. */
+const CONSEQUENCES_US = 17_000_000;
 
 interface Alignment extends Omit<AlignedBranches, 'until'> {
   readonly other: Branch;

@@ -56,8 +56,10 @@ export function performClick(session: Session, line: string, time: number): bool
   const isBranching = !isAtHead(session);
   const what = parseLiveLine(session.cursor.ensemble, line, 'click'); // throws on invalid input before anything changes
   if (isBranching) beginBranch(session);
-  const { simulation } = activeBranch(session);
+  const { simulation, eventLog } = activeBranch(session);
+  eventLog.live.isUserActing = true;
   withCrashRecovery(session, () => void applyInput(simulation, what, { at: Math.floor(time), written: line }));
+  eventLog.live.isUserActing = false;
   if (session.bug === null) session.cursor = simulation;
   session.time = Math.max(session.time, headEnsemble(session).world.now);
   return isBranching;

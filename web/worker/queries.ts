@@ -17,6 +17,7 @@ import type { EventSearchRequest } from './search-events.ts';
 import { activeBranch, cursorEvent, headEnsemble, type Session } from './session.ts';
 import { invariantReports } from './violation.ts';
 import { currentWarnings } from './warnings.ts';
+import type { WordRequest } from '../../src/view/console/four-letter-words.ts';
 
 export type QueryName = keyof typeof QUERIES;
 /** The arguments of a query; null if it takes none. */
@@ -63,6 +64,28 @@ export const QUERIES = {
   async resultCauses(session: Session, { event }: { readonly event: number }) {
     const { resultCauses } = await import('./live/result-causes.ts');
     return resultCauses(session, event);
+  },
+
+  /** The run up to `event` as a scenario with expectations. */
+  async savedTest(session: Session, { event }: { readonly event: number }) {
+    const { writeTest } = await import('./saved-run/saved-test.ts');
+    return writeTest(session, event);
+  },
+
+  async variedRun(session: Session, { event }: { readonly event: number }) {
+    const { writeExperiment } = await import('./saved-run/varied-run.ts');
+    return writeExperiment(session, event);
+  },
+
+  async sharedScenario(session: Session) {
+    const { writeSharedScenario } = await import('./saved-run/shared-scenario.ts');
+    return writeSharedScenario(session);
+  },
+
+  /** Null if the text isn't a four-letter word. */
+  async fourLetterWord(session: Session, request: WordRequest) {
+    const { answerFourLetterWord } = await import('../../src/view/console/four-letter-words.ts');
+    return answerFourLetterWord(session.cursor.ensemble, request);
   },
 
   /** The event at which a server logged a transaction, or 0 if it hasn't by the cursor. */

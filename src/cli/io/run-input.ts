@@ -44,9 +44,10 @@ export function parseRunInput(input: ScenarioInput, flags: RunFlags, terminal: T
   if (overrides.mutations === undefined) warnIfBugCodeChanged(scenario, terminal);
   // Actions from the options are added to the recorded ones.
   const entries: RunOptions['entries'] = (ensemble) => [options, overrides].flatMap((each) => each.entries?.(ensemble) ?? []);
+  const throughEvent = overrides.untilUs === undefined ? (link?.event ?? 0) : 0;
   return {
     scenario,
-    options: { ...options, ...overrides, entries, data: loadInitialData(scenario, dirname(file), terminal) },
+    options: { ...options, ...overrides, entries, throughEvent, data: loadInitialData(scenario, dirname(file), terminal) },
     link,
     text,
     session,

@@ -4,7 +4,7 @@ import type { ManualAction } from '../../scenario/click.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
-import { clicksOf, clientsOf, isPlainMapping, readRunKeys, type PlainMapping } from '../shrink/document.ts';
+import { clicksOf, clientsOf, isPlainMapping, readRunKeys, withoutEmptyLists, type PlainMapping } from '../shrink/document.ts';
 
 /** Returns the text for `HuntSettings.script`. `overrides` and `clicks` come from a link or the workbench. */
 export function writeHuntedScript(
@@ -20,10 +20,10 @@ export function writeHuntedScript(
   // Random requests need a client. It stays down until the script has ended.
   const clients = clientsOf(own).length > 0 ? own['clients'] : [{ name: 'c1', start: 'none' }];
   const whole = { ...own, clients, ...Object.fromEntries(overrides), ...end, clicks: [...clicksOf(own), ...added] };
-  return formatScenarioYaml(Object.fromEntries(Object.entries(whole).filter(([, value]) => !Array.isArray(value) || value.length > 0)));
+  return formatScenarioYaml(withoutEmptyLists(whole));
 }
 
-function parseClickLine(line: string): PlainMapping {
+export function parseClickLine(line: string): PlainMapping {
   const parsed: unknown = JSON.parse(line);
   return isPlainMapping(parsed) ? parsed : {};
 }

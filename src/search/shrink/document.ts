@@ -67,6 +67,10 @@ export function withKey(values: PlainMapping, key: string, value: unknown): Plai
   return Object.fromEntries(Object.entries(values).filter(([own]) => own !== key));
 }
 
+export function withoutEmptyLists(values: PlainMapping): PlainMapping {
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => !Array.isArray(value) || value.length > 0));
+}
+
 export function withScriptLines(document: PlainMapping, lines: readonly PlainMapping[]): PlainMapping {
   return withKey(document, 'script', lines);
 }

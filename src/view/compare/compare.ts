@@ -14,6 +14,10 @@ import { describeDivergence, type DivergenceHeadline } from './headline.ts';
 import { stageViewModel, type StageViewModel } from '../stage/stage.ts';
 import { committedUpTo, type EventLog } from '../record/event-log.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
+import { applicationStage } from '../application/stage.ts';
+import { withoutSpareClients } from '../frame.ts';
+import type { FaultResult } from '../live/fault-results.ts';
+import { liveViewModel } from '../live/view-model.ts';
 
 /** One of the compared runs: its whole history, and its state at the compared moment. */
 export interface CompareSide {
@@ -105,6 +109,8 @@ export interface CompareViewModel extends DivergenceViewModel, ComparisonScope {
   readonly stage: StageViewModel;
   /** This run's diagram, if it borrowed actions and so differs from the shown branch; otherwise null. */
   readonly myStage: StageViewModel | null;
+  /** Each run's last result card. */
+  readonly results: { readonly mine: FaultResult | null; readonly theirs: FaultResult | null };
 }
 
 /** Maximum number of narration rows per run after the first difference. */
@@ -156,6 +162,7 @@ export function compareViewModel(
       mine: storageOf(mine.ensemble, pair.mine, columns),
       theirs: storageOf(theirs.ensemble, pair.theirs, columns),
     })),
+    results: { mine: lastResultOf(mine), theirs: lastResultOf(theirs) },
     stage: stageViewModelAt(theirs.eventLog, theirs.ensemble),
     myStage: scope.borrowed.mine.length === 0 ? null : stageViewModelAt(mine.eventLog, mine.ensemble),
   };
@@ -163,8 +170,13 @@ export function compareViewModel(
 
 /** Builds the view model of the ensemble diagram for one moment of a run. */
 export function stageViewModelAt(eventLog: EventLog, ensemble: Ensemble): StageViewModel {
-  const { events } = ensemble.world;
-  return stageViewModel(ensemble, committedUpTo(eventLog, events));
+  const { events, now } = ensemble.world;
+  const stage = withoutSpareClients(stageViewModel(ensemble, committedUpTo(eventLog, events)), liveViewModel(ensemble, eventLog, now));
+  return { ...stage, application: applicationStage(ensemble, eventLog.live.application) };
+}
+
+function lastResultOf({ eventLog }: CompareSide): FaultResult | null {
+  return eventLog.live.faults.results.at(-1) ?? null;
 }
 
 function firstViolationIn({ violations, trace, atHead }: CompareSide): FirstViolation | null {

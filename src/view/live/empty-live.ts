@@ -10,6 +10,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   isLeaderNew: false,
   countdowns: [],
   clients: [],
+  loop: null,
   step: null,
   vote: null,
   action: null,

@@ -1,7 +1,5 @@
-/** Records the injected faults, and what they cost once the ensemble has settled. Faults that overlap share one result. */
-import { faultEffectOf } from '../../actions/action-effect.ts';
-import { notesOf, type ActionNote } from '../../actions/note.ts';
-import type { Action } from '../../actions/action.ts';
+/** Records the injected faults, and what they cost once the ensemble has settled. Overlapping faults share a result, which is revised while its cost can grow. */
+import { notesOf } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -9,13 +7,11 @@ import { isServer } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import type { Checker } from '../../properties/checker.ts';
 import { itemAt } from '../../properties/ghost/chunked-list.ts';
-import { describeNote } from '../../text/narration/narrate.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
-import type { FaultSnapshot } from '../record/fault-spans.ts';
 import { runningCountdowns, sessionDeadline } from './countdowns.ts';
-import { absentServers, findWorkingQuorum, isQuorumPossible, isRunning } from '../../ensemble/health.ts';
+import { absentServers, findWorkingQuorum, isRunning } from '../../ensemble/health.ts';
 import { outageParts, type OutagePart } from './outage-parts.ts';
 import { listWaits, longestWaitSince } from './request-totals.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
@@ -24,6 +20,7 @@ import {
   canDetectLoss,
   isMeasured,
   medianLatency,
+  requestsBefore,
   stallsSince,
   tallyAt,
   waitingRequests,
@@ -33,28 +30,15 @@ import {
 import { findCondition, type Condition } from './status.ts';
 import { applicationCost, haveProgramsSettled, type ApplicationCost } from '../application/cost.ts';
 import { hasPrograms } from '../application/history.ts';
-
-/** An action that began or ended a fault. */
-export interface FaultAction {
-  readonly event: number;
-  readonly at: number;
-  readonly isRepair: boolean;
-  readonly isByUser: boolean;
-  /** `isolate` is a partition that separates one group from all others, or a client that's cut off. */
-  readonly verb: Action['type'] | 'isolate';
-  readonly targets: readonly string[];
-  /** The action's narration, for the verbs that have no wording of their own. */
-  readonly text: string;
-  /** Whether enough servers could still reach each other afterward. */
-  readonly isQuorumPossible: boolean;
-  /** Whether it's too slight to hold up the servers, or affects only clients, or servers that were already out of reach. */
-  readonly sparesServers: boolean;
-}
+import { chosenFaults, describeAction, isFaultOrRepair, type FaultAction } from './fault-actions.ts';
+import { currentLoops, type Departure } from './loops.ts';
+import { compareRequests, isCostGrowing, type BeforeAndDuring } from './lasting-faults.ts';
+import type { RoleChange } from '../record/lane-history.ts';
 
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
   | { readonly kind: 'still-stopped'; readonly condition: Condition }
-  | { readonly kind: 'stopped'; readonly durationUs: number; readonly hasResumed: boolean }
+  | { readonly kind: 'stopped'; readonly durationUs: number; readonly count: number; readonly hasResumed: boolean }
   | { readonly kind: 'interrupted'; readonly clients: readonly string[]; readonly didOthersWrite: boolean }
   | { readonly kind: 'slowed'; readonly slowestUs: number }
   | { readonly kind: 'unnoticed' }
@@ -64,9 +48,11 @@ export interface FaultResult {
   /** The event at which the result was determined. */
   readonly event: number;
   readonly at: number;
-  /** False if the result was due before the ensemble had settled. Another one then follows when it does. */
+  /** False if the result was due before the ensemble had settled. */
   readonly isSettled: boolean;
-  /** The first few faults, and how many there were. */
+  /** Whether a revision will follow, unless another fault comes first. */
+  readonly isRunning: boolean;
+  /** The first faults, and how many there were. */
   readonly faults: readonly [FaultAction, ...FaultAction[]];
   readonly faultCount: number;
   readonly impact: ClientImpact;
@@ -82,10 +68,15 @@ export interface FaultResult {
   readonly tookEffect: number;
   readonly neverSent: number;
   readonly canDetectLoss: boolean;
+  /** The owner of each session that has expired since the first fault. */
+  readonly expired: readonly string[];
+  readonly loop: Departure | null;
+  readonly comparison: BeforeAndDuring | null;
 }
 
 export interface FaultHistory {
   readonly actions: FaultAction[];
+  /** Every revision of every result. Revisions have the same first fault. */
   readonly results: FaultResult[];
   /** Events at which a client lost its connection or its process. */
   readonly interruptions: { readonly event: number; readonly node: number }[];
@@ -94,14 +85,17 @@ export interface FaultHistory {
 /** How long roles must be stable and writes flowing before a result is due. */
 const SETTLED_US = 2_000_000;
 /** A result is due this long after the last fault or repair, even if nothing has settled. */
-const OVERDUE_US = 30_000_000;
-/** An application may never settle while one of its processes is cut off, so its result is due sooner. */
-const PROGRAMS_OVERDUE_US = 15_000_000;
-const FAULTS_KEPT = 4;
+const OVERDUE_US = 15_000_000;
+/** A revision reads every request, so a run with more than this many is revised less often, and not for each failure. */
+const REVISION_REQUESTS = 2000;
+const REVISION_US = 1_000_000;
+/** While there's a quorum, a stall must be this old to count as the present state. */
+const STILL_STOPPED_US = 5_000_000;
+/** Enough for every link of one server. */
+const FAULTS_KEPT = 200;
 /** Writes count as slowed if the slowest took this long, and several times longer than was usual before the fault. */
 const SLOW_US = 50_000;
 const SLOW_FACTOR = 5;
-const BASELINE_REQUESTS = 50;
 
 export function makeFaultHistory(): FaultHistory {
   return { actions: [], results: [], interruptions: [] };
@@ -113,68 +107,44 @@ export function faultHistoryUpTo({ actions, results, interruptions }: FaultHisto
 }
 
 /** Records the latest event. The lanes, requests, and steps must already include it. */
-export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks): void {
+export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks, ended: readonly RequestRecord[]): void {
   const { actions, results, interruptions } = eventLog.live.faults;
   const { record } = ensemble.world;
   for (const note of notesOf(record)) {
-    if (note.type === 'acted' && note.applied && faultEffectOf(note.action) !== null)
-      actions.push(describeAction(eventLog, ensemble, note));
+    if (note.type === 'acted' && isFaultOrRepair(ensemble, note)) actions.push(describeAction(eventLog, ensemble, note));
     const isLoss = note.type === 'client-state' && note.state !== 'CONNECTED' && note.why !== 'opened' && note.why !== 'closed';
     const isHalt = (note.type === 'node-down' || note.type === 'node-paused') && !isServer(ensemble, record.node);
     if (isLoss || isHalt) interruptions.push({ event: record.id, node: record.node });
   }
   const last = actions.at(-1);
   const previous = results.at(-1);
-  if (last === undefined || record.at - last.at < SETTLED_US || (previous?.isSettled === true && previous.event > last.event)) return;
-  const [first, ...rest] = unsettledActions(eventLog.live.faults);
+  if (last === undefined) return;
+  const fresh = actions.slice(countUpToEvent(actions, previous?.event ?? 0)).find(({ isRepair }) => !isRepair);
+  const first = previous?.isSettled === false || fresh === undefined ? previous?.faults[0] : fresh;
   if (first === undefined) return;
-  const isSettled = hasSettled(eventLog, ensemble, checks);
-  const isOverdue =
-    record.at - last.at >= (hasPrograms(ensemble) ? PROGRAMS_OVERDUE_US : OVERDUE_US) && (previous?.event ?? 0) < last.event;
-  if (isSettled || isOverdue) results.push(buildResult(eventLog, ensemble, checks, [first, ...rest], isSettled));
+  const isRevision = first.event === previous?.faults[0].event;
+  const quietUs = record.at - last.at;
+  if (isRevision ? !isRevisionDue(previous, eventLog, record.at, ended) : quietUs < SETTLED_US) return;
+  const isSettled = quietUs >= SETTLED_US ? hasSettled(eventLog, ensemble, checks) : previous?.isSettled === true;
+  if (isRevision || isSettled || quietUs >= OVERDUE_US) results.push(buildResult(eventLog, ensemble, checks, first, isSettled));
 }
 
-/** Returns the actions since the last settled result, starting at the first one that injects a fault. */
-function unsettledActions({ actions, results }: FaultHistory): readonly FaultAction[] {
-  const since = actions.slice(countUpToEvent(actions, results.findLast(({ isSettled }) => isSettled)?.event ?? 0));
-  const first = since.findIndex(({ isRepair }) => !isRepair);
-  return first === -1 ? [] : since.slice(first);
+/** The latest revision of each of the last results at event `id`, oldest first. */
+export function latestResults({ results }: FaultHistory, id: number, count: number): FaultResult[] {
+  const found: FaultResult[] = [];
+  while (found.length < count) {
+    const result = results[countUpToEvent(results, (found[0]?.faults[0].event ?? id + 1) - 1) - 1];
+    if (result === undefined) break;
+    found.unshift(result);
+  }
+  return found;
 }
 
-function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ensemble, note: ActionNote): FaultAction {
-  const { id: event, at, node, actor } = ensemble.world.record;
-  const { action } = note;
-  const names = makeNameLookup(ensemble);
-  // Setting a link, a disk, or a clock back to normal uses the same verb as breaking it.
-  const isRestored = (faultSnapshots.at(-1)?.active.length ?? 0) < (faultSnapshots.at(-2)?.active.length ?? 0);
-  const isRepair = faultEffectOf(action) === 'heal' || (isRestored && RESTORING_VERBS.includes(action.type));
-  const [group, ...others] = action.type === 'partition' ? action.groups : [];
-  const isolated = others.length === 0 ? group : undefined;
-  return {
-    event,
-    at,
-    isRepair,
-    isByUser: actor === 'input' && !live.isChaosOn,
-    verb: isolated !== undefined || (action.type === 'cut-off' && node !== -1) ? 'isolate' : action.type,
-    targets: (isolated ?? (node === -1 ? [] : [node])).map(names.node),
-    text: describeNote(note, names),
-    isQuorumPossible: isQuorumPossible(ensemble),
-    sparesServers: sparesServers(faultSnapshots.at(-1), ensemble),
-  };
+function isRevisionDue(result: FaultResult, { live }: EventLog, now: number, ended: readonly RequestRecord[]): boolean {
+  if (!result.isRunning) return false;
+  const size = Math.max(1, live.requests.requests.length / REVISION_REQUESTS);
+  return now - result.at >= size * REVISION_US || (size === 1 && ended.some(({ end }) => end?.outcome !== 'confirmed'));
 }
-
-/** A momentary fault, such as a reset, may well affect the servers. */
-function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble): boolean {
-  if (snapshot === undefined || !snapshot.active.some(({ event }) => event === snapshot.event)) return false;
-  const blocks = snapshot.obstacles.filter(({ event, severity }) => event < snapshot.event && severity === 'total');
-  const isMoot = (link: readonly number[]): boolean =>
-    link.length === 2 && blocks.some(({ nodes }) => (nodes.length === 1 ? link.includes(nodes[0] ?? -1) : nodes.join() === link.join()));
-  return !snapshot.obstacles.some(
-    ({ event, nodes }) => event === snapshot.event && nodes.every((node) => isServer(ensemble, node)) && !isMoot(nodes),
-  );
-}
-
-const RESTORING_VERBS: readonly Action['type'][] = ['link', 'network', 'disk', 'clock'];
 
 function hasSettled(eventLog: EventLog, ensemble: Ensemble, { measurements }: RunChecks): boolean {
   const { lanes, live } = eventLog;
@@ -182,12 +152,16 @@ function hasSettled(eventLog: EventLog, ensemble: Ensemble, { measurements }: Ru
   const { id, at } = world.record;
   const stableSince = at - SETTLED_US;
   // The ensemble isn't settled if any role changed recently. A server without a quorum stays LOOKING, so it causes no delay here.
-  if ((lanes.phases.at(-1)?.at ?? 0) > stableSince) return false;
+  const loops = currentLoops(live, id, at);
+  const change = lanes.phases.findLast((phase) => phase.at <= stableSince || !loops.some(({ node }) => node === phase.node));
+  if ((change?.at ?? 0) > stableSince) return false;
   // The others need a moment to react to the znodes that an expiry deletes.
   if (live.application.expiries.some((each) => each.at > stableSince && each.deleted.length > 0)) return false;
   if (!hasPrograms(ensemble) && stallsSince(live.requests, stableSince, id, at).some(({ from, to }) => to - from >= STUCK_US)) return false;
   const quorum = findWorkingQuorum(ensemble);
-  if (quorum === null || absentServers(ensemble, quorum).some(({ why }) => why === 'cut-off' || why === 'joining')) return false;
+  if (quorum === null) return false;
+  const absent = absentServers(ensemble, quorum).filter(({ name }) => !loops.some((loop) => loop.name === name));
+  if (absent.some(({ why }) => why === 'cut-off' || why === 'joining')) return false;
   if (hasPrograms(ensemble) && !haveProgramsSettled(eventLog, ensemble, measurements, quorum, stableSince)) return false;
   const open = waitingRequests(live.requests, id).filter((request) => !isMeasured(request));
   const isClientSettled = (handle: (typeof clients)[number]): boolean => {
@@ -202,29 +176,33 @@ function hasSettled(eventLog: EventLog, ensemble: Ensemble, { measurements }: Ru
   return clients.every(isClientSettled) && runningCountdowns(ensemble, quorum, open, at).length === 0;
 }
 
+function findWinner({ lanes }: EventLog, since: number): (RoleChange & { readonly isAgain: boolean }) | null {
+  const leaders = lanes.phases.filter(({ role }) => role === 'leader');
+  const [winner, former] = [leaders.at(-1), leaders.findLast(({ event }) => event < since)];
+  return winner === undefined || winner === former ? null : { ...winner, isAgain: winner.node === former?.node };
+}
+
 function buildResult(
   eventLog: EventLog,
   ensemble: Ensemble,
   { checker, measurements }: RunChecks,
-  actions: readonly [FaultAction, ...FaultAction[]],
+  onset: FaultAction,
   isSettled: boolean,
 ): FaultResult {
-  const { requests: history, steps } = eventLog.live;
+  const { requests: history, steps, faults, application } = eventLog.live;
   const { id: event, at } = ensemble.world.record;
-  const [first, ...later] = actions;
-  const others = later.filter(({ isRepair }) => !isRepair);
-  const leaders = eventLog.lanes.phases.filter(({ role }) => role === 'leader');
-  const [winner, former] = [leaders.at(-1), leaders.findLast((phase) => phase.event < first.event)];
-  const hasElected = winner !== undefined && winner.event > first.event;
+  const actions = faults.actions.slice(countUpToEvent(faults.actions, onset.event - 1));
+  const [first = onset, ...others] = chosenFaults(actions);
+  const winner = findWinner(eventLog, first.event);
   const ended = history.requests.filter(({ isWrite, end }) => isWrite && end !== null && end.event >= first.event);
-  const stalls = outages(stallsSince(history, first.at, event, at), ended, hasElected ? winner.at : null).map((stall) => ({
+  const stalls = outages(stallsSince(history, first.at, event, at), ended, winner?.at ?? null).map((stall) => ({
     ...stall,
     from: Math.max(stall.from, first.at),
   }));
   const count = (outcome: string): number => ended.filter(({ end }) => end?.outcome === outcome).length;
   const durationUs = stalls.reduce((sum, { from, to }) => sum + to - from, 0);
   const quorum = findWorkingQuorum(ensemble);
-  const isStopped = !isSettled && (stalls.at(-1)?.isOver === false || quorum === null);
+  const isStopped = !isSettled && (stalls.some(({ isOver, from }) => !isOver && at - from >= STILL_STOPPED_US) || quorum === null);
   const countdowns = runningCountdowns(ensemble, quorum, waitingRequests(history, event), at);
   const names = makeNameLookup(ensemble);
   const writes = history.requests.filter(({ isWrite }) => isWrite);
@@ -233,15 +211,19 @@ function buildResult(
     event,
     at,
     isSettled,
+    isRunning: !isSettled || at - (actions.at(-1)?.at ?? 0) < SETTLED_US || isCostGrowing(ensemble, measurements),
+    expired: application.expiries.slice(countUpToEvent(application.expiries, first.event - 1)).map(({ node }) => names.node(node)),
+    loop: currentLoops(eventLog.live, event, at)[0] ?? null,
+    comparison: compareRequests(eventLog, first),
     faults: [first, ...others.slice(0, FAULTS_KEPT - 1)],
     faultCount: 1 + others.length,
     application: applicationCost(eventLog, ensemble, measurements, first),
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : durationUs > 0
-        ? { kind: 'stopped', durationUs, hasResumed: stalls.at(-1)?.hasResumed === true }
+        ? { kind: 'stopped', durationUs, count: stalls.length, hasResumed: stalls.at(-1)?.hasResumed === true }
         : milderImpact(eventLog, ensemble, first, ended),
-    elected: hasElected ? { name: names.node(winner.node), isAgain: winner.node === former?.node } : null,
+    elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
     writes: {
@@ -275,11 +257,7 @@ function milderImpact({ live }: EventLog, ensemble: Ensemble, first: FaultAction
   const clients = ensemble.clients.filter(({ node }) => nodes.has(node)).map(({ name }) => name);
   if (clients.length > 0) return { kind: 'interrupted', clients, didOthersWrite: confirmed.some(({ node }) => !nodes.has(node)) };
   if (ended.length === 0) return { kind: 'no-writes' };
-  const { requests } = live.requests;
-  const before = countUpToEvent(requests, first.event);
-  const usual = requests
-    .slice(Math.max(0, before - BASELINE_REQUESTS), before)
-    .filter(({ end }) => end !== null && end.event < first.event);
+  const usual = requestsBefore(live.requests, first.event);
   const slowestUs = ended.reduce((most, { end }) => Math.max(most, end?.latencyUs ?? 0), 0);
   return slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0)) ? { kind: 'slowed', slowestUs } : { kind: 'unnoticed' };
 }

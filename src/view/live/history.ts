@@ -4,29 +4,43 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
 import { makeRequestHistory, recordRequests, requestHistoryUpTo, type RequestHistory, type RequestRecord } from './requests.ts';
-import { recordSteps, type Step } from './steps.ts';
+import { foldLastStep, recordSteps, type Step } from './steps.ts';
 import { applicationHistoryUpTo, makeApplicationHistory, recordApplication, type ApplicationHistory } from '../application/history.ts';
 import { applicationFacts } from '../application/steps.ts';
+import { isLoopEvent, recordDeparture, type Departure } from './loops.ts';
 
 export interface LiveHistory {
   readonly requests: RequestHistory;
   readonly steps: Step[];
   readonly faults: FaultHistory;
   readonly application: ApplicationHistory;
-  /** Set while the run advances under chaos. Chaos enters its faults just as a user does, so only this tells them apart. */
+  /** By server. */
+  readonly departures: Map<number, Departure[]>;
+  /** Chaos and links enter their faults just as a user does, so only these two tell them apart. */
+  isUserActing: boolean;
   isChaosOn: boolean;
 }
 
 export function makeLiveHistory(): LiveHistory {
-  return { requests: makeRequestHistory(), steps: [], faults: makeFaultHistory(), application: makeApplicationHistory(), isChaosOn: false };
+  return {
+    requests: makeRequestHistory(),
+    steps: [],
+    faults: makeFaultHistory(),
+    application: makeApplicationHistory(),
+    departures: new Map(),
+    isUserActing: false,
+    isChaosOn: false,
+  };
 }
 
-export function liveHistoryUpTo({ requests, steps, faults, application }: LiveHistory, id: number): LiveHistory {
+export function liveHistoryUpTo({ requests, steps, faults, application, departures }: LiveHistory, id: number): LiveHistory {
   return {
     requests: requestHistoryUpTo(requests, id),
     steps: steps.slice(0, countUpToEvent(steps, id)),
     faults: faultHistoryUpTo(faults, id),
     application: applicationHistoryUpTo(application, id),
+    departures: new Map([...departures].map(([node, own]) => [node, own.slice(0, countUpToEvent(own, id))])),
+    isUserActing: false,
     isChaosOn: false,
   };
 }
@@ -37,6 +51,8 @@ export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks
   const ended = recordRequests(requests, ensemble.world.record, checks.measurements.changes ?? []);
   recordApplication(eventLog, ensemble, checks.measurements, ended);
   recordSteps(steps, ensemble, isChaosOn, applicationFacts(application, ensemble));
-  recordFaults(eventLog, ensemble, checks);
+  recordDeparture(eventLog.live, ensemble);
+  if (steps.at(-1)?.event === ensemble.world.record.id && isLoopEvent(eventLog.live, ensemble)) foldLastStep(steps);
+  recordFaults(eventLog, ensemble, checks, ended);
   return ended;
 }

@@ -1,5 +1,5 @@
 /** Divides the time in which writes were stopped among the things that the ensemble was waiting for. */
-import type { FaultAction } from './fault-results.ts';
+import type { FaultAction } from './fault-actions.ts';
 import type { Stall } from './requests.ts';
 import type { Step } from './steps.ts';
 

@@ -103,7 +103,7 @@ export function computeRates(requests: readonly RequestRecord[], now: number): R
   return { stepUs, values: counts.map((count) => count / seconds) };
 }
 
-function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]): RequestTotals {
+export function sumUp(requests: readonly RequestRecord[], waits: readonly Wait[]): RequestTotals {
   const counts = { confirmed: 0, failed: 0, unknown: 0, lost: 0, waiting: 0 };
   const latencies: Latencies = new Map();
   const errors = new Map<string, number>();

@@ -133,6 +133,14 @@ export function canDetectLoss(requests: readonly RequestRecord[]): boolean {
   return requests.every(({ call, end }) => end?.outcome !== 'confirmed' || end.xid !== 0 || isWorkloadCall(call));
 }
 
+const BASELINE_REQUESTS = 50;
+
+/** The last requests that ended before event `id`, which show what was usual. */
+export function requestsBefore({ requests }: RequestHistory, id: number): RequestRecord[] {
+  const count = countUpToEvent(requests, id);
+  return requests.slice(Math.max(0, count - BASELINE_REQUESTS), count).filter(({ end }) => end !== null && end.event < id);
+}
+
 /** Returns the median latency of these finished requests; null for none. */
 export function medianLatency(requests: readonly RequestRecord[]): number | null {
   const sorted = requests.map(({ end }) => end?.latencyUs ?? 0).sort((a, b) => a - b);

@@ -11,8 +11,8 @@ export interface Pace {
 }
 
 /** Whether playback pauses at the step. `isSlow` is set in a slow replay. */
-export function isShown({ sequence, index }: Step, isSlow: boolean): boolean {
-  return isSlow || !sequence.isBrief || index === sequence.count;
+export function isShown({ sequence, index, isFolded }: Step, isSlow: boolean): boolean {
+  return isFolded !== true && (isSlow || !sequence.isBrief || index === sequence.count);
 }
 
 /** Returns the messages of the step's sequence, and those that the user is holding. Background traffic is too fast to follow. */

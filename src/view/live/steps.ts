@@ -73,6 +73,8 @@ export interface Step {
   /** Position in the sequence, from 1. */
   readonly index: number;
   readonly facts: StepFacts;
+  /** Set if it's part of a loop, so that playback never pauses for it. */
+  readonly isFolded?: true;
 }
 
 /** Playback pauses for only this many of a script's requests. Later ones are treated as background traffic. */
@@ -101,6 +103,12 @@ export function recordSteps(steps: Step[], ensemble: Ensemble, isChaosOn: boolea
     steps.push({ event: record.id, at: record.at, ...step });
     return;
   }
+}
+
+/** An election's or a request's step has to stay, because the later ones build on it. */
+export function foldLastStep(steps: Step[]): void {
+  const step = steps.pop();
+  if (step !== undefined && step.sequence.topic !== 'event') steps.push({ ...step, isFolded: true });
 }
 
 function eventStep(steps: readonly Step[], ensemble: Ensemble, note: EventNote): NextStep | null {

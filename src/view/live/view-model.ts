@@ -7,7 +7,7 @@ import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { runningCountdowns, type Countdown } from './countdowns.ts';
-import type { FaultAction, FaultResult } from './fault-results.ts';
+import { latestResults, type FaultResult } from './fault-results.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
@@ -16,6 +16,8 @@ import { findCondition, type Condition } from './status.ts';
 import { describeVoteSwitch, type Step, type VoteSwitch } from './steps.ts';
 import { clientTraffic, LOCK_PATH, type ClientTraffic } from './traffic.ts';
 import { applicationStatus, type ApplicationStatus } from '../application/status.ts';
+import type { FaultAction } from './fault-actions.ts';
+import { currentLoops, type Departure } from './loops.ts';
 
 export interface ClientActivity {
   readonly node: number;
@@ -49,6 +51,7 @@ export interface LiveViewModel {
   /** Median latency of the latest confirmed writes; null unless they're flowing. */
   readonly latencyUs: number | null;
   readonly condition: Condition;
+  readonly loop: Departure | null;
   /** Whether the leader took over from another one a moment ago. */
   readonly isLeaderNew: boolean;
   readonly countdowns: readonly Countdown[];
@@ -94,7 +97,7 @@ export function liveViewModel(ensemble: Ensemble, eventLog: EventLog, time: numb
   const [former, latest] = upTo(eventLog.lanes.phases, id)
     .filter(({ role }) => role === 'leader')
     .slice(-2);
-  const results = distinctResults(upTo(faults.results, id).slice(-2 * RESULTS_MAX)).slice(-RESULTS_MAX);
+  const results = latestResults(faults, id, RESULTS_MAX);
   const actions = upTo(faults.actions, id);
   return {
     score: { confirmed, failed, unknown, lost },
@@ -107,6 +110,7 @@ export function liveViewModel(ensemble: Ensemble, eventLog: EventLog, time: numb
       countdowns,
       writes.findLast(({ end }) => end !== null && time - end.at > BEHIND_US)?.end?.zxid,
     ),
+    loop: currentLoops(eventLog.live, id, time)[0] ?? null,
     isLeaderNew: latest !== undefined && latest.node !== former?.node && time - latest.at < NEW_LEADER_US,
     countdowns,
     clients: ensemble.clients.map((handle) => clientActivity(ensemble, handle, recent, waiting, time)),
@@ -115,7 +119,7 @@ export function liveViewModel(ensemble: Ensemble, eventLog: EventLog, time: numb
     action: actionAt(actions, id),
     lastCommit: Math.max(0, ...[...eventLog.commits.values()].map((commits) => commits[countUpToEvent(commits, id) - 1]?.event ?? 0)),
     results,
-    isResultCurrent: (results.at(-1)?.event ?? 0) > (actions.findLast(({ isRepair }) => !isRepair)?.event ?? 0),
+    isResultCurrent: (results.at(-1)?.event ?? -1) >= (actions.findLast(({ isRepair }) => !isRepair)?.event ?? 0),
   };
 }
 
@@ -128,12 +132,7 @@ function actionAt(actions: readonly FaultAction[], id: number): FaultAction | nu
   const last = actions.at(-1);
   if (last?.event !== id) return null;
   const series = actions.slice(actions.findLastIndex(({ at, verb }) => at !== last.at || verb !== last.verb) + 1);
-  return { ...last, targets: series.flatMap(({ targets }) => targets) };
-}
-
-/** Drops each provisional result, reported before the ensemble settled, that a later result for the same faults replaces. */
-function distinctResults(results: readonly FaultResult[]): readonly FaultResult[] {
-  return results.filter(({ faults }, i) => results[i + 1]?.faults[0].event !== faults[0].event);
+  return { ...last, targets: series.flatMap(({ targets }) => targets), links: series.flatMap(({ links }) => links) };
 }
 
 function recentlyConfirmed(requests: readonly RequestRecord[], id: number, time: number): RequestRecord[] {

@@ -20,6 +20,7 @@ import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type
 import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { countUpToEvent } from './binary-search.ts';
 import { isOffCourse } from '../live/steps.ts';
+import { isLoopEvent } from '../live/loops.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -175,9 +176,9 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   }
 }
 
-function recordKeyEvent({ keyEvents, rows }: EventLog, entry: EventLogEntry, ensemble: Ensemble): void {
+function recordKeyEvent({ keyEvents, rows, live }: EventLog, entry: EventLogEntry, ensemble: Ensemble): void {
   const notes = filterBriefNotes(ensemble, entry.notes).filter((note) => !isRoutineReport(note));
-  if (notes.every(isBookkeeping)) return;
+  if (notes.every(isBookkeeping) || (isLoopEvent(live, ensemble) && !notes.some(({ type }) => type === 'established'))) return;
   const isStartup = ensemble.world.record.input?.type === 'boot';
   const keyEvent = { ...entry, notes, isStartup };
   keyEvents.push(keyEvent);

@@ -14,6 +14,11 @@ import { leaveComparison, setComparisonStart } from '../../panes/violation/compa
 import './compare.css';
 import { RunDifferences } from './Differences.tsx';
 import { RunChooser } from './RunChooser.tsx';
+import type { ViolationMark } from '../../../src/explain/steps/explanation.ts';
+import type { FaultResult } from '../../../src/view/live/fault-results.ts';
+import type { StageViewModel } from '../../../src/view/stage/stage.ts';
+import { ApplicationScene } from '../../panes/ensemble/application/ApplicationScene.tsx';
+import { ResultFigures, ResultHeadline } from '../../panes/result/ResultFigures.tsx';
 
 export function ComparePage(): ReactElement {
   const isSought = useStore((state) => state.decisive === 'sought');
@@ -102,17 +107,26 @@ function SideBySideScenes({
   readonly titles: readonly [string, string];
 }): ReactElement {
   const stage = useStore((state) => state.stage);
-  const time = useStore((state) => state.cursor.time);
   const marks = useStore(visibleMarks);
-  const { headline, broken } = viewModel;
+  const { headline, broken, results } = viewModel;
   return (
     <div className="compare-sides">
-      <Side title={mine} answer={headline?.mine ?? ''} broken={broken.mine}>
-        <EnsembleScene stage={viewModel.myStage ?? stage} time={time} marks={marks} />
-      </Side>
-      <Side title={theirs} answer={headline?.theirs ?? ''} broken={broken.theirs}>
-        <EnsembleScene stage={viewModel.stage} time={time} />
-      </Side>
+      <Side
+        title={mine}
+        answer={headline?.mine ?? ''}
+        broken={broken.mine}
+        result={results.mine}
+        stage={viewModel.myStage ?? stage}
+        marks={marks}
+      />
+      <Side
+        title={theirs}
+        answer={headline?.theirs ?? ''}
+        broken={broken.theirs}
+        result={results.theirs}
+        stage={viewModel.stage}
+        marks={[]}
+      />
     </div>
   );
 }
@@ -121,10 +135,13 @@ interface SideProps {
   readonly title: string;
   readonly answer: string;
   readonly broken: FirstViolation | null;
-  readonly children: ReactNode;
+  readonly result: FaultResult | null;
+  readonly stage: StageViewModel;
+  readonly marks: readonly ViolationMark[];
 }
 
-function Side({ title, answer, broken, children }: SideProps): ReactElement {
+function Side({ title, answer, broken, result, stage, marks }: SideProps): ReactElement {
+  const scene = { stage, marks, time: useStore((state) => state.cursor.time) };
   return (
     <section aria-label={title}>
       <div className="compare-side-head">
@@ -134,7 +151,19 @@ function Side({ title, answer, broken, children }: SideProps): ReactElement {
           {broken === null ? COMPARE_TEXT.held : COMPARE_TEXT.violated(broken)}
         </span>
       </div>
-      <div className="compare-stage">{children}</div>
+      {result !== null && (
+        <div className="results">
+          <div className="result-card">
+            <div className="result-body">
+              <ResultHeadline result={result} violated={broken?.property ?? null} />
+              <ResultFigures result={result} isCurrent={false} />
+            </div>
+          </div>
+        </div>
+      )}
+      <div className="compare-stage">
+        {stage.application === null ? <EnsembleScene {...scene} /> : <ApplicationScene {...scene} application={stage.application} />}
+      </div>
     </section>
   );
 }

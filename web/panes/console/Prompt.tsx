@@ -13,24 +13,34 @@ import { rewriteErrorForConsole } from './console-syntax.ts';
 import './console.css';
 
 /** `back` counts steps into the history. `sentAt` is the event at which a command resumed playback; null if none is waiting for its reply. */
-const promptStore = createStore<{ readonly text: string; readonly error: string; readonly back: number; readonly sentAt: number | null }>({
+const promptStore = createStore<{
+  readonly text: string;
+  readonly error: string;
+  readonly answer: string;
+  readonly back: number;
+  readonly sentAt: number | null;
+}>({
   text: '',
   error: '',
+  answer: '',
   back: 0,
   sentAt: null,
 });
 
 const CHOICES_MAX = 12;
+const ANSWER_ROWS = 9;
 
 function writeCommand(text: string): void {
-  promptStore.set({ text, error: '', back: 0 });
+  promptStore.set({ text, error: '', answer: '', back: 0 });
   document.querySelector<HTMLElement>('.zk-prompt input')?.focus();
 }
 
 export function ConsolePrompt(): ReactElement | null {
   const node = useStore((state) => state.consoleNode);
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
-  const { text, error, sentAt } = promptStore.use();
+  const { text, error, answer, sentAt } = promptStore.use();
+  const scenario = useStore((state) => state.scenario);
+  useEffect(() => promptStore.set({ error: '', answer: '' }), [scenario]);
   const completion = useCompletion(node, text);
   const errorId = useId();
   if (name === undefined) return null;
@@ -50,6 +60,15 @@ export function ConsolePrompt(): ReactElement | null {
           words={completion.words.slice(0, CHOICES_MAX)}
           before={text.slice(0, completion.from)}
           after=" "
+        />
+      )}
+      {answer !== '' && (
+        <textarea
+          className="zk-answer"
+          readOnly
+          value={answer}
+          rows={Math.min(ANSWER_ROWS, answer.split('\n').length + 1)}
+          aria-label={CONSOLE_TEXT.answer}
         />
       )}
       <output id={errorId} className="error">
@@ -109,6 +128,11 @@ async function submit(client: string): Promise<void> {
   const command = promptStore.get().text.trim();
   if (command === '') return;
   writeCommand('');
+  const { selection, consoleNode } = getState();
+  const selected = selection?.kind === 'server' ? selection.node : null;
+  const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
+  const answer = mayBeWord ? await sendQuery('fourLetterWord', { text: command, selected, client: consoleNode }) : null;
+  if (typeof answer === 'string') return promptStore.set({ answer });
   // `connect` belongs to zkCli itself, so it isn't an operation of the client.
   const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
   const error = await (server === undefined ? performAction(client, command) : performAction('move', { client, to: server }));

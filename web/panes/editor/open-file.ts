@@ -39,10 +39,21 @@ export async function openFiles(files: ArrayLike<File> | null): Promise<void> {
   const text = written === null || isTrace ? written : await addPrograms(written, file.name, scripts);
   if (text === null) return;
   if (isTrace) return (await import('../../run/lab-trace/open-trace.ts')).openTrace(text, file.name);
-  if (!isRecordingFile(text) && scenarioKind(text) === 'experiment') return openExperiment(text);
+  if (!isRecordingFile(text) && (await runsAsExperiment(text))) return openExperiment(text);
   const outcome = await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
   // An application's code needs the editor's room.
   if (outcome === 'open' && scripts.length > 0 && EMBEDDED === null) closeEditor();
+}
+
+async function runsAsExperiment(text: string): Promise<boolean> {
+  if (scenarioKind(text) !== 'experiment') return false;
+  const { hasSeveralRuns, readScenarioYaml } = await import('../../../src/scenario/variables.ts');
+  try {
+    return hasSeveralRuns(readScenarioYaml(text, 'scenario'));
+  } catch {
+    // The experiment's editor shows the error in its place.
+    return true;
+  }
 }
 
 /** Embeds the scripts that came with a scenario. A browser gives only their base names. Returns null after reporting an error. */

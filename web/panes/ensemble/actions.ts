@@ -13,7 +13,7 @@ import type { State, MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
 import { MEMBERSHIP_UNCHANGED_TITLE, NO_CLIENT_ERROR, RECONFIG_NEEDS_CLIENT } from '../../text/notices.ts';
-import type { ReconfigRequest } from './members.ts';
+import { buildReconfigRequest, findSender, type ReconfigRequest } from './members.ts';
 import { addClientLines, isOnStage, isSending, trafficLines, type TrafficSetting } from './traffic.ts';
 
 /** A zkCli command for a client to run. Without a command, the console opens for the user to type one. */
@@ -61,7 +61,11 @@ export async function removeClient(): Promise<void> {
 }
 
 /** Starts playback too, because nothing changes until the command reaches the leader. */
-async function reconfigure({ client, command }: ReconfigRequest): Promise<void> {
+async function reconfigure({ client: sender, command }: ReconfigRequest): Promise<void> {
+  const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
+  await ensureReconfigEnabled();
+  // The rerun gives a scenario without clients an operator.
+  const client = sender ?? findSender(getState().stage.clients);
   if (client === null) {
     const { stage, run } = getState();
     const hasClients = stage.clients.some(({ isReal }) => !isReal);
@@ -78,6 +82,20 @@ async function reconfigure({ client, command }: ReconfigRequest): Promise<void> 
   }
   await actOrNotify(client, command);
   if (!getState().isPlaying && !isInChallenge(getState())) play();
+}
+
+/** The leader refuses a reconfig unless a quorum of the new members is in sync, so a new server first gets this long to catch up. */
+const CATCH_UP_US = 1_000_000;
+
+export async function addVoter(): Promise<void> {
+  const { advanceTo, ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
+  await ensureReconfigEnabled();
+  const { freeName } = getState().stage;
+  await actOrNotify('add', freeName);
+  await advanceTo(getState().cursor.time + CATCH_UP_US);
+  const { stage } = getState();
+  const joins = stage.servers.find(({ name }) => name === freeName);
+  if (joins !== undefined) await reconfigure(buildReconfigRequest(stage, { joins }));
 }
 
 /** Selects nodes for a joint action. Real clients are left out, because their processes run elsewhere. */

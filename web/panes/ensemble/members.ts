@@ -20,12 +20,15 @@ export function buildReconfigRequest(
   { clients }: Pick<StageViewModel, 'clients'>,
   { joins, asObserver = false, leaves }: Change,
 ): ReconfigRequest {
-  const own = clients.filter(({ isReal, isUp, state }) => !isReal && isUp && state !== 'CLOSED');
-  const client = own.find(({ state, paused }) => state === 'CONNECTED' && !paused) ?? own[0];
   const role = asObserver ? ':observer' : '';
   const parts = [
     ...(joins === undefined ? [] : [`-add server.${joins.sid}=${joins.name}:2888:3888${role};2181`]),
     ...(leaves === undefined ? [] : [`-remove ${leaves.sid}`]),
   ];
-  return { client: client?.name ?? null, command: `reconfig ${parts.join(' ')}` };
+  return { client: findSender(clients), command: `reconfig ${parts.join(' ')}` };
+}
+
+export function findSender(clients: StageViewModel['clients']): string | null {
+  const own = clients.filter(({ isReal, isUp, state }) => !isReal && isUp && state !== 'CLOSED');
+  return (own.find(({ state, paused }) => state === 'CONNECTED' && !paused) ?? own[0])?.name ?? null;
 }

@@ -16,7 +16,7 @@ export function ResultCauses({ result: { event } }: { readonly result: FaultResu
           <button type="button" onClick={() => goTo(cause.event)}>
             <time>{shortTimeText(cause.at)}</time>
             <span>
-              <b>{cause.subject}</b> {cause.text}
+              <b>{cause.subject}</b> {cause.text} {cause.reason !== '' && <em>{cause.reason}</em>}
             </span>
           </button>
         </li>

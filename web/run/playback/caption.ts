@@ -2,7 +2,7 @@
 import { EVENTS_MAX } from '../../protocol/protocol.ts';
 import type { State } from '../../store/state.ts';
 import { CAPTION_TEXT, eventCaption, statusCaptions, stepCaption, voteText } from '../../text/captions.ts';
-import { faultsText } from '../../text/fault-result.ts';
+import { faultsText } from '../../text/injected-faults.ts';
 import { isAtStep } from './pacer.ts';
 
 export function currentCaption(state: State): string {

@@ -7,7 +7,7 @@ import { isShown, type Pace } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import type { State } from '../../store/state.ts';
 import { asSentence, statusCaptions, stepCaption, type Caption } from '../../text/captions.ts';
-import { faultsText } from '../../text/fault-result.ts';
+import { faultsText } from '../../text/injected-faults.ts';
 
 export type PacedView = Pick<State, 'cursor' | 'live' | 'narration' | 'light' | 'run' | 'slowUntil'>;
 

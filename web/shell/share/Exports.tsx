@@ -1,10 +1,9 @@
 /** Exports the scenario, images of panes, and logs for other programs as files. */
 import { useState, type ReactElement } from 'react';
-import { replaceClicksSection } from '../../../src/scenario/click.ts';
 import { EXPORT_FILES, type ExportFileName } from '../../protocol/export-files.ts';
 import { sendQuery } from '../../run/controller.ts';
-import { downloadBlob, scenarioFileName, downloadScenario, downloadSession } from '../../panes/editor/download.ts';
-import { getState, useStore } from '../../store/store.ts';
+import { downloadBlob, scenarioFileName, downloadSession } from '../../panes/editor/download.ts';
+import { useStore } from '../../store/store.ts';
 import { EXPORT_TEXT } from '../../text/share.ts';
 import { visiblePanes, renderPaneAsPng, renderPaneAsSvg } from './pane-picture.ts';
 
@@ -20,7 +19,7 @@ export function ExportOptions(): ReactElement {
     <section>
       <h2>{EXPORT_TEXT.title}</h2>
       <div className="actions">
-        <button type="button" onClick={saveRun}>
+        <button type="button" onClick={() => void (isRecorded ? downloadSession() : saveScenario())}>
           {isRecorded ? EXPORT_TEXT.session : EXPORT_TEXT.scenario}
         </button>
         {EXPORT_FILES.map((name) => (
@@ -28,15 +27,13 @@ export function ExportOptions(): ReactElement {
         ))}
       </div>
       <p className="muted">{EXPORT_TEXT.hint}</p>
-      <PaneImage />
     </section>
   );
 }
 
-function saveRun(): void {
-  const { run, scenario, clicks } = getState();
-  if (run !== null && run.recorded !== null) void downloadSession();
-  else void downloadScenario(replaceClicksSection(scenario.text, clicks));
+async function saveScenario(): Promise<void> {
+  const text = await sendQuery('sharedScenario', null);
+  if (text !== undefined) downloadBlob(new Blob([text], { type: 'application/yaml' }), scenarioFileName('.yaml'));
 }
 
 /** Button that downloads one file. It is disabled while the worker runs the scenario again for the export. */
@@ -55,7 +52,7 @@ function ExportButton({ name }: { readonly name: ExportFileName }): ReactElement
   );
 }
 
-function PaneImage(): ReactElement {
+export function PaneImage(): ReactElement {
   const [panes] = useState(visiblePanes);
   const [chosen, setChosen] = useState(0);
   const [name, pane] = panes[chosen] ?? [];

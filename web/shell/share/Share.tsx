@@ -1,4 +1,4 @@
-/** Ways to share the run: a link, an embedded page, a command, or a file. */
+/** Ways to share the run: a link, a test, or a picture, with the rarer ones folded away. */
 import { useEffect, useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { copyText } from '../../browser/clipboard.ts';
 import { currentUrl } from '../../run/copy-link.ts';
@@ -8,13 +8,17 @@ import { COPIED_LABEL } from '../../text/page.ts';
 import { SHARE_TEXT } from '../../text/share.ts';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
 import { CONDITIONAL_PANES, PANE_NAMES, PANES, type PaneName } from '../../store/panes.ts';
-import { ExportOptions } from './Exports.tsx';
+import { ExportOptions, PaneImage } from './Exports.tsx';
+import { saveAsTest } from '../../panes/result/actions.ts';
+import { getState, useStore } from '../../store/store.ts';
+import { RESULT_TEXT } from '../../text/fault-result.ts';
 import './share.css';
 
 const EMBEDDABLE_PANES = PANE_NAMES.filter((pane) => !CONDITIONAL_PANES.includes(pane));
 
 export function ShareOptions(): ReactElement {
   const content = useRef<HTMLDivElement>(null);
+  const isScenario = useStore(({ run }) => run?.recorded === null);
   const [address, setAddress] = useState('');
   useEffect(() => void currentUrl().then(setAddress), []);
   // Selecting the link lets the user copy it by hand, unless they've already moved on to another control.
@@ -24,6 +28,32 @@ export function ShareOptions(): ReactElement {
   return (
     <div className="share-content" ref={content}>
       <CopyableText title={SHARE_TEXT.link} text={address} hint={`${SHARE_TEXT.linkHint} ${SHARE_TEXT.length(address.length)}`.trim()} />
+      {isScenario && (
+        <section>
+          <h2>{SHARE_TEXT.test}</h2>
+          <div className="actions">
+            <button type="button" onClick={() => void saveAsTest(getState().cursor.event)}>
+              {RESULT_TEXT.save}
+            </button>
+          </div>
+          <p className="muted">{SHARE_TEXT.testHint}</p>
+        </section>
+      )}
+      <section>
+        <h2>{SHARE_TEXT.picture}</h2>
+        <PaneImage />
+      </section>
+      <details>
+        <summary>{SHARE_TEXT.more}</summary>
+        <MoreOptions address={address} />
+      </details>
+    </div>
+  );
+}
+
+function MoreOptions({ address }: { readonly address: string }): ReactElement {
+  return (
+    <div className="share-more">
       <Embed address={address} />
       <CopyableText title={SHARE_TEXT.terminal} text={`npx zablab run '${address.replaceAll("'", '%27')}'`} hint="" />
       <ExportOptions />

@@ -12,64 +12,153 @@ import { describeIsolation } from '../../../src/view/timeline/key-event-list.ts'
 import { allCauses } from '../causes.ts';
 import { activeBranch, headEnsemble, type Session } from '../session.ts';
 import { expiryText } from '../../text/application.ts';
+import type { FaultAction } from '../../../src/view/live/fault-actions.ts';
+import type { FaultResult } from '../../../src/view/live/fault-results.ts';
+import { LOOP_TURNS } from '../../../src/view/live/loops.ts';
+import type { EventLog } from '../../../src/view/record/event-log.ts';
+import { mechanismText, REASONS } from '../../text/mechanisms.ts';
+
+export interface ResultCause extends CausalStep {
+  /** Why the event matters; '' if it speaks for itself. */
+  readonly reason: string;
+}
+
+type Reason = readonly [event: number | undefined, text: string];
 
 const CAUSES_MAX = 12;
 const TURNING_POINTS: ReadonlySet<string> = new Set(['acted', 'node-down', 'left-role', 'sync-plan', 'client-state', 'session-expired']);
 
 /**
- * Lists the key events behind the fault result at `event`: the causes of the new leader if there was an election, or else of the first lost
- * client connection. The list ends with the first write that was answered after a stall.
+ * Lists the key events behind the fault result at `event`: the faults and repairs, the causes of the new leader (or else of the first lost
+ * client connection), and what the servers and clients went through.
  */
-export function resultCauses(session: Session, event: number): CausalStep[] {
+export function resultCauses(session: Session, event: number): ResultCause[] {
   const { eventLog } = activeBranch(session);
-  const { faults, requests, steps } = eventLog.live;
+  const { faults } = eventLog.live;
   const result = faults.results.find((each) => each.event === event);
   if (result === undefined) return [];
-  const [first] = result.faults;
-  const during = <T extends { readonly event: number }>(list: readonly T[]): readonly T[] =>
-    list.slice(countUpToEvent(list, first.event), countUpToEvent(list, event));
-  const roles = during(eventLog.lanes.phases);
-  const effect = roles.findLast(({ role }) => role === 'leader') ?? during(faults.interruptions)[0] ?? roles.at(-1);
-  const chain = effect === undefined ? [] : allCauses(session, effect.event).filter((cause) => cause.event >= first.event);
-  const injected = [first, ...during(faults.actions).filter(({ isRepair }) => !isRepair)];
-  const winning = roles.findLast(({ role }) => role === 'leader')?.node;
-  // A leader is elected and established over its own links.
-  const isElsewhere = (fault: typeof first): boolean => {
-    const begun = obstaclesBegunAt(eventLog.faultSnapshots, fault.event);
-    return (
-      winning !== undefined &&
-      fault.isQuorumPossible &&
-      begun.length > 0 &&
-      begun.every(({ nodes }) => nodes.length === 2 && !nodes.includes(winning))
-    );
-  };
-  const suspects = injected.filter(
-    (fault) => !(fault.sparesServers || isElsewhere(fault)) || chain.some((cause) => cause.event === fault.event),
+  const roles = during(result, eventLog.lanes.phases);
+  const leader = roles.findLast(({ role }) => role === 'leader');
+  const effect = leader ?? during(result, faults.interruptions)[0] ?? roles[0];
+  const chain = new Set(effect === undefined ? [] : allCauses(session, effect.event).map((cause) => cause.event));
+  const turningPoints = during(result, eventLog.keyEvents).filter(
+    (each) => chain.has(each.event) && each.notes.some(({ type }) => TURNING_POINTS.has(type)),
   );
-  const turningPoints = new Set(
-    during(eventLog.keyEvents).flatMap((each) => (each.notes.some(({ type }) => TURNING_POINTS.has(type)) ? each.event : [])),
-  );
-  const recovery =
-    result.impact.kind === 'stopped'
-      ? during(requests.stalls).find(({ to }) => to >= (roles.findLast(({ role }) => role === 'leader')?.at ?? 0))
-      : undefined;
-  const winner = during(steps).findLast(({ facts }) => facts.kind === 'winner');
-  const events = [
-    ...(suspects.length > 0 ? suspects.slice(0, result.faults.length) : result.faults),
-    winner,
-    ...chain.filter((cause) => turningPoints.has(cause.event)).slice(-CAUSES_MAX),
-    effect,
-    recovery,
-    ...(result.application?.expiries.slice(0, CAUSES_MAX) ?? []),
-    result.application?.handover,
+  const earlier = earlierFaults(eventLog, result, chain);
+  const reasons: Reason[] = [
+    ...earlier.map((fault): Reason => [fault.event, REASONS.earlier]),
+    ...explainFaults([...earlier, ...suspects(eventLog, result, chain, leader?.node)]),
+    ...quorumChanges(eventLog, result),
+    ...[...turningPoints.slice(-CAUSES_MAX), effect].map(withoutReason),
+    ...serverEvents(eventLog, result),
+    ...clientEvents(eventLog, result),
   ];
-  return [...new Set(events.flatMap((each) => each?.event ?? []))].sort((a, b) => a - b).flatMap((id) => describeEvent(session, id));
+  const events = [...new Set(reasons.flatMap(([id]) => id ?? []))].sort((a, b) => a - b);
+  return events.flatMap((id) => {
+    const reason = reasons.flatMap(([own, text]) => (own === id && text !== '' ? text : [])).join(' ');
+    return describeEvent(session, id).map((step) => ({ ...step, reason }));
+  });
+}
+
+function during<T extends { readonly event: number }>({ faults: [first], event }: FaultResult, list: readonly T[]): T[] {
+  return list.slice(countUpToEvent(list, first.event - 1), countUpToEvent(list, event));
+}
+
+function withoutReason(each: { readonly event: number } | null | undefined): Reason {
+  return [each?.event, ''];
+}
+
+/** The result's own faults, without the bystanders. */
+function suspects({ live, faultSnapshots }: EventLog, result: FaultResult, chain: ReadonlySet<number>, winner?: number): FaultAction[] {
+  const injected = during(result, live.faults.actions).filter(({ isRepair }) => !isRepair);
+  // A leader is elected and established over its own links.
+  const isElsewhere = ({ event, isQuorumPossible }: FaultAction): boolean => {
+    const begun = obstaclesBegunAt(faultSnapshots, event);
+    if (winner === undefined || !isQuorumPossible || begun.length === 0) return false;
+    return begun.every(({ nodes }) => nodes.length === 2 && !nodes.includes(winner));
+  };
+  const victims = [...result.expired, ...(result.impact.kind === 'interrupted' ? result.impact.clients : [])];
+  const found = injected.filter(
+    (fault) =>
+      !(fault.sparesServers || isElsewhere(fault)) || chain.has(fault.event) || fault.targets.some((name) => victims.includes(name)),
+  );
+  return (found.length > 0 ? found : injected).slice(0, CAUSES_MAX);
+}
+
+/** The faults from before the result that were still active, and that its cost depends on. */
+function earlierFaults({ live, faultSnapshots }: EventLog, result: FaultResult, chain: ReadonlySet<number>): FaultAction[] {
+  const { faults, impact, writes, elected } = result;
+  const obstacles = faultSnapshots[countUpToEvent(faultSnapshots, faults[0].event - 1) - 1]?.obstacles ?? [];
+  const hasLostQuorum = faults.some(({ isQuorumPossible }) => !isQuorumPossible);
+  const isHeldUp = impact.kind === 'slowed' || impact.kind === 'still-stopped' || (impact.kind === 'stopped' && elected === null);
+  const matters = ({ event, sparesServers }: FaultAction): boolean => {
+    const own = obstacles.filter((each) => each.event === event);
+    if (own.length === 0 || chain.has(event)) return own.length > 0;
+    if (sparesServers) return false;
+    if (writes.lost > 0) return true;
+    if (hasLostQuorum) return own.some(({ severity }) => severity === 'total');
+    return isHeldUp || (impact.kind === 'stopped' && own.some(({ nodes, severity }) => nodes.length === 0 || severity === 'partial'));
+  };
+  const removed = (fault: FaultAction): boolean => hasLostQuorum && fault.verb === 'remove' && fault.event < faults[0].event;
+  return live.faults.actions.filter((fault) => !fault.isRepair && (matters(fault) || removed(fault))).slice(-CAUSES_MAX);
+}
+
+/** Faults that work the same way share one explanation. */
+function explainFaults(faults: readonly FaultAction[]): Reason[] {
+  const texts = faults.map(mechanismText);
+  return texts.map((text, i) => [faults[i]?.event, texts.lastIndexOf(text) === i ? text : '']);
+}
+
+/** The repairs, and the actions that took the quorum away. */
+function quorumChanges({ live: { faults } }: EventLog, result: FaultResult): Reason[] {
+  const changes = during(result, faults.actions).flatMap(({ event, isQuorumPossible, isRepair }): Reason[] => {
+    const wasPossible = faults.actions[countUpToEvent(faults.actions, event) - 2]?.isQuorumPossible ?? true;
+    if (wasPossible !== isQuorumPossible) return [[event, isQuorumPossible ? REASONS.quorumBack : REASONS.quorumLost]];
+    return isRepair ? [[event, '']] : [];
+  });
+  const isKept = result.elected === null && result.impact.kind === 'interrupted' && result.faults.every((each) => each.isQuorumPossible);
+  const last = result.faults.findLast(({ sparesServers, isOnClients }) => !sparesServers && !isOnClients);
+  return [...changes.slice(-CAUSES_MAX), [isKept ? last?.event : undefined, REASONS.quorumKept]];
+}
+
+function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] {
+  const departures = [...live.departures.values()].flatMap((own) => during(result, own)).sort((a, b) => a.event - b.event);
+  const winner = result.elected === null ? undefined : during(result, live.steps).findLast(({ facts }) => facts.kind === 'winner');
+  const [first] = departures;
+  // The causes of a new leader already include a follower that gave up.
+  const trigger = result.elected === null || first?.note.role === 'LEADING' ? first : undefined;
+  const turns = departures.filter(({ turn }) => turn >= LOOP_TURNS);
+  const loop = turns.find(({ note }) => note.why !== 'leader-lost') ?? turns[0];
+  const losses = new Set(live.requests.requests.map(({ lostBy }) => lostBy));
+  return [
+    ...[winner, trigger].map(withoutReason),
+    [loop?.event, REASONS.loop(turns.findLast(({ node }) => node === loop?.node)?.turn ?? 0)],
+    [during(result, lanes.phases).find(({ event }) => losses.has(event))?.event, REASONS.lost],
+  ];
+}
+
+function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reason[] {
+  const { impact, application } = result;
+  const others = [...during(result, live.application.expiries).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
+  if (impact.kind === 'stopped') {
+    const [longest] = during(result, live.requests.stalls).sort((a, b) => b.to - b.from - (a.to - a.from));
+    const isOver = impact.hasResumed && longest?.hasResumed === true;
+    return [...others, [isOver ? longest.event : undefined, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed]];
+  }
+  const [loss] = during(result, live.faults.interruptions);
+  const reconnection = during(result, keyEvents).find(
+    ({ node, event, notes }) =>
+      node === loss?.node && event > loss.event && notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTED'),
+  );
+  return [...others, withoutReason(reconnection)];
 }
 
 function describeEvent(session: Session, id: number): CausalStep[] {
   const names = makeNameLookup(headEnsemble(session));
   const expiry = activeBranch(session).eventLog.live.application.expiries.find(({ event }) => event === id);
   if (expiry !== undefined) return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted) }];
+  const restart = activeBranch(session).eventLog.live.faults.actions.find(({ event, verb }) => event === id && verb === 'restart');
+  if (restart !== undefined) return [{ event: id, at: restart.at, subject: '', text: restart.text }];
   return eventsBetween(checkpointsOf(activeBranch(session).simulation), id, id).flatMap(({ at, node, notes }) => {
     const who = names.node(node);
     const narrated = notes.filter((each) => isNarrated(each, 'story'));

@@ -44,7 +44,7 @@ const WORDS = [
 ] as const;
 type Word = (typeof WORDS)[number];
 
-function isWord(word: string): word is Word {
+export function isWord(word: string): word is Word {
   const words: readonly string[] = WORDS;
   return words.includes(word);
 }

@@ -1,12 +1,12 @@
 /** Runs workers that search for a violation in continuations of the run from the cursor (src/search/hunt/fault-search.ts). */
-import type { FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
-import { createStore } from '../../browser/create-store.ts';
-import { searchInWorkers } from '../../run/fault-search-workers.ts';
-import { runJobInput, runKey } from '../../run/job-input.ts';
-import { sendRequest } from '../../run/controller.ts';
-import { showPage } from '../../run/navigate.ts';
-import { buildFrameRequest } from '../../run/frame-request.ts';
-import { getState } from '../../store/store.ts';
+import type { FaultSearchResult } from '../../src/search/hunt/fault-search.ts';
+import { createStore } from '../browser/create-store.ts';
+import { searchInWorkers } from './fault-search-workers.ts';
+import { runJobInput, runKey } from './job-input.ts';
+import { sendRequest } from './controller.ts';
+import { showPage } from './navigate.ts';
+import { buildFrameRequest } from './frame-request.ts';
+import { getState } from '../store/store.ts';
 
 interface FaultSearchView {
   /** The event that the search continues the run from; null before the first search. */

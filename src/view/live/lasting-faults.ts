@@ -1,0 +1,51 @@
+/** An ensemble gets over a crash once, but a lasting fault, such as packet loss, can cost something for as long as it's active. */
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { openWaits } from '../../measurements/outages.ts';
+import type { MeasurementState } from '../../measurements/state.ts';
+import type { FaultKind } from '../../text/narration/network.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import type { EventLog } from '../record/event-log.ts';
+import { activeFaults } from '../stage/faults.ts';
+import type { FaultAction } from './fault-actions.ts';
+import { sumUp, type RequestTotals } from './request-totals.ts';
+import { requestsBefore } from './requests.ts';
+
+export interface BeforeAndDuring {
+  readonly before: RequestTotals;
+  readonly during: RequestTotals;
+}
+
+const IS_LASTING: Readonly<Record<FaultKind, boolean>> = {
+  partition: false,
+  isolated: false,
+  down: false,
+  off: false,
+  paused: false,
+  cut: false,
+  held: true,
+  stalled: true,
+  lossy: true,
+  dns: true,
+  link: true,
+  network: true,
+  disk: true,
+  clock: true,
+};
+
+/** Whether a lasting fault is active, or some client still gets no answer. */
+export function isCostGrowing(ensemble: Ensemble, measurements: MeasurementState): boolean {
+  const waits = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, ensemble.world.now));
+  return waits.some(({ isUnfinished }) => isUnfinished) || activeFaults(ensemble).some(({ kind }) => IS_LASTING[kind]);
+}
+
+/** Compares the requests before `first` with those made during the lasting faults since then; null without such faults or requests. */
+export function compareRequests({ faultSnapshots, live }: EventLog, first: FaultAction): BeforeAndDuring | null {
+  const snapshots = faultSnapshots.slice(countUpToEvent(faultSnapshots, first.event - 1));
+  const { requests } = live.requests;
+  const during = snapshots.flatMap(({ active, event: from }, i) =>
+    active.some(({ kind, event }) => IS_LASTING[kind] && event >= first.event)
+      ? requests.slice(countUpToEvent(requests, from), countUpToEvent(requests, snapshots[i + 1]?.event ?? Infinity))
+      : [],
+  );
+  return during.length === 0 ? null : { before: sumUp(requestsBefore(live.requests, first.event), []), during: sumUp(during, []) };
+}

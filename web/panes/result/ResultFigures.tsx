@@ -1,0 +1,131 @@
+/** The headline and the figures of a result, for its card and for Compare. */
+import type { ReactElement } from 'react';
+import { formatCount } from '../../../src/base/english.ts';
+import { timeSpanText } from '../../../src/text/time.ts';
+import type { FaultResult } from '../../../src/view/live/fault-results.ts';
+import type { BeforeAndDuring } from '../../../src/view/live/lasting-faults.ts';
+import { Icon } from '../../browser/icons.tsx';
+import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
+import { costRows } from '../../text/application.ts';
+import { loopText } from '../../text/captions.ts';
+import * as words from '../../text/fault-result.ts';
+import { faultsText } from '../../text/injected-faults.ts';
+import './result.css';
+
+const { RESULT_TEXT } = words;
+
+export function ResultHeadline({ result, violated }: { readonly result: FaultResult; readonly violated: string | null }): ReactElement {
+  const [before, figure, after] = words.impactText(result);
+  return (
+    <h3>
+      <span>{faultsText(result)}</span>{' '}
+      <span>
+        {before}
+        <b>{figure}</b>
+        {after}
+      </span>{' '}
+      <span>{words.outcomeText(result, violated)}</span>
+    </h3>
+  );
+}
+
+export function ResultFigures({ result, isCurrent }: { readonly result: FaultResult; readonly isCurrent: boolean }): ReactElement {
+  const { application, faults, loop, comparison, isRunning } = result;
+  const rows = application === null ? [] : costRows(application, faults[0].at);
+  return (
+    <>
+      {isRunning && <p className="muted">{words.periodText(result, isCurrent)}</p>}
+      {loop !== null && <p>{loopText(loop)}</p>}
+      {comparison !== null && <Comparison {...comparison} />}
+      {rows.length > 0 && (
+        <ul className="result-ledger is-plain">
+          {rows.map(([label, figure], i) => (
+            <li key={i}>
+              {label} <b>{figure}</b>
+            </li>
+          ))}
+        </ul>
+      )}
+      {application?.hasPrograms !== true && <Ledger result={result} />}
+    </>
+  );
+}
+
+function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
+  const { parts, writes } = result;
+  const rows = [
+    { outcome: 'lost', label: words.LOST_LABEL },
+    { outcome: 'unknown', label: words.unknownLabel(result) },
+    { outcome: 'failed', label: words.failedLabel(result) },
+  ] as const;
+  const shown = rows.filter(({ outcome }) => writes[outcome] > 0);
+  // An application's rows have the sessions already.
+  const expired = result.application === null ? result.expired.length : 0;
+  const [waitLabel, waitFigure] = words.longestWaitText(result) ?? [];
+  return (
+    <>
+      {parts.length > 0 && (
+        <>
+          <div className="result-bar" aria-hidden="true">
+            {parts.map(({ phase, durationUs }) => (
+              <i key={phase} data-outage={phase} style={{ flexGrow: durationUs }} />
+            ))}
+          </div>
+          <ul className="result-ledger" aria-label={RESULT_TEXT.whereTimeWent}>
+            {parts.map((part) => (
+              <li key={part.phase}>
+                <i data-outage={part.phase} /> {words.partLabel(part, result)} <b>{timeSpanText(part.durationUs)}</b>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {(shown.length > 0 || expired > 0 || waitLabel !== undefined) && (
+        <ul className="result-ledger result-writes">
+          {waitLabel !== undefined && (
+            <li>
+              <Icon name="clock" size={12} /> {waitLabel} <b>{waitFigure}</b>
+            </li>
+          )}
+          {expired > 0 && (
+            <li>
+              <Icon name="plug" size={12} /> {words.expiredLabel(result)} <b>{formatCount(expired)}</b>
+            </li>
+          )}
+          {shown.map(({ outcome, label }) => (
+            <li key={outcome}>
+              <OutcomeMark outcome={outcome} /> {label} <b>{formatCount(writes[outcome])}</b>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function Comparison({ before, during }: BeforeAndDuring): ReactElement {
+  return (
+    <table className="result-comparison">
+      <thead>
+        <tr>
+          {[RESULT_TEXT.requests, RESULT_TEXT.before, RESULT_TEXT.during].map((title) => (
+            <th key={title} scope="col">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {Object.entries(words.COMPARISON_ROWS).map(([label, figureOf]) => (
+          <tr key={label}>
+            <th scope="row">{label}</th>
+            <td>{figureOf(before)}</td>
+            <td>
+              <b>{figureOf(during)}</b>
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,71 @@
+/** Writes the open run as an experiment. It varies how strong the last fault is, if that has a strength, and otherwise tickTime. */
+import { formatDuration } from '../../../src/base/duration.ts';
+import { serverContextOf } from '../../../src/ensemble/views.ts';
+import { formatScenarioYaml } from '../../../src/scenario/format.ts';
+import { asText, clicksOf, isPlainMapping, lineVerb, scriptLinesOf, type PlainMapping } from '../../../src/search/shrink/document.ts';
+import { checkpointsOf } from '../../../src/simulation/simulation.ts';
+import { seek } from '../../../src/simulation/timeline.ts';
+import { SAVED_RUN_TEXT } from '../../text/share.ts';
+import { activeBranch, type Session } from '../session.ts';
+import { roundUp } from './documents.ts';
+import { cardMeasurements } from './expectations.ts';
+import { writeTest } from './saved-test.ts';
+
+interface Variation {
+  readonly variable: string;
+  readonly values: readonly string[];
+  /** The keys of the scenario that now use the variable. */
+  readonly changed: PlainMapping;
+}
+
+const STRENGTHS = ['loss', 'latency', 'slow', 'speed', 'bandwidth'];
+/** The second value is this many times smaller than the run's own. */
+const DIVISOR = 4;
+/** Another seed or value may take longer to recover. */
+const EXTRA_US = 15_000_000;
+const SECOND_US = 1_000_000;
+
+export function writeExperiment(session: Session, event: number): string {
+  const { simulation, eventLog, run } = activeBranch(session);
+  const end = seek(checkpointsOf(simulation), event);
+  const { name: _, seed: __, about, ...document } = writeTest(session, event).document;
+  const { tickUs } = serverContextOf(end.ensemble, end.ensemble.servers[0]?.node ?? 0).config;
+  const { variable, values, changed } = varyStrength(document) ?? varyTick(document, tickUs);
+  return formatScenarioYaml({
+    name: SAVED_RUN_TEXT.question(run.scenario.document.name, variable),
+    about,
+    vary: { [variable]: [...new Set(values)] },
+    seeds: '1..5',
+    show: cardMeasurements(eventLog, end).map(({ name }) => name),
+    ...document,
+    ...changed,
+    until: roundUp(end.ensemble.world.now + EXTRA_US, SECOND_US),
+  });
+}
+
+function varyTick({ ensemble }: PlainMapping, tickUs: number): Variation {
+  const changed = { ensemble: { ...(isPlainMapping(ensemble) && ensemble), tickTime: '$tickTime' } };
+  return { variable: 'tickTime', values: [formatDuration(tickUs), roundUp(tickUs / DIVISOR, 1000)], changed };
+}
+
+function varyStrength(document: PlainMapping): Variation | null {
+  const [section, lines] = 'clicks' in document ? ['clicks', clicksOf(document)] : ['script', scriptLinesOf(document)];
+  const last = fieldsOf(lines.at(-1) ?? {});
+  const variable = STRENGTHS.find((key) => Number.parseFloat(asText(last[key]) ?? '') > 0);
+  if (variable === undefined) return null;
+  const value = asText(last[variable]) ?? '';
+  const isWhole = variable === 'slow' || variable === 'speed';
+  const smaller = value.replaceAll(/\d+(?:\.\d+)?/g, (number) => {
+    const part = Number(number) / DIVISOR;
+    return String(isWhole ? Math.ceil(part) : Number(part.toFixed(3)));
+  });
+  const varied = lines.map((line) =>
+    fieldsOf(line)[variable] === value ? { ...line, [lineVerb(line)]: { ...fieldsOf(line), [variable]: `$${variable}` } } : line,
+  );
+  return { variable, values: [value, smaller], changed: { [section]: varied } };
+}
+
+function fieldsOf(line: PlainMapping): PlainMapping {
+  const fields = line[lineVerb(line)];
+  return isPlainMapping(fields) ? fields : {};
+}
