@@ -65,6 +65,31 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test("on a laptop, the card's buttons are in sight, and carry the run onward", LONG, async () => {
+    const page = await open(LIVE, { viewport: { width: 1366, height: 650 } });
+    await button(page, 'Kill the leader').click();
+    await server(page, 's3', 'Down').waitFor();
+    await runCommand(page, '60s');
+    await button(page, 'Why?').click();
+    await region(page, 'Result').getByText('first answer').waitFor();
+    const hidden = await page.locator('.result-actions button').evaluateAll((all) =>
+      all.flatMap((each) => {
+        const { x, bottom, width } = each.getBoundingClientRect();
+        return each.contains(document.elementFromPoint(x + width / 2, bottom - 2)) ? [] : each.textContent;
+      }),
+    );
+    expect(hidden).toEqual([]);
+    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a test').click()]);
+    expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
+    await button(page, 'Hunt from here').click();
+    await page.getByText(/^Tried \d+ continuation/).waitFor();
+    await button(page, 'Stop').click();
+    await page.goBack();
+    await button(page, 'Vary this').click();
+    await page.getByRole('heading', { name: /what if “tickTime”/ }).waitFor();
+    expect(problems).toEqual([]);
+  });
+
   test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', LONG, async () => {
     const page = await open(LIVE, WIDE);
     await button(page, /^Traffic/).click();

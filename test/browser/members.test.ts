@@ -35,7 +35,7 @@ expect:
 /** Adds a new server as a voter in place of an old one, which is removed. `meanwhile` runs between the request and its effect. */
 async function replace(page: Page, joiner: string, leaver: string, meanwhile: () => Promise<void> = async () => {}): Promise<void> {
   await page.getByRole('button', { name: /^\d servers$/ }).click();
-  await page.getByRole('button', { name: 'Add a server live' }).click();
+  await page.getByRole('button', { name: 'Add a non-member' }).click();
   await page.keyboard.press('Escape');
   await node(page, new RegExp(`^${joiner} Follower, .*not a member`)).waitFor();
   await node(page, new RegExp(`^${joiner} `)).press('Shift+Enter');
@@ -82,15 +82,23 @@ suite('browser', findChromium(), (chromium) => {
     },
   );
 
-  test('when reconfig is disabled, the page says so and offers to rerun with it enabled', async () => {
-    const page = await open();
+  test('when reconfig is disabled, adding and removing a server still work at the first click', { timeout: 180_000 }, async () => {
+    const page = await open('#s=basics/live-ensemble');
+    page.setDefaultTimeout(60_000);
     await node(page, /^s3 Leader/).waitFor();
-    await chooseAction(page, 's1', /^Membership/, /^Make it an observer/);
-    const notice = page.locator('.notice', { hasText: 'reconfigEnabled' });
-    await notice.waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('button', { name: 'Add a server live' }).click();
+    await page.locator('.notice', { hasText: 'reconfigEnabled' }).waitFor();
+    await page.keyboard.press('Escape');
     expect(await accessibilityViolations(page, '.notices')).toEqual([]);
-    await notice.getByRole('button', { name: 'Enable reconfig and rerun' }).click();
-    await node(page, /^s1 Observer/).waitFor({ timeout: 60_000 });
+    await page
+      .locator('.events-scroller')
+      .getByText(/reconfig.*→/)
+      .first()
+      .waitFor();
+    await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
+    await chooseAction(page, 's1', /^Membership/, /^Remove/);
+    await node(page, /^s1 .*not a member/).waitFor();
     expect(problems).toEqual([]);
   });
 });

@@ -147,6 +147,8 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'share-dialog');
     const link = await address.inputValue();
     const [event, hash] = [await eventOf(page), await page.locator('.page').getAttribute('data-hash')];
+    expect(await dialog.locator(':is(button, input, select, summary):visible').count()).toBeLessThan(10);
+    await dialog.getByText(SHARE_TEXT.more).click();
     const command = await dialog.getByRole('textbox', { name: SHARE_TEXT.terminal }).inputValue();
     expect(command).toBe(`npx zablab run '${link}'`);
     expect((await readLink(link)).link).toMatchObject({
@@ -398,6 +400,7 @@ suite('browser', findChromium(), (chromium) => {
   test('the run and each pane can be downloaded as files', async () => {
     const page = await openAt(650);
     await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByText(SHARE_TEXT.more).click();
     const saved = async (name: string): Promise<Buffer> => {
       const button = page.getByRole('dialog').getByRole('button', { name, exact: true });
       const [file] = await Promise.all([page.waitForEvent('download'), button.click()]);

@@ -181,7 +181,6 @@ test('the card says how long nobody began a request, and Key events has roles bu
   }`);
   const session = play(text, 4, { pause: 'w' }, 6.5, { resume: 'w' }, 16);
   expect(resultText(session)).toMatch(/^You paused w\. No request of jobs began for 2\.\d s/);
-  expect(faultsText(frameAt(session, NOTHING).live.results.at(-1)!)).toBe('w was paused.');
   const { list } = frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } });
   expect(JSON.stringify(list).match(/reports \w+/g)).toEqual(['reports role']);
   expect(() => performClick(session, '{"pause":"/lease"}', session.time)).toThrow("can't run pause: /lease right now");

@@ -6,6 +6,7 @@ import { performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { sessionAt } from './moment.ts';
+import { answerFourLetterWord } from '../../src/view/console/four-letter-words.ts';
 
 const ALICE = 3;
 
@@ -114,4 +115,17 @@ test.for<[object, string]>([
     error = String(thrown);
   }
   expect(rewriteErrorForConsole(error).split('For example: ')[1]).toBe(example);
+});
+
+test("a four-letter word goes to the named server, the selected one, or the client's", () => {
+  const session = sessionAt('basics/live-ensemble', 1000);
+  const answer = (text: string, selected: number | null = null): string | null =>
+    answerFourLetterWord(session.cursor.ensemble, { text, selected, client: ALICE });
+  expect(answer('mntr')).toMatch(/^mntr on s1 .*zk_server_state\tfollower/s);
+  expect(answer('stat', 2)).toContain('Mode: leader');
+  expect(answer('ruok s2', 2)).toMatch(/on s2 .*\nimok$/);
+  for (const word of 'conf cons dirs dump envi gtmk srvr wchc wchp wchs isro hash'.split(' ')) expect(answer(word, 2)).toContain(' on s3 ');
+  expect([answer('stat /alice'), answer('sync')]).toEqual([null, null]);
+  performClick(session, 'kill: s2', session.time);
+  expect(answer('ruok s2')).toContain("isn't running");
 });

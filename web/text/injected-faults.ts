@@ -64,7 +64,7 @@ function clauseText(group: readonly FaultAction[], isByUser: boolean): string | 
   // A later setting of the same thing replaces the earlier one.
   const latest = new Map(group.map(({ targets, links, setting }) => [[targets, links].join(), setting]));
   const settings = distinct([...latest.values()]).filter((setting) => setting !== '');
-  const detail = settings.length === 0 ? '' : ` (${settings.join('; ')})`;
+  const detail = settings.length === 0 ? '' : ` (${settings.join('; ').replaceAll(/\d m?s\b/g, '$& delay')})`;
   return isByUser ? `${active} ${text}${detail}` : `${text} ${isPlural ? 'were' : 'was'} ${passive}${detail}`;
 }
 

@@ -11,6 +11,7 @@ export const REASONS = {
   resumed: 'This is the first answer after the outage.',
   resumedAfterLongest: 'This is the first answer after the longest stop.',
   lost: 'Its history lacks writes that were confirmed, so they’re lost.',
+  refused: 'A server refuses any client that has seen a later zxid than its own.',
   loop: (turns: number): string => `It tries again each time, and has dropped out ${formatCount(turns)} times in a row.`,
 } as const;
 
@@ -30,7 +31,7 @@ const MECHANISMS: Partial<Record<FaultAction['verb'], string>> = {
   'power-loss': SILENT,
   remove: SILENT,
   wipe: 'It forgets everything that it acked, and can only get the data back from another server.',
-  dns: 'Only new connections look up the name, so the open ones keep working.',
+  dns: 'Only new connections look up the name, so those fail while the open ones keep working.',
   clock: 'A server times its heartbeats and timeouts by its own clock, so they come early or late. The order of writes needs no clock.',
   expire: 'The client loses its ephemeral znodes and watches, and needs a new session.',
   stall: 'Work queues up behind that thread while the others keep running.',

@@ -34,6 +34,7 @@ export const ENSEMBLE_SIZE_TEXT = {
   voters: 'Voters',
   observers: 'Observers',
   add: 'Add a server live',
+  addNonMember: 'Add a non-member',
   fewer: 'Fewer',
   more: 'More',
 } as const;

@@ -9,7 +9,7 @@ export const SHARE_TEXT = {
   linkHint: 'The link contains the scenario, the seed, your actions, and the current event. Nothing is uploaded.',
   test: 'Test',
   testHint: 'A short scenario that repeats the run up to here, and expects the same result.',
-  picture: 'Picture',
+  image: 'Picture',
   more: 'Embed, replay, download, or present',
   copy: 'Copy',
   copyByHand: `Press ${MOD}+C`,

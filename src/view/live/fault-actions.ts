@@ -60,8 +60,8 @@ export function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ens
   const { action } = note;
   const names = makeNameLookup(ensemble);
   // Setting a link, a disk, or a clock back to normal uses the same verb as breaking it.
-  const isRestored = countDirections(faultSnapshots.at(-1)) < countDirections(faultSnapshots.at(-2));
-  const isRepair = faultEffectOf(action) === 'heal' || (isRestored && RESTORING_VERBS.includes(action.type));
+  const isRestored = countEndable(faultSnapshots.at(-1), action) < countEndable(faultSnapshots.at(-2), action);
+  const isRepair = faultEffectOf(action) === 'heal' || isRestored;
   const [group, ...others] = action.type === 'partition' ? action.groups : [];
   const isolated = others.length === 0 ? group : undefined;
   const targets = isolated ?? (node === -1 ? [] : [node]);
@@ -96,9 +96,9 @@ function sparesServers(snapshot: FaultSnapshot | undefined, ensemble: Ensemble):
   );
 }
 
-const RESTORING_VERBS: readonly Action['type'][] = ['link', 'network', 'disk', 'clock'];
-
-/** A link that's degraded both ways is one fault, but it takes two actions to begin or end. */
-function countDirections(snapshot: FaultSnapshot | undefined): number {
-  return (snapshot?.active ?? []).reduce((sum, { detail }) => sum + (detail.includes('↔') ? 2 : 1), 0);
+/** Counts the faults that the action could end. A link that's degraded both ways is one fault, but it takes two actions to end. */
+function countEndable(snapshot: FaultSnapshot | undefined, action: Action): number {
+  return (snapshot?.active ?? [])
+    .filter(({ kind, server }) => (kind === 'lossy' ? 'link' : kind) === action.type && (action.type !== 'disk' || server === action.node))
+    .reduce((sum, { detail }) => sum + (detail.includes('↔') ? 2 : 1), 0);
 }

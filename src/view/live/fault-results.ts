@@ -32,13 +32,13 @@ import { applicationCost, haveProgramsSettled, type ApplicationCost } from '../a
 import { hasPrograms } from '../application/history.ts';
 import { chosenFaults, describeAction, isFaultOrRepair, type FaultAction } from './fault-actions.ts';
 import { currentLoops, type Departure } from './loops.ts';
-import { compareRequests, isCostGrowing, type BeforeAndDuring } from './lasting-faults.ts';
+import { compareRequests, isCostGrowing, type BeforeAndDuring } from './ongoing-faults.ts';
 import type { RoleChange } from '../record/lane-history.ts';
 
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
   | { readonly kind: 'still-stopped'; readonly condition: Condition }
-  | { readonly kind: 'stopped'; readonly durationUs: number; readonly count: number; readonly hasResumed: boolean }
+  | { readonly kind: 'stopped'; readonly durationUs: number; readonly count: number; readonly longest: Stall; readonly hasResumed: boolean }
   | { readonly kind: 'interrupted'; readonly clients: readonly string[]; readonly didOthersWrite: boolean }
   | { readonly kind: 'slowed'; readonly slowestUs: number }
   | { readonly kind: 'unnoticed' }
@@ -200,7 +200,6 @@ function buildResult(
     from: Math.max(stall.from, first.at),
   }));
   const count = (outcome: string): number => ended.filter(({ end }) => end?.outcome === outcome).length;
-  const durationUs = stalls.reduce((sum, { from, to }) => sum + to - from, 0);
   const quorum = findWorkingQuorum(ensemble);
   const isStopped = !isSettled && (stalls.some(({ isOver, from }) => !isOver && at - from >= STILL_STOPPED_US) || quorum === null);
   const countdowns = runningCountdowns(ensemble, quorum, waitingRequests(history, event), at);
@@ -220,9 +219,7 @@ function buildResult(
     application: applicationCost(eventLog, ensemble, measurements, first),
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
-      : durationUs > 0
-        ? { kind: 'stopped', durationUs, count: stalls.length, hasResumed: stalls.at(-1)?.hasResumed === true }
-        : milderImpact(eventLog, ensemble, first, ended),
+      : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended)),
     elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
@@ -248,6 +245,13 @@ function outages(stalls: readonly Stall[], writes: readonly RequestRecord[], ele
   const answers = writes.flatMap(({ end }) => (end?.outcome === 'confirmed' && end.at >= electedAt ? end.at : []));
   const firstAnswer = answers.reduce((earliest, each) => Math.min(earliest, each), Infinity);
   return stalls.filter(({ to }) => to === firstAnswer);
+}
+
+function stoppedImpact(stalls: readonly Stall[]): ClientImpact | null {
+  const [longest] = stalls.toSorted((a, b) => b.to - b.from - (a.to - a.from));
+  const durationUs = stalls.reduce((sum, { from, to }) => sum + to - from, 0);
+  if (longest === undefined || durationUs === 0) return null;
+  return { kind: 'stopped', durationUs, count: stalls.length, longest, hasResumed: stalls.at(-1)?.hasResumed === true };
 }
 
 function milderImpact({ live }: EventLog, ensemble: Ensemble, first: FaultAction, ended: readonly RequestRecord[]): ClientImpact {

@@ -152,7 +152,7 @@ function Side({ title, answer, broken, result, stage, marks }: SideProps): React
         </span>
       </div>
       {result !== null && (
-        <div className="results">
+        <div className="results" data-whole>
           <div className="result-card">
             <div className="result-body">
               <ResultHeadline result={result} violated={broken?.property ?? null} />

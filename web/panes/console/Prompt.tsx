@@ -10,6 +10,7 @@ import { isInChallenge } from '../../store/current-step.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
 import { rewriteErrorForConsole } from './console-syntax.ts';
+import type { State } from '../../store/state.ts';
 import './console.css';
 
 /** `back` counts steps into the history. `sentAt` is the event at which a command resumed playback; null if none is waiting for its reply. */
@@ -17,12 +18,15 @@ const promptStore = createStore<{
   readonly text: string;
   readonly error: string;
   readonly answer: string;
+  /** The scenario that the error or the answer is about. */
+  readonly scenario: State['scenario'] | null;
   readonly back: number;
   readonly sentAt: number | null;
 }>({
   text: '',
   error: '',
   answer: '',
+  scenario: null,
   back: 0,
   sentAt: null,
 });
@@ -38,9 +42,8 @@ function writeCommand(text: string): void {
 export function ConsolePrompt(): ReactElement | null {
   const node = useStore((state) => state.consoleNode);
   const name = useStore((state) => state.run?.nodes.find((each) => each.node === node)?.name);
-  const { text, error, answer, sentAt } = promptStore.use();
-  const scenario = useStore((state) => state.scenario);
-  useEffect(() => promptStore.set({ error: '', answer: '' }), [scenario]);
+  const { text, sentAt, scenario, ...output } = promptStore.use();
+  const { error, answer } = useStore((state) => state.scenario === scenario) ? output : { error: '', answer: '' };
   const completion = useCompletion(node, text);
   const errorId = useId();
   if (name === undefined) return null;
@@ -128,7 +131,8 @@ async function submit(client: string): Promise<void> {
   const command = promptStore.get().text.trim();
   if (command === '') return;
   writeCommand('');
-  const { selection, consoleNode } = getState();
+  const { selection, consoleNode, scenario } = getState();
+  promptStore.set({ scenario });
   const selected = selection?.kind === 'server' ? selection.node : null;
   const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
   const answer = mayBeWord ? await sendQuery('fourLetterWord', { text: command, selected, client: consoleNode }) : null;

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import { timeSpanText } from '../../../src/text/time.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import type { BeforeAndDuring } from '../../../src/view/live/lasting-faults.ts';
+import type { BeforeAndDuring } from '../../../src/view/live/ongoing-faults.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
 import { costRows } from '../../text/application.ts';

@@ -40,7 +40,7 @@ export function ShareOptions(): ReactElement {
         </section>
       )}
       <section>
-        <h2>{SHARE_TEXT.picture}</h2>
+        <h2>{SHARE_TEXT.image}</h2>
         <PaneImage />
       </section>
       <details>

@@ -9,12 +9,12 @@ import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
 import { obstaclesBegunAt } from '../../../src/view/record/fault-spans.ts';
 import { truncateRowText } from '../../../src/view/timeline/event-row.ts';
 import { describeIsolation } from '../../../src/view/timeline/key-event-list.ts';
-import { allCauses } from '../causes.ts';
+import { allCauses, branchHistory } from '../causes.ts';
 import { activeBranch, headEnsemble, type Session } from '../session.ts';
 import { expiryText } from '../../text/application.ts';
 import type { FaultAction } from '../../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import { LOOP_TURNS } from '../../../src/view/live/loops.ts';
+import { LOOP_TURNS, type Departure } from '../../../src/view/live/loops.ts';
 import type { EventLog } from '../../../src/view/record/event-log.ts';
 import { mechanismText, REASONS } from '../../text/mechanisms.ts';
 
@@ -53,11 +53,12 @@ export function resultCauses(session: Session, event: number): ResultCause[] {
     ...serverEvents(eventLog, result),
     ...clientEvents(eventLog, result),
   ];
-  const events = [...new Set(reasons.flatMap(([id]) => id ?? []))].sort((a, b) => a - b);
-  return events.flatMap((id) => {
+  const events = new Set(reasons.flatMap(([id]) => id ?? []));
+  const causes = [...events].flatMap((id) => {
     const reason = reasons.flatMap(([own, text]) => (own === id && text !== '' ? text : [])).join(' ');
     return describeEvent(session, id).map((step) => ({ ...step, reason }));
   });
+  return [...causes, ...leaderTimeouts(session, events, result)].sort((a, b) => a.event - b.event);
 }
 
 function during<T extends { readonly event: number }>({ faults: [first], event }: FaultResult, list: readonly T[]): T[] {
@@ -86,15 +87,17 @@ function suspects({ live, faultSnapshots }: EventLog, result: FaultResult, chain
 }
 
 /** The faults from before the result that were still active, and that its cost depends on. */
-function earlierFaults({ live, faultSnapshots }: EventLog, result: FaultResult, chain: ReadonlySet<number>): FaultAction[] {
-  const { faults, impact, writes, elected } = result;
+function earlierFaults({ live, lanes, faultSnapshots }: EventLog, result: FaultResult, chain: ReadonlySet<number>): FaultAction[] {
+  const { faults, impact, writes, elected, longestWait } = result;
   const obstacles = faultSnapshots[countUpToEvent(faultSnapshots, faults[0].event - 1) - 1]?.obstacles ?? [];
   const hasLostQuorum = faults.some(({ isQuorumPossible }) => !isQuorumPossible);
   const isHeldUp = impact.kind === 'slowed' || impact.kind === 'still-stopped' || (impact.kind === 'stopped' && elected === null);
-  const matters = ({ event, sparesServers }: FaultAction): boolean => {
+  const matters = ({ event, sparesServers, targets, verb }: FaultAction): boolean => {
     const own = obstacles.filter((each) => each.event === event);
     if (own.length === 0 || chain.has(event)) return own.length > 0;
+    if (longestWait?.isUnfinished === true && targets.includes(longestWait.client)) return true;
     if (sparesServers) return false;
+    if (verb === 'dns') return during(result, lanes.phases).some(({ role }) => role === 'looking');
     if (writes.lost > 0) return true;
     if (hasLostQuorum) return own.some(({ severity }) => severity === 'total');
     return isHeldUp || (impact.kind === 'stopped' && own.some(({ nodes, severity }) => nodes.length === 0 || severity === 'partial'));
@@ -116,24 +119,50 @@ function quorumChanges({ live: { faults } }: EventLog, result: FaultResult): Rea
     if (wasPossible !== isQuorumPossible) return [[event, isQuorumPossible ? REASONS.quorumBack : REASONS.quorumLost]];
     return isRepair ? [[event, '']] : [];
   });
-  const isKept = result.elected === null && result.impact.kind === 'interrupted' && result.faults.every((each) => each.isQuorumPossible);
+  const isKept =
+    result.elected === null &&
+    result.impact.kind === 'interrupted' &&
+    result.impact.didOthersWrite &&
+    result.faults.every((each) => each.isQuorumPossible);
   const last = result.faults.findLast(({ sparesServers, isOnClients }) => !sparesServers && !isOnClients);
   return [...changes.slice(-CAUSES_MAX), [isKept ? last?.event : undefined, REASONS.quorumKept]];
 }
 
+function listDepartures({ departures }: EventLog['live'], result: FaultResult): Departure[] {
+  return [...departures.values()].flatMap((own) => during(result, own)).sort((a, b) => a.event - b.event);
+}
+
+/** A follower only sees its connection close when the leader has timed out on it, and the narration leaves that timeout out. */
+function leaderTimeouts(session: Session, events: ReadonlySet<number>, result: FaultResult): ResultCause[] {
+  const branch = activeBranch(session);
+  const { eventAt } = branchHistory(branch);
+  return listDepartures(branch.eventLog.live, result)
+    .filter(({ event, note }) => events.has(event) && note.why === 'leader-lost')
+    .flatMap(({ event }) => allCauses(session, event))
+    .filter(({ event }) => !events.has(event) && eventAt(event)?.notes.some((note) => note.type === 'handler-closed' && 'limit' in note))
+    .map((cause) => ({ ...cause, reason: '' }));
+}
+
 function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] {
-  const departures = [...live.departures.values()].flatMap((own) => during(result, own)).sort((a, b) => a.event - b.event);
+  const departures = listDepartures(live, result);
   const winner = result.elected === null ? undefined : during(result, live.steps).findLast(({ facts }) => facts.kind === 'winner');
   const [first] = departures;
   // The causes of a new leader already include a follower that gave up.
   const trigger = result.elected === null || first?.note.role === 'LEADING' ? first : undefined;
   const turns = departures.filter(({ turn }) => turn >= LOOP_TURNS);
   const loop = turns.find(({ note }) => note.why !== 'leader-lost') ?? turns[0];
+  const { impact } = result;
+  const condition = impact.kind === 'still-stopped' ? impact.condition.kind : null;
+  const failedAttempts =
+    condition === 'electing' ? [...new Map(departures.toReversed().map((each) => [each.note.why, each])).values()] : [];
   const losses = new Set(live.requests.requests.map(({ lostBy }) => lostBy));
   return [
-    ...[winner, trigger].map(withoutReason),
+    ...[winner, trigger, ...failedAttempts].map(withoutReason),
     [loop?.event, REASONS.loop(turns.findLast(({ node }) => node === loop?.node)?.turn ?? 0)],
-    [during(result, lanes.phases).find(({ event }) => losses.has(event))?.event, REASONS.lost],
+    [
+      during(result, lanes.phases).find(({ event }) => losses.has(event))?.event,
+      condition === 'reconnecting' ? `${REASONS.lost} ${REASONS.refused}` : REASONS.lost,
+    ],
   ];
 }
 
@@ -141,9 +170,8 @@ function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reaso
   const { impact, application } = result;
   const others = [...during(result, live.application.expiries).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
   if (impact.kind === 'stopped') {
-    const [longest] = during(result, live.requests.stalls).sort((a, b) => b.to - b.from - (a.to - a.from));
-    const isOver = impact.hasResumed && longest?.hasResumed === true;
-    return [...others, [isOver ? longest.event : undefined, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed]];
+    const end = during(result, live.requests.stalls).find(({ to, hasResumed }) => hasResumed && to === impact.longest.to);
+    return [...others, [end?.event, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed]];
   }
   const [loss] = during(result, live.faults.interruptions);
   const reconnection = during(result, keyEvents).find(

@@ -4,7 +4,7 @@ import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { useStore } from '../../../store/store.ts';
 import { CANNOT_RESIZE_TEXT, RESIZE_RESTARTS_TEXT, ENSEMBLE_SIZE_TEXT, quorumSizeText } from '../../../text/network.ts';
-import { performEnsembleActions, SERVERS_MAX, setEnsembleSize } from '../actions.ts';
+import { addVoter, performEnsembleActions, SERVERS_MAX, setEnsembleSize } from '../actions.ts';
 import './settings.css';
 
 const SIZES = [1, 2, 3, 4, 5, 7, 9, 15, 31, 51, SERVERS_MAX];
@@ -45,13 +45,18 @@ export function EnsembleSizeSettings(): ReactElement {
           <output>{observers}</output>
           {stepper(ENSEMBLE_SIZE_TEXT.more, 'plus', observers + 1)}
         </span>
+      </div>
+      <div className="actions">
+        <Button isDisabled={servers.length >= SERVERS_MAX} onPress={() => void addVoter()}>
+          {ENSEMBLE_SIZE_TEXT.add}
+        </Button>
         <Button
           variant="plain"
           className="setting-link"
           isDisabled={servers.length >= SERVERS_MAX}
           onPress={() => void performEnsembleActions([['add', freeName]])}
         >
-          {ENSEMBLE_SIZE_TEXT.add}
+          {ENSEMBLE_SIZE_TEXT.addNonMember}
         </Button>
       </div>
       <p>

@@ -1,4 +1,4 @@
-/** An ensemble gets over a crash once, but a lasting fault, such as packet loss, can cost something for as long as it's active. */
+/** An ensemble gets over a crash once, but an ongoing fault, such as packet loss, can cost something for as long as it's active. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { openWaits } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
@@ -15,7 +15,7 @@ export interface BeforeAndDuring {
   readonly during: RequestTotals;
 }
 
-const IS_LASTING: Readonly<Record<FaultKind, boolean>> = {
+const IS_ONGOING: Readonly<Record<FaultKind, boolean>> = {
   partition: false,
   isolated: false,
   down: false,
@@ -32,18 +32,18 @@ const IS_LASTING: Readonly<Record<FaultKind, boolean>> = {
   clock: true,
 };
 
-/** Whether a lasting fault is active, or some client still gets no answer. */
+/** Whether an ongoing fault is active, or some client still gets no answer. */
 export function isCostGrowing(ensemble: Ensemble, measurements: MeasurementState): boolean {
   const waits = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, ensemble.world.now));
-  return waits.some(({ isUnfinished }) => isUnfinished) || activeFaults(ensemble).some(({ kind }) => IS_LASTING[kind]);
+  return waits.some(({ isUnfinished }) => isUnfinished) || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
 }
 
-/** Compares the requests before `first` with those made during the lasting faults since then; null without such faults or requests. */
+/** Compares the requests before `first` with those made during the ongoing faults since then; null without such faults or requests. */
 export function compareRequests({ faultSnapshots, live }: EventLog, first: FaultAction): BeforeAndDuring | null {
   const snapshots = faultSnapshots.slice(countUpToEvent(faultSnapshots, first.event - 1));
   const { requests } = live.requests;
   const during = snapshots.flatMap(({ active, event: from }, i) =>
-    active.some(({ kind, event }) => IS_LASTING[kind] && event >= first.event)
+    active.some(({ kind, event }) => IS_ONGOING[kind] && event >= first.event)
       ? requests.slice(countUpToEvent(requests, from), countUpToEvent(requests, snapshots[i + 1]?.event ?? Infinity))
       : [],
   );

@@ -1,0 +1,134 @@
+// Any fault in the menus leads to a card with a reason, and the run can be carried into the terminal with the same figures.
+
+import { expect, test } from 'vitest';
+import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
+import { VERSION } from '../../src/base/version.ts';
+import { parseExperiment } from '../../src/experiment/experiment.ts';
+import { writeFragment } from '../../src/scenario/share/fragment.ts';
+import { hasSeveralRuns, readScenarioYaml } from '../../src/scenario/variables.ts';
+import type { FaultResult } from '../../src/view/live/fault-results.ts';
+import { isShown } from '../../src/view/live/shown-steps.ts';
+import { statusCaptions } from '../../web/text/captions.ts';
+import { headlineText } from '../../web/text/fault-result.ts';
+import { clicksOf } from '../../web/worker/branches.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { resultCauses } from '../../web/worker/live/result-causes.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
+import { writeSharedScenario } from '../../web/worker/saved-run/shared-scenario.ts';
+import { writeExperiment } from '../../web/worker/saved-run/varied-run.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { zablab } from '../support/command-line.ts';
+import { click, FAULT_AT, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
+import { NOTHING } from './moment.ts';
+
+const PAIRS = 8;
+const HOLDS_MAX = 12;
+const LONG = { timeout: 240_000 };
+
+const cardOf = (session: Session): FaultResult => activeBranch(session).eventLog.live.faults.results.at(-1)!;
+const whyOf = (session: Session): string[] =>
+  resultCauses(session, cardOf(session).event).map(({ subject, text, reason }) => `${subject} ${text}. ${reason}`.trim());
+
+/** A number waits for that many seconds, and anything else is a click. It then plays until the next card or revision. */
+function playToCard(plan: readonly (number | object)[], session = openAtFault()): Session {
+  for (const step of plan) {
+    if (typeof step === 'number') playTo(session, session.time + step * 1e6);
+    else click(session, [step]);
+  }
+  const before = cardOf(session);
+  playTo(session, session.time + 20e6, () => cardOf(session) !== before);
+  return session;
+}
+
+async function checkCard(label: string, session: Session): Promise<void> {
+  const branch = activeBranch(session);
+  const { event, writes, expired, elected, longestWait } = cardOf(session);
+  const holds = branch.eventLog.live.steps.filter((step) => step.at > FAULT_AT && isShown(step, false));
+  expect.soft(holds.length, label).toBeLessThan(HOLDS_MAX);
+  expect
+    .soft(
+      resultCauses(session, event).some(({ reason }) => reason !== ''),
+      label,
+    )
+    .toBe(true);
+  expect.soft(writeTest(session, event).failure, label).toBeNull();
+  const view = { event, hash: null, marks: [], lesson: null, engine: VERSION };
+  const link = await writeFragment({ scenario: { name: 'basics/live-ensemble' }, choices: {}, clicks: clicksOf(branch), ...view });
+  for (const source of [`http://127.0.0.1/${link}`, '-']) {
+    const { out } = await zablab(['run', source, '--json'], { stdin: writeSharedScenario(session) });
+    const { ok, measurements } = JSON.parse(out) as { ok: boolean; measurements: Record<string, number> };
+    const counts = ['failed', 'unknown', 'lost', 'expired'].map((name) => measurements[`traffic ${name}`]);
+    expect
+      .soft([ok, ...counts, measurements['elections']! > 0], label)
+      .toEqual([true, writes.failed, writes.unknown, writes.lost, expired.length, elected !== null]);
+    // The run's figure also covers the ordinary waits before the fault.
+    if ((longestWait?.durationUs ?? 0) > 50_000) expect.soft(measurements['traffic outage'], label).toBe(longestWait!.durationUs / 1000);
+  }
+}
+
+test('each fault in the menus has a card that the link, the download, and the saved test agree with', LONG, async () => {
+  const cards: string[] = [];
+  for (const { label, lines } of listMenuFaults()) {
+    const session = playToCard(lines);
+    await checkCard(label, session);
+    cards.push([`[${label}] ${headlineText(cardOf(session), null)}`, ...whyOf(session)].join('\n  '));
+  }
+  await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
+});
+
+test('so does a sample of overlapping pairs', LONG, async () => {
+  // A loop takes too many events, and a destroyed server has no menu.
+  const faults = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
+  for (let i = 0; i < PAIRS; i++) {
+    const [a, b] = [0, 1].map((n) => faults[drawBelow(makeKey(String(i)), streamOf('pair'), n, faults.length)]!);
+    await checkCard(`${a!.label} + ${b!.label}`, playToCard([...a!.lines, 1, ...b!.lines]));
+  }
+});
+
+test('Why? names the earlier fault, the lost quorum, and the repair', () => {
+  const why = whyOf(playToCard([{ kill: 's1' }, 8, { kill: 's2' }, 5, { start: 's1' }])).join('\n');
+  expect(why).toMatch(/^s1 is killed.*earlier fault.*\ns2 is killed.*too few servers[^]*s1 starts. Enough servers[^]*first answer/);
+});
+
+test('an ongoing fault has a card that keeps counting until it ends', async () => {
+  const session = playToCard([{ network: { loss: '30%' } }, 40]);
+  await checkCard('loss', session);
+  const { comparison, isRunning, at } = cardOf(session);
+  expect([isRunning, at > 45e6, comparison!.during.p50! > 20 * comparison!.before.p50!]).toEqual([true, true, true]);
+  playToCard([{ calm: 'all' }, 20], session);
+  expect(frameAt(session, NOTHING).live.results).toMatchObject([{ isRunning: false, faultCount: 1 }]);
+});
+
+test('a loop is one state, which ends with its fault', () => {
+  const session = openAtFault();
+  const captionAfter = (line: object): string => {
+    click(session, [line]);
+    playTo(session, session.time + 500_000);
+    return statusCaptions(frameAt(session, NOTHING))[0].text;
+  };
+  expect(captionAfter({ disk: { server: 's2', full: 'true' } })).toMatch(/^s2 is in a loop: .* its disk failed/);
+  expect(activeBranch(session).eventLog.keyEvents.filter(({ at }) => at > FAULT_AT).length).toBeLessThan(20);
+  expect(captionAfter({ calm: 'all' })).toMatch(/^s3 leads/);
+});
+
+test('a saved test is a plain script, and fails without its fault', async () => {
+  const session = playToCard([{ partition: [['leader']] }]);
+  const { text } = writeTest(session, cardOf(session).event);
+  expect(text).not.toMatch(/clicks|carol/);
+  expect((await zablab(['run', '-'], { stdin: text.replace(/partition: .*/, 'say: Nothing') })).out).toContain('FAILED');
+  const reopened = openSession({ text: writeSharedScenario(session), file: 'shared.yaml', event: cardOf(session).event });
+  expect(headlineText(cardOf(reopened), null)).toMatch(/^s3 was isolated/);
+});
+
+test.for([
+  [{ kill: 'leader' }, { name: 'tickTime', values: ['2s', '500ms'] }],
+  [{ network: { loss: '10%' } }, { name: 'loss', values: ['10%', '2.5%'] }],
+] as const)('%j becomes an experiment', ([line, variable]) => {
+  const session = playToCard([line]);
+  expect(parseExperiment(writeExperiment(session, cardOf(session).event), 'varied.yaml').variables).toEqual([variable]);
+});
+
+test("the download of an experiment's run is a single run", () => {
+  expect(hasSeveralRuns(readScenarioYaml(writeSharedScenario(openAtFault('experiments/failover')), 'shared.yaml'))).toBe(false);
+});
