@@ -91,6 +91,12 @@ test('Why? names the earlier fault, the lost quorum, and the repair', () => {
   expect(why).toMatch(/^s1 is killed.*earlier fault.*\ns2 is killed.*too few servers[^]*s1 starts. Enough servers[^]*first answer/);
 });
 
+test('a session that ends without a quorum is on the card, before and after the servers expire it', () => {
+  const session = playToCard([{ kill: ['s1', 's2'] }, 30]);
+  expect(cardOf(session)).toMatchObject({ abandoned: expect.arrayContaining(['alice']), expired: [] });
+  expect(cardOf(playToCard([{ calm: 'all' }, 20], session))).toMatchObject({ abandoned: [], expired: expect.arrayContaining(['alice']) });
+});
+
 test('an ongoing fault has a card that keeps counting until it ends', async () => {
   const session = playToCard([{ network: { loss: '30%' } }, 40]);
   await checkCard('loss', session);

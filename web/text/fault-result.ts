@@ -106,7 +106,10 @@ export function longestWaitText({ impact, longestWait }: FaultResult): readonly 
   if (longestWait === null || !['stopped', 'still-stopped', 'interrupted'].includes(impact.kind)) return null;
   if (impact.kind === 'interrupted' && !impact.clients.includes(longestWait.client)) return null;
   const figure = timeSpanText(longestWait.durationUs);
-  const isImplied = impact.kind === 'stopped' && (longestWait.durationUs < impact.durationUs || figure === timeSpanText(impact.durationUs));
+  const isImplied =
+    impact.kind === 'stopped' &&
+    impact.count === 1 &&
+    (longestWait.durationUs < impact.durationUs || figure === timeSpanText(impact.durationUs));
   return isImplied
     ? null
     : [`Longest outage for one client (${longestWait.client})`, `${longestWait.isUnfinished ? 'at least ' : ''}${figure}`];
@@ -125,8 +128,11 @@ export function failedLabel({ neverSent, writes, canDetectLoss }: FaultResult): 
 
 export const LOST_LABEL = 'Lost writes (confirmed, then gone)';
 
-export function expiredLabel({ expired }: FaultResult): string {
-  return `Expired sessions (${listText([...new Set(expired)], 'client')})`;
+/** An application's rows have the expired sessions already. */
+export function sessionRows({ expired, abandoned, application }: FaultResult): (readonly [label: string, figure: string])[] {
+  const row = (title: string, clients: readonly string[]): (readonly [string, string])[] =>
+    clients.length === 0 ? [] : [[`${title} (${listText([...new Set(clients)], 'client')})`, formatCount(clients.length)]];
+  return [...row('Expired sessions', application === null ? expired : []), ...row('Sessions that the client gave up', abandoned)];
 }
 
 /** The card's three sentences. */

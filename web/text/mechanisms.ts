@@ -5,7 +5,7 @@ import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 
 export const REASONS = {
   earlier: 'This earlier fault was still active.',
-  quorumLost: 'That leaves too few servers in contact for a quorum, so nothing can commit.',
+  quorumLost: 'Now too few servers are in contact for a quorum, so nothing can commit.',
   quorumKept: 'The leader kept its quorum.',
   quorumBack: 'Enough servers for a quorum are in contact again.',
   resumed: 'This is the first answer after the outage.',

@@ -4,7 +4,7 @@ import { dirname } from 'node:path';
 import { parseExperiment, type Experiment } from '../../experiment/experiment.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { describeBadSeeds, overrideVariables, parseSeedRange, type SeedRange } from '../../scenario/variables.ts';
+import { describeBadSeeds, hasSeveralRuns, overrideVariables, parseSeedRange, type SeedRange } from '../../scenario/variables.ts';
 import { isRecordingFile } from '../../simulation/recording-format.ts';
 import { openRun, type Run } from '../../simulation/run-scenario.ts';
 import { parseIntegerFlag } from '../hunt/options.ts';
@@ -38,11 +38,10 @@ export function planExperiment(written: ScenarioInput, flags: ExperimentFlags, t
   const keys = readExperimentKeys(input);
   const given = parseSetFlags(rest, keys.variables);
   const variables = overrideVariables(keys.variables, given, input.file);
-  const hasSeeds = flags.seed === undefined && keys.seeds !== null && keys.seeds.last > keys.seeds.first;
+  const ownSeeds = flags.seed === undefined ? keys.seeds : null;
   const isRequested = (['seeds', 'queue', 'csv', 'plot'] as const).some((flag) => flags[flag] !== undefined);
   // A link stands for the one run that the workbench shows.
-  const isVaried =
-    input.link === null ? hasSeeds || variables.some(({ values }) => values.length > 1) : given.some(({ values }) => values.length > 1);
+  const isVaried = hasSeveralRuns(input.link === null ? { variables, seeds: ownSeeds } : { variables: given, seeds: null });
   if (!isRequested && !isVaried) return null;
   if (flags.program !== undefined) throw flagError('--program', 'only works for a single run. In an experiment, change "program" instead.');
   checkFlags(input, flags, [...formatSetFlags(variables), `--seed ${keys.seeds?.first ?? 1}`].join(' '));

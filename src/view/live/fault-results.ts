@@ -34,6 +34,7 @@ import { chosenFaults, describeAction, isFaultOrRepair, type FaultAction } from 
 import { currentLoops, type Departure } from './loops.ts';
 import { compareRequests, isCostGrowing, type BeforeAndDuring } from './ongoing-faults.ts';
 import type { RoleChange } from '../record/lane-history.ts';
+import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
@@ -70,6 +71,8 @@ export interface FaultResult {
   readonly canDetectLoss: boolean;
   /** The owner of each session that has expired since the first fault. */
   readonly expired: readonly string[];
+  /** The same for sessions that only their clients have declared expired so far. */
+  readonly abandoned: readonly string[];
   readonly loop: Departure | null;
   readonly comparison: BeforeAndDuring | null;
 }
@@ -80,6 +83,8 @@ export interface FaultHistory {
   readonly results: FaultResult[];
   /** Events at which a client lost its connection or its process. */
   readonly interruptions: { readonly event: number; readonly node: number }[];
+  /** Events at which a client concluded that its session had expired. */
+  readonly sessionEnds: { readonly event: number; readonly node: number; readonly session: string }[];
 }
 
 /** How long roles must be stable and writes flowing before a result is due. */
@@ -98,20 +103,21 @@ const SLOW_US = 50_000;
 const SLOW_FACTOR = 5;
 
 export function makeFaultHistory(): FaultHistory {
-  return { actions: [], results: [], interruptions: [] };
+  return { actions: [], results: [], interruptions: [], sessionEnds: [] };
 }
 
-export function faultHistoryUpTo({ actions, results, interruptions }: FaultHistory, id: number): FaultHistory {
+export function faultHistoryUpTo({ actions, results, interruptions, sessionEnds }: FaultHistory, id: number): FaultHistory {
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
-  return { actions: cut(actions), results: cut(results), interruptions: cut(interruptions) };
+  return { actions: cut(actions), results: cut(results), interruptions: cut(interruptions), sessionEnds: cut(sessionEnds) };
 }
 
 /** Records the latest event. The lanes, requests, and steps must already include it. */
 export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks, ended: readonly RequestRecord[]): void {
-  const { actions, results, interruptions } = eventLog.live.faults;
+  const { actions, results, interruptions, sessionEnds } = eventLog.live.faults;
   const { record } = ensemble.world;
   for (const note of notesOf(record)) {
     if (note.type === 'acted' && isFaultOrRepair(ensemble, note)) actions.push(describeAction(eventLog, ensemble, note));
+    if (note.type === 'client-expired') sessionEnds.push({ event: record.id, node: record.node, session: note.session });
     const isLoss = note.type === 'client-state' && note.state !== 'CONNECTED' && note.why !== 'opened' && note.why !== 'closed';
     const isHalt = (note.type === 'node-down' || note.type === 'node-paused') && !isServer(ensemble, record.node);
     if (isLoss || isHalt) interruptions.push({ event: record.id, node: record.node });
@@ -176,6 +182,14 @@ function hasSettled(eventLog: EventLog, ensemble: Ensemble, { measurements }: Ru
   return clients.every(isClientSettled) && runningCountdowns(ensemble, quorum, open, at).length === 0;
 }
 
+function endedSessions({ live }: EventLog, since: number, nameOf: (node: number) => string): Pick<FaultResult, 'expired' | 'abandoned'> {
+  const { expiries } = live.application;
+  const owners = (list: FaultHistory['sessionEnds']): string[] => list.flatMap(({ event, node }) => (event >= since ? nameOf(node) : []));
+  // A client also gives up on a session that it never got.
+  const ignored = new Set([NO_SESSION, ...expiries.map(({ session }) => session)]);
+  return { expired: owners(expiries), abandoned: owners(live.faults.sessionEnds.filter(({ session }) => !ignored.has(session))) };
+}
+
 function findWinner({ lanes }: EventLog, since: number): (RoleChange & { readonly isAgain: boolean }) | null {
   const leaders = lanes.phases.filter(({ role }) => role === 'leader');
   const [winner, former] = [leaders.at(-1), leaders.findLast(({ event }) => event < since)];
@@ -189,7 +203,7 @@ function buildResult(
   onset: FaultAction,
   isSettled: boolean,
 ): FaultResult {
-  const { requests: history, steps, faults, application } = eventLog.live;
+  const { requests: history, steps, faults } = eventLog.live;
   const { id: event, at } = ensemble.world.record;
   const actions = faults.actions.slice(countUpToEvent(faults.actions, onset.event - 1));
   const [first = onset, ...others] = chosenFaults(actions);
@@ -211,7 +225,7 @@ function buildResult(
     at,
     isSettled,
     isRunning: !isSettled || at - (actions.at(-1)?.at ?? 0) < SETTLED_US || isCostGrowing(ensemble, measurements),
-    expired: application.expiries.slice(countUpToEvent(application.expiries, first.event - 1)).map(({ node }) => names.node(node)),
+    ...endedSessions(eventLog, first.event, names.node),
     loop: currentLoops(eventLog.live, event, at)[0] ?? null,
     comparison: compareRequests(eventLog, first),
     faults: [first, ...others.slice(0, FAULTS_KEPT - 1)],

@@ -59,8 +59,7 @@ function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
     { outcome: 'failed', label: words.failedLabel(result) },
   ] as const;
   const shown = rows.filter(({ outcome }) => writes[outcome] > 0);
-  // An application's rows have the sessions already.
-  const expired = result.application === null ? result.expired.length : 0;
+  const sessions = words.sessionRows(result);
   const [waitLabel, waitFigure] = words.longestWaitText(result) ?? [];
   return (
     <>
@@ -80,18 +79,18 @@ function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
           </ul>
         </>
       )}
-      {(shown.length > 0 || expired > 0 || waitLabel !== undefined) && (
+      {(shown.length > 0 || sessions.length > 0 || waitLabel !== undefined) && (
         <ul className="result-ledger result-writes">
           {waitLabel !== undefined && (
             <li>
               <Icon name="clock" size={12} /> {waitLabel} <b>{waitFigure}</b>
             </li>
           )}
-          {expired > 0 && (
-            <li>
-              <Icon name="plug" size={12} /> {words.expiredLabel(result)} <b>{formatCount(expired)}</b>
+          {sessions.map(([label, figure]) => (
+            <li key={label}>
+              <Icon name="plug" size={12} /> {label} <b>{figure}</b>
             </li>
-          )}
+          ))}
           {shown.map(({ outcome, label }) => (
             <li key={outcome}>
               <OutcomeMark outcome={outcome} /> {label} <b>{formatCount(writes[outcome])}</b>

@@ -48,7 +48,9 @@ export function listRunDocuments(branch: Branch, end: Cursor): PlainMapping[] {
   const lines = inputs.map(({ at, line }) => ({ at: roundUp(at, MILLISECOND_US), ...withoutWaiting(line) }));
   const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) => (client.spare === 'unused' ? client.name : []));
   const clients = clientsOf(base).filter((client) => !unused.includes(clientName(client)));
-  return [{ ...base, clients, script: [...scriptLinesOf(base), ...lines], until: roundUp(now, TENTH_US) }, exact, unchecked];
+  const readable = { ...base, clients, script: [...scriptLinesOf(base), ...lines], until: roundUp(now, TENTH_US) };
+  // A fault that's still active may keep `eventually` from holding.
+  return [readable, ...('eventually' in base ? [{ ...readable, eventually: [] }] : []), exact, unchecked];
 }
 
 const isRequest = (line: PlainMapping): boolean => !isVerb(lineVerb(line)) && asText(line[lineVerb(line)]) !== null && !('do' in line);
