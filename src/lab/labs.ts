@@ -12,8 +12,8 @@ import { VOTE_LAB } from './vote-lab.ts';
 const REPAIR_LAB: ApplicationLab = {
   id: 'repair',
   number: 5,
-  title: 'Repair a work queue',
-  folder: '05-repair-a-work-queue',
+  title: 'Fix a work queue',
+  folder: '05-fix-a-work-queue',
   hunted: [],
   sources: {},
   requiredExports: [],

@@ -125,9 +125,9 @@ suite('browser', findChromium(), (chromium) => {
     await page.goBack();
     await page.getByText("This browser can't keep your work").waitFor();
     await page.getByText('// my fix').waitFor();
-    const asked = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
+    const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
     await page.reload();
-    expect(await asked).toBe('beforeunload');
+    expect(await prompt).toBe('beforeunload');
   }, 200_000);
 
   test("an instructor's lab opens from data in the page, and shows what the failing call printed", async () => {

@@ -151,7 +151,7 @@ test("the suggested --step and --seed repeat a failure with its full trace, and 
   expect(out).not.toContain('sets timer');
   const again = await grade(folder, '--step', '1', '--seed', seed, '--level', 'detail', '--out', saved);
   expect(again.out).toContain(`Violation: linearizability (seed ${seed})`);
-  expect(again.out).toMatch(/persists \{"key":"y{200}"\}\n +sets timer "t" to 9000 ms/);
+  expect(again.out).toMatch(/persists \{"key":"y{200}"\} \(log\.py:\d+\)\n +sets timer "t" to 9000 ms/);
   expect(again.out).not.toContain('Persistence');
   expect(readdirSync(saved)).toEqual([expect.stringMatching(/-log-1-rerun\.trace\.json$/)]);
   expect(await grade(folder, '--seed', '1', '--csv', join(saved, 'g.csv'))).toMatchObject({ code: 2 });

@@ -20,7 +20,7 @@ import { gradeOf, solutionOf } from './solutions.ts';
 /** Saves the manual's example files, a lab about a server's rule, and these. */
 function examples(more: Readonly<Record<string, string>> = {}): string {
   const folder = newFolder();
-  cpSync('test/lab/commit-lab', join(folder, 'commit-lab'), { recursive: true });
+  cpSync('test/kept/lab/directories/commit-lab', join(folder, 'commit-lab'), { recursive: true });
   const blocks = [...readFileSync('docs/own-labs.md', 'utf8').matchAll(/^```\w+\n(?:#|\/\/) (\S+)\n([^]*?)^```/gm)];
   for (const [path, text] of [...blocks.map((block) => [block[1]!, block[2]!] as const), ...Object.entries(more)]) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

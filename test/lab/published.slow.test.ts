@@ -45,8 +45,9 @@ test.for(['sync', 'lock', 'log'])('new names, no types, and added code hide no c
 
 test("different protocols in the same style don't resemble each other", () => {
   const programs = SOLUTIONS['log']!;
+  const unrelated = readdirSync('src/kernel').map((file) => readFileSync(`src/kernel/${file}`, 'utf8'));
   for (const one of programs)
-    for (const other of programs.filter((each) => each !== one)) {
+    for (const other of [...programs.filter((each) => each !== one), unrelated.join('')]) {
       const hashes = new Set(hashSequences('log', other));
       expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(0.5);
     }

@@ -42,7 +42,7 @@ test.for([
 test('a copy of the lab hands out only what its public scenarios use, and refuses a scenario that needs no work', async () => {
   skipPacking();
   const [lab, student] = [newFolder(), newFolder()];
-  cpSync('docs/labs/05-repair-a-work-queue', lab, { recursive: true });
+  cpSync('docs/labs/05-fix-a-work-queue', lab, { recursive: true });
   const scenario = readFileSync(join(lab, 'public-1-a-worker-dies.yaml'), 'utf8');
   for (const name of ['solution.ts', 'answer.ts', 'repair.ts']) writeFileSync(join(lab, name), REPAIRED);
   cpSync(join(lab, 'shop.ts'), join(lab, 'strict.ts'));

@@ -15,7 +15,7 @@ export const LABS_TEXT = {
   hints: 'Hints',
   output: 'Your code printed:',
   failure: 'This is where the run goes wrong',
-  story: 'Short trace',
+  narration: 'Short trace',
   run: 'Run',
   steps: 'Steps to grade',
   unstored: "This browser can't keep your work. Before you leave, download it with Save on the lab's page.",

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { edited } from '../log/edits.ts';
 
-export const STARTER = readFileSync('docs/labs/05-repair-a-work-queue/starter.ts', 'utf8');
+export const STARTER = readFileSync('docs/labs/05-fix-a-work-queue/starter.ts', 'utf8');
 
 export const FIXES = [
   ['zk.create(path, zk.session)', 'zk.create(path, zk.session, { ephemeral: true })'],

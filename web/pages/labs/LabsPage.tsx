@@ -191,7 +191,7 @@ function GradeItem({ mark, onOpen }: { readonly mark: GradedItem; readonly onOpe
       {plan !== undefined && <Button onPress={() => onOpen(plan)}>{LABS_TEXT.show}</Button>}
       {story !== undefined && (
         <details>
-          <summary>{LABS_TEXT.story}</summary>
+          <summary>{LABS_TEXT.narration}</summary>
           <pre>{story}</pre>
         </details>
       )}

@@ -1,6 +1,6 @@
 id: repair
 number: 5
-title: Repair a work queue
+title: Fix a work queue
 exports: [frontend, worker]
 hints:
   - >

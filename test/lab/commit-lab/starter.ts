@@ -1,1 +1,0 @@
-export const commits = (_isQuorum: boolean, acks: readonly number[]): boolean => acks.length >= 1;
