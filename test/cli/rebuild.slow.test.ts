@@ -1,17 +1,18 @@
 // When the launcher of a checkout builds the command. A stand-in for Vite counts the builds.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 
 const VITE = `
 const fs = require('node:fs');
-const isWeb = !process.argv.includes('--outDir');
-const out = isWeb ? 'dist/web' : process.argv[process.argv.indexOf('--outDir') + 1];
-fs.mkdirSync(out, { recursive: true });
-fs.writeFileSync(out + (isWeb ? '/index.html' : '/main.js'), '');
+const valueOf = (flag) => process.argv[process.argv.indexOf(flag) + 1];
+const outputs = { production: 'dist/web/index.html', classic: 'dist/web/without-server/page.js', cjs: 'dist/cjs/index.cjs' };
+const file = outputs[valueOf('--mode')] ?? valueOf('--outDir') + '/main.js';
+fs.mkdirSync(require('node:path').dirname(file), { recursive: true });
+fs.writeFileSync(file, '');
 `;
 
 function newCheckout(): string {
@@ -45,6 +46,15 @@ test.for(['src/a.ts', 'web/a.tsx', 'docs/a.md', 'scenarios/a.yaml'])(
     expect([said(), said()]).toEqual(['zablab: building the web UI\n', '']);
   },
 );
+
+test('the build that `lab start` runs makes whatever the package lacks, and nothing else', () => {
+  const root = newCheckout();
+  const count = (): number =>
+    spawnSync(process.execPath, ['scripts/build.mjs'], { cwd: root, encoding: 'utf8' }).stderr.split('building').length - 1;
+  expect([count(), count()]).toEqual([4, 0]);
+  rmSync(join(root, 'dist/web'), { recursive: true });
+  expect(count()).toBe(2);
+});
 
 test('the prepare script builds nothing when npx links a checkout', () => {
   const env = { ...process.env, npm_command: 'exec' };

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { builtInLabs, requireLab } from '../../src/cli/lab/lab-directory.ts';
-import { findPublishedCopies, hashSequences } from '../../src/cli/lab/published.ts';
+import { findPublishedCopies, hashSequences, RESEMBLANCE_MIN_PERCENT } from '../../src/cli/lab/published.ts';
 import { stripTypes } from '../../src/programs/sandbox/strip-types.ts';
 import { REPAIRED } from './repair/fixes.ts';
 import { solutionOf } from './solutions.ts';
@@ -43,12 +43,12 @@ test.for(['sync', 'lock', 'log'])('new names, no types, and added code hide no c
   expect(percentOf(lab, `${renamed}\n${solutionOf('vote')}`)).toBeGreaterThan(90);
 });
 
-test("different protocols in the same style don't resemble each other", () => {
+test("solutions that share only some code aren't taken for each other", () => {
   const programs = SOLUTIONS['log']!;
   const unrelated = readdirSync('src/kernel').map((file) => readFileSync(`src/kernel/${file}`, 'utf8'));
   for (const one of programs)
     for (const other of [...programs.filter((each) => each !== one), unrelated.join('')]) {
       const hashes = new Set(hashSequences('log', other));
-      expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(0.5);
+      expect(fingerprint('log', one).filter((hash) => hashes.has(hash)).length / HASHES_MAX).toBeLessThan(RESEMBLANCE_MIN_PERCENT / 100);
     }
 });

@@ -202,6 +202,9 @@ test('an entry that may hold several students is never graded as one, and namesa
     missing: [{ student: 'late' }],
   });
   expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({ submitted: [{ student: 'ann' }], missing: [{ student: 'ben' }] });
+  expect(classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts').submitted).toMatchObject([
+    { student: 'ann' },
+  ]);
   const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
   expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
 });

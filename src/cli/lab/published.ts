@@ -13,7 +13,7 @@ import type { StudentFile } from './submissions.ts';
 
 const FINGERPRINTS: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(fingerprints));
 const SEQUENCE_LENGTH = 14;
-const RESEMBLANCE_MIN_PERCENT = 60;
+export const RESEMBLANCE_MIN_PERCENT = 60;
 const KEYWORD = /^(if|else|elif|for|while|in|of|return|await|try|catch|throw|new|def|class|and|or|not|this|self)$/;
 /** Formatters add and remove these. */
 const OPTIONAL_TOKEN = /^[;,'"`{}]$/;

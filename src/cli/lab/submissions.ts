@@ -112,11 +112,16 @@ interface Owner {
 
 const hasLabFile = ({ files }: Owner, labs: readonly Lab[]): boolean => files.some(({ name }) => labFor(name, labs) !== undefined);
 
+const topLevelNames = (files: readonly FoundFile[]): string[] => files.filter(({ depth }) => depth < 2).map(({ name }) => name);
+
 const isFromCourseSystem = (name: string): boolean => parseMoodleName(name) !== null || CANVAS_NAME.test(name);
 
 /** Counts the students who may have a lab's file inside an entry. `isLoose` adds those with a misnamed or unreadable one. */
 function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose = false): number {
   if (top.list === null || isFromCourseSystem(top.name)) return 0;
+  // A directory from `lab start` is one student's, whatever they have named its subdirectories.
+  const names = topLevelNames(files);
+  if (names.includes('package.json') && names.some((name) => labFor(name, labs) !== undefined)) return 0;
   const pathsFor = (lab: Lab): string[][] => {
     const exact = files.filter(({ name }) => labFor(name, [lab]) !== undefined);
     return files.flatMap((file) => {
@@ -137,7 +142,7 @@ function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose 
  * so it's `unclear` unless a course system named its contents.
  */
 function findSections(submitted: readonly Owner[], parent: string, labs: readonly Lab[]): Record<'sections' | 'unclear', readonly Owner[]> {
-  const hasOwnFile = ({ files }: Owner): boolean => files.some(({ name, depth }) => depth < 2 && labFor(name, labs) !== undefined);
+  const hasOwnFile = ({ files }: Owner): boolean => topLevelNames(files).some((name) => labFor(name, labs) !== undefined);
   const hasCourseNames = ({ entry: top, files }: Owner): boolean =>
     files.some(({ entry }) => relative(top.path, entry.path).split(sep).some(isFromCourseSystem));
   const nested = submitted.filter((owner) => studentsIn(owner, labs) > 0);

@@ -107,7 +107,7 @@ function newApplicationLab(fields: FieldReader): ApplicationLab {
 function readDecision(fields: FieldReader, path: YamlPath): string {
   const name = fields.text(path, 'commits');
   if (DECISION_NAMES.includes(name)) return name;
-  throw fields.error(path, `${unknownNameMessage('decision', name, DECISION_NAMES)} ${APPLICATION_HINT}`);
+  throw fields.error(path, `${unknownNameMessage('decision', name, DECISION_NAMES).replace(/\w$/, '$&.')} ${APPLICATION_HINT}`);
 }
 
 function newCodeLab(fields: FieldReader): CodeLab {
