@@ -138,3 +138,8 @@ test.for([
 test("the download of an experiment's run is a single run", () => {
   expect(hasSeveralRuns(readScenarioYaml(writeSharedScenario(openAtFault('experiments/failover')), 'shared.yaml'))).toBe(false);
 });
+
+test('a script that a fault has thrown off course still becomes a passing test', () => {
+  const session = playToCard([{ kill: 'p2' }, 20], openAtFault('services/leader-election'));
+  expect(writeTest(session, cardOf(session).event).failure).toBeNull();
+});

@@ -85,7 +85,8 @@ export function outcomeText({ elected, writes, impact, canDetectLoss, applicatio
       ...(violated === null ? [] : [`${violated} was violated.`]),
     ].join(' ');
   }
-  const leader = elected === null ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
+  const leader =
+    elected === null || impact.kind === 'still-stopped' ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
   if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
   return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');

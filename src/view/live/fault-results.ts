@@ -218,14 +218,16 @@ function buildResult(
   const isStopped = !isSettled && (stalls.some(({ isOver, from }) => !isOver && at - from >= STILL_STOPPED_US) || quorum === null);
   const countdowns = runningCountdowns(ensemble, quorum, waitingRequests(history, event), at);
   const names = makeNameLookup(ensemble);
+  const sessions = endedSessions(eventLog, first.event, names.node);
   const writes = history.requests.filter(({ isWrite }) => isWrite);
   const wait = longestWaitSince(listWaits(writes, history, measurements, ensemble, at), first.at);
   return {
     event,
     at,
     isSettled,
-    isRunning: !isSettled || at - (actions.at(-1)?.at ?? 0) < SETTLED_US || isCostGrowing(ensemble, measurements),
-    ...endedSessions(eventLog, first.event, names.node),
+    isRunning:
+      !isSettled || at - (actions.at(-1)?.at ?? 0) < SETTLED_US || sessions.abandoned.length > 0 || isCostGrowing(ensemble, measurements),
+    ...sessions,
     loop: currentLoops(eventLog.live, event, at)[0] ?? null,
     comparison: compareRequests(eventLog, first),
     faults: [first, ...others.slice(0, FAULTS_KEPT - 1)],
@@ -233,7 +235,7 @@ function buildResult(
     application: applicationCost(eventLog, ensemble, measurements, first),
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
-      : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended)),
+      : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended, winner !== null)),
     elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
@@ -268,7 +270,13 @@ function stoppedImpact(stalls: readonly Stall[]): ClientImpact | null {
   return { kind: 'stopped', durationUs, count: stalls.length, longest, hasResumed: stalls.at(-1)?.hasResumed === true };
 }
 
-function milderImpact({ live }: EventLog, ensemble: Ensemble, first: FaultAction, ended: readonly RequestRecord[]): ClientImpact {
+function milderImpact(
+  { live }: EventLog,
+  ensemble: Ensemble,
+  first: FaultAction,
+  ended: readonly RequestRecord[],
+  hasElected: boolean,
+): ClientImpact {
   const { interruptions } = live.faults;
   const nodes = new Set(interruptions.slice(countUpToEvent(interruptions, first.event - 1)).map(({ node }) => node));
   const confirmed = ended.filter(({ end }) => end?.outcome === 'confirmed');
@@ -277,7 +285,10 @@ function milderImpact({ live }: EventLog, ensemble: Ensemble, first: FaultAction
   if (ended.length === 0) return { kind: 'no-writes' };
   const usual = requestsBefore(live.requests, first.event);
   const slowestUs = ended.reduce((most, { end }) => Math.max(most, end?.latencyUs ?? 0), 0);
-  return slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0)) ? { kind: 'slowed', slowestUs } : { kind: 'unnoticed' };
+  // An election also holds up the clients that are still connecting.
+  return hasElected || slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0))
+    ? { kind: 'slowed', slowestUs }
+    : { kind: 'unnoticed' };
 }
 
 /** Counts the unknown writes whose transaction was committed and changed the tree. */

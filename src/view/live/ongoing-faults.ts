@@ -9,7 +9,6 @@ import { activeFaults } from '../stage/faults.ts';
 import type { FaultAction } from './fault-actions.ts';
 import { sumUp, type RequestTotals } from './request-totals.ts';
 import { requestsBefore } from './requests.ts';
-import { isExpiryPending } from '../../measurements/pending.ts';
 
 export interface BeforeAndDuring {
   readonly before: RequestTotals;
@@ -33,15 +32,10 @@ const IS_ONGOING: Readonly<Record<FaultKind, boolean>> = {
   clock: true,
 };
 
-/** Whether an ongoing fault is active, some client still gets no answer, or a session is about to expire. */
+/** Whether an ongoing fault is active, or some client still gets no answer. */
 export function isCostGrowing(ensemble: Ensemble, measurements: MeasurementState): boolean {
-  const { now } = ensemble.world;
-  const isOpen = [...measurements.workloads.values()].some(
-    (tally) =>
-      openWaits(measurements, tally, ensemble, now).some(({ isUnfinished }) => isUnfinished) ||
-      isExpiryPending(measurements, tally, ensemble, now),
-  );
-  return isOpen || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
+  const waits = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, ensemble.world.now));
+  return waits.some(({ isUnfinished }) => isUnfinished) || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
 }
 
 /** Compares the requests before `first` with those made during the ongoing faults since then; null without such faults or requests. */

@@ -3,7 +3,6 @@ import { isVerb } from '../../../src/actions/catalog.ts';
 import { formatDuration } from '../../../src/base/duration.ts';
 import { parseClickLine } from '../../../src/search/from-script/hunted-script.ts';
 import {
-  asText,
   clientName,
   clientsOf,
   lineVerb,
@@ -12,14 +11,15 @@ import {
   withKey,
   type PlainMapping,
 } from '../../../src/search/shrink/document.ts';
-import { scriptStateOf } from '../../../src/simulation/driver.ts';
 import { checkpointsOf } from '../../../src/simulation/simulation.ts';
-import { seek } from '../../../src/simulation/timeline.ts';
+import { replayTo, seek } from '../../../src/simulation/timeline.ts';
 import { latestResults } from '../../../src/view/live/fault-results.ts';
 import { liveViewModel } from '../../../src/view/live/view-model.ts';
 import { headlineText } from '../../text/fault-result.ts';
 import { SAVED_RUN_TEXT } from '../../text/share.ts';
 import type { Branch, Cursor } from '../session.ts';
+import { actionToScriptLine } from '../../../src/actions/line.ts';
+import { affectsRun, notesOf } from '../../../src/actions/note.ts';
 
 const MILLISECOND_US = 1000;
 const TENTH_US = 100_000;
@@ -27,10 +27,10 @@ const TENTH_US = 100_000;
 export const roundUp = (us: number, unitUs: number): string => formatDuration(Math.ceil(us / unitUs) * unitUs);
 
 /**
- * Returns ways to write the run, the most readable first. Script lines can shift its timing, while clicks repeat it exactly. The last way
- * also drops the script's own checks, which weren't written for the user's faults.
+ * Yields ways to write the run, the most readable first. Script lines can shift its timing, while clicks repeat it exactly. The last way
+ * replaces the script with what it did, because its waits and checks weren't written for the user's faults.
  */
-export function listRunDocuments(branch: Branch, end: Cursor): PlainMapping[] {
+export function* listRunDocuments(branch: Branch, end: Cursor): Generator<PlainMapping> {
   const { run, overrides, simulation, eventLog } = branch;
   const { events, now } = end.ensemble.world;
   const [result] = latestResults(eventLog.live.faults, events, 1);
@@ -43,27 +43,39 @@ export function listRunDocuments(branch: Branch, end: Cursor): PlainMapping[] {
   );
   const clicks = inputs.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...line }));
   const exact = { ...base, clicks, until: formatDuration(now) };
-  const unchecked = { ...exact, eventually: [], script: uncheckedScript(branch, scriptLinesOf(base), end) };
-  if (!seek(checkpointsOf(simulation), inputs[0]?.behind ?? events).monitor.outcome.scriptDone) return [exact, unchecked];
-  const lines = inputs.map(({ at, line }) => ({ at: roundUp(at, MILLISECOND_US), ...withoutWaiting(line) }));
-  const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) => (client.spare === 'unused' ? client.name : []));
-  const clients = clientsOf(base).filter((client) => !unused.includes(clientName(client)));
-  const readable = { ...base, clients, script: [...scriptLinesOf(base), ...lines], until: roundUp(now, TENTH_US) };
-  // A fault that's still active may keep `eventually` from holding.
-  return [readable, ...('eventually' in base ? [{ ...readable, eventually: [] }] : []), exact, unchecked];
+  if (seek(checkpointsOf(simulation), inputs[0]?.behind ?? events).monitor.outcome.scriptDone) {
+    const lines = inputs.map(({ at, line }) => ({ at: roundUp(at, MILLISECOND_US), ...withoutWaiting(line) }));
+    const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) => (client.spare === 'unused' ? client.name : []));
+    const clients = clientsOf(base).filter((client) => !unused.includes(clientName(client)));
+    const readable = { ...base, clients, script: [...scriptLinesOf(base), ...lines], until: roundUp(now, TENTH_US) };
+    yield readable;
+    // A fault that's still active may keep `eventually` from holding.
+    if ('eventually' in base) yield { ...readable, eventually: [] };
+  }
+  yield exact;
+  yield { ...exact, eventually: [], script: [], clicks: performedActions(branch, end) };
 }
-
-const isRequest = (line: PlainMapping): boolean => !isVerb(lineVerb(line)) && asText(line[lineVerb(line)]) !== null && !('do' in line);
 
 function withoutWaiting(line: PlainMapping): PlainMapping {
-  return isRequest(line) ? { ...line, async: true } : line;
+  return isVerb(lineVerb(line)) ? line : { ...line, async: true };
 }
 
-/** The lines that the script had begun by the end. With `measure`, a wait that times out isn't a failure. */
-function uncheckedScript({ run }: Branch, lines: readonly PlainMapping[], { ensemble }: Cursor): PlainMapping[] {
-  const reached = Number(run.scenario.lines[scriptStateOf(ensemble.world).line]?.path[1] ?? lines.length);
-  const current = lines.slice(reached, reached + 1).filter((line) => isRequest(line) && !('at' in line));
-  return [...lines.slice(0, reached), ...current.map(withoutWaiting)]
-    .filter((line) => lineVerb(line) !== 'check')
-    .map((line) => (lineVerb(line) === 'until' ? { ...line, measure: line['measure'] ?? 'waited' } : withKey(line, 'expect', null)));
+/** Every action of the script and the user, as a click. */
+function performedActions({ simulation }: Branch, { ensemble: { world } }: Cursor): PlainMapping[] {
+  const past = checkpointsOf(simulation);
+  const names = world.nodes.map(({ name }) => name);
+  const state = seek(past, 0);
+  const clicks: PlainMapping[] = [];
+  // Events are counted as in the new run, where the script has none and each click has one.
+  let after = 0;
+  for (let id = 1; id <= world.events; id++) {
+    replayTo(past, state, id);
+    const { record } = state.ensemble.world;
+    if (record.actor !== 'driver' && record.actor !== 'input') after += 1;
+    for (const note of notesOf(record)) {
+      const line = note.type === 'acted' && affectsRun(note) ? actionToScriptLine(note.action, names) : null;
+      if (line !== null) clicks.push({ at: formatDuration(record.at), after: after++, ...withKey(line, 'async', null) });
+    }
+  }
+  return clicks;
 }

@@ -25,7 +25,8 @@ export function writeTest(session: Session, event: number): SavedTest {
   const end = seek(checkpointsOf(branch.simulation), event);
   const expect = listExpectations(branch.eventLog, end);
   let test: SavedTest = { document: {}, text: '', failure: '' };
-  for (const document of listRunDocuments(branch, end).map(withoutEmptyLists)) {
+  for (const candidate of listRunDocuments(branch, end)) {
+    const document = withoutEmptyLists(candidate);
     const { program = [], ...others } = document;
     const text = formatScenarioYaml(withoutEmptyLists({ ...others, expect, program }));
     test = { document, text, failure: findFailure(text) };
