@@ -78,9 +78,10 @@ test.for<[string, number, Edited, RegExp]>([
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
 });
 
-test('a call to a method that Client lacks is named once, with a suggestion', async () => {
+test('a call to a method that Client lacks is named once for each of its two lines, with a suggestion', async () => {
   const { marks } = await gradeOf('lock', solutionOf('lock').replaceAll('zk.children(', 'zk.getChildren('), 1);
   expect(withoutRepeatedErrors(marks).flatMap(({ why }) => why.filter((line) => line.includes('lock.ts')))).toEqual([
-    expect.stringContaining('Client has no method getChildren. Did you mean children?'),
+    expect.stringMatching(/:73:.*Client has no method getChildren. Did you mean children/),
+    expect.stringContaining(':50:'),
   ]);
 });

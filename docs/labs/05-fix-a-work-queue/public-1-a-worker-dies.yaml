@@ -14,7 +14,7 @@ script:
   - kill: worker1
   - start: worker2
   - until: shop reports booked 2
-    within: 60s
+    within: 30s
   - start: worker1
   - until: shop reports booked above 3
-    within: 60s
+    within: 30s

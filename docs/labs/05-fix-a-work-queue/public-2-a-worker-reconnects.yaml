@@ -11,10 +11,9 @@ script:
   - setup: close
   - start: [frontend, worker1, shop]
   - until: shop reports asked worker1
-  - lose-reply: { client: worker1, path: /balance, op: set }
-  - lose-reply: { client: worker1, op: multi }
+  - lose-reply: { client: worker1, op: set, path: /balance }
   - until: shop reports booked 2
-    within: 60s
+    within: 30s
   - start: worker2
   - until: shop reports booked above 3
-    within: 60s
+    within: 30s

@@ -11,8 +11,7 @@ script:
   - setup: close
   - start: [frontend, worker, shop]
   - until: shop reports booked 2
-    within: 60s
+    within: 30s
   - lose-reply: { client: frontend, op: create }
-  - lose-reply: { client: frontend, op: multi }
   - until: shop reports booked above 3
-    within: 60s
+    within: 30s

@@ -13,7 +13,10 @@ export function assertNeedsWork(lab: ApplicationLab, starter: string): void {
   for (const scenario of lab.hunted) {
     const { file } = scenario;
     const refuse = (why: string): InputError => new InputError({ file, line: 0, column: 0 }, why);
-    const { document } = parseScenario(embedApplication(lab, scenario, starter), file);
+    const text = embedApplication(lab, scenario, starter);
+    const { document } = parseScenario(text, file);
+    // Some mistakes in a scenario are reported only when it runs.
+    findFailure({ file, text });
     const programs = (document.clients ?? []).flatMap((client) => clientProgramOf(document, client) ?? []).map(({ files }) => files);
     if (!programs.some((files) => Object.hasOwn(files, submissionFileName(lab))))
       throw refuse('no client runs the student\'s code. Write "program: starter.ts", or import that file in your own program.');

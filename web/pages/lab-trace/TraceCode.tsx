@@ -43,7 +43,8 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   const marks = marked.map((each) => ({ line: currentLine(each), label: '', title: each.label, isBad: each === error }));
   // Typing moves the lines, and mustn't scroll the editor.
   const reveal = useEffectEvent((place: SourceLine | null) => editor.reveal(currentLine(place)));
-  useEffect(() => reveal(lineInError(problem) ?? focus ?? lines.at(-1) ?? null), [problem, focus, lines]);
+  useEffect(() => reveal(focus ?? lines.at(-1) ?? null), [focus, lines]);
+  useEffect(() => reveal(lineInError(problem)), [problem]);
   return (
     <div className="code-pane">
       {sources.length > 1 && (
