@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: A cafe in every city
 about: >
-  More servers add read capacity, but they slow down writes. See what batching, distance, observers, and a noisy tenant do to latency, and
+  More servers add read capacity, but they slow down writes. See what batching, distance, and observers do to latency, and
   choose voters that survive the loss of a site.
 ensemble:
   servers: [{ name: boston, sid: 1 }, { name: tokyo, sid: 2 }, { name: paris3, sid: 3 }, { name: paris4, sid: 4 }, { name: paris5, sid: 5 }]
@@ -17,7 +17,7 @@ sites:
   europe: [paris3, paris4, paris5, alice, bakery]
 network:
   between: { america - europe: 50ms, america - asia: 80ms, europe - asia: 100ms }
-hardware: { bandwidth: 10Mbit/s } # a thin link, so that a small flood fills it
+hardware: { bandwidth: 10Mbit/s }
 clients:
   - { name: alice, servers: paris5, timeout: 40s }
   - { name: bob, servers: boston, timeout: 40s }
@@ -39,8 +39,9 @@ beats:
       She runs one server in Boston, one in Tokyo, and three in Paris, including the leader. Bob is in Boston, a round trip of 100 ms from
       Paris. He's about to read the menu.
     show: [bob, boston]
-    draw: []
+    draw: [latency]
     setup: { wait: 300ms }
+    figure: ensemble
     do: { bob: get /menu }
     ask: How many servers will work on his read?
     answers:
@@ -79,7 +80,6 @@ beats:
       Every write waits for the disk.
       An fsync takes 10 ms on these servers. Alice is in Paris, and she's about to send eight writes without waiting for replies.
     show: [alice, paris5]
-    panes: [console]
     do:
       - alice: set /menu 1
       - alice: set /menu 2
@@ -94,7 +94,7 @@ beats:
       At least 80 ms:
         when: otherwise
         why: They would if she waited for each reply. But a server logs everything that's waiting, and one fsync covers the batch.
-      Less than half of that:
+      Less than 40 ms:
         when: alice is idle && /menu = pie on leader
         why: A server logs everything that's waiting, and one fsync covers the batch. That's called group commit.
     until: 39ms
@@ -106,7 +106,6 @@ beats:
       A server in Paris fails.
       So far, the three servers in Paris have been a quorum by themselves. We'll kill paris3, and Alice will write again.
     show: [paris3, alice]
-    panes: [console]
     setup: [{ until: /menu = pie on all }]
     do: [{ kill: paris3 }, { alice: set /menu tart }]
     ask: Will her write still take under 40 ms?
@@ -114,7 +113,7 @@ beats:
       Yes, she and the leader are in Paris:
         when: alice got ok from set
         why: The third ack now has to come from Boston, which takes over 100 ms. A write is as slow as the nearest quorum.
-      'No':
+      No, she needs an ack from another city:
         when: alice never got ok from set
         why: Paris can only supply two of the three acks, and a round trip to Boston takes 100 ms. A write is as slow as the nearest quorum.
     until: 40ms
@@ -123,8 +122,6 @@ beats:
       We've used reconfig to make Boston and Tokyo observers. An observer gets every committed write and serves clients, but it doesn't vote or
       ack. paris3 is still down, and Alice is about to write again.
     show: [boston, tokyo]
-    panes: [console]
-    draw: [quorum]
     setup:
       - until: alice is idle
       - alice: reconfig -add server.1=boston:2888:3888:observer;2181,server.2=tokyo:2888:3888:observer;2181
@@ -135,7 +132,7 @@ beats:
     do: { alice: set /menu cake }
     ask: Will her write take under 40 ms now?
     answers:
-      'Yes':
+      Yes, Paris is a quorum again:
         when: alice got ok from set
         why: A quorum is now two of the three voters in Paris. Bob's reads are still local, though his writes still cross the ocean.
       No, there's still a server missing:
@@ -144,96 +141,33 @@ beats:
     until: 40ms
     after: >
       Observers add readers without adding voters.
-      They don't make the ensemble any safer, though, and they stop serving when the voters lose their quorum. ZooKeeper's code and logs use
-      the word "learner" for both followers and observers.
+      They don't make the ensemble any safer, though, and they stop serving when the voters lose their quorum.
   - say: >
       A bakery moves in.
       It shares Carol's ensemble, and protects /bakery with an access control list, or ACL, that admits nobody else. Then it creates
       /bakery/secret, with the default ACL. Bob is about to ask for that secret.
     show: [bob, bakery]
     draw: []
-    panes: [console]
     setup:
       - bakery: addauth digest bakery:flour
       - bakery: create /bakery "" auth::cdrwa
       - bakery: create /bakery/secret butter
       - until: /bakery/secret exists on boston, tokyo, paris4, paris5
+    figure: clients
     do: [{ bob: ls /bakery }, { bob: get /bakery/secret }]
     ask: Can Bob read it?
     answers:
       No, its parent is protected:
         when: bob got NOAUTH from get
         why: He can't list /bakery, but ACLs aren't inherited. The secret has the default ACL, which lets anyone do anything.
-      'Yes':
+      Yes, only its own ACL counts:
         when: bob got butter from get
         why: He can't list /bakery, but ACLs aren't inherited. Each znode needs its own, and the default lets anyone do anything.
     until: 10ms
-  - say: >
-      The bakery gets a quota.
-      Alice has given /bakery a hard limit of two znodes, and Carol's servers are set to enforce quotas. The subtree has two already. The
-      bakery is about to create a third, and then to change its secret.
-    show: bakery
-    panes: [console]
-    setup: [{ alice: setquota -N 2 /bakery }, { until: alice got ok from setquota }, { wait: 300ms }]
-    do: [{ bakery: create /bakery/recipe }, { bakery: set /bakery/secret salt }]
-    ask: Which will succeed?
-    answers:
-      Both:
-        when: bakery got ok from create
-        why: That's how a soft limit works, which only logs a warning. With a hard limit, the create fails with QUOTAEXCEEDED.
-      Only the change:
-        when: bakery got QUOTAEXCEEDED from create && bakery got ok from set
-        why: The create fails with QUOTAEXCEEDED. A quota limits how much a subtree stores, and not how often it's written.
-      Neither:
-        when: bakery got QUOTAEXCEEDED from set
-        why: The create fails with QUOTAEXCEEDED, but the change adds no znode. A quota limits how much is stored, not how often it's written.
-    until: 300ms
-  - say: >
-      The bakery gets busy.
-      It's about to flood its own znode, with 300 writes in flight. Alice will make one small change to /menu, which has nothing to do with the
-      bakery.
-    show: [alice, bakery]
-    panes: [console]
-    do:
-      - workload: { clients: bakery, do: set /bakery/secret butter, outstanding: 300, for: 100ms }
-      - wait: 50ms
-      - alice: set /menu bread
-    ask: Will her write still take under 40 ms?
-    answers:
-      Yes, it's a different subtree:
-        when: alice got ok from set
-        why: The tree isn't sharded. There's one leader and one log, so her write waits behind the bakery's.
-      'No':
-        when: alice never got ok from set
-        why: There's one leader and one log for the whole tree, so her write waits behind the bakery's.
-    until: 40ms
     after: >
-      Tenants share one leader.
-      The bakery stayed within its quota, and still slowed Alice down. In this experiment, the larger the noisy tenant's writes, the longer
-      the quiet one waits. To isolate a tenant, give it its own ensemble.
-    experiment: { name: experiments/noisy-tenant }
-  - say: >
-      This time, the leader fails.
-      We're back to five voters. Losing a follower, as we did earlier, only costs its share of the read capacity. Now we'll kill the
-      leader, paris5. Bob only wants to read from Boston.
-    show: [paris5, bob]
-    rewind: 1
-    draw: []
-    do: { kill: paris5 }
-    ask: Will Bob notice?
-    answers:
-      No, reads are local:
-        when: bob is connected
-        why: They are, but a server without a leader can't tell how stale it is. Boston disconnects Bob until there's a new one.
-      Yes, he'll be disconnected:
-        when: bob is connecting
-        why: Boston stops serving until there's a new leader. So does every other server, and throughput briefly drops to zero.
-    until: 150ms
-    after: >
-      Noticing takes longer than electing.
-      The paper's elections took under 200 ms. A killed leader's connections close at once, but a paused or powered-off one has to time
-      out first. Here's how long clients go without a write.
-    experiment: { name: experiments/failover }
+      An ACL names a scheme and an identity.
+      The schemes include world (anyone), digest (a password), ip, sasl, and x509. The bakery can also connect to paris4:2181/bakery, so that
+      its paths start there. That's a chroot, which is convenient but protects nothing.
   - say: >
       Survive the loss of Paris.
       All five voters are running again, three of them in Paris. As Alice, choose voters that can lose any one city. Then kill the three in Paris, and
@@ -243,11 +177,34 @@ beats:
     draw: [quorum]
     panes: [console]
     allow: [alice reconfig, alice config, kill, start]
-    goal: paris3, paris4, paris5 is down && leader elected && boston, tokyo serving
+    goal:
+      The three servers in Paris are down: paris3, paris4, paris5 is down
+      Boston and Tokyo serve without them: paris3, paris4, paris5 is down && leader elected && boston, tokyo serving
     for: 2s
     hint: No city may hold a majority of the voters, or even half. The command "reconfig -remove 3" takes paris3 off the list.
+    lost:
+      Paris took three of the five votes with it, and it takes a quorum to change the voters.: paris3, paris4, paris5 is down && never paris5 has logged 1.5
+    survive:
+      It also works if Boston fails instead:
+        do: [{ start: 'paris3, paris4, paris5' }, { wait: 10s }, { kill: boston }, { wait: 5s }]
+        goal: leader elected
+        why: We brought Paris back and took Boston away, and your voters had no quorum. No city may hold half of the votes.
+      It also works if Tokyo fails instead:
+        do: [{ start: 'paris3, paris4, paris5' }, { wait: 10s }, { kill: tokyo }, { wait: 5s }]
+        goal: leader elected
+        why: We brought Paris back and took Tokyo away, and your voters had no quorum. No city may hold half of the votes.
+    figure: servers
     do: [{ alice: 'reconfig -remove 3,4' }, { until: alice got ok from reconfig }, { wait: 500ms }, { kill: 'paris3, paris4, paris5' }]
     solution: Remove paris3 and paris4, which leaves one voter in each city, so that any two cities are a quorum.
+    wrong:
+      Change nothing: { kill: 'paris3, paris4, paris5' }
+      Leave two voters in Paris: [{ alice: reconfig -remove 3 }, { wait: 1s }, { kill: 'paris3, paris4, paris5' }]
+      Leave none in Paris: [{ alice: 'reconfig -remove 3,4,5' }, { wait: 5s }, { kill: 'paris3, paris4, paris5' }]
+    right:
+      Make two of them observers:
+        - alice: reconfig -add server.3=paris3:2888:3888:observer;2181,server.4=paris4:2888:3888:observer;2181
+        - wait: 5s
+        - kill: paris3, paris4, paris5
     after: >
       Surviving a site takes three sites.
       With two, one of them holds at least half of the voters. The price is that every write now waits for another city. You can have local
@@ -255,4 +212,4 @@ beats:
 try:
   Let Bob write from Boston: { bob: set /menu chowder }
   Lose Tokyo as well: { kill: tokyo }
-next: [lessons/13-now-you, experiments/ensemble-size, experiments/three-sites]
+next: [lessons/13-now-you, experiments/ensemble-size, experiments/three-sites, experiments/noisy-tenant, experiments/failover]

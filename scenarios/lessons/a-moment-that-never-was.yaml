@@ -43,8 +43,8 @@ beats:
       stop the clock as it begins.
     show: s1
     setup: [{ heal: all }, { until: all serving }]
-    panes: [logs]
     button: Write, and start a snapshot
+    figure: snapshot
     do: [{ wait: 30ms }, { alice: set /alice 7 }] # later steps return here, and wait less, so that their own write comes first
     until: once s1 SnapshotThread did append snapshot-node
   - say: >
@@ -56,7 +56,7 @@ beats:
     do: [{ alice: set /alice 8 }, { alice: set /bob 8 }]
     ask: Will s1 apply her writes?
     answers:
-      Yes, right away:
+      Yes, while it's still copying:
         when: /alice = 8 on s1 && /bob = 8 on s1
         why: A large snapshot takes seconds, so ZooKeeper doesn't lock the tree. Writes continue while it's being copied.
       Not until the snapshot is done:
@@ -94,6 +94,7 @@ beats:
       copy of that znode is fine.
     show: [s1, alice]
     draw: [zxid, invariants]
+    figure: servers
     do: { alice: set /bob 9 }
     ask: What will s1 do?
     answers:
@@ -115,8 +116,8 @@ beats:
     rewind: 2
     bugs: false
     draw: [zxid, snapshot]
-    panes: [logs]
     setup: [{ wait: 20ms }, { alice: set /alice 7 }, { until: once s1 SnapshotThread did append snapshot-node }]
+    figure: snapshot
     do:
       - until: once s1 SnapshotThread did append snapshot-node
       - stall: { server: s1, thread: SnapshotThread }
@@ -161,8 +162,9 @@ beats:
       Alice will send "set -v 1 /bob 9" twice in a row. The second request will reach the leader before the first is committed, while its
       tree still says version 1.
     show: [alice, s3]
-    panes: [console, logs]
+    panes: [console]
     setup: [{ move: { client: alice, to: s3 } }, { until: alice is connected to s3 }]
+    figure: logs
     do: [{ alice: set -v 1 /bob 9 }, { alice: set -v 1 /bob 9 }, { wait: 50ms }]
     ask: What will the second request get?
     answers:
@@ -192,11 +194,25 @@ beats:
       - stall: { server: s1, thread: SnapshotThread, for: 5s }
       - until: all has applied 1.4 && alice is idle
     allow: [alice, kill, start]
-    goal: all serving && /dave exists on s2, s3 && /dave missing on s1
+    goal:
+      s2 and s3 have /dave: /dave exists on s2, s3
+      s1 has finished its snapshot: once s1 noted snapshot-done
+      s1 has had /dave, and lost it: once /dave exists on s1 && /dave missing on s1
+      All three are serving: all serving
     for: 500ms
     hint: The snapshot has already listed the root's children. The bug only matters once the snapshot is finished, and s1 has to load it.
+    lost:
+      The snapshot ended before /dave was created. The bug only skips writes made during a snapshot.: once s1 noted snapshot-done && never /dave exists on s1
+      s1 crashed before it finished the snapshot, so it will load an older one and replay everything.: s1 is down && never s1 noted snapshot-done
+      Later writes triggered another snapshot, which has /dave.: once s1 noted recovered && s1 serving && /dave exists on s1
+    figure: servers
     do: [{ alice: create /dave 7 }, { until: once s1 noted snapshot-done }, { kill: s1 }, { start: s1 }]
     solution: Create /dave during the snapshot, wait for the snapshot to finish, and restart s1.
+    wrong:
+      Restart too early: [{ alice: create /dave }, { wait: 1s }, { kill: s1 }, { start: s1 }]
+      Write too late: [{ wait: 6s }, { alice: create /dave }, { kill: s1 }, { start: s1 }]
+    right:
+      Take your time: [{ wait: 3s }, { alice: create /dave }, { wait: 5s }, { kill: s1 }, { wait: 1s }, { start: s1 }]
     after: >
       Same zxid, different trees.
       s1's last zxid is right, so the leader has nothing to send it. Zab only keeps the logs in agreement, and it's up to each server to turn

@@ -27,18 +27,17 @@ beats:
       Yes, a quorum voted for it:
         when: s2 serving
         why: Votes aren't saved, and they bind nobody. s2 is only a prospective leader until it gets through discovery and synchronization.
-      Not yet:
+      No, winning isn't enough:
         when: s2 is LEADING && s2 not serving
         why: It's only a prospective leader. It has to get through discovery and synchronization before it can broadcast.
     until: s2 is LEADING && FOLLOWERINFO from s1 to s2 in flight
     after: >
       The election is only a suggestion.
-      The Zab paper calls it a leader oracle. If it picks badly, or picks two servers, Zab may get stuck for a while. The next two phases
-      are what keep the data safe.
+      The Zab paper calls it a leader oracle. If it picks badly, or picks two servers, Zab may get stuck for a while. That only hurts liveness. The next two
+      phases keep the data safe, whatever the timing.
   - say: >
       First, s2 needs an epoch.
-      Each server keeps acceptedEpoch, the highest epoch that it has agreed to. s1 reports its own, 1, in FOLLOWERINFO. The paper calls that
-      message CEPOCH. With s2's own report, that makes a quorum.
+      Each server keeps acceptedEpoch, the highest epoch that it has agreed to. s1 reports its own, 1, in FOLLOWERINFO. With s2's own report, that makes a quorum.
     show: [s1, s2]
     stress: [acceptedEpoch]
     do: [{ hold: { type: LEADERINFO, from: s2, to: s1 } }, { release: { type: FOLLOWERINFO, from: s1, to: s2 } }]
@@ -56,11 +55,10 @@ beats:
     until: LEADERINFO from s2 to s1 in flight
   - say: >
       s2 asks s1 to promise.
-      LEADERINFO, the paper's NEWEPOCH, carries the new epoch. Besides acceptedEpoch, s1 keeps currentEpoch: the epoch of the last leader
+      LEADERINFO carries the new epoch. Besides acceptedEpoch, s1 keeps currentEpoch: the epoch of the last leader
       whose history it adopted. That's the number that elections compare.
     show: s1
     stress: [epoch, acceptedEpoch]
-    panes: [protocol]
     do: [{ hold: { type: ACKEPOCH, from: s1, to: s2 } }, { release: { type: LEADERINFO, from: s2, to: s1 } }]
     ask: Which will s1 change to 2?
     answers:
@@ -76,8 +74,7 @@ beats:
     until: ACKEPOCH from s1 to s2 in flight
     after: >
       With ACKEPOCH, s1 promises.
-      It says: I'll never follow an earlier epoch, or promise this one again. It also reports s1's currentEpoch and last zxid. The paper
-      calls it ACK-E, and writes f.p for acceptedEpoch and f.a for currentEpoch.
+      It says: I'll never follow an earlier epoch, or promise this one again. It also reports s1's currentEpoch and last zxid.
   - say: >
       The promise never arrives.
       We'll kill s1 and s2 while ACKEPOCH is still on its way, so nobody ever leads epoch 2. Then we'll start s1 and s3.
@@ -107,7 +104,7 @@ beats:
       Yes, it has no successor yet:
         when: alice got ok from set
         why: It doesn't take a successor to end an epoch. s3 needs an ack from s1 or s2, and their promise forbids that, so it steps down.
-      'No':
+      No, it has lost its followers:
         when: alice got CONNECTIONLOSS
         why: s1 and s2 have promised to ignore epoch 1, so s3 can't get a second ack. It steps down, and Alice gets CONNECTIONLOSS.
     until: once s3 is LOOKING && alice got CONNECTIONLOSS
@@ -136,39 +133,18 @@ beats:
     answers:
       Copy s3's history:
         when: 1.3 in log of s2
-        why: That's what the paper's leader does, but ZooKeeper's never fetches a history. It turns s3 away, times out, and steps down.
+        why: That's what the paper's leader does, but ZooKeeper's never fetches a history. It turns s3 away.
       Make s3 discard the 9:
         when: 1.3 not in log of s3
-        why: Without a quorum of promises, s2 can't know that the 9 wasn't committed. It turns s3 away, times out, and steps down.
+        why: Without a quorum of promises, s2 can't know that the 9 wasn't committed. It turns s3 away.
       Refuse to lead s3:
         when: once s2 noted follower-ahead
-        why: For all s2 knows, the 9 was committed. It turns s3 away, and since s1's promise never arrives, it times out and steps down.
-    until: once s2 is LOOKING && s3 is LOOKING
+        why: For all s2 knows, the 9 was committed. It turns s3 away.
+    until: once s2 noted follower-ahead
     after: >
       The most recent history has to win.
       That means the highest currentEpoch in the quorum, and then the highest zxid. The paper's leader fetches that history. ZooKeeper saves
       the transfer by electing the server that already has it.
-  - say: >
-      What if every timeout is too short?
-      We've started over. We'll kill s3, and make the link between s1 and s2 so slow that a message takes six seconds. They only wait five
-      for each step of discovery. Let's give them half a minute.
-    show: [s1, s2]
-    rewind: 1
-    draw: [epoch, acceptedEpoch, phases]
-    do: [{ link: { from: s1, to: s2, latency: 6s } }, { link: { from: s2, to: s1, latency: 6s } }, { kill: s3 }]
-    ask: What will go wrong?
-    answers:
-      Each will lead an epoch of its own:
-        when: once s1 noted established && once s2 noted established
-        why: A timeout only makes a server start again. It never replaces a quorum, so neither is established, and both logs stay intact.
-      Neither will be established:
-        when: never s1 noted established && never s2 noted established && 1.2 in log of s1, s2
-        why: Every attempt times out, so nobody serves clients. Both logs stay intact.
-    until: 30s
-    after: >
-      Timing affects liveness, but not safety.
-      Zab assumes that servers may crash and recover with their disks, but never lie, and that each connection keeps messages in order. To
-      make progress, a quorum also has to stay up and communicate in time.
   - say: >
       Make two servers propose the same epoch.
       We've started over and killed s3. s2 has just picked epoch 2, but its LEADERINFO is stuck on the way to s1. Kill and start servers so
@@ -178,11 +154,20 @@ beats:
     draw: [epoch, acceptedEpoch, phases]
     setup: [{ hold: { type: LEADERINFO, from: s2, to: s1 } }, { kill: s3 }, { until: LEADERINFO from s2 to s1 in flight }]
     allow: [kill, start]
-    goal: leader is s3 && s3 serving && s3 has currentEpoch 2
-    lost: [s2 has currentEpoch 2, s1 has acceptedEpoch 3, s3 has acceptedEpoch 3]
+    goal:
+      s3 has picked epoch 2: s3 is LEADING && s3 has acceptedEpoch 2
+      A quorum has made it the leader of that epoch: leader is s3 && s3 serving && s3 has currentEpoch 2
+    lost:
+      s2 got a quorum of promises for epoch 2, so nobody else can lead it.: s2 has currentEpoch 2
+      A server in the new quorum had already accepted epoch 2, so the leader picked 3.: [s1 has acceptedEpoch 3, s3 has acceptedEpoch 3]
     hint: s3 picks its epoch from the reports of one quorum. Which servers have never heard of epoch 2?
     do: [{ kill: s2 }, { start: s3 }]
     solution: Kill s2 and start s3, so that the new quorum consists of the two servers whose acceptedEpoch is still 1.
+    wrong:
+      Just start s3: { start: s3 }
+      Pair s3 with s2: [{ kill: 's1, s2' }, { start: 's2, s3' }]
+    right:
+      Restart s1 too: [{ kill: 's1, s2' }, { start: 's1, s3' }]
     after: >
       Two proposed it, but only one can lead it.
       s1 promises epoch 2 only once, so s2 can never get a quorum for it. Each epoch has at most one established leader, which is why a zxid

@@ -22,6 +22,7 @@ beats:
     show: [alice, bob]
     draw: []
     panes: [znodes, console]
+    figure: clients
     do:
       - alice: get /guests
       - bob: get /guests
@@ -49,7 +50,7 @@ beats:
     do: [{ alice: set -v 0 /guests 3 }, { until: alice got ok from set }, { bob: set -v 0 /guests 3 }, { wait: 10ms }]
     ask: What will happen to Bob's write?
     answers:
-      It will succeed, since both wrote 3:
+      It will succeed:
         when: bob got ok from set
         why: ZooKeeper compares versions, not values. Alice's write raised the version to 1, so Bob gets BADVERSION.
       It will be rejected:
@@ -85,7 +86,7 @@ beats:
     do: [{ alice: set -v 2 /guests 5 }, { wait: 10ms }]
     ask: What will she get?
     answers:
-      Success, since it's a repeat:
+      Success:
         when: alice got ok from set
         why: ZooKeeper doesn't recognize retries. Her first attempt raised the version to 3, so this one gets BADVERSION.
       BADVERSION:
@@ -121,7 +122,7 @@ beats:
       Only the receipt:
         when: /receipts/erin exists on leader
         why: The create would work by itself, but a multi is one transaction. The set fails with BADVERSION, so neither takes effect.
-      Nothing:
+      Neither change:
         when: alice got BADVERSION && /receipts/erin missing on all
         why: A multi is all or nothing. So the receipt exists if, and only if, Erin has been counted.
     until: alice is idle
@@ -146,7 +147,7 @@ beats:
       Yes, the version is right:
         when: /guests = 7 on leader
         why: It is, but the receipt already exists. The create fails with NODEEXISTS, and that stops the whole multi.
-      'No':
+      No, the multi will fail:
         when: alice got NODEEXISTS && /guests = 6 on all
         why: NODEEXISTS tells Alice that her first attempt worked. An operation that's safe to repeat like this is called idempotent.
     until: alice is idle
@@ -169,15 +170,45 @@ beats:
       - bob: multi { create /receipts/hugo; set -v 7 /guests 8 }
       - until: /guests = 8 on all && bob is idle
     allow: [alice multi, alice get, alice ls, alice stat, alice sync]
-    goal: /guests = 9 on all && /receipts/frank exists on all && /receipts/gina exists on all && alice is idle
-    lost: [/guests = 10 on leader, /guests = 9 on leader && /receipts/gina missing on leader]
-    hint: Look at "ls /receipts" and "get -s /guests". Then send "multi { create /receipts/NAME; set -v VERSION /guests COUNT }".
+    goal:
+      /receipts has frank, gina, and hugo: /receipts/gina exists on leader
+      The count includes each guest once: /guests = 9 on leader && alice is idle
+    lost:
+      That counts someone twice. A guest with a receipt has already been counted.: /guests = 10 on leader
+      You deleted a receipt, so a retry would count that guest again.:
+        - /receipts/erin missing on leader
+        - /receipts/frank missing on leader
+        - /receipts/hugo missing on leader
+    hint: Run "sync /", and look at "ls /receipts" and "get -s /guests". Then send "multi { create /receipts/NAME; set -v VERSION /guests COUNT }".
+    survive:
+      Alice can crash after any command:
+        after: alice multi
+        do: [{ kill: alice }, { until: session of alice unknown on all }]
+        lost:
+          - /receipts/gina exists on leader && not /guests = 9 on leader
+          - /receipts/gina missing on leader && not /guests = 8 on leader
+        why: We crashed Alice after this command, and the receipts didn't match the count. Change both in one multi, with a receipt that outlives her session.
+      Bob can add a guest at any time:
+        before: alice multi
+        do: [{ bob: 'multi { create /receipts/ivan; set /guests 9 }' }, { wait: 100ms }]
+        lost: alice got ok from multi*/guests 9
+        why: We let Bob count Ivan just before Alice's write, and she overwrote his count. Make the write depend on the version that she read.
     do:
+      - alice: sync /
       - alice: ls /receipts
       - alice: get -s /guests
       - until: alice got 8 from get
       - alice: multi { create /receipts/gina; set -v 8 /guests 9 }
     solution: Frank has a receipt and Gina doesn't, so send one multi that creates hers and sets the count to 9, if its version is still 8.
+    wrong:
+      Count both again: { alice: 'multi { create /receipts/gina; set -v 8 /guests 10 }' }
+      Use two multis: [{ alice: 'multi { create /receipts/gina }' }, { alice: 'multi { set -v 8 /guests 9 }' }]
+      Leave out the version: { alice: 'multi { create /receipts/gina; set /guests 9 }' }
+      Leave an ephemeral receipt: { alice: 'multi { create -e /receipts/gina; set -v 8 /guests 9 }' }
+    right:
+      Retry both:
+        - alice: multi { create /receipts/frank; set -v 8 /guests 9 }
+        - alice: multi { check -v 8 /guests; set /guests 9; create /receipts/gina }
     after: >
       Plan for CONNECTIONLOSS in every write.
       Reads are always safe to repeat. For a write, either make repeating it harmless, or leave something behind that tells you whether it

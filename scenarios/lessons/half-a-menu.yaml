@@ -22,6 +22,7 @@ beats:
     show: [bob, carol]
     draw: []
     panes: [znodes, console]
+    figure: clients
     do:
       - bob: stat -w /menu/ready
       - until: bob got NONODE
@@ -33,7 +34,7 @@ beats:
       No, there was nothing to watch:
         when: bob never got event
         why: That's true of get and ls. But stat, which programs call exists, can watch a znode that isn't there yet.
-      'Yes':
+      Yes, when the znode is created:
         when: bob got NodeCreated
         why: Unlike get and ls, stat can watch a znode that isn't there yet. Programs call it exists.
     until: 20ms
@@ -86,7 +87,7 @@ beats:
       - wait: 10ms
     ask: Will Bob use the half-written menu?
     answers:
-      'Yes':
+      Yes, it's there:
         when: bob got ok from stat
         why: The menu is half written, but /menu/ready is gone, so Bob knows not to use it. He sets a watch and waits.
       No, he'll wait:
@@ -111,7 +112,7 @@ beats:
       Yes, requests can overtake each other:
         when: bob got none from get
         why: Not within one session. ZooKeeper runs a client's requests in the order it sent them, so Bob reads "nuts".
-      'No':
+      No, they run in the order she sent them:
         when: bob got nuts from get
         why: ZooKeeper runs a client's requests in the order it sent them. Anyone who sees /menu/ready also sees the writes before it.
     until: bob got ok from get && carol is idle
@@ -154,6 +155,7 @@ beats:
     show: [bob, s1]
     rewind: 5
     panes: [znodes, console]
+    figure: servers
     do:
       - bob: stat -w /menu/ready
       - bob: get /menu/soup
@@ -181,13 +183,14 @@ beats:
     show: [bob, carol]
     panes: [znodes, console]
     setup: [{ until: bob is idle && carol is idle }, { link: { from: s1, to: bob } }, { bob: get -w /menu/soup }, { until: bob got ok from get -w }]
+    figure: clients
     do: [{ pause: bob }, { carol: set /menu/soup onion }]
     ask: Will her write wait for Bob to drop his copy?
     answers:
       Yes, or his copy would be stale:
         when: carol never got ok from set
         why: It is stale, until he resumes and gets the event. ZooKeeper accepts that, so that one slow client can't hold up a write.
-      'No':
+      No, it will finish without him:
         when: carol got ok from set
         why: The event is sent after the write, and nobody waits for it. Bob's copy is stale until he resumes.
     until: 100ms
@@ -225,13 +228,49 @@ beats:
     show: carol
     panes: [znodes, console]
     allow: [carol create, carol delete, carol set, carol get, carol ls, carol stat]
-    goal: /menu/soup = leek on all && /menu/allergens = milk on all && /menu/ready exists on all && bob got NodeDeleted from /menu/ready
-    lost:
-      - /menu/ready exists on leader && /menu/soup = leek on leader && /menu/allergens = nuts on leader
-      - /menu/ready exists on leader && /menu/soup = peanut on leader && /menu/allergens = milk on leader
+    goal:
+      The soup is "leek": /menu/soup = leek on leader
+      The allergens are "milk": /menu/allergens = milk on leader
+      The menu is ready: /menu/ready exists on leader && carol is idle
     hint: What has to happen before the first set, and what after the last?
+    survive:
+      Carol can crash after any command:
+        after: [carol set, carol create, carol delete]
+        do: { kill: carol }
+        lost:
+          - /menu/ready exists on leader && not /menu/soup = peanut on leader && not /menu/soup = leek on leader
+          - /menu/ready exists on leader && not /menu/soup = peanut on leader && not /menu/allergens = milk on leader
+          - /menu/ready exists on leader && not /menu/allergens = nuts on leader && not /menu/soup = leek on leader
+          - /menu/ready exists on leader && not /menu/allergens = nuts on leader && not /menu/allergens = milk on leader
+        why: We crashed Carol after this command. /menu/ready existed, so Bob would trust a menu that's neither the old one nor the new one.
+      The menu outlasts her session:
+        do: [{ kill: carol }, { until: session of carol unknown on all }]
+        lost: [/menu/ready missing on leader, /menu/soup missing on leader, /menu/allergens missing on leader]
+        why: Part of the menu was ephemeral, so it went away with Carol's session.
     do: [{ carol: delete /menu/ready }, { carol: set /menu/soup leek }, { carol: set /menu/allergens milk }, { carol: create /menu/ready }]
     solution: Delete /menu/ready, set both values, and create /menu/ready again.
+    wrong:
+      Just set both:
+        - carol: set /menu/soup leek
+        - carol: set /menu/allergens milk
+      Go through a third value:
+        - carol: set /menu/soup Leek
+        - carol: set /menu/allergens milk
+        - carol: set /menu/soup leek
+        - carol: delete /menu/ready
+        - carol: create /menu/ready
+      Be ready too early:
+        - carol: delete /menu/ready
+        - carol: set /menu/soup leek
+        - carol: create /menu/ready
+        - carol: set /menu/allergens milk
+    right:
+      Fix a typo on the way:
+        - carol: delete /menu/ready
+        - carol: set /menu/allergens milk
+        - carol: set /menu/soup Leek
+        - carol: set /menu/soup leek
+        - carol: create /menu/ready
     after: >
       Order did the work of a lock.
       For a small change, one multi is simpler, but it's limited to about 1 MB. And Bob needs his watch either way, because a write can

@@ -122,7 +122,7 @@ beats:
       Yes, a majority has it:
         when: once s3 noted established
         why: Having it isn't acking it. s1 never acked the proposal in epoch 1, or NEWLEADER in epoch 3, so no client has seen the 9.
-      'No':
+      No, having it isn't enough:
         when: never s3 noted established
         why: s1 never acked the proposal in epoch 1, or NEWLEADER in epoch 3. The 9 is still undecided, and no client has seen it.
     until: 10ms
@@ -142,22 +142,32 @@ beats:
     until: s1, s3 serving
   - say: >
       Now lose the 9.
-      We've gone back one step: all three servers are down, and two have the 9 on disk. Just by starting them, get all three to serve "Meet
-      Bob at 8".
+      We've gone back one step: all three servers are down, and s1 and s3 have the 9 on disk. Get those two to serve "Meet Bob at 8", but never
+      run all three at once.
     show: [s1, s2, s3]
     rewind: 8
     draw: [zxid, epoch, log, votes, sync, invariants]
     stress: [epoch]
     allow: [start, kill]
-    goal: all serving && /note = Meet Bob at 8 on all
-    lost: leader serving && /note = Meet Bob at 9 on leader
+    goal:
+      s1 has discarded the 9: once s1 serving && /note = Meet Bob at 8 on s1
+      s3 has discarded the 9: once s3 serving && /note = Meet Bob at 8 on s3
+      s1 and s3 serve "Meet Bob at 8": s1, s3 serving && /note = Meet Bob at 8 on s1, s3
+    lost:
+      All three servers were running at once. Choose which two form each quorum.: all is not down
+      A server with the 9 won the election, and a quorum acked its NEWLEADER. That committed the 9.: leader serving && /note = Meet Bob at 9 on leader
     hint: Elections compare currentEpoch before the zxid. Who has the latest epoch, and no 9?
-    do: [{ start: 's1, s2' }, { until: 's1, s2 serving' }, { start: s3 }]
-    solution: Start s1 and s2, so that s2 wins with its later currentEpoch, and start s3 only after that.
+    do: [{ start: 's1, s2' }, { until: 's1, s2 serving' }, { kill: s1 }, { start: s3 }, { until: s3 serving }, { kill: s2 }, { start: s1 }]
+    solution: Pair s2, which wins with its later currentEpoch, first with s1 and then with s3. After that, swap s2 for s1.
+    wrong:
+      Start all three: { start: all }
+      Start the two that have it: { start: 's1, s3' }
+    right:
+      Begin with s3: [{ start: 's2, s3' }, { wait: 5s }, { kill: s3 }, { start: s1 }, { wait: 5s }, { kill: s2 }, { start: s3 }]
     after: >
       No guarantee was broken.
       A write is safe once a quorum has acked it, or has acked a NEWLEADER that covers it. Those servers also have that leader's epoch, so
       no older history can beat them in an election.
 try:
-  Kill the leader and see if the 9 returns: { kill: leader }
+  Replace the leader and see if the 9 returns: [{ kill: leader }, { start: s2 }]
 next: [lessons/12-the-day-they-forgot, sync/sync-09-another-branch]

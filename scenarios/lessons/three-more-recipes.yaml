@@ -35,6 +35,7 @@ beats:
       - alice: stat -w /book/write-0000000000
       - bob: stat -w /book/write-0000000000
       - until: alice got ok from stat && bob got ok from stat
+    figure: clients
     do: { carol: delete /book/write-0000000000 }
     ask: Who will wake up?
     answers:
@@ -60,7 +61,7 @@ beats:
       - alice: stat -w /book/write-0000000000
     ask: Who will get to read?
     answers:
-      Both, since the writer is gone:
+      Both of them:
         when: alice got event
         why: It's gone from the tree, but not from Alice's list. She gets NONODE every time, goes back to that list, and never gets out.
       Only Bob:
@@ -86,7 +87,7 @@ beats:
     do: [{ carol: create /dinner }, { until: /dinner exists on all }, { alice: enter /dinner 3 }, { bob: enter /dinner 3 }]
     ask: Two of three is a majority. Will they start?
     answers:
-      'Yes':
+      Yes, they have a quorum:
         when: alice got ok from enter
         why: Majorities are for servers. A recipe's rules live in its clients, and these wait until they count three children.
       No, they'll wait for Carol:
@@ -142,7 +143,7 @@ beats:
       Yes, the result is the same:
         when: bob got ok from delete
         why: Deleting a missing znode is an error. Alice's delete came first, so Bob gets NONODE and leaves the soup to her.
-      No, only one:
+      No, the second one will fail:
         when: alice got ok from delete && bob got NONODE from delete
         why: Alice's delete came first, so the soup is hers. Bob gets NONODE, and moves on to the next order.
     until: 20ms
@@ -167,7 +168,7 @@ beats:
       Yes, it goes back in the queue:
         when: /orders/o-0000000001 exists on leader
         why: An expired session only loses its ephemeral znodes. Its other writes stand, so the order is gone and nobody bakes the pie.
-      'No':
+      No, it's gone from the queue:
         when: /orders/o-0000000001 missing on leader
         why: Bob's delete was committed, so the order is gone and nobody bakes the pie.
     until: alice got ok from ls
@@ -177,8 +178,8 @@ beats:
       work, so make it safe to repeat.
   - say: >
       Challenge: rescue the cake.
-      Bob claimed the last order by creating /claim, and has just crashed again. As Alice, get an event when his claim goes, create your own
-      ephemeral /claim, and then delete the order and the claim together.
+      Bob claimed the last order by creating /claim, and has just crashed again. You're Alice. Take over his claim when it goes, and finish
+      the order.
     show: [alice, bob]
     draw: [sessions]
     panes: [znodes, console]
@@ -189,14 +190,26 @@ beats:
       - until: /claim exists on all && bob is idle
       - kill: bob
     allow: [alice create, alice stat, alice get, alice ls, alice multi]
-    goal: >-
-      alice got NodeDeleted from /claim && alice got ok from create -e /claim && alice got ok from multi &&
-      /orders/o-0000000002 missing on all && /claim missing on all
+    goal:
+      Get an event when Bob's claim goes: alice got NodeDeleted from /claim && once session of bob unknown on leader
+      Create your own /claim: alice got /claim from create
+      Remove the order and the claim: /orders/o-0000000002 missing on leader && /claim missing on leader && alice is idle
     lost:
-      - /orders/o-0000000002 missing on leader && alice never got ok from create -e /claim
-      - /claim missing on leader && session of bob known on leader
-      - /claim missing on all && alice never got ok from stat -w /claim && alice never got ok from get -w /claim
+      You removed an order that you hadn't claimed, so another cook could be baking it too.: /orders/o-0000000002 missing on leader && alice never got /claim from create
+      You removed Bob's claim while his session was alive. For all you know, he's still baking.: /claim missing on leader && session of bob known on leader
+      Bob's claim went while you weren't watching it, so no event will come.: /claim missing on all && alice never got ok from *-w* /claim
     hint: Start with "stat -w /claim", and wait for the event. The last command looks like "multi { delete ORDER; delete /claim }".
+    survive:
+      Your claim goes away if you crash:
+        after: alice create
+        do: [{ kill: alice }, { wait: 6s }]
+        goal: /claim missing on leader
+        why: We crashed Alice after her create, and her claim stayed, so nobody can ever take over. Make it ephemeral.
+      The order stays if you've lost your claim:
+        before: alice multi
+        do: [{ expire: alice }, { until: alice is closed }, { open: alice }, { until: alice is connected }]
+        lost: alice got ok from multi*delete*/orders/o-0000000002
+        why: We expired Alice's session, and she still removed an order that was no longer hers. Delete the order and the claim in one multi.
     do:
       - alice: stat -w /claim
       - until: alice got NodeDeleted
@@ -204,10 +217,31 @@ beats:
       - until: alice got ok from create
       - alice: multi { delete /orders/o-0000000002; delete /claim }
     solution: Watch /claim, create it yourself once Bob's session has expired, and delete it together with the order in one multi.
+    wrong:
+      Remove Bob's claim: { alice: 'multi { delete /claim }' }
+      Make a persistent claim:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: create /claim
+        - alice: multi { delete /orders/o-0000000002; delete /claim }
+      Delete them separately:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: create -e /claim
+        - alice: multi { delete /orders/o-0000000002 }
+        - alice: multi { delete /claim }
+    right:
+      Look around first:
+        - alice: ls /orders
+        - alice: create -e /claim
+        - alice: get -w /claim
+        - wait: 5s
+        - alice: create -e /claim
+        - alice: multi { delete /claim; delete /orders/o-0000000002 }
     after: >
       Every recipe uses the same parts.
       An ephemeral znode says who's alive, a sequence number says who's next, one successful write picks the winner, and a watch says when
       to look again. Next, we'll look inside Zab.
 try:
   Add an order, and let two cooks take it: [{ carol: offer /orders tea }, { alice: take /orders }, { carol: take /orders }]
-next: [lessons/an-epoch-nobody-led, services/recipes, services/barrier]
+next: [lessons/an-epoch-nobody-led, apps/shard-assignment, services/recipes, services/barrier]

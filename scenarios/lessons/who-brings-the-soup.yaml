@@ -24,6 +24,7 @@ beats:
     draw: []
     panes: [znodes, console]
     button: Type it for me
+    figure: clients
     do: { carol: create /party }
     until: /party exists on all && carol is idle
   - say: >
@@ -38,7 +39,7 @@ beats:
       Create both missing znodes:
         when: /party/dishes/soup exists on leader
         why: A create makes exactly one znode, and its parent has to exist. Carol gets NONODE.
-      Return an error:
+      Return an error to Carol:
         when: carol got NONODE
         why: The parent, /party/dishes, doesn't exist, so Carol gets NONODE. She has to build the tree from the top down.
     until: carol is idle
@@ -98,7 +99,7 @@ beats:
     do: [{ pause: bob }, { alice: create /party/dishes/soup/cook alice }]
     ask: When will she get a reply?
     answers:
-      Right away:
+      Right away, without Bob:
         when: alice got NODEEXISTS
         why: She gets NODEEXISTS within milliseconds. What she does about it is up to her.
       When Bob gives up his claim:
@@ -114,19 +115,20 @@ beats:
       Carol has a 2 MB photo of her cafe, and she's about to store it in /party. To keep this run small, we've scaled all sizes down by a
       thousand.
     show: carol
+    panes: [znodes]
     do: [{ workload: { clients: carol, do: set /party photo, size: 2KB, rate: 1/s, for: 500ms } }]
     ask: Will that work?
     answers:
       Yes, a value can be any bytes:
         when: otherwise
         why: Any bytes, but only about 1 MB of them. s3 refuses the request and closes her connection.
-      No, it's too big:
+      No, it's too big for one request:
         when: once s3 noted request-too-long
         why: A request is limited to about 1 MB. s3 refuses this one and closes her connection.
     until: 100ms
     after: >
       ZooKeeper is for small, important facts.
-      Every server keeps the whole tree in memory. Systems such as HBase store their data elsewhere, and use ZooKeeper for their settings,
+      Every server keeps the whole tree in memory. Systems such as HBase store their data elsewhere, and use ZooKeeper for short-lived facts:
       their list of live workers, and their master's address.
   - say: >
       Bob's app dies for good.
@@ -156,16 +158,25 @@ beats:
       - carol: multi { create /party/dishes/salad; create /party/dishes/salad/cook carol }
       - until: /party/dishes/salad/cook exists on all && carol is idle
     allow: [alice]
-    goal: >-
-      /party/dishes/pie/cook = alice on all && /party/dishes/bread/cook = carol on all && /party/dishes/salad/cook = carol on all &&
-      alice is idle
+    goal:
+      The cook of Bob's other dish is "alice": /party/dishes/pie/cook = alice on leader && alice is idle
     hint: Start with "ls /party/dishes". A dish's cook is in a znode such as /party/dishes/bread/cook.
+    lost:
+      That dish was Carol's. Read a cook with get before you change it.:
+        - not /party/dishes/bread/cook = carol on leader
+        - not /party/dishes/salad/cook = carol on leader
     do:
       - alice: ls /party/dishes
       - alice: get /party/dishes/pie/cook
       - until: alice got bob from get
       - alice: set /party/dishes/pie/cook alice
     solution: List the dishes, read each one's cook, and set /party/dishes/pie/cook to alice.
+    wrong:
+      Take the soup: { alice: set /party/dishes/soup/cook alice }
+      Take every dish: [{ alice: set /party/dishes/bread/cook alice }, { alice: set /party/dishes/pie/cook alice }]
+      Use a capital letter: { alice: set /party/dishes/pie/cook Alice }
+    right:
+      Replace his claim: [{ alice: delete /party/dishes/pie/cook }, { alice: create /party/dishes/pie/cook alice }]
     after: >
       That was most of the API.
       You've seen create, delete, set, get, ls, and stat. Programs call the last four setData, getData, getChildren, and exists. But how

@@ -3,7 +3,7 @@ name: Why not Paxos?
 about: >
   A leader has many proposals in flight, and each depends on the one before. Agreeing on some order isn't enough, so Zab also guarantees
   primary order and primary integrity. See what happens without them.
-mutations: ZOOKEEPER-4925 # for step 7: removes the check that stops a server whose log has a hole
+mutations: ZOOKEEPER-4925 # for step 5: removes the check that stops a server whose log has a hole
 ensemble: { servers: 3, maxSessionTimeout: 60s }
 clients: [{ name: alice, servers: s3, timeout: 60s }, { name: bob, servers: s1, timeout: 60s, connectDelay: 20ms }]
 script:
@@ -17,12 +17,12 @@ expect:
   - all serving
 beats:
   - say: >
-      Alice sends three writes at once.
-      She'll create /table, create /table/order with soup, and change that to stew. Each write only makes sense after the one before. We'll
-      cut two links, so that only s1 gets the proposals and its acks are lost.
+      Zab isn't the only way to agree on a log.
+      Paxos and Raft solve the same problem, consensus. To see why ZooKeeper didn't use Paxos, Alice will send three writes that build on
+      each other: book a table, order soup, and make it stew. No acks will arrive.
     show: [alice, s3]
     draw: [zxid, epoch]
-    panes: [logs]
+    figure: logs
     do:
       - cut: [s3 > s2, s1 > s3]
       - alice: create /table window
@@ -33,7 +33,7 @@ beats:
       One, until that's committed:
         when: 1.4 not in log of s3
         why: That would be safe, but slow, with a round trip and an fsync for every write. s3 proposes all three without waiting.
-      All three:
+      All three, without waiting:
         when: s1, s3 has synced 1.5
         why: Zab allows many outstanding proposals, which is what makes it fast. s3 computes each one as if the earlier ones had committed.
     until: 50ms
@@ -42,30 +42,10 @@ beats:
       One server, the primary, executes the requests, and broadcasts the resulting state changes. The backups don't run Alice's commands.
       They only apply those changes, which the Zab paper calls delivering them.
   - say: >
-      This looks like two-phase commit.
-      There, a coordinator collects votes, and aborts if anyone says no or doesn't answer. s3 has proposed three writes, and hasn't had a
-      single ack from a follower. Let's wait two seconds.
-    show: [alice, s3]
-    panes: [logs]
-    ask: Will s3 abort Alice's writes?
-    answers:
-      Yes, and tell her that they failed:
-        when: alice is idle
-        why: Zab has no abort message. s1 has logged the writes and might become the leader, so s3 can only keep waiting or step down.
-      'No':
-        when: s3 is LEADING && 1.5 in log of s3 && alice never got ok
-        why: Zab has no abort message, and a follower can't vote no. s3 keeps waiting until it has a quorum of acks, or steps down.
-    until: 2s
-    after: >
-      Broadcast is two-phase commit without aborts.
-      It also needs only a quorum instead of everyone. And if the coordinator crashes, nobody has to wait for it to return, because the next
-      leader settles its proposals.
-  - say: >
       The primary crashes.
       s1 will take over, with three uncommitted writes from epoch 1 in its log. As soon as it can, it will handle a request from Bob: set
       the order to salad, if its version is still 0.
     show: [s1, bob]
-    panes: [logs]
     do:
       - kill: s3
       - until: leader is s1 && s1 serving && bob is connected
@@ -74,7 +54,7 @@ beats:
       - wait: 20ms
     ask: What will Bob get?
     answers:
-      NONODE, since nothing was committed:
+      NONODE:
         when: bob got NONODE
         why: s1 commits and applies its whole history before it takes a request. The stew has version 1, so Bob gets BADVERSION.
       Success:
@@ -94,7 +74,6 @@ beats:
       its way to s1.
     show: [s1, s3]
     rewind: 1
-    panes: [logs]
     do:
       - cut: [s3 > s2, s1 > s3]
       - hold: { type: PROPOSAL, to: s1, zxid: 1.4 }
@@ -106,7 +85,7 @@ beats:
       The first and the third:
         when: 1.5 in log of s1
         why: They share one TCP connection, so the third can't overtake the second. s1 only logs the first.
-      Only the first:
+      Only the first of the three:
         when: 1.3 in log of s1 && 1.5 not in log of s1
         why: They share one TCP connection, so the third waits behind the second. A follower always has a prefix of what was proposed.
     until: 50ms
@@ -119,7 +98,6 @@ beats:
       We'll kill s3. s1 will take over with just the table, and Bob will order salad in epoch 2. Then s3 will return, with Alice's soup and
       stew still in its log.
     show: [s3, bob]
-    panes: [logs]
     do:
       - kill: s3
       - until: leader is s1 && s1 serving && bob is connected
@@ -132,7 +110,7 @@ beats:
       Stew, since Alice's writes arrive last:
         when: /table/order = stew on all
         why: They were computed for a table with no order, so they can't follow Bob's write. s3 has to drop them.
-      Salad:
+      Salad, since Bob's write is committed:
         when: /table/order = salad on all
         why: Once epoch 2 has begun without Alice's last two writes, they can never be delivered. s3 drops them.
     until: all serving
@@ -141,36 +119,12 @@ beats:
       Transactions of an earlier epoch are delivered before those of a later one, or not at all. Together, the local and global rules make
       up primary order.
   - say: >
-      Isn't that just causal order?
-      Under causal order, you can't deliver a message without everything its sender broadcast earlier. s3 once broadcast the soup. We'll kill
-      s1, so that s3 becomes the primary again and broadcasts Alice's new write, /bill.
-    show: [s3, s2]
-    panes: [logs]
-    do:
-      - kill: s1
-      - until: leader is s3 && s2, s3 serving && alice is connected
-      - alice: create /bill 12
-    ask: Will s2 deliver the soup before the bill?
-    answers:
-      Yes, the same server sent both:
-        when: 1.4 in log of s2
-        why: Causal order would require that. But to Zab, s3 in epoch 3 is a different primary from s3 in epoch 1, so the soup stays lost.
-      No, only the bill:
-        when: 1.4 not in log of s2 && /table/order = salad on s2
-        why: To Zab, each epoch has a different primary, even on the same server. The bill was computed from the salad, not the soup.
-    until: /bill exists on s2, s3 && alice is idle
-    after: >
-      Primary order isn't causal order.
-      It lets an earlier epoch's leftovers vanish. But it's stricter in another way: any two delivered transactions are ordered, so that one
-      builds on the other. The paper calls that strict causality.
-  - say: >
       Paxos allows holes.
       It decides each log position separately, so a new leader may recover a write without the one before. To imitate that, we'll start
       over with ZooKeeper's check for holes switched off, drop the first of two proposals, and kill s3.
     show: [s1, s3]
     rewind: 1
     draw: [zxid, epoch]
-    panes: [logs]
     do:
       - cut: [s3 > s2, s1 > s3]
       - drop: { type: PROPOSAL, to: s1, zxid: 1.3 }
@@ -192,14 +146,13 @@ beats:
     until: leader is s1 && s1, s2 serving
     after: >
       Paxos would fill the hole with something else.
-      It could be a no-op, or another leader's write. That's fine for independent commands, but not for state changes. To be safe, a
-      primary would have to propose one batch at a time.
+      It could be a no-op, or another leader's write. That's fine for independent commands, but not for state changes. One known
+      remedy is to propose only one batch at a time.
   - say: >
       Which guarantee did we break?
       Any atomic broadcast has three. Integrity: only what was broadcast gets delivered. Total order: everyone delivers in the same order.
       Agreement: two servers never deliver histories that diverge. Zab adds primary order and primary integrity.
     show: [s1, s2]
-    panes: [logs]
     ask: Which one does the order without a table violate?
     answers:
       Integrity:
@@ -224,12 +177,18 @@ beats:
     rewind: 1
     draw: [zxid, epoch]
     panes: [console, logs]
-    allow: [alice create, cut, mend, heal, partition, isolate, kill, start]
-    goal: >-
-      leader is not s3 && leader serving && /table exists on leader && /table/order missing on leader && alice never got NONODE &&
-      once s3 has synced 1.4
-    lost: leader serving && /table/order exists on leader
+    allow: [alice create, alice get, alice ls, alice stat, cut, mend, heal, partition, isolate, kill, start]
+    goal:
+      s3 has logged /table: once s3 noted logged txn.body.path=/table
+      s3 has logged /table/order: once s3 noted logged txn.body.path=/table/order
+      Another server leads: leader is not s3 && leader serving
+      It has the table, but not the order: leader is not s3 && /table exists on leader && /table/order missing on leader
+    lost:
+      The order reached another server, and was committed.: leader serving && /table/order exists on leader
+      The table never reached the new leader, so both writes are lost.: once s3 noted logged txn.body.path=/table/order && leader is not s3 && leader serving && /table missing on leader
+      s3 stopped leading before it logged the order.: not s3 is LEADING && never s3 noted logged txn.body.path=/table/order
     hint: A proposal survives if it reaches the next leader. Cut s3 off between the two writes, and do the second before s3 steps down.
+    figure: servers
     do:
       - alice: create /table window
       - until: s1 has synced 1.3
@@ -238,6 +197,18 @@ beats:
       - until: s3 has synced 1.4
       - kill: s3
     solution: Create the table, cut the links from s3 to its followers, create the order, and kill s3.
+    wrong:
+      Commit both: [{ alice: create /table }, { alice: create /table/order }, { kill: s3 }]
+      Never order: [{ alice: create /table }, { alice: create /table }, { kill: s3 }]
+      Cut too early: [{ cut: s3 > rest }, { alice: create /table }, { alice: create /table/order }, { kill: s3 }]
+    right:
+      Kill the followers, after a false start:
+        - alice: create /table/order
+        - alice: create /table
+        - kill: s1, s2
+        - alice: create /table/order
+        - kill: s3
+        - start: s1, s2
     after: >
       You can't do it the other way around.
       No crash or cut link keeps the order and loses the table. That's the Zab paper's argument: many transactions can be in flight, and

@@ -29,6 +29,7 @@ beats:
     show: [carol, bob]
     draw: [sessions]
     panes: [znodes, console]
+    figure: clients
     do: [{ carol: ls -w /here }, { until: carol got ok from ls }, { kill: bob }]
     ask: What will Carol be told?
     answers:
@@ -50,7 +51,7 @@ beats:
       Yes, its parent exists:
         when: alice got ok from create
         why: It does, but it's ephemeral, so it can't have children. A member's details, such as its address, go in its znode's value.
-      'No':
+      No, its parent is ephemeral:
         when: alice got NOCHILDRENFOREPHEMERALS
         why: An ephemeral znode can't have children, so it can always be deleted when its session ends. A member's details go in the value.
     until: 20ms
@@ -80,7 +81,7 @@ beats:
       Only the one who will win:
         when: bob never got event
         why: ZooKeeper fires every watch on a znode. Both wake up and try again, and Bob gets NODEEXISTS for his trouble.
-      Both:
+      Both of those who are waiting:
         when: alice got NodeDeleted && bob got NODEEXISTS
         why: Both watches fire, but only one create can succeed. Bob gets NODEEXISTS, and has to watch again.
     until: 20ms
@@ -117,7 +118,7 @@ beats:
       Yes, her watch fired:
         when: carol got n-0000000002 from ls
         why: The event only says that Bob is gone. Alice still has number 0, so Carol would be a second host.
-      'No':
+      No, it's not her turn:
         when: /host/n-0000000000 exists on leader
         why: Alice still has number 0. Carol finds that out by listing the children again.
     until: carol got ok from ls && /host/n-0000000001 missing on all
@@ -145,17 +146,19 @@ beats:
       The read and the watch are one atomic step, so either you get NONODE or you'll get the event. After NONODE, list again.
   - say: >
       Alice's reply gets lost.
-      Carol is the host now, and Alice wants to get back in line. Her create will commit, but she'll see CONNECTIONLOSS and send it again.
-      Then Carol will resign.
+      Carol is hosting, and Alice wants back in. She'll get CONNECTIONLOSS while slow disks are still logging her create.
+      She'll list /host on another server, and retry if she isn't there. Then Carol will resign.
     show: [alice, carol]
     panes: [znodes, console]
     do:
-      - cut: s1 > alice
+      - disk: { server: all, slow: 500 }
       - alice: create -e -s /host/n-
-      - until: /host/n-0000000003 exists on all
-      - disconnect: alice
-      - heal: all
+      - wait: 20ms
+      - move: { client: alice, to: s2 }
       - until: alice got CONNECTIONLOSS && alice is connected
+      - alice: ls /host
+      - until: alice got n-0000000002 from ls
+      - disk: { server: all, slow: 1 }
       - alice: create -e -s /host/n-
       - until: alice got ok from create
       - carol: delete /host/n-0000000002
@@ -163,15 +166,15 @@ beats:
     answers:
       Yes, she's the only one left:
         when: alice got /host/n-0000000003 from create
-        why: She's in line twice, as 3 and 4, but she only knows about 4. She waits for 3, which lasts as long as her own session.
+        why: Her list came before her first create committed. She's in line twice, as 3 and 4, but she only knows about 4. She waits for 3, which lasts as long as her own session.
       No, she'll keep waiting:
         when: alice got /host/n-0000000004 from create && /host/n-0000000003 exists on leader
-        why: Her retry made number 4, so she's waiting behind her own number 3. It won't go away while her session lives.
+        why: Her list came before her first create committed. Her retry made number 4, so she's waiting behind her own number 3. It won't go away while her session lives.
     until: /host/n-0000000002 missing on all && carol is idle
     after: >
-      Rule 3: make your znode recognizable.
-      Put your session ID, or another unique ID, in its name. After CONNECTIONLOSS, list the children and look for it before you create
-      another.
+      Rule 3: sync, then look for your znode.
+      Put a unique ID in its name. After CONNECTIONLOSS, sync and then list, before you create another. The sync waits for a create that's
+      still being committed, which a list alone can miss.
   - say: >
       The host loses her connection.
       Alice has sorted that out and is hosting, with Bob next in line. We'll cut her off from every server. She plans to keep hosting until
@@ -211,14 +214,14 @@ beats:
       Last, behind Bob:
         when: /host/n-0000000006 exists on leader
         why: Nothing puts her back in line. A new session has no znodes, so she has to create one herself.
-      Nowhere:
+      Nowhere, she's not in it:
         when: alice got n-0000000005 from ls
         why: Her znodes and watches ended with her session. After Expired, forget what you held, and start the recipe from the top.
     until: alice got ok from ls
   - say: >
       Become the DJ, by the rules.
-      You're Carol, and your create under /dj just ended in CONNECTIONLOSS. Kill Bob and then Alice, and get an event as each one's znode
-      goes. Once a list shows that you're first, set /music to "jazz".
+      You're Carol, and your create under /dj just ended in CONNECTIONLOSS. Find your place in line, and wait your turn. To move things along,
+      click Bob and Alice to kill them.
     show: carol
     panes: [console]
     setup:
@@ -234,16 +237,29 @@ beats:
       - disconnect: carol
       - heal: all
       - until: carol got CONNECTIONLOSS && carol is connected
-    allow: [carol, kill]
-    goal: >-
-      /music = jazz on all && carol is idle && carol got NodeDeleted from /dj/bob && carol got NodeDeleted from /dj/alice &&
-      carol got carol-0000000002 from ls
+    allow: [carol sync, carol ls, carol stat, carol get, carol create, carol set, carol multi, kill]
+    goal:
+      Sync, and look for your znode: carol got ok from sync && carol got ok from ls*/dj
+      Get an event when the znode ahead goes: carol got NodeDeleted from /dj/
+      See a list in which you're first: carol got carol-0000000002 from ls
+      Set /music to "jazz": /music = jazz on leader && carol is idle
     lost:
-      - /dj/carol-0000000003 exists on leader
-      - /music = jazz on leader && /dj/alice-0000000000 exists on leader
-      - /music = jazz on leader && /dj/bob-0000000001 exists on leader
-    hint: Don't create another znode. Run "ls /dj", watch the one just ahead of yours with "stat -w", kill its owner, wait, and repeat.
+      Your first create had worked, so now you're in line twice. Sync and list before you retry.: carol got ok from create*/dj/
+      You changed the music before a list showed that you're first.: leader elected && not /music = polka on leader && carol never got carol-0000000002 from ls
+      Bob is just ahead of you. If everyone watched the DJ, each change would wake a herd.: carol got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader
+      You weren't watching the znode ahead, so nothing tells you that it's your turn.: /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
+      You can't push in by deleting someone else's znode.: [carol got ok from multi*delete*/dj/alice, carol got ok from multi*delete*/dj/bob]
+      You gave up your place in line.: /dj/carol-0000000002 missing on leader && not /music = jazz on leader
+      Only Alice and Bob are in your way. Carol and the servers have to keep running.: [carol is down, 1 of all are down]
+    hint: Run "sync /dj" and "ls /dj". Watch the znode just ahead with "stat -w", kill its owner, wait, and list again. Fence the write with a multi.
+    survive:
+      The write fails if you've lost your place:
+        before: [carol set, carol multi]
+        do: [{ expire: carol }, { until: carol is closed }, { open: carol }, { until: carol is connected }]
+        lost: carol got ok from */music jazz
+        why: We expired Carol's session just before her write, and it still went through. Check her znode in the same multi.
     do:
+      - carol: sync /dj
       - carol: ls /dj
       - carol: stat -w /dj/bob-0000000001
       - until: carol got ok from stat -w /dj/bob
@@ -257,7 +273,33 @@ beats:
       - carol: ls /dj
       - until: carol got carol-0000000002 from ls
       - carol: multi { check /dj/carol-0000000002; set /music jazz }
-    solution: Find your znode in the list, watch Bob's, list again, watch Alice's, list again, and write in a multi that checks your znode.
+    solution: Sync, find your znode in the list, watch Bob's, list again, watch Alice's, list again, and write in a multi that checks your znode.
+    wrong:
+      Create again: { carol: create -e -s /dj/carol- }
+      Trust the event:
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - wait: 5s
+        - carol: set /music jazz
+      Write without a fence:
+        - carol: sync /dj
+        - carol: ls /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - kill: alice
+        - wait: 5s
+        - carol: ls /dj
+        - carol: set /music jazz
+    right:
+      Kill both at once:
+        - carol: sync /dj
+        - carol: ls /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - kill: alice
+        - wait: 5s
+        - carol: ls /dj
+        - carol: multi { check /dj/carol-0000000002; set /music jazz }
     after: >
       That's the whole recipe, for locks too.
       Create once. List, sorting by number. If you're lowest, go ahead. Otherwise, watch the znode just ahead, and list again when it's

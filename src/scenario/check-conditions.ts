@@ -3,7 +3,7 @@ import { closestMatch } from '../base/text.ts';
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { NOTE_TYPES } from '../text/narration/narrate.ts';
-import { parsePastCondition, parseStepConditions } from './lesson/step-condition.ts';
+import { parseLessonForm, parseStepConditions } from './lesson/step-condition.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import {
   CONDITION_FORMS,
@@ -32,7 +32,7 @@ import { fail, checkKnownName, checkClientRefs, checkRefs, checkNamesOf, type Sc
 /** Checks a step's conditions. Rejects those that hold only during a single event, unless they follow `once` or `never`. */
 export function checkState(text: string, scope: Scope): void {
   for (const part of splitConditions(text)) {
-    const past = parseRunCondition(part) === null ? parsePastCondition(part) : null;
+    const past = parseRunCondition(part) === null ? parseLessonForm(part) : null;
     if (past?.what.is === 'got') checkClientRefs(past.what.client, scope);
     else checkConjunction(past?.key ?? part, scope);
   }

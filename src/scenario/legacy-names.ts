@@ -14,8 +14,10 @@ const CHANGED_AFTER_0_4 =
 
 /** Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old text. */
 export function resolveLinkedName(id: string, version: string | null): string {
+  if (!/^0\.[0-4]\./.test(version ?? '')) return id;
+  if (id === 'lessons/04-who-gets-the-crown') return resolveLegacyName(id);
   const changed = CHANGED_AFTER_0_4.find((name) => id === `experiments/${name}`);
-  return changed !== undefined && /^0\.[0-4]\./.test(version ?? '') ? `${LEGACY_DIRECTORY}/${changed}-experiment` : id;
+  return changed === undefined ? id : `${LEGACY_DIRECTORY}/${changed}-experiment`;
 }
 
 const REPLACED_SERVICES = ['configuration', 'group-membership', 'leader-election', 'lock', 'naming'].map((name) => `services/${name}`);

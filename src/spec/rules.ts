@@ -147,7 +147,7 @@ export const SYNCHRONIZATION = {
 export const BROADCAST = {
   ready: {
     title: 'The leader becomes the primary',
-    paper: [],
+    paper: ['f.3.1'],
     parameters: ['epoch'],
     conditions: {
       'it is the established leader': isEstablished,
@@ -169,7 +169,7 @@ export const BROADCAST = {
   },
   accept: {
     title: 'A server saves a transaction',
-    paper: [],
+    paper: ['f.3.2'],
     parameters: ['zxid'],
     conditions: {
       'the transaction is the next one after its history': ({ zab, me, zxid }) => parentOf(zab, zxid) === me.history,
@@ -241,7 +241,7 @@ export const DELIVERY = {
   },
   deliver: {
     title: 'A server applies a transaction',
-    paper: [],
+    paper: ['f.3.3'],
     parameters: ['zxid'],
     conditions: {
       'the transaction is the next one after those it applied': ({ zab, me, zxid }) => parentOf(zab, zxid) === me.applied,

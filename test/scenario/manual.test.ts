@@ -60,7 +60,7 @@ test('the documented lesson has its answers and its actions', () => {
     ['Elect another leader', 'leader has currentEpoch 2'],
     ['Wait', 'otherwise'],
   ]);
-  expect(beatLines.flat().map(({ verb }) => verb)).toEqual(['kill', 'start']);
+  expect(beatLines.flat().map(({ verb }) => verb)).toEqual(['kill', 'start', 'wait']);
 });
 
 test("the documented guide works with the scenario guide's first example", () => {

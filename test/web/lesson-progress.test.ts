@@ -22,7 +22,7 @@ test('every released step has a place in its lesson', () => {
       expect(beats[step - 1]?.[({ start: 'say', end: 'after', before: 'goal' } as const)[at]], `${file} ${step}`).toBeDefined();
     return [released.places.length];
   });
-  expect(counts).toEqual([8, 8, 10, 9, 8, 8, 8, 9, 9, 9, 8, 7, 8]);
+  expect(counts).toEqual([9, 8, 8, 10, 9, 8, 8, 8, 9, 9, 9, 8, 7, 8]);
 });
 
 test('`step-N` counts the released steps, and a number the current ones', () => {
@@ -33,8 +33,8 @@ test('`step-N` counts the released steps, and a number the current ones', () => 
 
 test('released progress is renumbered once', () => {
   const progress = parseLessonProgress('told.-1.-1.900.10.10.20.30.40.40', THIRD);
-  expect(formatLessonProgress(progress)).toBe('told-0.-1.-1.900.10.20.30.40');
-  expect(parseLessonProgress(formatLessonProgress(progress), THIRD)).toEqual(progress);
+  expect(formatLessonProgress(progress, THIRD)).toBe('told-0.-1.-1.900.10.20.30.40');
+  expect(parseLessonProgress(formatLessonProgress(progress, THIRD), THIRD)).toEqual(progress);
 });
 
 test.for([
@@ -78,4 +78,13 @@ test("a link's checksum ignores the step, but nothing else", async () => {
 test('a released link, whose checksum covers the step, is intact', () => {
   const rest = `v=1-0.3.0&s=${THIRD}&seed=1&lesson=told.-1.-1.900.10`;
   expect(readPackedLink(`#k=${hashString(rest).toString(36)}&${rest}`)?.isChanged).toBe(false);
+});
+
+test('links still count the steps that were cut from a lesson', () => {
+  const id = 'lessons/why-not-paxos';
+  expect(['1', '2', '3', '7', '9'].map((step) => parseStepAddress(step, id)!.beat)).toEqual([0, 1, 1, 4, 6]);
+  const progress = parseLessonProgress('told-0.-1.-1.900.10.20.30', id)!;
+  expect(progress).toMatchObject({ beat: 1, begun: [{ event: 10 }, { event: 30 }] });
+  expect(parseLessonProgress(formatLessonProgress(progress, id), id)).toEqual(progress);
+  expect(parseLessonProgress('told-0.-1.-1.900.10.20', id)).toMatchObject({ beat: 0, phase: 'over' });
 });

@@ -175,9 +175,26 @@ test('a write on two of three disks is drawn as uncommitted', () => {
 test('an unfinished snapshot shows what it has copied, while the tree moves on', () => {
   const { before, after } = step('lessons/a-moment-that-never-was', 3);
   const copied = [{ path: '/alice', value: '7' }];
-  expect([before, after].map((scene) => server(scene, 's1').snapshot)).toEqual([copied, copied]);
+  expect([before, after].map((scene) => server(scene, 's1').snapshot?.copied)).toEqual([copied, copied]);
   expect(values(after, 's1')).toEqual(['8', '8']);
-  expect(server(step('lessons/a-moment-that-never-was', 4).after, 's1').snapshot).toBeNull();
+});
+
+test('a restart replays the writes made during a snapshot, unless the bug skips them', () => {
+  const [buggy, fixed] = [4, 6].map((number) => server(step('lessons/a-moment-that-never-was', number).after, 's1').snapshot!);
+  expect(fixed!.copied.map(({ value }) => value)).toEqual(['7', '8']);
+  expect(fixed!.log.flatMap(({ marks }) => marks)).toEqual(['began', 'ended']);
+  expect(fixed!.log.slice(-2)).toMatchObject([
+    { write: '/alice = 8', isReplayed: true },
+    { isReplayed: true, marks: ['ended'] },
+  ]);
+  expect(buggy!.log.filter(({ isReplayed }) => isReplayed)).toEqual([]);
+});
+
+test('the stage has the refused follower, all three pending writes, and the latency of all eight', () => {
+  expect(server(step('lessons/an-epoch-nobody-led', 6).after, 's2')).toMatchObject({ role: 'leader', refusedFollower: { name: 's3' } });
+  expect(client(step('lessons/why-not-paxos', 1).after, 'alice').waiting).toHaveLength(3);
+  const replies = client(step('lessons/a-cafe-in-every-city', 3).after, 'alice').news;
+  expect(replies.filter(({ latencyUs = 0 }) => latencyUs > 10_000 && latencyUs < 40_000)).toHaveLength(8);
 });
 
 test('a client shows the children that it listed, but not what it did in a setup that the step is silent about', () => {

@@ -1,8 +1,16 @@
 // Plays every lesson as the page does. Each beat must end, and each question must have exactly one right answer, which the run determines.
 
 import { describe, expect, test } from 'vitest';
-import { parseDocument } from 'yaml';
-import { conclusionOf, listLessonAnswers, toScriptLineList, FALLBACK_ANSWER_CONDITION } from '../../src/scenario/lesson/beats.ts';
+import { readFileSync } from 'node:fs';
+import { RELEASE_PRESETS } from '../../src/mutations/presets.ts';
+import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
+import {
+  answerOrder,
+  conclusionOf,
+  listLessonAnswers,
+  toScriptLineList,
+  FALLBACK_ANSWER_CONDITION,
+} from '../../src/scenario/lesson/beats.ts';
 import { findExperimentProblem } from '../../src/cli/run/step-experiment.ts';
 import { zablab } from '../support/command-line.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
@@ -82,18 +90,22 @@ describe.for(lessons)('%s', ([file, text]) => {
 
   test('it ends with a challenge that has a hint, limits, and an explained solution', () => {
     expect(beats.at(-1)).toMatchObject({
-      goal: expect.any(String),
+      goal: expect.any(Object),
+      wrong: expect.any(Object),
+      right: expect.any(Object),
       hint: expect.any(String),
       allow: expect.any(Array),
       solution: expect.any(String),
     });
   });
 
-  test('`zablab run` finds the same answers as the page', () => {
+  test('`zablab run` under the latest release finds the same answers as the page, and checks the sample answers', () => {
     const session = openSession({ text, file });
     const begun: number[] = [];
     const expected = beats.map((beat) => ({ answer: playStep(session, beat, begun), problem: null }));
-    expect([...checkLesson(parseScenario(text, file), {})]).toEqual(expected);
+    // A lesson that needs the bug-free servers has to say why.
+    const preset = /^preset: fixed # \w/m.test(text) ? 'fixed' : RELEASE_PRESETS[2]!;
+    expect([...checkLesson(parseScenario(text, file), { preset })]).toMatchObject(expected);
   });
 
   test('a button says what it does', () => {
@@ -109,42 +121,26 @@ describe.for(lessons)('%s', ([file, text]) => {
   });
 });
 
-test.for([
-  ['01', '{ start: s3 }'],
-  ['02', '{ alice: set /note 9 }'],
-  ['03', "[{ start: 's2, s3' }, { until: 's2, s3 serving' }, { start: s1 }]"],
-  ['04', '[{ start: s2 }, { until: all serving }, { kill: s1 }]'],
-  ['05', '{ alice: set /note "Meet at 9" }'],
-  ['06', '{ kill: s5 }'],
-  ['07', '[{ carol: set /kitchen nuts }, { wait: 1s }, { power-loss: all }, { start: all }]'],
-  ['08', '[{ alice: set /note 6 }, { until: alice got ok }, { bob: sync /note }, { bob: get /note }]'],
-  ['09', '[{ cut-off: bob }, { until: bob is connecting }, { alice: create /gift }, { let-back: bob }]'],
-  ['10', '{ wait: 1s }'],
-  ['11', "[{ alice: create -e -s /booth/x- }, { alice: 'multi { check -v 0 /booth/x-0000000001; set /table Alice }' }]"],
-  ['12', "[{ alice: set /note 6 }, { wait: 1s }, { power-loss: 's2, s3' }, { start: 's1, s2' }]"],
-  ['who-brings', '{ alice: set /party/dishes/soup/cook alice }'],
-  ['counting', "{ alice: 'multi { create /receipts/frank; create /receipts/gina; set /guests 10 }' }"],
-  [
-    'half-a-menu',
-    '[{ carol: set /menu/soup leek }, { carol: set /menu/allergens milk }, { carol: delete /menu/ready }, { carol: create /menu/ready }]',
-  ],
-  ['your-own', '[{ carol: stat -w /dj/bob-0000000001 }, { kill: bob }, { until: carol got event }, { carol: set /music jazz }]'],
-  [
-    'three-more',
-    "[{ alice: stat -w /claim }, { alice: 'multi { delete /claim }' }, { until: alice got event }, { alice: create -e /claim }, { alice: 'multi { delete /orders/o-0000000002; delete /claim }' }]",
-  ],
-  ['an-epoch', '{ start: s3 }'],
-  ['on-two-disks', "[{ start: 's1, s3' }, { until: leader elected }, { start: s2 }]"],
-  ['a-moment', '[{ alice: create /dave }, { wait: 1s }, { kill: s1 }, { start: s1 }]'],
-  ['why-not', '[{ alice: create /table }, { alice: create /table/order }, { wait: 1s }, { kill: s3 }]'],
-  ['a-cafe', "[{ alice: reconfig -remove 3 }, { wait: 1s }, { kill: 'paris3, paris4, paris5' }]"],
-] as const)("the tempting answer to lesson %s's challenge doesn't solve it", ([number, lines]) => {
-  const [file, text] = lessons.find(([path]) => path.startsWith(`scenarios/lessons/${number}`))!;
-  const document = parseDocument(text);
-  const last = parseScenario(text, file).document.beats!.length - 1;
-  document.setIn(['beats', last, 'do'], parseDocument(lines).contents);
-  const results = [...checkLesson(parseScenario(String(document), file), {})];
-  expect(results[last]?.problem).toContain('its solution ("do") never ends');
+test("an answer's position and length don't give it away", () => {
+  const questions = lessons.flatMap(([file, text]) => {
+    const golden = readFileSync(file.replace('scenarios', 'test/golden').replace('.yaml', '.txt'), 'utf8').split('\n');
+    return parseScenario(text, file)
+      .document.beats!.filter(({ ask }) => ask !== undefined)
+      .map(({ ask, answers }, i) => {
+        const texts = Object.keys(answers!);
+        return { shown: answerOrder(ask!, texts.length).map((place) => texts[place]!), right: golden[2 * i + 1]!.trim() };
+      });
+  });
+  const byLength = questions.map((each) => ({ ...each, shown: each.shown.toSorted((a, b) => a.length - b.length) }));
+  const chance = questions.reduce((sum, { shown }) => sum + 1 / shown.length, 0);
+  const scores = [questions, byLength].flatMap((list) =>
+    [0, 1, -1].map((place) => list.filter(({ shown, right }) => shown.at(place) === right).length),
+  );
+  expect(Math.max(...scores)).toBeLessThan(1.2 * chance);
+});
+
+test('a link from before lesson 4 changed its preset opens the old text', () => {
+  expect(['0.4.0', '0.5.0'].map((version) => resolveLinkedName(COURSE[3], version))).toEqual(['earlier/04-who-gets-the-crown', COURSE[3]]);
 });
 
 describe('lessons of an earlier course', () => {
@@ -159,7 +155,7 @@ describe('lessons of an earlier course', () => {
   });
 
   test('still open under their old names', async () => {
-    expect(earlier).toHaveLength(15);
+    expect(earlier).toHaveLength(16);
     fillLibrary(Object.fromEntries(SHIPPED));
     const title = findScenario('lessons/05-two-who-think-they-lead')?.title;
     expect(title).toContain('lead');

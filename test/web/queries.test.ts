@@ -39,6 +39,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   exportFile: { name: 'shiviz.log' },
   outline: null,
   bindings: { begun: [] },
+  verdict: { begun: [] },
   compare: { branch: 0, since: null },
 };
 

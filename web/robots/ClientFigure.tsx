@@ -3,7 +3,7 @@ import type { ComponentProps, ReactElement } from 'react';
 import type { ClientUpdate, ClientSession, LessonClient } from '../../src/view/lesson/client-activity.ts';
 import { CLIENT_TEXT, CLIENT_STATE_CAPTIONS, personName, SERVER_TEXT } from '../text/robots.ts';
 import { PersonFigure } from './Person.tsx';
-import { visibleClientUpdates, type StepFocus } from './visible-details.ts';
+import { CLIENT_ROWS, visibleClientUpdates, type StepFocus } from './visible-details.ts';
 
 interface Props extends Pick<ComponentProps<typeof PersonFigure>, 'at' | 'width' | 'className' | 'button'> {
   readonly client: LessonClient;
@@ -11,6 +11,7 @@ interface Props extends Pick<ComponentProps<typeof PersonFigure>, 'at' | 'width'
   /** Virtual time, in microseconds. */
   readonly time: number;
   readonly hasSessions: boolean;
+  readonly rowsMax?: number;
 }
 
 export const clientCaption = ({ server, state }: LessonClient): string =>
@@ -22,7 +23,7 @@ function secondsLeft({ expiresAt, timeoutMs, isOver }: ClientSession, time: numb
   return expiresAt === null ? null : Math.max(0, Math.min(timeoutMs / 1e3, (expiresAt - time) / 1e6));
 }
 
-export function ClientFigure({ client, focus, time, hasSessions, ...place }: Props): ReactElement {
+export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIENT_ROWS, ...place }: Props): ReactElement {
   const sessions = hasSessions ? client.sessions : [];
   const current = sessions.at(-1);
   const timeLeft = current === undefined ? null : ((secondsLeft(current, time) ?? Infinity) * 1e3) / current.timeoutMs;
@@ -42,10 +43,10 @@ export function ClientFigure({ client, focus, time, hasSessions, ...place }: Pro
           </p>
         );
       })}
-      {visibleClientUpdates(client, focus).map((news) => (
-        <ClientUpdateView key={news.event + news.kind + news.request} news={news} />
+      {visibleClientUpdates(client, focus, rowsMax).map((news) => (
+        <ClientUpdateView key={news.event + news.kind + news.request} news={news} hasLatency={focus.draw.includes('latency')} />
       ))}
-      {client.waiting.map((request, i) => (
+      {client.waiting.slice(0, rowsMax).map((request, i) => (
         <p key={i} className="client-news" data-kind="waiting">
           <small>{request}</small> <b>{CLIENT_TEXT.waiting}</b>
         </p>
@@ -54,7 +55,13 @@ export function ClientFigure({ client, focus, time, hasSessions, ...place }: Pro
   );
 }
 
-function ClientUpdateView({ news: { kind, request, text } }: { readonly news: ClientUpdate }): ReactElement {
+function ClientUpdateView({
+  news: { kind, request, text, latencyUs },
+  hasLatency,
+}: {
+  readonly news: ClientUpdate;
+  readonly hasLatency: boolean;
+}): ReactElement {
   const [small, large] = {
     ok: [request, CLIENT_TEXT.ok],
     read: [request, text || SERVER_TEXT.noData],
@@ -65,7 +72,11 @@ function ClientUpdateView({ news: { kind, request, text } }: { readonly news: Cl
   }[kind];
   return (
     <p className="client-news" data-kind={kind}>
-      <small>{small}</small> <b>{large}</b>
+      <small>{small}</small>{' '}
+      <b>
+        {large}
+        {hasLatency && latencyUs !== undefined && CLIENT_TEXT.took(latencyUs)}
+      </b>
     </p>
   );
 }

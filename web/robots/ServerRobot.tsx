@@ -69,13 +69,14 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
 }
 
 function statusLabels(server: LessonServer, focus: StepFocus, candidate: ElectionCandidate | undefined): string[] {
-  const { name, role, isVoter, diskFault, snapshot } = server;
+  const { name, role, isVoter, diskFault, snapshot, refusedFollower } = server;
   const sync = visibleSync(server, focus);
   const refusal = visibleRefusal(server, focus);
   return [
     candidate !== undefined && candidate.votesFor !== name && SERVER_TEXT.switched(candidate.votesFor),
     sync !== null && SERVER_TEXT.synced(sync),
-    snapshot !== null && focus.draw.includes('snapshot') && SERVER_TEXT.snapshot(snapshot),
+    snapshot?.isDone === false && focus.draw.includes('snapshot') && SERVER_TEXT.snapshot(snapshot.copied),
+    refusedFollower !== null && refusedFollower.event > focus.since && SERVER_TEXT.refusedFollower(refusedFollower.name),
     refusal !== null && SERVER_TEXT.refused(refusal),
     !isVoter && role !== 'observer' && SERVER_TEXT.notVoter,
     diskFault !== null && SERVER_TEXT.disk[diskFault],

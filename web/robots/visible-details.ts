@@ -89,13 +89,20 @@ export function visibleLogEntries(server: LessonServer, focus: StepFocus): LogEn
 export function visibleClientUpdates(
   { name, news, waiting }: LessonClient,
   { since, pointed, isStill, isAfterSetup }: StepFocus,
+  rowsMax = CLIENT_ROWS,
 ): readonly ClientUpdate[] {
   if (isAfterSetup && !pointed.includes(name)) return [];
   const recent = news.filter(({ event }) => event > since);
   if (waiting.length > 0) return recent.filter(({ kind }) => kind === 'error' || kind === 'notified').slice(-1);
-  if (recent.length > 0 || !pointed.includes(name)) return recent;
-  return news.slice(-1).filter(({ kind, request }) => (kind === 'ok' ? isStill && !request.startsWith('sync ') : kind !== 'rewatch'));
+  if (recent.length > 0 || !pointed.includes(name))
+    return recent.filter((each) => recent.length <= rowsMax || !isSyncReply(each)).slice(-rowsMax);
+  return news.slice(-1).filter((each) => (each.kind === 'ok' ? isStill && !isSyncReply(each) : each.kind !== 'rewatch'));
 }
+
+/** How many requests or replies fit under a client that sits between robots. */
+export const CLIENT_ROWS = 2;
+
+const isSyncReply = ({ kind, request }: ClientUpdate): boolean => kind === 'ok' && request.startsWith('sync ');
 
 /** Messages behind a cut aren't drawn, because the mark on their link says it all. Held ones wait on the link, while it's open. */
 export function visibleMessages({ convoys, connections }: LessonViewModel): MessageGroup[] {

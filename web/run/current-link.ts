@@ -17,7 +17,7 @@ export function currentLink(isOnTheWay = getState().isPlaying && getState().guid
     event: isOnTheWay ? null : (bug?.event ?? cursor.event),
     hash: isOnTheWay || bug !== null ? null : cursor.hash,
     marks: [],
-    lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(guide),
+    lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(guide, scenario.id),
     engine: VERSION,
   };
 }

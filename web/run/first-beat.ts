@@ -8,7 +8,7 @@ export const UNPLAYED = {
   startedAt: null,
   answer: -1,
   right: -1,
-  isLost: false,
+  verdict: null,
   isHeld: false,
 } as const satisfies Partial<LessonProgress>;
 

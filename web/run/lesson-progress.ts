@@ -5,7 +5,7 @@
  * `step-3`, and progress without the lines left, count a lesson's steps as they were first released.
  */
 import type { BeatInfo } from '../protocol/protocol.ts';
-import { releasedSteps, type StepPlace } from '../store/released-steps.ts';
+import { fromStoredStep, isCutStep, releasedSteps, toStoredStep, type StepPlace } from '../store/released-steps.ts';
 import type { LessonProgress, RunPosition } from '../store/state.ts';
 import { UNPLAYED } from './first-beat.ts';
 
@@ -18,10 +18,11 @@ export interface StepAddress {
   readonly isOver: boolean;
 }
 
-export function formatLessonProgress(guide: LessonProgress | null): string {
+export function formatLessonProgress(guide: LessonProgress | null, id: string | null): string {
   if (guide === null) return LEFT;
   const { phase, todo, answer, right, since, begun } = guide;
-  return [`${phase}-${todo}`, answer, right, Math.floor(since), ...begun.map(({ event }) => event)].join('.');
+  const events = Array.from({ length: toStoredStep(id, begun.length) }, (_, i) => begun[fromStoredStep(id, i + 1) - 1]?.event);
+  return [`${phase}-${todo}`, answer, right, Math.floor(since), ...events].join('.');
 }
 
 /** Parses `3` or `step-3` in a link to the lesson `id`; null for any other text. */
@@ -29,7 +30,7 @@ export function parseStepAddress(text: string, id: string | null): StepAddress |
   const [, prefix, number] = /^(step-)?([1-9]\d?)$/.exec(text) ?? [];
   if (number === undefined) return null;
   const place = prefix === undefined ? undefined : releasedSteps(id)?.places[Number(number) - 1];
-  return { beat: (place?.step ?? Number(number)) - 1, isOver: place?.at === 'end' };
+  return { beat: (place?.step ?? fromStoredStep(id, Number(number))) - 1, isOver: place?.at === 'end' };
 }
 
 /**
@@ -51,7 +52,7 @@ export function parseLessonProgress(text: string, id: string | null): LessonProg
   const places = begun.map((event) => ({ branch: 0, event: Math.max(0, event) }));
   const progress = { ...UNPLAYED, beat: begun.length - 1, phase, since, todo: Number(todo ?? 0), answer, right, begun: places, bound: [] };
   const released = todo === undefined ? releasedSteps(id) : undefined;
-  return released === undefined ? progress : renumber(progress, released.places);
+  return released === undefined ? withoutCutSteps(progress, id) : renumber(progress, released.places);
 }
 
 /**
@@ -71,4 +72,10 @@ function renumber(old: LessonProgress, places: readonly StepPlace[]): LessonProg
   const steps = place.at === 'before' ? place.step - 1 : place.step;
   const begun = old.begun.filter((_, i) => places[i]?.step !== places[i - 1]?.step).slice(0, steps);
   return { ...old, beat: begun.length - 1, begun, ...(place.at !== 'start' && { phase: 'over', answer: -1, right: -1 }) };
+}
+
+/** Progress in a step that was cut resumes at the end of the step before it. */
+function withoutCutSteps(stored: LessonProgress, id: string | null): LessonProgress {
+  const begun = stored.begun.filter((_, i) => !isCutStep(id, i + 1));
+  return { ...stored, beat: begun.length - 1, begun, ...(isCutStep(id, stored.begun.length) && { ...UNPLAYED, phase: 'over' }) };
 }

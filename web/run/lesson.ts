@@ -1,12 +1,12 @@
 /** Controls a lesson on the page: shows a beat and runs until the beat ends. The reader may leave the lesson, or change the run, at any time. */
-import { currentStep } from '../store/current-step.ts';
+import { currentStep, isChallengeLost } from '../store/current-step.ts';
 import { EMBEDDED } from '../store/embed.ts';
 import type { BoundNames } from '../../src/scenario/lesson/beats.ts';
 import { setBugs, setBugsEnabled } from './bug-toggle.ts';
 import type { LessonProgress, RunPosition, State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { pushHistoryEntry, writeAddress, writeAddressNow } from './address-bar.ts';
-import { chooseBranch, undo } from './branches.ts';
+import { chooseBranch } from './branches.ts';
 import { prefersReducedMotion } from './clock.ts';
 import { sendExclusive, sendQuery, cancelSearch, openedRunCount, waitUntilIdle, pause, sendRequest } from './controller.ts';
 import { beatDestination, isAutomaticBeat, UNPLAYED } from './first-beat.ts';
@@ -20,7 +20,7 @@ import { buildFrameRequest } from './frame-request.ts';
 /** The `answer` of a challenge that the reader is solving. It's -1 while the lesson shows its own solution. */
 export const SOLVED_BY_READER = 0;
 
-function change(by: Partial<LessonProgress>): void {
+export function changeProgress(by: Partial<LessonProgress>): void {
   update((draft) => {
     if (draft.guide !== null) Object.assign(draft.guide, by);
   });
@@ -44,7 +44,7 @@ export async function beginBeat(answer: number): Promise<void> {
   const { guide, run } = getState();
   // A double click arrives before the button is gone.
   if (guide?.phase !== 'told') return;
-  change({ phase: 'running', answer, isHeld: false });
+  changeProgress({ phase: 'running', answer, isHeld: false });
   preparation = beginLines(run?.beats[guide.beat]?.lines.length ?? 0);
   await preparation;
   playBeat();
@@ -56,7 +56,7 @@ async function beginLines(todo: number): Promise<void> {
   await fetchBoundNames();
   if (!(await waitUntilIdle())) return;
   const { time } = getState().cursor;
-  change({ since: time, todo });
+  changeProgress({ since: time, todo });
   const guide = runningBeat();
   if (guide !== null)
     await sendExclusive({ type: 'frame', to: beatDestination(guide, time), frameRequest: buildFrameRequest(getState()) }, true);
@@ -65,24 +65,7 @@ async function beginLines(todo: number): Promise<void> {
 /** Runs until the beat ends, without its lines. Also called when the reader has acted by hand. */
 export async function runBeat(answer: number): Promise<void> {
   await fetchBoundNames();
-  change({ phase: 'running', answer, todo: 0, since: getState().cursor.time });
-  playBeat();
-}
-
-/** Stops the clock in a challenge, so that the reader can do several things at one moment, or restarts it. */
-export function holdClock(isHeld: boolean): void {
-  change({ isHeld });
-  if (isHeld) pause();
-  else void runBeat(SOLVED_BY_READER);
-}
-
-/** Skips ahead in a challenge. `span` is in virtual microseconds. */
-export async function passTime(span: number): Promise<void> {
-  await endReplay();
-  await fetchBoundNames();
-  const { time } = getState().cursor;
-  change({ phase: 'running', answer: SOLVED_BY_READER, since: time });
-  while (getState().cursor.time < time + span && (await runInBeat(false, time + span)));
+  changeProgress({ phase: 'running', answer, todo: 0, since: getState().cursor.time });
   playBeat();
 }
 
@@ -95,13 +78,19 @@ export async function fetchBoundNames(begun = getState().guide?.begun ?? []): Pr
   )
     return;
   const bound = await sendQuery('bindings', { begun: begun.map(({ event }) => event) });
-  if (bound !== undefined && getState().guide?.begun === begun) change({ bound });
+  if (bound !== undefined && getState().guide?.begun === begun) changeProgress({ bound });
 }
 
 /** The names that the lesson has defined so far, for use in its text and script lines. */
 export function boundNames({ guide, run }: Pick<State, 'guide' | 'run'>): BoundNames {
   const nameOf = (node: number): string => run?.nodes.find((each) => each.node === node)?.name ?? '';
   return Object.fromEntries((guide?.bound ?? []).map(([name, nodes]) => [name, nodes.map(nameOf)]));
+}
+
+/** Continues a beat that a link has opened. A challenge waits for the reader. */
+export function resumeBeat(): void {
+  if (currentStep(getState())?.isGoal === true && getState().guide?.answer === SOLVED_BY_READER) changeProgress({ isHeld: true });
+  playBeat();
 }
 
 export function playBeat(): void {
@@ -127,7 +116,7 @@ export async function endBeat(): Promise<void> {
 }
 
 /** Runs to the end of the beat, or only to the next narrated event. Returns false if no beat is running. */
-async function runInBeat(isStepwise: boolean, time = Number.MAX_SAFE_INTEGER): Promise<boolean> {
+export async function runInBeat(isStepwise: boolean, time = Number.MAX_SAFE_INTEGER): Promise<boolean> {
   // A timer or loop of the previous beat may call this function before this beat is ready.
   const awaited = preparation;
   await awaited;
@@ -153,7 +142,7 @@ async function runInBeat(isStepwise: boolean, time = Number.MAX_SAFE_INTEGER): P
 
 function runningBeat(): LessonProgress | null {
   const { guide, bug } = getState();
-  return guide?.phase === 'running' && bug === null ? guide : null;
+  return guide?.phase === 'running' && bug === null && !isChallengeLost(getState()) ? guide : null;
 }
 
 export async function nextBeat(): Promise<void> {
@@ -171,7 +160,7 @@ export async function nextBeat(): Promise<void> {
   if (beat.bugs !== null) await (typeof beat.bugs === 'boolean' ? setBugsEnabled(beat.bugs) : setBugs(beat.bugs));
   // The reader may have left the lesson or moved to another step in the meantime.
   if (getState().guide?.begun !== guide.begun) return;
-  change({ beat: guide.beat + 1, phase: 'setup', ...UNPLAYED, begun: [...guide.begun, currentPosition()] });
+  changeProgress({ beat: guide.beat + 1, phase: 'setup', ...UNPLAYED, begun: [...guide.begun, currentPosition()] });
   await setUpBeat();
 }
 
@@ -204,7 +193,7 @@ async function playSetup(): Promise<void> {
   if (beat.hasSetup)
     await sendRequest({ type: 'set-up-beat', begun: earlier.map(({ event }) => event), frameRequest: buildFrameRequest(getState()) });
   if (getState().guide?.begun !== guide.begun) return;
-  change({ phase: 'told', since: getState().cursor.time, begun: [...earlier, currentPosition()] });
+  changeProgress({ phase: 'told', since: getState().cursor.time, begun: [...earlier, currentPosition()] });
   if (isAutomaticBeat(beat)) await runBeat(-1);
 }
 
@@ -238,21 +227,17 @@ export async function returnToBeat(place: number): Promise<void> {
     return;
   }
   update((draft) => void (draft.replay = null));
-  change({ beat: place, phase: 'told', ...UNPLAYED, begun: guide.begun.slice(0, place + 1) });
+  changeProgress({ beat: place, phase: 'told', ...UNPLAYED, begun: guide.begun.slice(0, place + 1) });
   const index = branches.branches.findIndex(({ id }) => id === begun.branch);
   await chooseBranch(Math.max(0, index), begun.event);
+  // A verdict that arrived in the meantime is about the attempt that was just left.
+  changeProgress({ verdict: null });
 }
 
 /** Resets the challenge and plays the lesson's own solution. */
 export async function showSolution(): Promise<void> {
   await returnToBeat(getState().guide?.beat ?? 0);
   await beginBeat(-1);
-}
-
-/** Undoes the action that made the goal unreachable. */
-export async function stepBack(): Promise<void> {
-  await undo();
-  await runBeat(SOLVED_BY_READER);
 }
 
 /** Moves to the next or previous step, like the lesson's own buttons. It never selects an answer for the reader. */

@@ -1,6 +1,5 @@
 /** Performs actions on the run: script lines that take effect now. */
-import { currentStep, mayPerform } from '../store/current-step.ts';
-import { GUIDE_TEXT } from '../text/guide.ts';
+import { findLessonObjection } from '../store/current-step.ts';
 import { getState, update } from '../store/store.ts';
 import * as words from '../text/notices.ts';
 import { shownTime } from './clock.ts';
@@ -12,7 +11,8 @@ import type { SuggestedAction } from '../protocol/protocol.ts';
 
 /** Performs a script line now. Resolves to the error message, or null on success. */
 export async function performAction(verb: string, value: unknown): Promise<string | null> {
-  if (!mayPerform(getState(), verb, value)) return GUIDE_TEXT.notAllowed(currentStep(getState())?.allow ?? []);
+  const objection = findLessonObjection(getState(), verb, value);
+  if (objection !== null) return objection;
   cancelSearch();
   if (!(await waitUntilIdle())) return words.NO_RUN_ERROR;
   const line = JSON.stringify({ [verb]: value });

@@ -1,6 +1,6 @@
 /** The reader's progress through the course, which the browser stores. */
 import { COURSE, type LessonId } from '../text/course-order.ts';
-import { releasedSteps } from './released-steps.ts';
+import { fromStoredStep, releasedSteps, toStoredStep } from './released-steps.ts';
 import { readSetting, saveSetting } from './saved-settings.ts';
 
 /** Finishing a lesson in scenarios/earlier counts for the lesson that replaced it. */
@@ -8,6 +8,7 @@ const REPLACED_BY: Readonly<Record<string, LessonId>> = {
   'first-five-minutes': 'lessons/01-the-machine-in-both-pairs',
   '02-path-of-a-write': 'lessons/02-one-two-done',
   '03-four-servers': 'lessons/06-a-fourth-for-free',
+  '04-who-gets-the-crown': 'lessons/04-who-gets-the-crown',
   '04-who-wins-an-election': 'lessons/04-who-gets-the-crown',
   '05-two-who-think-they-lead': 'lessons/05-two-crowns',
   '06-half-done-write': 'lessons/03-did-it-happen',
@@ -40,7 +41,7 @@ export function lessonNumber(id: string | null): number {
 }
 
 export function lessonAddress(id: string, step = 1): string {
-  return step === 1 ? `#s=${id}` : `#s=${id}&lesson=${step}`;
+  return step === 1 ? `#s=${id}` : `#s=${id}&lesson=${toStoredStep(id, step)}`;
 }
 
 const readList = (name: string): string[] => (readSetting(name) ?? '').split(' ').filter((each) => each !== '');
@@ -64,22 +65,24 @@ const BOOKMARK_MARK = 'merged';
 function readBookmark(): LessonBookmark {
   const [id = '', step = '', steps = '', mark] = readList('bookmark');
   const released = mark === BOOKMARK_MARK ? undefined : releasedSteps(id);
-  if (released === undefined) return { id, step: Number(step), steps: Number(steps) };
+  if (released === undefined) return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
   return { id, step: released.places[Number(step) - 1]?.step ?? 0, steps: released.steps };
 }
 
 /** Returns the steps of the lesson whose challenge the reader has solved. */
 export function solvedChallenges(id: string): number[] {
-  return readList('challenges').flatMap((each) => (each.startsWith(`${id}#`) ? [Number(each.slice(id.length + 1))] : []));
+  return readList('challenges').flatMap((each) =>
+    each.startsWith(`${id}#`) ? [fromStoredStep(id, Number(each.slice(id.length + 1)))] : [],
+  );
 }
 
 export function saveChallenge(id: string, step: number): void {
-  addTo('challenges', `${id}#${step}`);
+  addTo('challenges', `${id}#${toStoredStep(id, step)}`);
 }
 
 /** A lesson is finished at its last step, provided that the reader has solved the `challenges`, which are step numbers. */
 export function saveStep({ id, step, steps }: LessonBookmark, challenges: readonly number[]): void {
-  if (lessonNumber(id) > 0) saveSetting('bookmark', `${id} ${step} ${steps} ${BOOKMARK_MARK}`);
+  if (lessonNumber(id) > 0) saveSetting('bookmark', `${id} ${toStoredStep(id, step)} ${toStoredStep(id, steps)} ${BOOKMARK_MARK}`);
   const solved = solvedChallenges(id);
   if (step === steps && challenges.every((each) => solved.includes(each))) addTo('lessons', id);
 }

@@ -1,6 +1,8 @@
 /** The step of the lesson that's on the screen. */
 import { isActionAllowed } from '../../src/scenario/lesson/beats.ts';
 import type { BeatInfo } from '../protocol/protocol.ts';
+import { GUIDE_TEXT } from '../text/guide.ts';
+import type { PaneName } from './panes.ts';
 import type { State } from './state.ts';
 
 type LessonState = Pick<State, 'guide' | 'run'>;
@@ -19,6 +21,24 @@ export function isInChallenge(state: LessonState): boolean {
   return currentStep(state)?.isGoal === true && state.guide?.phase !== 'over';
 }
 
+export function isChallengeLost({ guide }: Pick<State, 'guide'>): boolean {
+  return (guide?.verdict?.loss ?? null) !== null;
+}
+
+/** Says why a lesson doesn't let the reader perform a script line now; null if it does. */
+export function findLessonObjection(state: State, verb: string, value: unknown): string | null {
+  if (!mayPerform(state, verb, value)) return GUIDE_TEXT.notAllowed(currentStep(state)?.allow ?? []);
+  if (!isInChallenge(state)) return null;
+  if (isChallengeLost(state)) return GUIDE_TEXT.undoFirst;
+  return state.cursor.event < (state.guide?.begun.at(-1)?.event ?? 0) ? GUIDE_TEXT.beforeChallenge : null;
+}
+
 export function mayChangeLinks(state: LessonState): boolean {
   return mayPerform(state, 'cut', '') || mayPerform(state, 'link', '');
+}
+
+/** The workbench pane that's the step's main figure; null for none. */
+export function mainPaneOf({ figure, panes }: BeatInfo): PaneName | null {
+  if (figure === 'clients') return panes.includes('znodes') ? 'znodes' : null;
+  return figure === 'logs' || figure === 'ensemble' ? figure : null;
 }

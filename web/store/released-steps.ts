@@ -1,4 +1,4 @@
-/** Maps old step numbers of the first 13 lessons to current ones, for links and bookmarks saved before some steps were merged. */
+/** Maps the step numbers in links and bookmarks to the steps that the lessons have today. */
 
 /** Where an old lesson step is now. start: part of `step`. end: the conclusion of `step`. before: replaced by the challenge at `step`. */
 export interface StepPlace {
@@ -24,12 +24,33 @@ const PLACES: Readonly<Record<string, string>> = {
 };
 
 /** Returns undefined for a lesson whose steps haven't moved. */
-export function releasedSteps(id: string | null): { readonly places: readonly StepPlace[]; readonly steps: number } | undefined {
-  if (id === null || !Object.hasOwn(PLACES, id)) return undefined;
+export function releasedSteps(name: string | null): { readonly places: readonly StepPlace[]; readonly steps: number } | undefined {
+  const id = name?.replace(/^earlier\//, 'lessons/') ?? '';
+  if (!Object.hasOwn(PLACES, id)) return undefined;
   const [places = '', steps] = PLACES[id]?.split(' / ') ?? [];
   return { places: places.split(' ').map(parsePlace), steps: Number(steps) };
 }
 
 function parsePlace(text: string): StepPlace {
   return { step: Number.parseInt(text, 10), at: text.endsWith('+') ? 'end' : text.endsWith('!') ? 'before' : 'start' };
+}
+
+/** Steps that were cut. Links and saved progress still count them, so a stored number keeps its meaning. */
+const CUT_STEPS: ReadonlyMap<string | null, readonly number[]> = new Map([
+  ['lessons/an-epoch-nobody-led', [7]],
+  ['lessons/why-not-paxos', [2, 6]],
+  ['lessons/a-cafe-in-every-city', [7, 8, 9]],
+]);
+
+export function isCutStep(id: string | null, stored: number): boolean {
+  return CUT_STEPS.get(id)?.includes(stored) === true;
+}
+
+export function toStoredStep(id: string | null, step: number): number {
+  return (CUT_STEPS.get(id) ?? []).reduce((stored, cut) => (cut <= stored ? stored + 1 : stored), step);
+}
+
+/** A step that was cut leads to the next one. */
+export function fromStoredStep(id: string | null, stored: number): number {
+  return stored - (CUT_STEPS.get(id) ?? []).filter((cut) => cut < stored).length;
 }

@@ -1,5 +1,5 @@
 /** Which panes exist right now, and which of them are visible. */
-import { currentStep } from './current-step.ts';
+import { currentStep, mainPaneOf } from './current-step.ts';
 import { EMBEDDED, isEmbedded } from './embed.ts';
 import { groupsIn, LAYOUTS, type PaneSplit } from './layout.ts';
 import { CONDITIONAL_PANES, type PaneName } from './panes.ts';
@@ -52,7 +52,8 @@ export function selectedTab(tabs: readonly PaneName[], recentPanes: readonly Pan
 
 export function isPaneVisible(state: State, pane: PaneName): boolean {
   if (state.route.page !== 'workbench' || state.isProjecting) return false;
-  if (state.guide !== null) return currentStep(state)?.panes.includes(pane) === true;
+  const step = currentStep(state);
+  if (step !== undefined) return step.panes.includes(pane) || mainPaneOf(step) === pane;
   return tabGroups(state).some((tabs) => selectedTab(tabs, state.recentPanes) === pane);
 }
 

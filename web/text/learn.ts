@@ -23,6 +23,14 @@ export const LEARN_TEXT = {
   onward: { recap: 'One-page recap', zab: 'Zab on one page', bugs: 'Tour the bugs', labs: 'Coding labs' },
 } as const;
 
+export const OPENING_TEXT = {
+  title: 'First, what is it for?',
+  purpose:
+    'Your service has two masters, and only one may be active. If it dies, the other has to take over. ZooKeeper is how they agree on that.',
+  open: 'Try it for a minute',
+  task: 'Kill the active master, and watch the standby take over. Then come back for lesson 1, where ZooKeeper’s own servers fail.',
+} as const;
+
 /** Each part of the course runs from its first lesson to the next part. */
 export const COURSE_PARTS: readonly { readonly title: string; readonly first: LessonId }[] = [
   { title: 'Keeping a note safe', first: 'lessons/01-the-machine-in-both-pairs' },
@@ -57,7 +65,6 @@ export const LESSON_SUMMARIES: Readonly<Record<LessonId, string>> = {
 };
 
 export const APPLICATION_LINKS = {
-  invitation: 'Or first see what ZooKeeper is for.',
   heading: 'Applications to break and edit',
   cards: [
     { address: '#s=apps/master-failover', title: 'Master failover', about: 'Pause the master, and watch the standby take over.' },

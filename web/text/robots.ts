@@ -3,7 +3,7 @@ import type { ClientState, SessionOwner } from '../../src/view/lesson/client-act
 import type { LessonMessage } from '../../src/view/lesson/messages.ts';
 import type { ServerRole } from '../../src/view/lesson/view-model.ts';
 import type { RefusedClient, LessonSync, VoteField } from '../../src/view/lesson/milestones.ts';
-import type { CopiedZnode } from '../../src/view/lesson/open-snapshot.ts';
+import type { CopiedZnode } from '../../src/view/lesson/snapshot.ts';
 import type { LogEntryState } from '../../src/view/lesson/server-data.ts';
 
 /** Capitalizes a client's name, because prose says Alice where a script says `alice`. */
@@ -59,6 +59,7 @@ export const SERVER_TEXT = {
   synced: ({ mode, leader }: LessonSync) => (mode === 'SNAP' ? `Snapshot (SNAP) from ${leader}` : `${mode} from ${leader}`),
   refused: ({ client, clientZxid, serverZxid }: RefusedClient) =>
     `Refused ${personName(client)}, who had seen ${clientZxid} when this server was only at ${serverZxid}`,
+  refusedFollower: (name: string) => `Refused ${name}, whose history is more recent`,
   snapshot: (copied: readonly CopiedZnode[]) =>
     `Snapshot so far: ${
       copied
@@ -83,7 +84,16 @@ export const CLIENT_STATE_CAPTIONS: Readonly<Record<ClientState, string>> = {
   down: 'is down',
 };
 
+export const SNAPSHOT_TEXT = {
+  tree: (server: string) => `${server}’s tree`,
+  file: (isDone: boolean) => (isDone ? 'Snapshot file' : 'Snapshot file, so far'),
+  began: 'The snapshot began here',
+  ended: 'The snapshot ended here',
+  replayed: '↻ replayed',
+} as const;
+
 export const CLIENT_TEXT = {
+  took: (us: number) => ` in ${(us / 1000).toFixed(us < 10_000 ? 1 : 0)} ms`,
   children: (names: string) => `[${names.replaceAll(/0+(\d+)(?<=\d{10})\b/g, '$1')}]`,
   connectedTo: (server: string) => `is on ${server}`,
   reportsDisconnected: 'reports Disconnected',

@@ -86,9 +86,13 @@ export const tickText = (us: number, decimals: number): string =>
 /** Labels for a phase, from longest to shortest. */
 export function phaseLabels({ role, epoch }: RoleSpan): readonly string[] {
   if (role === 'leader') return epoch > 0 ? [`Leader, epoch ${epoch}`, `Epoch ${epoch}`] : ['Leader'];
-  return { down: ['Down'], looking: ['Looking'], follower: ['Follower'], observer: ['Observer'], elected: ['Leader, syncing', 'Elected'] }[
-    role
-  ];
+  return {
+    down: ['Down'],
+    looking: ['Looking'],
+    follower: ['Follower'],
+    observer: ['Observer'],
+    elected: ['Prospective leader', 'Elected'],
+  }[role];
 }
 
 export function faultLabels(faults: readonly OngoingFault[]): readonly string[] {

@@ -13,6 +13,9 @@ export const ZAB_TEXT = {
   title: 'Zab on one page',
   lede: 'A server may take a step whenever all of its conditions hold. Switch one off, and see what goes wrong.',
   unknown: (id: string): string => `There's no condition named "${id}". Pick one below.`,
+  hasRun: 'Has a failing run',
+  markLegend: 'marks the switches that have a failing run to watch.',
+  messages: 'The latest messages sent',
   tryFirst: 'Try first:',
   suggested: {
     'commit-3': 'Commit without a quorum',

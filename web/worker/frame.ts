@@ -11,7 +11,9 @@ import {
   conclusionOf,
   listLessonAnswers,
   visibleDetails,
-  beatEndCondition,
+  answerOrder,
+  figureAt,
+  type StepFigure,
   toScriptLineList,
   type StageDetail,
 } from '../../src/scenario/lesson/beats.ts';
@@ -106,7 +108,7 @@ export function runInfo(session: Session): RunInfo {
     breaks: expectedViolations(scenario),
     nodes: nodesOf(ensemble),
     recorded: session.recorded === null ? null : recordedInfo(session.recorded),
-    beats: (scenario.document.beats ?? []).map((beat, i, beats) => beatInfo(beat, visibleDetails(beats, i))),
+    beats: (scenario.document.beats ?? []).map((beat, i, beats) => beatInfo(beat, visibleDetails(beats, i), figureAt(beats, i))),
     points: (scenario.document.watch ?? []).map(({ for: title, say = '', show = '' }) => ({ title, say: say.trim(), show })),
     tries: Object.entries(scenario.document.try ?? {}).map(([text, lines]) => ({ text, lines: linesOf(lines) })),
     next: scenario.document.next ?? [],
@@ -141,7 +143,7 @@ function bugsOf({ branches }: Session): Pick<RunInfo, 'bugs' | 'release'> {
   return ofPreset.length === 0 ? { bugs: own, release: '' } : { bugs: ofPreset.map(({ id }) => id), release: run?.preset ?? '' };
 }
 
-function beatInfo(beat: LessonBeat, draw: readonly StageDetail[]): BeatInfo {
+function beatInfo(beat: LessonBeat, draw: readonly StageDetail[], figure: StepFigure): BeatInfo {
   const { say, show = [], stage, time, as, bugs, ask, do: lines, button, hint, goal } = beat;
   const after = conclusionOf(beat);
   return {
@@ -154,15 +156,17 @@ function beatInfo(beat: LessonBeat, draw: readonly StageDetail[]): BeatInfo {
     time: time ?? null,
     ask: ask ?? null,
     answers: listLessonAnswers(beat),
+    answerOrder: answerOrder(ask ?? '', listLessonAnswers(beat).length),
     lines: linesOf(lines),
     button: button?.trim() ?? null,
     hint: hint?.trim() ?? null,
     bugs: bugs ?? null,
     names: as !== undefined,
-    isStill: beatEndCondition(beat) === undefined && lines === undefined && ask === undefined,
+    isStill: (goal ?? beat.until) === undefined && lines === undefined && ask === undefined,
     isGoal: goal !== undefined,
     hasSetup: beat.setup !== undefined,
     panes: beat.panes ?? [],
+    figure,
     experiment: beat.experiment ?? null,
     allow: beat.allow ?? null,
     solution: beat.solution?.trim() ?? null,

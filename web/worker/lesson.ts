@@ -4,6 +4,8 @@ import { toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../src/scenario/document.ts';
 import { bindBeatNames } from '../../src/simulation/lesson/evaluate-beat.ts';
 import { correctAnswerIndex, playStep, setupStep, type StepHost } from '../../src/simulation/lesson/play-step.ts';
+import { challengeVerdict, needsOnlyTime, playCheckedStep, type ChallengeVerdict } from '../../src/simulation/lesson/verdict.ts';
+import { awaitReplies, listReaderActions } from '../../src/simulation/lesson/reader-actions.ts';
 import { beginStepHistory, observeStepEvent, type StepHistory } from '../../src/simulation/lesson/step-history.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
@@ -15,10 +17,9 @@ import { performClick } from './perform-action.ts';
 import { moveTo, timeOfNextEvent } from './seek.ts';
 import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Session } from './session.ts';
 
-/** A step's history from event `from` to event `upTo`. */
+/** A step's history up to event `upTo`. */
 interface KnownHistory {
   readonly history: StepHistory;
-  readonly from: number;
   upTo: number;
 }
 
@@ -45,15 +46,26 @@ export function moveInBeat(session: Session, to: BeatDestination): BeatStatus {
   if (to.todo > 0 || beat.goal !== undefined) leaveLaterActions(session);
   const host = hostOf(session, beat, Math.min(to.from, cursorEvent(session)), to.bound);
   const last = cursorEvent(session) + EVENTS_PER_REQUEST;
-  const stops = (): boolean => cursorEvent(session) >= last || (to.isStepwise === true && isNarrated(session));
-  const status = playStep(host, to, { until: to.time, stops });
+  const { loss } = host.history;
+  const stops = (): boolean =>
+    cursorEvent(session) >= last || host.history.loss !== loss || (to.isStepwise === true && isNarrated(session));
+  if (to.isTurn === true) awaitReplies(host, listReaderActions(host).at(-1)?.verb ?? '');
+  const status = playCheckedStep(host, to, { until: to.time, stops });
   return {
     ...status,
     beat: to.beat,
     startedAt: host.history.startedAt,
     right: correctAnswerIndex(host),
-    isLost: host.history.lostBy !== null,
+    verdict: beat.goal === undefined ? null : challengeVerdict(host, status.isOver),
+    needsOnlyTime: to.isTurn === true && !status.isOver && needsOnlyTime(host),
   };
+}
+
+/** Checks the last beat in `begun` at the cursor, without playing it. Null outside a lesson. */
+export function verdictAt(session: Session, begun: readonly number[]): ChallengeVerdict | null {
+  if (begun.length === 0) return null;
+  const from = Math.min(begun.at(-1) ?? 0, cursorEvent(session));
+  return challengeVerdict(hostOf(session, beatAt(session, begun.length - 1), from, bindingsAt(session, begun)), false);
 }
 
 /** Plays the setup of the beat that follows those in `begun`. */
@@ -79,6 +91,7 @@ function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBin
   return {
     history: known.history,
     context,
+    simulation: () => activeBranch(session).simulation,
     now: () => session.time,
     advance: (until) => {
       const here = cursorEvent(session);
@@ -101,8 +114,8 @@ function hostOf(session: Session, beat: LessonBeat, from: number, bound: NameBin
 function historyAtCursor(session: Session, beat: LessonBeat, from: number, bound: NameBindings): KnownHistory {
   const { simulation } = activeBranch(session);
   let known = histories.get(simulation);
-  if (known?.history.beat !== beat || known.from !== from || known.upTo > cursorEvent(session)) {
-    known = { history: beginStepHistory(beat, { ...seek(checkpointsOf(simulation), from), bound }), from, upTo: from };
+  if (known?.history.beat !== beat || known.history.from !== from || known.upTo > cursorEvent(session)) {
+    known = { history: beginStepHistory(beat, { ...seek(checkpointsOf(simulation), from), bound }), upTo: from };
     histories.set(simulation, known);
   }
   catchUp(session, known, bound);

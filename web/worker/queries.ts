@@ -201,6 +201,11 @@ export const QUERIES = {
     return bindingsAt(session, begun);
   },
 
+  async verdict(session: Session, { begun }: { readonly begun: readonly number[] }) {
+    const { verdictAt } = await import('./lesson.ts');
+    return verdictAt(session, begun);
+  },
+
   /** Compares the active branch with another one. Null if that branch doesn't exist. */
   async compare(session: Session, target: ComparisonTarget) {
     const { compareWith } = await import('./compare.ts');

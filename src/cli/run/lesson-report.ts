@@ -2,6 +2,7 @@
 import { escapeControlChars } from '../../base/text.ts';
 import { splitHeading } from '../../scenario/lesson/beats.ts';
 import { checkLesson, type StepResult } from '../../simulation/lesson/check-lesson.ts';
+import { describeSample } from '../../simulation/lesson/sample-answers.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ExecutedRun } from './execute.ts';
@@ -32,10 +33,11 @@ export function formatLessonSteps({ scenario }: Run, { steps }: ExecutedRun): st
   const { beats } = scenario.document;
   if (beats === undefined) return '';
   if (steps === undefined) return '\nSteps: not played, because this run has its own actions, bugs, or preset\n';
-  const lines = steps.map(({ answer, problem }, i) => {
+  const lines = steps.flatMap(({ answer, problem, samples = [] }, i) => {
     const { say = '', goal } = beats[i] ?? {};
     const outcome = problem === null ? (answer ?? (goal === undefined ? null : 'the solution reaches the goal')) : 'FAILED';
-    return escapeControlChars(`  ${i + 1}. ${splitHeading(say.trim())[0].replace(/\s+/g, ' ')}${outcome === null ? '' : ` → ${outcome}`}`);
+    const heading = `  ${i + 1}. ${splitHeading(say.trim())[0].replace(/\s+/g, ' ')}${outcome === null ? '' : ` → ${outcome}`}`;
+    return [heading, ...samples.map((sample) => `     ${describeSample(sample)}`)].map((line) => escapeControlChars(line));
   });
   return [`\nSteps: ${steps.filter(({ problem }) => problem === null).length} of ${beats.length} played`, ...lines, ''].join('\n');
 }

@@ -120,7 +120,7 @@ export function buildRunJson(run: Run, named: string, { result, isComplete, wall
     measurements: exportMeasurements(result.measurements),
     ...exportBasis(result.measurements),
     violation: found === null ? null : violationJson(run, found),
-    ...(steps === undefined ? {} : { steps: [...steps] }),
+    ...(steps === undefined ? {} : { steps: steps.map(({ answer, problem }) => ({ answer, problem })) }),
     servers: result.servers.map(({ zxid, ...server }) => ({ ...server, zxid: `0x${zxid}` })),
     replay: reproduceCommand(run, named),
     warnings: result.warnings.map(exportWarning),

@@ -3,6 +3,7 @@
  * itself.
  */
 import { parseDuration } from '../../base/duration.ts';
+import { hashString } from '../../base/hash.ts';
 import type { LessonBeat, STAGE_DETAILS, ScriptLines } from '../document.ts';
 
 /** Condition of an answer that is right if no other answer is. */
@@ -17,6 +18,12 @@ export const STEP_WAIT_MAX_US = 60_000_000;
 export type StageDetail = (typeof STAGE_DETAILS)[number];
 
 export type StepExperiment = NonNullable<LessonBeat['experiment']>;
+
+export type StepFigure = NonNullable<LessonBeat['figure']>;
+
+export function figureAt(beats: readonly LessonBeat[], index: number): StepFigure {
+  return beats.slice(0, index + 1).findLast(({ figure }) => figure !== undefined)?.figure ?? 'servers';
+}
 
 const DEFAULT_DETAILS: readonly StageDetail[] = ['zxid', 'epoch', 'acks', 'votes', 'sync', 'invariants'];
 
@@ -45,19 +52,17 @@ export function listLessonAnswers({ answers = {} }: LessonBeat): LessonAnswer[] 
   });
 }
 
-/** The condition or duration that ends the lesson step; undefined if the step doesn't advance the run. */
-export function beatEndCondition({ until, goal }: LessonBeat): string | undefined {
-  return goal ?? until;
+/**
+ * The answers' indexes in the order shown. Authors tend to put the right one of two last, so the question's text decides. Longer lists keep
+ * their order, because they often end in "Neither".
+ */
+export function answerOrder(ask: string, count: number): number[] {
+  return count === 2 && hashString(ask) % 2 !== 0 ? [1, 0] : Array.from({ length: count }, (_, i) => i);
 }
 
-/** Duration of the lesson step in microseconds: 0 if it doesn't advance the run, or null if a condition ends it. */
-export function beatDurationUs(beat: LessonBeat): number | null {
-  const end = beatEndCondition(beat);
-  return end === undefined ? 0 : parseDuration(end);
-}
-
-export function lostConditions({ lost = [] }: LessonBeat): readonly string[] {
-  return typeof lost === 'string' ? [lost] : lost;
+/** Duration of a step without a goal, in microseconds: 0 if it doesn't advance the run, or null if a condition ends it. */
+export function beatDurationUs({ until }: LessonBeat): number | null {
+  return until === undefined ? 0 : parseDuration(until);
 }
 
 type Conclusion = Exclude<LessonBeat['after'], string | undefined>;

@@ -17,19 +17,27 @@ export interface PastCondition {
   readonly not: boolean;
 }
 
-export type StepCondition = RunCondition | PastCondition;
+/** `what` is false now. `key` is its text. */
+interface NegatedCondition {
+  readonly is: 'not';
+  readonly key: string;
+  readonly what: RunCondition;
+}
+
+export type StepCondition = RunCondition | PastCondition | NegatedCondition;
 
 /** Parses conditions joined by `&&`; null if one is invalid, or holds only during a single event. */
 export function parseStepConditions(text: string): readonly StepCondition[] | null {
-  const parts = parseConditions(text, parsePastCondition);
-  return parts?.some((part) => part.is !== 'past' && isMomentary(part)) === true ? null : parts;
+  const parts = parseConditions(text, parseLessonForm);
+  return parts?.some((part) => part.is !== 'past' && isMomentary(part.is === 'not' ? part.what : part)) === true ? null : parts;
 }
 
-export function parsePastCondition(text: string): PastCondition | null {
-  const [, word, key = ''] = /^(once|never) (.+)$/.exec(text.trim()) ?? [];
+/** Parses the forms that only lessons have. */
+export function parseLessonForm(text: string): PastCondition | NegatedCondition | null {
+  const [, word, key = ''] = /^(once|never|not) (.+)$/.exec(text.trim()) ?? [];
   const what = parseRunCondition(key);
-  if (what !== null) return { is: 'past', key, what, not: word === 'never' };
-  const [, client, never, result = '', from = ''] = /^(\S+) (never )?got (.+?)(?: from ([a-z/].*))?$/.exec(text.trim()) ?? [];
+  if (what !== null) return word === 'not' ? { is: 'not', key, what } : { is: 'past', key, what, not: word === 'never' };
+  const [, client, never, result = '', from = ''] = /^(\S+) (never )?got (.+?)(?: from ([a-z/*].*))?$/.exec(text.trim()) ?? [];
   if (client === undefined) return null;
   return { is: 'past', key: `${client} got ${result} from ${from}`, what: { is: 'got', client, result, from }, not: never !== undefined };
 }

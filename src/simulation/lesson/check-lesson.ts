@@ -1,15 +1,17 @@
 /** Plays a whole lesson without a reader: every step, with the solution of each challenge. */
-import type { NameBindings } from '../../actions/server-ref.ts';
-import { bugsOfStep, listLessonAnswers, startsWithoutBugs, toScriptLineList } from '../../scenario/lesson/beats.ts';
+
+import { bugsOfStep, listLessonAnswers, startsWithoutBugs } from '../../scenario/lesson/beats.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { bindBeatNames } from './evaluate-beat.ts';
-import { parseLiveLine } from '../parse-line.ts';
+
 import { openRun, type RunOptions } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
-import { advanceSimulation, applyInput, openSimulation, type AdvanceLimits } from '../simulation.ts';
-import { correctAnswerIndex, describeWait, playStep, setupStep, type StepHost } from './play-step.ts';
-import { beginStepHistory, observeStepEvent } from './step-history.ts';
+import { advanceSimulation, openWithCheckpoints, type AdvanceLimits } from '../simulation.ts';
+import { correctAnswerIndex, describeWait, setupStep, type StepHost } from './play-step.ts';
+import { playCheckedStep } from './verdict.ts';
+import { findSampleProblem, playSampleAnswers, type SampleResult } from './sample-answers.ts';
+import { beforeLines, hostStep, untilDecided, type HostedRun } from './simulation-host.ts';
 import { parseConditions } from '../../scenario/run-condition.ts';
 import { allConditionsHold, runContextOf } from '../conditions/run-conditions.ts';
 
@@ -18,20 +20,18 @@ export interface StepResult {
   readonly answer: string | null;
   /** Why the step failed; null if it didn't. */
   readonly problem: string | null;
+  /** How a challenge's `wrong` and `right` answers fared. */
+  readonly samples?: readonly SampleResult[];
 }
 
-interface LessonRun {
+interface LessonRun extends HostedRun {
   readonly scenario: Scenario;
   options: RunOptions;
-  simulation: ScenarioSimulation;
-  time: number;
-  bound: NameBindings;
   /** The event at which each step so far began. */
   readonly begun: number[];
 }
 
-/** Limit for one step. It ends a run in which time doesn't advance. */
-const STEP_EVENTS_MAX = 1_000_000;
+const CHECKPOINT_SPACING = 2000;
 /** As in the page, a lesson opens at the very start if its `begin` condition doesn't hold by then. */
 const BEGIN_EVENTS_MAX = 20_000;
 
@@ -40,7 +40,14 @@ export function* checkLesson(scenario: Scenario, given: RunOptions): Generator<S
   const { beats = [], begin } = scenario.document;
   // A condition may depend on notes that only a traced run records.
   const options = { ...given, traced: true, ...(startsWithoutBugs(beats) && { mutations: [] }) };
-  const run: LessonRun = { scenario, options, simulation: openSimulation(openRun(scenario, options)), time: 0, bound: [], begun: [] };
+  const run: LessonRun = {
+    scenario,
+    options,
+    simulation: openWithCheckpoints(openRun(scenario, options), CHECKPOINT_SPACING),
+    time: 0,
+    bound: [],
+    begun: [],
+  };
   const conditions = begin === undefined ? [] : parseConditions(begin);
   const hasBegun = (): boolean => allConditionsHold(runContextOf(run.simulation), conditions);
   if (!hasBegun()) advanceSimulation(run.simulation, { until: Infinity, events: BEGIN_EVENTS_MAX, stops: hasBegun });
@@ -71,16 +78,24 @@ function checkStep(run: LessonRun, beat: LessonBeat): StepResult {
   run.begun.push(run.simulation.ensemble.world.events);
   run.bound = bindBeatNames(run.simulation.ensemble, beat, run.bound);
   const host = hostOf(run, beat);
+  const samples = playSampleAnswers(host);
   const problem = playToEnd(host);
   if (problem !== null) return { answer: null, problem: `${beat.goal === undefined ? 'it' : 'its solution ("do")'} ${problem}` };
   const answer = listLessonAnswers(beat)[correctAnswerIndex(host)]?.text ?? null;
-  return { answer, problem: beat.ask !== undefined && answer === null ? 'none of its answers is right' : null };
+  return {
+    answer,
+    problem: beat.ask !== undefined && answer === null ? 'none of its answers is right' : findSampleProblem(samples),
+    samples,
+  };
 }
 
 /** Runs again from the start, with the same actions. Those that lie beyond the limit stay scheduled. */
 function repeatRun(run: LessonRun, limits: AdvanceLimits): void {
   const { log, coming, next } = run.simulation;
-  run.simulation = openSimulation(openRun(run.scenario, { ...run.options, entries: () => [...log, ...coming.slice(next)] }));
+  run.simulation = openWithCheckpoints(
+    openRun(run.scenario, { ...run.options, entries: () => [...log, ...coming.slice(next)] }),
+    CHECKPOINT_SPACING,
+  );
   advanceSimulation(run.simulation, limits);
   run.time = run.simulation.ensemble.world.now;
 }
@@ -91,30 +106,13 @@ function dropScheduledActions(simulation: ScenarioSimulation): void {
 
 /** Returns what went wrong, or null. */
 function playToEnd(host: StepHost): string | null {
-  const last = host.context().ensemble.world.events + STEP_EVENTS_MAX;
-  const start = { todo: toScriptLineList(host.history.beat.do).length, since: host.now() };
-  const status = playStep(host, start, { until: Infinity, stops: () => host.context().ensemble.world.events >= last });
+  const status = playCheckedStep(host, beforeLines(host), untilDecided(host));
   if (status.problems.length > 0) return `fails: ${status.problems.join('; ')}`;
   return status.isOver ? null : `never ends: ${describeWait(host, status)}`;
 }
 
 function hostOf(run: LessonRun, beat: LessonBeat): StepHost {
-  const { simulation, bound } = run;
-  const { ensemble, monitor } = simulation;
-  const context = { ensemble, monitor, bound };
-  const history = beginStepHistory(beat, context);
   // A step with lines of its own replaces the actions that a rewind left scheduled.
-  if (beat.do !== undefined) dropScheduledActions(simulation);
-  simulation.onEvent = () => observeStepEvent(history, context);
-  return {
-    history,
-    context: () => context,
-    now: () => run.time,
-    advance: (until) => {
-      const hasRun = advanceSimulation(simulation, { until, events: 1 }) === 'events';
-      run.time = hasRun ? ensemble.world.now : Math.max(run.time, until);
-      return hasRun;
-    },
-    perform: (line) => void applyInput(simulation, parseLiveLine(ensemble, line, 'lesson'), { at: Math.floor(run.time), written: line }),
-  };
+  if (beat.do !== undefined) dropScheduledActions(run.simulation);
+  return hostStep(run, beat);
 }

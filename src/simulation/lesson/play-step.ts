@@ -16,6 +16,7 @@ import { type RunContext } from '../conditions/run-conditions.ts';
 import { awaitsShutdown } from '../conditions/shutdown.ts';
 import { actionsForLine } from '../../actions/line.ts';
 import { isShuttingDown } from '../../actions/verbs/stop.ts';
+import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { parseScriptLine } from '../parse-line.ts';
 import { describeActualState } from '../conditions/actual-state.ts';
 
@@ -23,6 +24,8 @@ import { describeActualState } from '../conditions/actual-state.ts';
 export interface StepHost {
   readonly history: StepHistory;
   readonly context: () => RunContext;
+  /** The whole run, with checkpoints. It may go beyond the present. */
+  readonly simulation: () => ScenarioSimulation;
   /** Virtual time in microseconds. It may lie between two events. */
   readonly now: () => number;
   /** Runs the next event and returns true. If there's none by `until`, it only moves the clock there. */
@@ -109,7 +112,7 @@ function endTime({ history, context }: StepHost, since: number): number {
 }
 
 /** Returns the problem, if there is one. Client operations are free text, so the lesson's names aren't replaced in them. */
-function performLine({ context, perform, history }: StepHost, line: WrittenLine): string[] {
+export function performLine({ context, perform, history }: StepHost, line: WrittenLine): string[] {
   const { ensemble, bound } = context();
   const names = Object.fromEntries(bound.map(([name, nodes]) => [name, nodes.map((node) => ensemble.world.nodes[node]?.name ?? '')]));
   const isOperation = ensemble.clients.some(({ name }) => Object.hasOwn(line, name));
@@ -142,16 +145,21 @@ export function correctAnswerIndex({ history, context }: StepHost): number {
 
 /** Says what a step that didn't end is still waiting for. */
 export function describeWait({ history, context }: StepHost, { todo }: StepPosition): string {
-  const { beat, lostBy, conditions } = history;
-  if (lostBy !== null) return `"${lostBy}" held, so the goal was lost`;
+  const { beat, loss, goals, conditions } = history;
+  if (loss !== null) return loss.why;
   const lines = toScriptLineList(beat.do);
-  const text = [lines[lines.length - todo]?.['until'], beat.goal, beat.until].find((each) => typeof each === 'string') ?? '';
-  const texts = splitConditions(text);
+  const until = lines[lines.length - todo]?.['until'] ?? beat.until;
+  const awaited = typeof until === 'string' ? [until] : goals.map(({ when }) => when);
+  const texts = awaited.flatMap(splitConditions);
   const state = context();
-  const unmet = (conditions.get(text) ?? []).flatMap((part, i) => {
+  const parts = awaited.flatMap((text) => conditions.get(text) ?? []);
+  const unmet = parts.flatMap((part, i) => {
     if (partHolds(history, state, part)) return [];
-    const actual = part.is === 'past' || part.is === 'violated' ? '' : ` (${describeActualState(state.ensemble, part, state.bound)})`;
+    const actual =
+      part.is === 'past' || part.is === 'not' || part.is === 'violated'
+        ? ''
+        : ` (${describeActualState(state.ensemble, part, state.bound)})`;
     return [`"${texts[i]}" is false${actual}`];
   });
-  return unmet.length === 0 ? `"${text}" didn't last long enough` : unmet.join(', and ');
+  return unmet.length === 0 ? `"${texts.join(' && ')}" didn't last long enough` : unmet.join(', and ');
 }

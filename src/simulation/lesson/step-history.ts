@@ -1,7 +1,9 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { parseDuration } from '../../base/duration.ts';
-import { listLessonAnswers, toScriptLineList, lostConditions } from '../../scenario/lesson/beats.ts';
+import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
+import { listGoals, listLosses, type DescribedCondition } from '../../scenario/lesson/challenge.ts';
+import type { ManualAction } from '../../scenario/click.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseStepConditions, type PastCondition, type Receipt, type StepCondition } from '../../scenario/lesson/step-condition.ts';
@@ -11,8 +13,21 @@ import { runConditionHolds, type RunContext } from '../conditions/run-conditions
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 
+/** Why a challenge can no longer be solved. */
+export interface Loss {
+  readonly why: string;
+  /** The last action before this event is the one to undo. */
+  readonly event: number;
+  /** The run in which the answer fails the test `name`. It leaves the reader's run after `event`. */
+  readonly replay?: { readonly name: string; readonly event: number; readonly clicks: readonly ManualAction[]; readonly until: number };
+}
+
 export interface StepHistory {
   readonly beat: LessonBeat;
+  readonly goals: readonly DescribedCondition[];
+  readonly losses: readonly DescribedCondition[];
+  /** The event at which the step began. */
+  readonly from: number;
   /** The step's conditions, by their text. */
   readonly conditions: ReadonlyMap<string, readonly StepCondition[]>;
   readonly watched: readonly PastCondition[];
@@ -22,16 +37,14 @@ export interface StepHistory {
   readonly seen: Set<string>;
   /** Virtual time since which the goal has held without a break; null while it doesn't hold. */
   heldSince: number | null;
-  /** The `lost` condition that has held; null for none. */
-  lostBy: string | null;
+  loss: Loss | null;
 }
 
 export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHistory {
+  const [goals, losses] = [listGoals(beat), listLosses(beat)];
   const texts = [
-    beat.goal,
     beat.until,
-    ...lostConditions(beat),
-    ...listLessonAnswers(beat).map(({ when }) => when),
+    ...[...goals, ...losses, ...listLessonAnswers(beat)].map(({ when }) => when),
     ...toScriptLineList(beat.do).map((line) => line['until']),
   ];
   const conditions = new Map(
@@ -41,8 +54,9 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
     }),
   );
   const watched = [...conditions.values()].flat().filter((each) => each.is === 'past');
-  const history = { beat, conditions, watched, startedAt: context.ensemble.world.now, seen: new Set<string>() };
-  return observeState({ ...history, heldSince: null, lostBy: null }, context, false);
+  const { now, events } = context.ensemble.world;
+  const history = { beat, goals, losses, conditions, watched, from: events, startedAt: now, seen: new Set<string>() };
+  return observeState({ ...history, heldSince: null, loss: null }, context, false);
 }
 
 /** Call this after each event of the step. */
@@ -52,14 +66,15 @@ export function observeStepEvent(history: StepHistory, context: RunContext): voi
 
 /** The event before the step's start isn't part of it, so only the state that it left counts. */
 function observeState(history: StepHistory, context: RunContext, isOwnEvent: boolean): StepHistory {
-  const { beat, watched, seen } = history;
+  const { goals, losses, watched, seen } = history;
   for (const { key, what } of watched) {
     if (seen.has(key) || (!isOwnEvent && (what.is === 'got' || isMomentary(what)))) continue;
     if (what.is === 'got' ? hasReceived(context, what) : runConditionHolds(context, what)) seen.add(key);
   }
-  if (beat.goal === undefined) return history;
-  history.lostBy ??= lostConditions(beat).find((text) => stepConditionHolds(history, context, text)) ?? null;
-  const isMet = history.lostBy === null && stepConditionHolds(history, context, beat.goal);
+  const holds = ({ when }: DescribedCondition): boolean => stepConditionHolds(history, context, when);
+  const lost = history.loss === null ? losses.find(holds) : undefined;
+  if (lost !== undefined) history.loss = { why: lost.text, event: context.ensemble.world.events };
+  const isMet = history.loss === null && goals.every(holds);
   history.heldSince = isMet ? (history.heldSince ?? context.ensemble.world.now) : null;
   return history;
 }
@@ -70,6 +85,7 @@ export function stepConditionHolds(history: StepHistory, context: RunContext, te
 }
 
 export function partHolds({ seen }: StepHistory, context: RunContext, part: StepCondition): boolean {
+  if (part.is === 'not') return !runConditionHolds(context, part.what);
   return part.is === 'past' ? seen.has(part.key) !== part.not : runConditionHolds(context, part);
 }
 

@@ -118,3 +118,19 @@ export function latestRefusal(ensemble: Ensemble, highlights: readonly LessonHig
   const { lastZxidSeen, lastProcessedZxid } = refusal.note;
   return { event: refusal.event, client, clientZxid: zxidText(lastZxidSeen), serverZxid: zxidText(lastProcessedZxid) };
 }
+
+/** A server that a prospective leader turned away for having a more recent history. */
+export interface RefusedFollower {
+  readonly event: number;
+  readonly name: string;
+}
+
+export function latestRefusedFollower(
+  { servers }: Ensemble,
+  highlights: readonly LessonHighlight[],
+  { node }: ServerHandle,
+): RefusedFollower | null {
+  const refusal = filterHighlights(highlights, 'follower-ahead', node).at(-1);
+  const follower = servers.find(({ sid }) => sid === refusal?.note.sid);
+  return refusal === undefined || follower === undefined ? null : { event: refusal.event, name: follower.name };
+}

@@ -15,10 +15,10 @@ import { ensembleConfigs, membershipIn } from '../stage/membership.ts';
 import { blockedDirections, connectionViews } from '../stage/network.ts';
 import { lessonClient, type LessonClient } from './client-activity.ts';
 import { groupMessages, type MessageGroup } from './messages.ts';
-import { ackCount, latestElection, latestRefusal, latestSync } from './milestones.ts';
-import type { AckCount, LessonElection, RefusedClient, LessonSync } from './milestones.ts';
+import { ackCount, latestElection, latestRefusal, latestRefusedFollower, latestSync } from './milestones.ts';
+import type { AckCount, LessonElection, RefusedClient, RefusedFollower, LessonSync } from './milestones.ts';
 import { lessonServerData, chooseVisiblePaths, type LessonServerData, type ServerDataSource } from './server-data.ts';
-import { openSnapshot, type CopiedZnode } from './open-snapshot.ts';
+import { latestSnapshot, type LessonSnapshot } from './snapshot.ts';
 
 export type ServerRole = 'leader' | 'follower' | 'observer' | 'looking' | 'starting' | 'down' | 'off';
 
@@ -41,8 +41,8 @@ export interface LessonServer extends LessonServerData {
   readonly acks: AckCount | null;
   readonly sync: LessonSync | null;
   readonly refusal: RefusedClient | null;
-  /** What its unfinished snapshot holds so far; null if it isn't writing one. */
-  readonly snapshot: readonly CopiedZnode[] | null;
+  readonly snapshot: LessonSnapshot | null;
+  readonly refusedFollower: RefusedFollower | null;
 }
 
 /** Two names: the sender and the receiver, or the two ends of a connection. */
@@ -94,7 +94,8 @@ export function lessonViewModel(ensemble: Ensemble, eventLog: EventLog, reports:
       ...lessonServerData(stores, holding, paths),
       isVoter: config !== undefined && membershipIn(config, holding.server.sid) === 'voter',
       acks: ackCount(ensemble, highlights, eventLog.logs, holding.server),
-      snapshot: openSnapshot(ensemble, highlights, holding.server.node),
+      snapshot: latestSnapshot(ensemble, highlights, holding),
+      refusedFollower: latestRefusedFollower(ensemble, highlights, holding.server),
       sync: latestSync(ensemble, highlights, holding.server),
       refusal: latestRefusal(ensemble, highlights, holding.server),
     })),

@@ -12,6 +12,8 @@ const TYPES = [
   'snapshot-begun',
   'snapshot-done',
   'node-down',
+  'recovered',
+  'follower-ahead',
   'connect-refused-newer-zxid',
   'session-closed',
   'client-session',
@@ -28,6 +30,8 @@ type HighlightType = (typeof TYPES)[number];
 
 export interface LessonHighlight<T extends HighlightType = HighlightType> {
   readonly event: number;
+  /** Virtual time, in microseconds. */
+  readonly at: number;
   readonly node: number;
   readonly note: Extract<EventNote, { readonly type: T }>;
 }
@@ -38,8 +42,8 @@ const RECENT_MAX = 1000;
 
 const isRecorded = (note: EventNote): note is LessonHighlight['note'] => RECORDED.has(note.type);
 
-export function recordHighlights(highlights: LessonHighlight[], { world: { record } }: Ensemble): void {
-  for (const note of notesOf(record)) if (isRecorded(note)) highlights.push({ event: record.id, node: record.node, note });
+export function recordHighlights(highlights: LessonHighlight[], { world: { record, now } }: Ensemble): void {
+  for (const note of notesOf(record)) if (isRecorded(note)) highlights.push({ event: record.id, at: now, node: record.node, note });
 }
 
 export function recentHighlights(highlights: readonly LessonHighlight[], event: number): readonly LessonHighlight[] {

@@ -55,6 +55,10 @@ test.for([
   ['goal: s1 is down, for: 2s, do: [{ kill: s1 }, { wait: 1s }, { start: s1 }]', 'its solution ("do") never ends: "s1 is down" is false'],
   ['goal: s1 is down, notBefore: 5s, do: [{ kill: s1 }, { wait: 4s }, { start: s1 }]', '"s1 is down" is false'],
   ['goal: s1 is down, lost: s2 is down, do: [{ kill: s2 }, { start: s2 }, { kill: s1 }]', '"s2 is down" held, so the goal was lost'],
+  ['goal: s1 is down, do: { kill: s1 }, wrong: { All: { kill: all } }', 'its wrong answer "All" is accepted'],
+  ['goal: s1 is down, do: { kill: s1 }, wrong: { Typo: { kill: observer } }', 'its wrong answer "Typo" is unplayable'],
+  ['goal: { Stop s1: not s1 serving }, do: { kill: s1 }, right: { Other: { kill: s2 } }', '"Other" is rejected: Still missing: Stop s1'],
+  ['goal: s1 is down, do: { kill: s1 }, survive: { More: { do: { kill: s2 }, goal: new leader, why: No quorum. } }', 'No quorum.'],
   ['do: { kill: observer }', 'it fails: '],
   ['experiment: { name: basics/watch }', `there's no experiment "basics/watch"`],
   ['experiment: { name: experiments/failover, measurement: app p50 }', `doesn't show "app p50", only "app outage"`],
@@ -72,6 +76,10 @@ test.for([
 
 test.for([
   ['goal: s1 is down, allow: [pause], do: { kill: s1 }', `a line for "kill" that "allow" doesn't let the reader use`],
+  ['goal: s1 is down, allow: [kill], wrong: { A: { pause: s1 } }', 'the answer "A" has a line for "pause"'],
+  ['goal: s1 is down, survive: { A: { do: { kill: s2 }, why: x } }', 'a fault needs "goal" or "lost"'],
+  ['goal: s1 is down, right: { A: { kill: s9 } }', '"s9"'],
+  ['goal: {}', 'at least one condition'],
   ['allow: [kil]', 'did you mean kill?'],
   ['until: 1s, for: 1s', '"for" needs a "goal"'],
   ['until: carol got ok', 'unknown client "carol"'],

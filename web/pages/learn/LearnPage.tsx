@@ -4,6 +4,7 @@ import { Icon } from '../../browser/icons.tsx';
 import { DEFAULT_NOTE } from '../../protocol/home.ts';
 import { OPENING_STATES } from '../home/precomputed.ts';
 import { homeThumbnailData } from '../home/thumbnail.ts';
+import { CourseOpening } from './Opening.tsx';
 import { OwnLessons } from './OwnLessons.tsx';
 import { ProgressBar } from './lesson/ProgressBar.tsx';
 import { smartQuotes } from './lesson/step.ts';
@@ -13,7 +14,7 @@ import { lessonAddress, lessonNumber, readProgress, solvedChallenges, type Cours
 import { COURSE, type LessonId } from '../../text/course-order.ts';
 import { addressOf, HOME_PAGE } from '../../store/route.ts';
 import { readSetting } from '../../store/saved-settings.ts';
-import { APPLICATION_LINKS, LEARN_TEXT, COURSE_PARTS, LESSON_SUMMARIES } from '../../text/learn.ts';
+import { LEARN_TEXT, COURSE_PARTS, LESSON_SUMMARIES } from '../../text/learn.ts';
 import cards from './cards.json';
 import './learn.css';
 
@@ -40,12 +41,7 @@ export function LearnPage(): ReactElement {
       <div className="course-top">
         <div className="gap">
           <h1 className="display">{LEARN_TEXT.title}</h1>
-          <p className="lede">
-            {LEARN_TEXT.lede}{' '}
-            <a className="link" href={APPLICATION_LINKS.cards[0].address}>
-              {APPLICATION_LINKS.invitation}
-            </a>
-          </p>
+          <p className="lede">{LEARN_TEXT.lede}</p>
         </div>
         <div className="course-progress">
           <b className="small">{LEARN_TEXT.complete(finished.length, COURSE.length)}</b>
@@ -55,6 +51,7 @@ export function LearnPage(): ReactElement {
           </a>
         </div>
       </div>
+      <CourseOpening />
       {COURSE_PARTS.map(({ title }, part) => (
         <section key={title} className="course-part">
           <h2>

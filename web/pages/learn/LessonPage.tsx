@@ -5,6 +5,7 @@ import { Lesson } from './lesson/Lesson.tsx';
 import { substituteNames } from './lesson/step.ts';
 import { openInWorkbench } from '../../run/lesson.ts';
 import { replayableRange, startReplay } from '../../run/replay.ts';
+import { mainPaneOf } from '../../store/current-step.ts';
 import { useStore } from '../../store/store.ts';
 import { TimelineLanes } from '../../panes/timeline/Lanes.tsx';
 import { GUIDE_TEXT } from '../../text/guide.ts';
@@ -20,13 +21,26 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   const written = run?.beats[guide?.beat ?? 0];
   if (guide === null || run === null || written === undefined) return null;
   const beat = substituteNames(written, guide, run);
+  const besides = beat.panes.filter((pane) => pane !== mainPaneOf(beat));
+  // On a phone, a console that the step asks the reader to type in goes right below the task.
+  const isPromptInText = isNarrow && beat.ask === null && besides.includes('console');
+  const names = besides.filter((pane) => !isPromptInText || pane !== 'console');
+  const prompt = isPromptInText ? (
+    <div className="lesson-prompt">
+      <LessonPanes Pane={Pane} names={['console']} beat={beat} run={run} />
+    </div>
+  ) : null;
   return (
-    <div className={beat.panes.length > 0 ? 'lesson-page has-panes' : 'lesson-page'}>
-      <Lesson share={share} guide={guide} run={run} beat={beat} />
+    <div
+      className={besides.length > 0 ? 'lesson-page has-panes' : 'lesson-page'}
+      data-figure={beat.figure}
+      data-answered={beat.ask !== null && guide.phase !== 'told'}
+    >
+      <Lesson share={share} prompt={prompt} guide={guide} run={run} beat={beat} />
       <div className="lesson-stage">
-        <LessonStage guide={guide} run={run} beat={beat} />
+        <LessonStage Pane={Pane} guide={guide} run={run} beat={beat} />
       </div>
-      {beat.panes.length > 0 && <LessonPanes Pane={Pane} beat={beat} run={run} />}
+      {names.length > 0 && <LessonPanes names={names} Pane={Pane} beat={beat} run={run} />}
       <div className={run.nodes.filter(({ kind }) => kind === 'server').length > 3 ? 'lesson-foot is-taller' : 'lesson-foot'}>
         <button type="button" className="btn plain" disabled={!canReplay} onClick={() => void startReplay()}>
           <Icon name="again" /> {GUIDE_TEXT.watchAgain}

@@ -11,7 +11,9 @@ export function LessonPanes({
   beat,
   run,
   Pane,
+  names,
 }: {
+  readonly names: readonly string[];
   readonly beat: BeatInfo;
   readonly run: RunInfo;
   readonly Pane: PaneView;
@@ -19,7 +21,7 @@ export function LessonPanes({
   const clients = run.nodes.filter(({ kind }) => kind === 'client');
   const named = [...beat.show, ...beat.lines.map(({ verb }) => verb)].flatMap((each) => clients.find(({ name }) => name === each) ?? []);
   const node = named[0]?.node;
-  const panes = beat.panes.flatMap((name) => PANE_NAMES.find((pane) => pane === name) ?? []);
+  const panes = names.flatMap((name) => PANE_NAMES.find((pane) => pane === name) ?? []);
   const key = panes.join();
   useEffect(() => {
     if (node !== undefined) update((draft) => void (draft.consoleNode = node));

@@ -3,6 +3,8 @@ import { useRef, useState, type ComponentProps, type ReactElement } from 'react'
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import { EnsembleContextMenu } from '../../panes/ensemble/SubjectMenu.tsx';
 import type { LessonStepProps } from './lesson/step.ts';
+import type { PaneView } from './LessonPanes.tsx';
+import { StepFigure } from './StepFigure.tsx';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { beginBeat } from '../../run/lesson.ts';
 import { LessonDiagram } from '../../robots/LessonDiagram.tsx';
@@ -11,7 +13,12 @@ import { isInChallenge, mayChangeLinks } from '../../store/current-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 
-export function LessonStage({ guide, beat, run }: LessonStepProps & { readonly run: RunInfo }): ReactElement | null {
+export function LessonStage({
+  guide,
+  beat,
+  run,
+  Pane,
+}: LessonStepProps & { readonly run: RunInfo; readonly Pane: PaneView }): ReactElement | null {
   const viewModel = useStore((state) => state.lesson);
   const time = useStore((state) => state.cursor.time);
   const [menu, setMenu] = useState<MenuTarget | null>(null);
@@ -33,21 +40,28 @@ export function LessonStage({ guide, beat, run }: LessonStepProps & { readonly r
     return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => void beginBeat(answer) };
   };
   const begun = guide.begun.map(({ event }) => event);
+  const focus = { ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) };
   return (
     <>
-      <LessonDiagram
-        viewModel={viewModel}
-        focus={{ ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) }}
-        time={time}
-        hasLogs={run.beats.some(({ draw, panes }) => draw.includes('log') || panes.includes('logs'))}
-        seats={reserveSeats(viewModel, run)}
-        groups={beat.fields && { wrote: resolve(beat.fields.wrote), left: resolve(beat.fields.left) }}
-        answers={clickable.flat()}
-        buttonOf={buttonOf}
-        linkButtonOf={
-          isInChallenge({ guide, run }) && mayChangeLinks({ guide, run }) ? (a, b) => menuButton({ a: nodeOf(a), b: nodeOf(b) }) : undefined
-        }
-      />
+      {beat.figure === 'servers' ? (
+        <LessonDiagram
+          viewModel={viewModel}
+          focus={focus}
+          time={time}
+          hasLogs={run.beats.some(({ draw, panes }) => draw.includes('log') || panes.includes('logs'))}
+          seats={reserveSeats(viewModel, run)}
+          groups={beat.fields && { wrote: resolve(beat.fields.wrote), left: resolve(beat.fields.left) }}
+          answers={clickable.flat()}
+          buttonOf={buttonOf}
+          linkButtonOf={
+            isInChallenge({ guide, run }) && mayChangeLinks({ guide, run })
+              ? (a, b) => menuButton({ a: nodeOf(a), b: nodeOf(b) })
+              : undefined
+          }
+        />
+      ) : (
+        <StepFigure beat={beat} Pane={Pane} viewModel={viewModel} focus={focus} time={time} buttonOf={buttonOf} />
+      )}
       {menu !== null && (
         <EnsembleContextMenu key={JSON.stringify(menu)} subject={menu} triggerRef={trigger} onClose={() => setMenu(null)} />
       )}

@@ -13,6 +13,8 @@ import type { Naming } from './Servers.tsx';
 const RUNS: Readonly<Record<string, { readonly searches: readonly string[]; readonly steps: readonly string[] }>> = runs;
 const BUGS: Readonly<Record<string, readonly LinkedBug[]>> = bugs;
 
+export const hasFailingRun = (id: string): boolean => (RUNS[id]?.steps.length ?? 0) > 0;
+
 interface Props {
   readonly off: Condition | null;
   readonly naming: Naming;

@@ -9,6 +9,7 @@ import { FiringCard } from '../../panes/protocol/FiringCard.tsx';
 import { prefersReducedMotion } from '../../run/clock.ts';
 import { ZAB_TEXT } from '../../text/zab.ts';
 import type { PlayedRun } from './conditions.ts';
+import { MessageChart } from './MessageChart.tsx';
 import { Servers, type Naming } from './Servers.tsx';
 
 const STEP_MS = 1300;
@@ -24,7 +25,7 @@ interface Props {
   readonly ending: ReactNode;
 }
 
-export function Player({ run: { steps, forbidden }, naming, onRule, ending }: Props): ReactElement | null {
+export function Player({ run: { steps, forbidden, messages }, naming, onRule, ending }: Props): ReactElement | null {
   const start = Math.max(1, forbidden - LEAD_IN);
   const [position, setPosition] = useState(start);
   const [isPlaying, setIsPlaying] = useState(() => !prefersReducedMotion());
@@ -65,6 +66,13 @@ export function Player({ run: { steps, forbidden }, naming, onRule, ending }: Pr
         <Slider label={ZAB_TEXT.step} minValue={1} maxValue={steps.length} value={position} onChange={moveTo} />
         <span className="num small muted">{ZAB_TEXT.position(position, steps.length)}</span>
       </div>
+      <MessageChart
+        messages={messages}
+        servers={step.zab.servers.map(({ name }) => name)}
+        position={position}
+        forbidden={forbidden}
+        naming={naming}
+      />
       <Servers zab={step.zab} actor={step.firing.server} naming={naming} />
       <div className="zab-step" aria-live={isPlaying ? 'off' : 'polite'}>
         <FiringCard firing={step.firing} />

@@ -2,6 +2,7 @@
 import { useRef, useState, type ReactElement } from 'react';
 import { PAPER_PROPERTIES, SUPPORTING_FACTS } from '../../../src/spec/guarantees.ts';
 import { PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
+import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { Switch } from '../../browser/ui/Switch.tsx';
@@ -10,7 +11,7 @@ import { addressOf } from '../../store/route.ts';
 import { update, useStore } from '../../store/store.ts';
 import { ZAB_TEXT } from '../../text/zab.ts';
 import { CONDITIONS, SUGGESTED } from './conditions.ts';
-import { Experiment } from './Experiment.tsx';
+import { Experiment, hasFailingRun } from './Experiment.tsx';
 import type { Naming } from './Servers.tsx';
 import './zab.css';
 
@@ -35,6 +36,10 @@ export function ZabPage(): ReactElement {
       <header>
         <h1 className="display">{ZAB_TEXT.title}</h1>
         <p className="lede">{ZAB_TEXT.lede}</p>
+        <p className="muted">
+          <RunMark />
+          {ZAB_TEXT.markLegend}
+        </p>
         {id !== '' && off === null && <p className="error">{ZAB_TEXT.unknown(id.slice(0, 60))}</p>}
         <div className="zab-tools">
           <span className="muted">{ZAB_TEXT.tryFirst}</span>
@@ -88,10 +93,21 @@ function RuleCard({ rule, naming, isLit, off, onSwitch }: RuleCardProps): ReactE
       <p>{conditions.length === 0 ? title : ZAB_TEXT.onlyIf(title)}</p>
       {conditions.map(({ id, text }) => (
         <Switch key={id} className="zab-condition" isSelected={id !== off} onChange={(isOn) => onSwitch(isOn ? '' : id)}>
-          <span>{text}</span>
+          <span>
+            {hasFailingRun(id) && <RunMark />}
+            {text}
+          </span>
         </Switch>
       ))}
     </article>
+  );
+}
+
+function RunMark(): ReactElement {
+  return (
+    <span className="zab-has-run" title={ZAB_TEXT.hasRun}>
+      <Icon name="play" size={10} />
+    </span>
   );
 }
 

@@ -4,6 +4,7 @@ import type { GuaranteeName } from '../../../src/spec/guarantees.ts';
 import { replaySteps, type ReplayedStep } from '../../../src/spec/replay.ts';
 import { parseStep } from '../../../src/spec/step-text.ts';
 import { conditionId, PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
+import { listSentMessages, type SentMessage } from './sent-messages.ts';
 
 export interface LinkedBug {
   readonly id: string;
@@ -45,13 +46,16 @@ export interface PlayedRun {
   /** Number of steps up to and including the first one that the rules forbid; 0 if there is none. */
   readonly forbidden: number;
   readonly harm: Harm;
+  readonly messages: readonly SentMessage[];
 }
 
 export function playRun(lines: readonly string[]): PlayedRun {
-  const steps = replaySteps(lines.map(parseStep));
+  const parsed = lines.map(parseStep);
+  const steps = replaySteps(parsed);
   const broken = steps.at(-1)?.broken ?? [];
   return {
     steps,
+    messages: listSentMessages(parsed),
     forbidden: 1 + steps.findIndex(({ firing }) => brokenCondition(firing) !== undefined),
     harm: Object.entries(HARM_BY_GUARANTEE).find(([name]) => broken.includes(name))?.[1] ?? 'nothing',
   };

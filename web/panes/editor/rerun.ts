@@ -33,7 +33,7 @@ export async function rerunScenario({ text, before, keepsPlace }: RerunRequest):
     overrides: scenario.overrides,
     event: null,
     clicks: [],
-    lesson: keepsPlace ? formatLessonProgress(guide) : null,
+    lesson: keepsPlace ? formatLessonProgress(guide, text === before ? scenario.id : null) : null,
     plays: !keepsPlace,
   });
   if (opened !== 'open') return null;

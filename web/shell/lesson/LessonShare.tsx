@@ -4,6 +4,8 @@ import { writeFragment } from '../../../src/scenario/share/fragment.ts';
 import { currentLink } from '../../run/current-link.ts';
 import { CopyableText } from '../share/Share.tsx';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
+import { toStoredStep } from '../../store/released-steps.ts';
+import { getState } from '../../store/store.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { SHARE_TEXT } from '../../text/share.ts';
 
@@ -36,6 +38,13 @@ export function LessonShare({ step }: { readonly step: number }): ReactElement {
 async function lessonUrl(step: number): Promise<string> {
   const link = currentLink();
   const { mutate: _, ...choices } = link.choices;
-  const fragment = await writeFragment({ ...link, choices, clicks: [], event: null, hash: null, lesson: step === 1 ? null : String(step) });
+  const fragment = await writeFragment({
+    ...link,
+    choices,
+    clicks: [],
+    event: null,
+    hash: null,
+    lesson: step === 1 ? null : String(toStoredStep(getState().scenario.id, step)),
+  });
   return new URL(fragment, `${location.origin === 'null' ? 'file://' : location.origin}${location.pathname}`).href;
 }

@@ -1,7 +1,9 @@
-/** Lets the reader time their actions in a challenge: stop the clock, or let some time pass. */
+/** Lets the reader time their actions in a challenge: let some time pass, or run the clock. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../../browser/icons.tsx';
-import { holdClock, passTime, SOLVED_BY_READER } from '../../../run/lesson.ts';
+import { holdClock, passTime } from '../../../run/challenge.ts';
+import { isChallengeLost } from '../../../store/current-step.ts';
+import { SOLVED_BY_READER } from '../../../run/lesson.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import type { LessonStepProps } from './step.ts';
@@ -9,13 +11,19 @@ import type { LessonStepProps } from './step.ts';
 const WAITS_MS = [10, 1000, 5000];
 
 export function ChallengeClock({ guide: { phase, answer, isHeld, startedAt }, beat }: LessonStepProps): ReactElement | null {
-  const hasBug = useStore((state) => state.bug !== null);
+  const isOver = useStore((state) => state.bug !== null || isChallengeLost(state));
+  const isStopped = useStore(({ isPlaying }) => !isPlaying && (isHeld || phase !== 'running'));
   const elapsed = useStore(({ cursor }) => GUIDE_TEXT.elapsed(Math.max(0, cursor.time - (startedAt ?? Infinity))));
-  if (!beat.isGoal || hasBug || phase === 'over' || (phase === 'running' && answer !== SOLVED_BY_READER)) return null;
+  if (!beat.isGoal || isOver || phase === 'setup' || phase === 'over' || (phase === 'running' && answer !== SOLVED_BY_READER)) return null;
   return (
     <fieldset className="lesson-clock" aria-label={GUIDE_TEXT.clock}>
-      <button type="button" className="btn" onClick={() => holdClock(!isHeld)}>
-        <Icon name={isHeld ? 'play' : 'pause'} /> {isHeld ? GUIDE_TEXT.release : GUIDE_TEXT.hold}
+      <button
+        type="button"
+        className="btn"
+        onClick={() => holdClock(!isStopped)}
+        aria-label={isStopped ? GUIDE_TEXT.release : GUIDE_TEXT.hold}
+      >
+        <Icon name={isStopped ? 'play' : 'pause'} />
       </button>
       {WAITS_MS.map((ms) => (
         <button key={ms} type="button" className="btn" onClick={() => void passTime(ms * 1000)}>
@@ -24,6 +32,7 @@ export function ChallengeClock({ guide: { phase, answer, isHeld, startedAt }, be
       ))}
       <span className="num muted" aria-live="off">
         {elapsed}
+        {isStopped && `. ${GUIDE_TEXT.stopped}`}
       </span>
     </fieldset>
   );

@@ -9,7 +9,8 @@ export function AnswerChoices({ guide: { phase, answer, right }, beat }: LessonS
   if (beat.ask === null) return null;
   return (
     <ul className="lesson-choices">
-      {beat.answers.map(({ text }, i) => {
+      {beat.answerOrder.map((i) => {
+        const text = beat.answers[i]?.text;
         const mark = phase !== 'over' ? 'open' : i === right ? 'right' : 'wrong';
         return (
           <li key={text}>

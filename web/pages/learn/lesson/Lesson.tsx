@@ -13,14 +13,17 @@ import {
   setUpBeat,
   showSolution,
 } from '../../../run/lesson.ts';
+import { finishTurn } from '../../../run/challenge.ts';
+import { isChallengeLost } from '../../../store/current-step.ts';
 import { findScenario } from '../../../run/scenarios.ts';
 import { lessonAddress, lessonNumber, saveChallenge, saveStep } from '../../../store/course.ts';
 import { COURSE } from '../../../text/course-order.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
 import { addressOf } from '../../../store/route.ts';
-import { useStore } from '../../../store/store.ts';
+import { getState, useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { AnswerChoices } from './Choices.tsx';
+import { Checklist } from './Checklist.tsx';
 import { ChallengeClock } from './ChallengeClock.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
 import { LessonText } from './LessonText.tsx';
@@ -35,7 +38,13 @@ interface Props extends LessonStepProps {
   readonly run: RunInfo;
 }
 
-export function Lesson({ guide, run, beat, share }: Props & { readonly share: ReactElement }): ReactElement {
+export function Lesson({
+  guide,
+  run,
+  beat,
+  share,
+  prompt,
+}: Props & { readonly share: ReactElement; readonly prompt: ReactElement | null }): ReactElement {
   const id = useStore((state) => state.scenario.id);
   const number = lessonNumber(id);
   const isLast = guide.beat === run.beats.length - 1;
@@ -65,6 +74,8 @@ export function Lesson({ guide, run, beat, share }: Props & { readonly share: Re
           </p>
         )}
         <AnswerChoices guide={guide} beat={beat} />
+        <Checklist guide={guide} beat={beat} />
+        {prompt}
         {beat.hint !== null && guide.phase !== 'over' && <Hint key={`hint ${guide.beat}`} text={beat.hint} />}
         <ChallengeClock guide={guide} beat={beat} />
         <StepOutcome guide={guide} beat={beat} />
@@ -185,7 +196,7 @@ function useSavedProgress(id: string | null, { guide, beat, run: { beats } }: Pr
   }, [id, step, isSolved, beats]);
 }
 
-/** Runs the step once the reader has performed its actions by hand. In a challenge, it runs after each action. */
+/** Runs the step once the reader has performed its actions by hand. In a challenge, each action is a turn. */
 function useManualActions({ guide: { begun, phase, answer }, beat }: LessonStepProps, run: RunInfo): void {
   const { isGoal, lines } = beat;
   const from = begun.at(-1)?.event ?? 0;
@@ -197,8 +208,8 @@ function useManualActions({ guide: { begun, phase, answer }, beat }: LessonStepP
   useEffect(() => {
     const isNew = done > seen.current;
     seen.current = done;
-    if (!isNew || phase === 'over' || phase === 'setup') return;
-    if (isGoal && (phase !== 'running' || answer === SOLVED_BY_READER)) void runBeat(SOLVED_BY_READER);
+    if (!isNew || isChallengeLost(getState()) || phase === 'over' || phase === 'setup') return;
+    if (isGoal && (phase !== 'running' || answer === SOLVED_BY_READER)) void finishTurn();
     else if (!isGoal && phase === 'told' && done === lines.filter(({ verb }) => verb !== 'until' && verb !== 'wait').length)
       void runBeat(-1);
   }, [done, phase, answer, isGoal, lines]);

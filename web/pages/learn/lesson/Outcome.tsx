@@ -1,16 +1,21 @@
 /** How a step ended: whether the answer was right and why, or who solved the challenge. */
 import { lazy, Suspense, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
-import { SOLVED_BY_READER, stepBack } from '../../../run/lesson.ts';
+import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
+import type { Loss } from '../../../../src/simulation/lesson/step-history.ts';
+import { showContinuation, undoTo } from '../../../run/challenge.ts';
+import { isChallengeLost } from '../../../store/current-step.ts';
+import { scriptLineText } from '../../../text/branches.ts';
+import { boundNames, SOLVED_BY_READER } from '../../../run/lesson.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { LessonText } from './LessonText.tsx';
-import type { LessonStepProps } from './step.ts';
+import { smartQuotes, type LessonStepProps } from './step.ts';
 
 const StepExperiment = lazy(async () => ({ default: (await import('./StepExperiment.tsx')).StepExperiment }));
 
 export function StepOutcome({ guide, beat }: LessonStepProps): ReactElement {
   const box = useRef<HTMLDivElement>(null);
-  const hasOutcome = guide.phase === 'over' || guide.phase === 'astray' || guide.isLost;
+  const hasOutcome = guide.phase === 'over' || guide.phase === 'astray' || isChallengeLost({ guide });
   useEffect(() => {
     const element = box.current;
     if (!hasOutcome || element === null) return undefined;
@@ -32,17 +37,10 @@ export function StepOutcome({ guide, beat }: LessonStepProps): ReactElement {
   );
 }
 
-function Verdict({ guide: { phase, answer, right, begun, isLost }, beat }: LessonStepProps): ReactElement | null {
+function Verdict({ guide: { phase, answer, right, begun, verdict }, beat }: LessonStepProps): ReactElement | null {
   const from = begun.at(-1)?.event ?? 0;
   const actions = useStore(({ clicks }) => clicks.filter(({ after }) => after >= from).length);
-  if (isLost && phase !== 'over')
-    return (
-      <Feedback title={GUIDE_TEXT.lost}>
-        <button type="button" className="link" onClick={() => void stepBack()}>
-          {GUIDE_TEXT.stepBack}
-        </button>
-      </Feedback>
-    );
+  if (verdict !== null && verdict.loss !== null && phase !== 'over') return <LossFeedback loss={verdict.loss} event={verdict.undoTo} />;
   if (phase === 'astray')
     return beat.isGoal ? <Feedback title={GUIDE_TEXT.notYet}>{GUIDE_TEXT.tryMore}</Feedback> : <Feedback title={GUIDE_TEXT.astray} />;
   if (phase !== 'over') return null;
@@ -56,6 +54,33 @@ function Verdict({ guide: { phase, answer, right, begun, isLost }, beat }: Lesso
   if (correct === undefined) return null;
   const title = answer === right ? GUIDE_TEXT.right : answer === -1 ? GUIDE_TEXT.revealed : GUIDE_TEXT.wrong;
   return <Feedback title={title}>{(beat.answers[answer] ?? correct).why}</Feedback>;
+}
+
+function LossFeedback({ loss: { why, replay }, event }: { readonly loss: Loss; readonly event: number }): ReactElement {
+  const reason = useStore((state) => smartQuotes(substituteNamesInText(why, boundNames(state))));
+  return (
+    <div className="lesson-feedback">
+      <b>{replay === undefined ? GUIDE_TEXT.lost : GUIDE_TEXT.broken}</b>
+      <p>{reason}</p>
+      {replay !== undefined && (
+        <ol>
+          {replay.clicks.map(({ line }, i) => (
+            <li key={i}>
+              <code>{scriptLineText(line)}</code>
+            </li>
+          ))}
+        </ol>
+      )}
+      <button type="button" className="btn" onClick={() => void undoTo(event)}>
+        {GUIDE_TEXT.stepBack}
+      </button>
+      {replay !== undefined && (
+        <button type="button" className="btn" onClick={() => void showContinuation(replay)}>
+          {GUIDE_TEXT.showFailure}
+        </button>
+      )}
+    </div>
+  );
 }
 
 function Feedback({ title, children = null }: { readonly title: string; readonly children?: ReactNode }): ReactElement {

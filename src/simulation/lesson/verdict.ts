@@ -1,0 +1,77 @@
+/** Decides whether a challenge is solved, and says what's missing. The page and the command share this. */
+import { formatDuration } from '../../base/duration.ts';
+import type { LessonBeat } from '../../scenario/document.ts';
+import { listGoals } from '../../scenario/lesson/challenge.ts';
+import { describeActualState } from '../conditions/actual-state.ts';
+import { findFailedTest } from './fault-tests.ts';
+import { playStep, type StepHost, type StepLimits, type StepPosition, type StepStatus } from './play-step.ts';
+import { listReaderActions } from './reader-actions.ts';
+import { afterLines, branchRun, hostStep, untilDecided } from './simulation-host.ts';
+import { partHolds, type Loss } from './step-history.ts';
+
+export interface ChecklistItem {
+  readonly text: string;
+  readonly state: 'open' | 'met' | 'failed';
+  /** What the run has instead; '' if there's nothing to add. */
+  readonly found: string;
+}
+
+export interface ChallengeVerdict {
+  readonly checklist: readonly ChecklistItem[];
+  readonly loss: Loss | null;
+  /** The event before the action that lost the challenge. */
+  readonly undoTo: number;
+}
+
+/** Keeps the page responsive under a workload. The reader can always wait by hand. */
+const LOOKAHEAD_EVENTS_MAX = 5000;
+
+/** Like `playStep`, but an answer that reaches the goal also has to survive the challenge's faults. */
+export function playCheckedStep(host: StepHost, start: StepPosition, limits: StepLimits): StepStatus {
+  const status = playStep(host, start, limits);
+  const loss = status.isOver ? findFailedTest(host) : null;
+  if (loss === null) return status;
+  Object.assign(host.history, { loss, heldSince: null });
+  return { ...status, isOver: false };
+}
+
+/** Whether the run would reach the goal without another action. */
+export function needsOnlyTime(host: StepHost): boolean {
+  const ahead = hostStep(branchRun(host), host.history.beat, host.history);
+  return playStep(ahead, afterLines(ahead), untilDecided(ahead, LOOKAHEAD_EVENTS_MAX)).isOver;
+}
+
+export function challengeVerdict(host: StepHost, isSolved: boolean): ChallengeVerdict {
+  const { beat, loss, from } = host.history;
+  const tests = Object.keys(beat.survive ?? {});
+  const failed = tests.findIndex((name) => name === loss?.replay?.name);
+  const item = (text: string, isMet: boolean): ChecklistItem => ({ text, state: isSolved || isMet ? 'met' : 'open', found: '' });
+  return {
+    checklist: [
+      ...listGoals(beat).map(({ text, when }) => checkGoal(host, text, when)),
+      ...describeTiming(beat).map((text) => item(text, failed !== -1)),
+      ...tests.map((text, i): ChecklistItem => (i === failed ? { text, state: 'failed', found: '' } : item(text, i < failed))),
+    ],
+    loss,
+    undoTo: listReaderActions(host).findLast(({ behind }) => behind < (loss?.event ?? Infinity))?.behind ?? from,
+  };
+}
+
+function describeTiming({ notBefore, for: span }: LessonBeat): string[] {
+  return [
+    ...(notBefore === undefined ? [] : [`That's true after ${formatDuration(notBefore)} or more`]),
+    ...(span === undefined ? [] : [`It stays that way for ${formatDuration(span)}`]),
+  ];
+}
+
+function checkGoal({ history, context }: StepHost, text: string, when: string): ChecklistItem {
+  const state = context();
+  const unmet = history.conditions.get(when)?.find((part) => !partHolds(history, state, part));
+  if (unmet === undefined) return { text, state: 'met', found: '' };
+  if (unmet.is === 'past' || unmet.is === 'not' || unmet.is === 'violated' || unmet.is === 'at-least')
+    return { text, state: 'open', found: '' };
+  const found = describeActualState(state.ensemble, unmet, state.bound);
+  const wanted = unmet.is === 'node' ? (unmet.data ?? '') : '';
+  const differsInCase = !found.includes(wanted) && found.toLowerCase().includes(wanted.toLowerCase());
+  return { text, state: 'open', found: differsInCase ? `${found}, but capital letters matter` : found };
+}

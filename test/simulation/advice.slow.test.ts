@@ -1,0 +1,42 @@
+// The course's advice to application authors, under faults and the latest release. Its challenges test receipts, fences, claims, and ready znodes.
+
+import { expect, test } from 'vitest';
+import { RELEASE_PRESETS } from '../../src/mutations/presets.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
+
+const SERVERS = ['s1', 's2', 's3'];
+
+/** Plays the lines with Alice on the given server, and says whether the claim then holds. */
+function holdsAfter(server: string, lines: string, claim: string): string | null {
+  const text = `name: Advice
+preset: ${RELEASE_PRESETS[2]}
+ensemble: { servers: 3, tickTime: 500ms }
+clients: [{ name: alice, timeout: 9s, connectDelay: 20ms }, bob]
+script: [until: all serving, move: { client: alice, to: ${server} }, until: alice is connected to ${server}, bob: create /a 0]
+begin: /a exists on all
+beats: [{ say: x, do: [${lines}], ask: x, answers: { 'yes': ${claim}, 'no': otherwise } }]`;
+  const [step] = checkLesson(parseScenario(text, 'advice.yaml'), {});
+  return step!.problem ?? step!.answer;
+}
+
+test.for(SERVERS.flatMap((from) => SERVERS.filter((to) => to !== from).map((to) => [from, to] as const)))(
+  'after CONNECTIONLOSS on %s, a list on %s finds a slow create if it follows a sync',
+  ([from, to]) => {
+    const lose = `disk: { server: all, slow: 500 }, alice: create -e /a/mine, wait: 20ms, move: { client: alice, to: ${to} }, until: alice is connected to ${to}`;
+    const finds = (first: string): string | null =>
+      holdsAfter(from, `${lose}, ${first}, alice: ls /a, until: alice got ok from ls && /a/mine exists on all`, 'alice got mine from ls');
+    // The leader queues a session's read behind that session's write.
+    expect([finds('alice: sync /a'), finds('wait: 1ms')]).toEqual(['yes', to === 's3' ? 'yes' : 'no']);
+  },
+);
+
+test.for(SERVERS)('a holder on %s that is cut off sees Disconnected before anyone can replace it', (server) => {
+  const lines = 'alice: create -e /a/mine, wait: 1s, partition: [[alice]], until: alice is connecting';
+  expect(holdsAfter(server, lines, '/a/mine exists on all')).toBe('yes');
+});
+
+test.for(SERVERS)('reading again after an event gives the latest value, even if %s crashed during the changes', (server) => {
+  const miss = `alice: get -w /a, wait: 10ms, cut-off: alice, disconnect: alice, bob: set /a 1, bob: set /a 2, wait: 50ms, kill: ${server}, let-back: alice`;
+  expect(holdsAfter(server, `${miss}, until: alice got NodeDataChanged, alice: get -w /a, wait: 1s`, 'alice got 2 from get')).toBe('yes');
+});

@@ -1,0 +1,33 @@
+/** The stage of a step that's about something other than the servers: one pane or figure, and the clients. */
+import type { ComponentProps, ReactElement } from 'react';
+import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
+import type { BeatInfo } from '../../protocol/protocol.ts';
+import { ClientRow } from '../../robots/ClientRow.tsx';
+import { SnapshotFigure } from '../../robots/SnapshotFigure.tsx';
+import { mainPaneOf } from '../../store/current-step.ts';
+import { DIAGRAM_TEXT } from '../../text/robots.ts';
+import type { PaneView } from './LessonPanes.tsx';
+import './step-figure.css';
+
+interface Props extends Omit<ComponentProps<typeof ClientRow>, 'clients'> {
+  readonly beat: BeatInfo;
+  readonly viewModel: LessonViewModel;
+  readonly Pane: PaneView;
+}
+
+export function StepFigure({ beat, viewModel: { servers, clients }, Pane, ...row }: Props): ReactElement {
+  const pane = mainPaneOf(beat);
+  const isPointedAt = ({ name }: { readonly name: string }): boolean => row.focus.pointed.includes(name);
+  const server = servers.find(isPointedAt) ?? servers[0];
+  return (
+    <section className="step-figure" data-figure={beat.figure} aria-label={DIAGRAM_TEXT.title}>
+      {beat.figure === 'snapshot' && server !== undefined && <SnapshotFigure server={server} />}
+      {pane !== null && (
+        <div className="pane-body">
+          <Pane name={pane} />
+        </div>
+      )}
+      <ClientRow {...row} clients={beat.figure === 'clients' ? clients : clients.filter(isPointedAt)} />
+    </section>
+  );
+}

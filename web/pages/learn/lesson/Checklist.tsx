@@ -1,0 +1,32 @@
+/** A challenge's goal, as sentences that get checked off. */
+import { useEffect, type ReactElement } from 'react';
+import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
+import { Icon } from '../../../browser/icons.tsx';
+import { fetchVerdict } from '../../../run/challenge.ts';
+import { boundNames } from '../../../run/lesson.ts';
+import { useStore } from '../../../store/store.ts';
+import { GUIDE_TEXT } from '../../../text/guide.ts';
+import { smartQuotes, type LessonStepProps } from './step.ts';
+
+export function Checklist({ guide, beat }: LessonStepProps): ReactElement | null {
+  const { verdict, phase, begun } = guide;
+  const run = useStore((state) => state.run);
+  const isMissing = beat.isGoal && verdict === null && phase !== 'setup' && phase !== 'over';
+  useEffect(() => void (isMissing && fetchVerdict(begun)), [isMissing, begun]);
+  if (verdict === null) return null;
+  const next = phase === 'told' || verdict.loss !== null ? undefined : verdict.checklist.find(({ state }) => state === 'open');
+  return (
+    <ul className="lesson-checklist" aria-label={GUIDE_TEXT.goal}>
+      {verdict.checklist.map((item, i) => (
+        <li key={i} data-state={item.state}>
+          <i>{item.state !== 'open' && <Icon name={item.state === 'met' ? 'check' : 'x'} size={12} />}</i>
+          <span>
+            {smartQuotes(substituteNamesInText(item.text, boundNames({ guide, run })))}
+            <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
+            {item === next && item.found !== '' && <small className="muted"> ({item.found})</small>}
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
