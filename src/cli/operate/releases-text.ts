@@ -182,7 +182,7 @@ function huntText(measured: BugJson['measured']): string | null {
   const { runs, finds } = measured;
   return finds === 0
     ? RELEASE_TEXT.notFound(formatCount(runs))
-    : RELEASE_TEXT.found(formatCount(Math.round(Number((runs / finds).toPrecision(2)))));
+    : RELEASE_TEXT.found(formatCount(runs));
 }
 
 function summarizeBugCount(ids: readonly string[]): string {

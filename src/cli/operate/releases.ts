@@ -6,9 +6,9 @@ import { isInReleases, NEWEST_RELEASE, fixingReleasesAfter } from '../../mutatio
 import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
 import { bugEvidenceOf } from '../../text/bugs/evidence.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
-import type { FindRateJson } from '../bench/bench-json.ts';
+import type { HuntBenchJson } from '../bench/bench-json.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { readFindRates } from './find-rates-file.ts';
+import { readMuseumResults } from './museum-results.ts';
 import { mutationTitle, stripIssueId } from '../list/list.ts';
 import { releasesJson, type BugJson, type ReleasesJson } from './releases-json.ts';
 import { formatReleasesOverview, formatReleaseDetails } from './releases-text.ts';
@@ -38,9 +38,9 @@ function upgradePairs(requested: readonly string[]): UpgradePair[] {
 }
 
 function buildReleasesJson(releases: readonly string[], steps: readonly UpgradePair[]): ReleasesJson {
-  const { version, machine, findRates = [] } = readFindRates();
+  const { version, machine, hunts } = readMuseumResults();
   const shipped = listBuiltInScenarios();
-  const defects = MUTATIONS.flatMap((mutation) => bugJsonOf(mutation, releases, findRates, shipped) ?? []).sort(byWeight);
+  const defects = MUTATIONS.flatMap((mutation) => bugJsonOf(mutation, releases, hunts, shipped) ?? []).sort(byWeight);
   return releasesJson.parse({
     formatVersion: 1,
     releases: releases.map((release) => summaryOf(release, defects)),
@@ -55,13 +55,14 @@ function buildReleasesJson(releases: readonly string[], steps: readonly UpgradeP
 function bugJsonOf(
   mutation: Mutation,
   releases: readonly string[],
-  rates: readonly FindRateJson[],
+  results: readonly HuntBenchJson[],
   shipped: readonly string[],
 ): BugJson | null {
   const { id, harm, versions, shownOnlyBy = null } = mutation;
   const having = listAffectedReleases(versions, releases);
   if (harm === null || harm === 'none' || having.length === 0) return null;
-  const rate = rates.find((each) => each.mutation === id);
+  const hunt = results.find((each) => each.mutation === id)?.hunts[0];
+  const finds = hunt?.property === null ? 0 : 1;
   const scenarios = [bugScenarioId(mutation), `releases/${id.toLowerCase()}`];
   const { kind, reproducedOn, tickets, note, isSecurity } = bugEvidenceOf(mutation);
   return {
@@ -72,7 +73,7 @@ function bugJsonOf(
     evidence: { kind, reproducedOn, tickets, note },
     inMaster: isInReleases(versions, 'master'),
     shownOnlyBy,
-    measured: rate === undefined ? null : { runs: rate.runs, finds: rate.finds, inMillion: Math.round((rate.finds / rate.runs) * 1e6) },
+    measured: hunt === undefined ? null : { runs: hunt.runs, finds, inMillion: Math.round((finds / hunt.runs) * 1e6) },
     in: having,
     run: scenarios.find((name) => shipped.includes(name)) ?? null,
   };
