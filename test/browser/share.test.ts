@@ -317,6 +317,7 @@ suite('browser', findChromium(), (chromium) => {
     const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
     await page.locator('.page').press('g');
     await expect.poll(selected, { timeout: 20_000 }).toMatch(/^http:.*&e=300&/);
+    await page.getByText(SHARE_TEXT.more).click();
     await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
     await page
       .getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` })

@@ -32,6 +32,14 @@ function script(lines: readonly string[], head = ''): string {
   return `name: exception\n${head}\nclients: [{ name: alice, servers: s1 }, { name: bob, servers: s3 }]\nscript:\n${all.join('')}`;
 }
 
+/** Bob connects to a read-only server that has replayed Alice's uncommitted write. */
+const readOnly = (write: string, line: string) => `name: read-only
+ensemble: { readOnlyModeEnabled: true }
+clients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: false }]
+script: [until: all serving, alice: create /a, pause: followers, { alice: ${write}, async: true }, wait: 1s,
+  kill: s3, start: s3, wait: 5s, start: bob, wait: 2s, ${line}]`;
+const asFollower = change('state', () => ({ state: 'FOLLOWING' }));
+
 const WRITES = ['workload: { clients: [alice, bob], as: app, do: set /a $n, outstanding: 30, for: 300ms }', 'wait: 1s'];
 const STANDALONE = 'name: alone\nensemble: { servers: 1 }\nscript: [until: all serving, kill: s1, start: s1, until: all serving]';
 
@@ -51,14 +59,22 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A version without a transaction',
     'A new leader numbers the initial configuration',
     script([], 'ensemble: { reconfigEnabled: true }'),
-    change('state', () => ({ state: 'FOLLOWING' })),
+    asFollower,
   ],
   [
     'I-UNC',
     'A reply from a tree with uncommitted data',
     'It answers a ping',
-    'name: idle\nensemble: { readOnlyModeEnabled: true }\nclients: [{ name: alice, servers: s3 }, { name: bob, servers: s3, canBeReadOnly: true, start: false }]\nscript: [until: all serving, alice: create /a, pause: followers, { alice: set /a 1, async: true }, wait: 1s, kill: s3, start: s3, wait: 5s, start: bob, wait: 10s]',
+    readOnly('set /a 1', 'wait: 10s'),
     change('replied', () => ({ operation: { op: 'whoAmI' } })),
+  ],
+  ['I-UNC', 'A reply to a close from such a tree', 'The server is in read-only mode', readOnly('set /a 1', 'bob: close'), asFollower],
+  [
+    'I-UNC',
+    'A read from such a tree',
+    'The server is in read-only mode, and no uncommitted transaction changes a znode',
+    readOnly('set /missing 1', 'bob: get /a'),
+    asFollower,
   ],
   [
     'I-MONO',

@@ -29,9 +29,7 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
   const [isMerged, setMerged] = useState(true);
   const rows = buildLogGridRows(logs, steps.slice(0, reached), marks, (node) => !isMerged || highlight.nodes.includes(node));
   const isWide = (width - 400) / columns.length >= 104;
-  const tracks = columns.map(
-    (column) => `minmax(${Math.max(isNarrow ? 52 : 68, zxidRangeText(column).length * 7.4 + 8)}px, ${rows.length <= 3 ? 150 : 112}px)`,
-  );
+  const tracks = columns.map((column) => columnTrack(column, isNarrow, rows.length));
   // A divergence in the last column has no empty cells to write its explanation into.
   const isCramped = rows.some(({ remark, cells }) => remark?.kind === 'diverged' && cells.at(-1)?.storage !== 'absent');
   const remarkWidth = Math.max(marks.length > 0 ? 340 : 200, isCramped ? Math.min(440, width - 130 - 60 * columns.length) : 0);
@@ -190,4 +188,8 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const column = (rows[here]?.findIndex(hasFocus) ?? 0) + move[1];
   const buttons = cells.slice(Math.max(0, Math.min(last, column))).flatMap((cell) => cell.querySelector('button') ?? []);
   buttons[0]?.focus();
+}
+
+function columnTrack(column: LogViewModel['columns'][number], isNarrow: boolean, rows: number): string {
+  return `minmax(${Math.max(isNarrow ? 52 : 68, zxidRangeText(column).length * 7.4 + 8)}px, ${rows <= 3 ? 150 : 112}px)`;
 }

@@ -64,23 +64,14 @@ export function layOutLanes(
 ): LaneLayout {
   const spare = room.height - AXIS_HEIGHT - 22 - Math.min(viewModel.lanes.length, 5) * (room.width < 600 ? PITCH.named : 16);
   const hasRequests =
-    viewModel.requests !== null && room.height >= 62 + Math.max(10, PITCH.least * Math.min(viewModel.lanes.length, SEPARATE_LANES_MAX));
+    viewModel.requests !== null && room.height >= 62 + Math.max(10, PITCH.least * groupLanes(viewModel, separate, 0).length);
   const clientsHeight = hasRequests ? Math.max(CLIENTS_HEIGHT.least, Math.min(CLIENTS_HEIGHT.most, spare - 4)) : 0;
   const taken = hasRequests ? clientsHeight + 4 : 0;
   const size = { width: room.width, height: room.height - taken };
   const hasFaults = viewModel.network.length + viewModel.faultEvents.length > 0;
   const fitting = (size.height - AXIS_HEIGHT - (hasFaults || hasRequests ? 14 : 0) - 4) / PITCH.named;
   const isSmall = viewModel.lanes.length <= Math.min(SEPARATE_LANES_MAX, Math.max(3, fitting));
-  const groupBy = (slices: number): (readonly [TimelineLane, ...TimelineLane[]])[] =>
-    groupByKey(viewModel.lanes, ({ node, phases, marks, faults }) =>
-      separate === 'all' ||
-      isSmall ||
-      separate.includes(node) ||
-      marks.length + faults.length > 0 ||
-      phases.some(({ role }) => role === 'leader')
-        ? null
-        : phases.map(({ role, from }) => `${role} ${Math.round(fractionOf(viewModel, from) * slices)}`).join(),
-    );
+  const groupBy = (slices: number): LaneGroup[] => groupLanes(viewModel, isSmall ? 'all' : separate, slices);
   // Servers merge if they changed roles at about the same times. If that leaves too many lanes, the same order of roles is enough.
   const similar = groupBy(12);
   const groups = similar.length <= fitting ? similar : groupBy(0);
@@ -113,6 +104,17 @@ export function layOutLanes(
     bar: pitch - (pitch < 8 ? 1 : pitch < 17 ? 2 : 4),
     x: (at) => fractionOf(viewModel, at) * width,
   };
+}
+
+type LaneGroup = readonly [TimelineLane, ...TimelineLane[]];
+
+/** Groups the lanes whose roles began in the same of `slices` parts of the time in view. */
+function groupLanes(viewModel: TimelineViewModel, separate: readonly number[] | 'all', slices: number): LaneGroup[] {
+  return groupByKey(viewModel.lanes, ({ node, phases, marks, faults }) =>
+    separate === 'all' || separate.includes(node) || marks.length + faults.length > 0 || phases.some(({ role }) => role === 'leader')
+      ? null
+      : phases.map(({ role, from }) => `${role} ${Math.round(fractionOf(viewModel, from) * slices)}`).join(),
+  );
 }
 
 /** Every lane keeps its name, so they scroll if there's too little room. */

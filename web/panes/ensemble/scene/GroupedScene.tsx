@@ -88,10 +88,10 @@ function Group({ kind, traits: [role = '', ...details], count, children }: Group
       <span className="grouped-title">
         <b>{GROUP_TEXT.title(role, count)}</b> {details.join(', ')}
       </span>
-      {(isLive || count <= NAMED_IN_PICTURE_MAX) && children}
+      {(isLive || count <= NAMED_IN_DIAGRAM_MAX) && children}
     </div>
   );
 }
 
-/** A picture can't scroll, so it only counts a large group. */
-const NAMED_IN_PICTURE_MAX = 8;
+/** A static diagram can't scroll, so it only counts a large group. */
+const NAMED_IN_DIAGRAM_MAX = 8;
