@@ -37,6 +37,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const saved = flags.strategy === undefined ? findStrategy(folder?.earlier?.strategy ?? '') : null;
   const skipsSpecification = folder?.earlier?.checksSpecification === false;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
+  if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
   const { json, isInterrupted, unwritten } = await runWholeHunt(
     { ...options, settings: { ...options.settings, strategy: saved ?? options.settings.strategy, skipsSpecification } },
     target.code,

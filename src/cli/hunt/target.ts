@@ -17,7 +17,11 @@ export interface HuntTarget {
   readonly base: HuntBaseScenario | null;
   /** Text of the scenario, if workers must load code from it. */
   readonly code: string | null;
+  /** Says what the hunt leaves out of the scenario. */
+  readonly warning?: string;
 }
+
+const EXPECT_ADVICE = 'To find a fault that breaks a condition, move it to "eventually" or "always".';
 
 export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
   const { fromScript = false, set = [] } = flags;
@@ -30,7 +34,7 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   const scenario = parseScenario(text, file);
   const { document } = scenario;
   const code = document.code === undefined ? null : text;
-  if (!fromScript && !isApplication(document)) return { base: extractHuntBase(scenario), code };
+  if (!fromScript && !isApplication(document)) return { base: extractHuntBase(scenario), code, ...describeIgnoredKeys(scenario) };
   if (isApplication(document) && flags.strategy !== undefined)
     throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
   if (flags.coverage === true)
@@ -42,10 +46,16 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code };
 }
 
+function describeIgnoredKeys({ document }: Scenario): Pick<HuntTarget, 'warning'> {
+  if ((document.script ?? []).length === 0) return {};
+  const warning = 'a hunt ignores "script" unless you add --from-script.';
+  return { warning: document.expect === undefined ? warning : `${warning} It never checks "expect". ${EXPECT_ADVICE}` };
+}
+
 /** Plays the script, so that a mistake is reported once, with its place in the user's file, instead of once per seed. */
 function checkScript(scenario: Scenario, overrides: RunOptions, terminal: Terminal): void {
   const warn = (text: string): void => terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
   const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
   if (failed !== undefined) warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
-  if (scenario.document.expect !== undefined) warn('a hunt ignores "expect". It checks the invariants, "always", and "eventually".');
+  if (scenario.document.expect !== undefined) warn(`a hunt ignores "expect". ${EXPECT_ADVICE}`);
 }

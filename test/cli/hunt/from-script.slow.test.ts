@@ -80,3 +80,12 @@ test("a hunt's directory stands for its only counterexample, and a program isn't
   expect((await zablab(['explain', folder])).err).toMatch(/Name one of .*01.yaml and .*02.yaml/);
   expect((await zablab(['run', 'scenarios/apps/lock.ts'])).err).toContain('"program: lock.ts"');
 });
+
+test('a hunt says what it ignores, and its advice leads to the fault', async () => {
+  const hunt = (key: string) =>
+    zablab(['hunt', '-', '--runs', '1', '--jobs', '1', '--no-shrink'], {
+      stdin: `name: member\nclients: [alice]\nscript: [until: all serving, alice: create -e /me hi]\n${key}: [/me = hi on all]\n`,
+    });
+  expect(await hunt('expect')).toMatchObject({ code: 0, err: expect.stringMatching(/--from-script.*"expect".*"eventually"/s) as string });
+  expect(await hunt('eventually')).toMatchObject({ code: 1, err: expect.not.stringContaining('warning') as string });
+});
