@@ -134,6 +134,13 @@ test.for([
   });
 });
 
+test('a hunt of version 0.4.0 resumes', async () => {
+  const out = newFolder();
+  cpSync(`${FOLDER}/hunt-0.4.0`, out, { recursive: true });
+  const resumed = await zablab([...'hunt --bug ack-before-fsync --runs 6 --no-shrink --jobs 1 --resume --out'.split(' '), out]);
+  expect(resumed).toMatchObject({ code: 1, out: expect.stringContaining('I-LOSS') as string });
+});
+
 test('a recording with faults on applications, a workload, and chaos replays exactly', async () => {
   const file = `${FOLDER}/applications.ndjson`;
   expect((await zablab(['replay', file])).out).toContain('The replay matches the recording.');
