@@ -127,6 +127,8 @@ suite('browser', findChromium(), (chromium) => {
       await openPanel(page, name);
       await check(name, `[data-pane=${name.toLowerCase()}]:has(.pane-body > *)`);
     }
+    // Otherwise a drawer opens under the mouse, which opens a submenu.
+    await page.mouse.move(0, 0);
     for (const key of ['o', 'b', '?', 'Control+k']) {
       await page.keyboard.press(key);
       await check(key, '.ui-pop:has([role=menuitem], [role=tab])');

@@ -29,8 +29,10 @@ test('each layout keeps its tabs in order', () => {
     'guide violation code znodes events inspect invariants console protocol election',
     'logs messages metrics',
   ]);
-  expect(rows('narrow')).toEqual(['guide violation code logs znodes events inspect console invariants messages metrics protocol election']);
-  expect(rows('editing')).toEqual(rows('narrow'));
+  expect(rows('editing')).toEqual([
+    'guide violation code logs znodes events inspect console invariants messages metrics protocol election',
+  ]);
+  expect(rows('narrow')).toEqual([`ensemble ${rows('editing')[0]}`]);
 });
 
 test("a pane's region is named after its place in a wide window", () => {
@@ -40,7 +42,8 @@ test("a pane's region is named after its place in a wide window", () => {
 test('panes become tabs as the window narrows', () => {
   expect(visible({ isBroad: true })).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'events']);
   expect(visible({})).toEqual(['ensemble', 'znodes', 'logs', 'timeline']);
-  expect(visible({ isNarrow: true })).toEqual(['ensemble', 'logs', 'timeline']);
+  expect(visible({ isNarrow: true })).toEqual(['ensemble', 'timeline']);
+  expect(visible({ isBroad: true, isShort: true })).toEqual(['ensemble', 'logs', 'timeline', 'events']);
 });
 
 test('each group shows the tab that was opened last, if it still exists', () => {

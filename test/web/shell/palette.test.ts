@@ -46,7 +46,7 @@ test.for([
   ['3.8.4', []],
   ['5 servers', ['Start over with 5 servers']],
   ['2 observers', ['Start over with 3 servers and 2 observers']],
-  ['99 servers', []],
+  ['100 servers', []],
   ['create /foo', ['alice: create /foo']],
   ['alice set /foo 1', ['alice: set /foo 1']],
   ['create a lock', []],
