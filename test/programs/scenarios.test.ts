@@ -85,3 +85,10 @@ test('embedding keeps any source and every line number, in any layout', () => {
 test('a scenario that came as text reads no file', () => {
   expect(() => runProgram(WORKER, { program: 'scenarios/apps/lock.ts' })).toThrow("wasn't opened from a directory");
 });
+
+test.for(['always: [holds: I-LOSS]', 'always: { a: b }', 'eventually: [holds: I-LOSS]', 'eventually: { a: b }'])(
+  'the error for "%s" suggests a condition',
+  (line) => {
+    expect(() => parseScenario(`name: x\n${line}\n`, 'x.yaml')).toThrow(/For example: .*(all serving|same tree on all)/);
+  },
+);
