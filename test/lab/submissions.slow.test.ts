@@ -44,6 +44,9 @@ const GRADED: Readonly<Record<string, Kind>> = {
   project: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/test/check.ts`]: '' }),
   versions: (at, name) => put(at, { [`${name}/src/vote.ts`]: name, [`${name}/old/v1/vote.ts`]: '', [`${name}/foo/bar/vote.ts`]: '' }),
   zip: (at, name) => put(at, { [`${name}.zip`]: zip({ 'lab 1/vote.ts': name, '__MACOSX/lab 1/._vote.ts': '' }) }),
+  untidy: (at, name) => put(at, { [`${name}/vote.ts`]: name, [`${name}/monday/vote.ts`]: '', [`${name}/friday/vote.ts`]: '' }),
+  'untidy and nested': (at, name) => put(at, { [`${name}/monday/vote.ts`]: name, [`${name}/friday/src/vote.ts`]: '' }),
+  'three zips': (at, name) => put(at, { [`${name}.zip`]: zip({ 'b.zip': zip({ 'c.zip': zip({ 'vote.ts': name }) }) }) }),
   'zip from Windows': (at, name) => put(at, { [`${name}/work.ZIP`]: zip({ 'lab\\vote.ts': name }) }),
   'zip and its contents': (at, name) => put(at, { [`${name}.zip`]: zip({ 'vote.ts': 'old' }), [`${name}/vote.ts`]: name }),
   moodle: (at, name) =>
@@ -195,18 +198,49 @@ test('a class has the same students however it is zipped, nested, or divided int
   );
 });
 
-test('an entry that may hold several students is never graded as one, and namesakes stay apart', () => {
+test("an entry with a class's name is never graded as one, and namesakes stay apart", () => {
   const classOf = (...paths: string[]) => collect(put(newFolder(), Object.fromEntries(paths.map((path) => [path, '']))));
   expect(classOf('ann/vote.ts', 'late/ben/vote.ts', 'late/cy/src/vote.ts')).toMatchObject({
-    submitted: [{ student: 'ann' }],
-    missing: [{ student: 'late' }],
+    submitted: [{ student: 'ann' }, { student: 'ben' }, { student: 'cy' }],
+    missing: [],
   });
   expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({ submitted: [{ student: 'ann' }], missing: [{ student: 'ben' }] });
   expect(classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts').submitted).toMatchObject([
     { student: 'ann' },
   ]);
+  expect(classOf('cs1/ann/vote.ts', 'cs1/ben/src/vote.ts', 'cs1/cy/lab1/vote.ts').submitted).toHaveLength(3);
   const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
   expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
+});
+
+test.for([
+  ['vote.ts', 'monday/vote.ts', 'friday/vote.ts'],
+  ['vote.ts', 'first_vote.ts', 'second_vote.ts'],
+  ['vote.ts', 'saved_1201_0900_vote.ts', 'saved_1202_0900_vote.ts'],
+  ['homework/vote.ts', 'utils/print.ts'],
+  ['monday/vote.ts', 'friday/src/vote.ts'],
+])('one student with %s and %s is graded by the first, as in 0.4.0', (paths) => {
+  const files = Object.fromEntries(paths.map((path) => [`ann/${path}`, path]));
+  const archive = join(put(newFolder(), wrap(files, 'ann.zip')), 'ann.zip');
+  for (const path of [archive, put(newFolder(), files), put(newFolder(), { ...files, 'ben/vote.ts': '' })]) {
+    const { submitted, missing, skipped } = collect(path);
+    expect([submitted.filter(({ student }) => student !== 'ben'), missing]).toMatchObject([[{ student: 'ann', source: paths[0] }], []]);
+    expect(skipped[0]?.why.includes('several students')).toBe(paths[1]?.endsWith('vote.ts'));
+  }
+});
+
+test('drafts, ties, deep backups, and helpers have the same results as in 0.4.0', () => {
+  const drafts = { 'vote.ts': 'a', 'drafts/first_vote.ts': '', 'drafts/second_vote.ts': '' };
+  expect(collect(put(newFolder(), drafts))).toMatchObject({ submitted: [{ source: 'a' }], missing: [] });
+  const tie = { 'ann/a/vote.ts': '', 'ann/b/vote.ts': '', 'ben/vote.ts': '' };
+  expect(collect(put(newFolder(), tie))).toMatchObject({ submitted: [{ student: 'ben' }], missing: [{ student: 'ann' }] });
+  const backup = wrap(wrap({ 'lab/src/vote.ts': 'a', 'old.zip': zip({ 'vote.ts': '' }) }, 'ann.zip'), 'all.zip');
+  expect(collect(join(put(newFolder(), backup), 'all.zip')).submitted).toMatchObject([{ source: 'a' }]);
+  const labs = [requireLab('repair', 'test'), ...LABS.log];
+  const program = put(newFolder(), { 'log.ts': '', 'session.ts': 'a' });
+  expect(collectSubmissions(program, { labs, except: [], isOneStudent: false }).submitted).toMatchObject([
+    { helpers: { 'session.ts': 'a' } },
+  ]);
 });
 
 test('an archive of 5 GB in the ZIP64 format is read without loading it', () => {

@@ -9,6 +9,10 @@ const PROJECT_WORDS = new Set(
 
 const wordsOf = (name: string): string[] => name.toLowerCase().match(/\p{L}+/gu) ?? [];
 
+const CLASS_NAME = /^((all|class|late|students|submissions|section([ _-][a-z])?)[\d _-]*)+(\.zip)?$/i;
+
+export const isClassName = (name: string): boolean => CLASS_NAME.test(name);
+
 /** A number alone, or a long one, may be a student's ID. */
 function mayNameStudent(name: string, lab: string): boolean {
   const words = wordsOf(name);

@@ -6,7 +6,7 @@ import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { openEntry, type TreeEntry } from './entries.ts';
 import type { GradingReportJson } from './json.ts';
 import { parseMoodleName } from './student-names.ts';
-import { countStudents } from './class-layout.ts';
+import { countStudents, isClassName } from './class-layout.ts';
 import { isLabSource } from '../../lab/application/files.ts';
 
 export interface StudentFile {
@@ -39,6 +39,8 @@ const HANDED_OUT_DIRECTORY = /^(hints|lab|runs)$/;
 /** Canvas puts the student's name and two IDs before the name of a file. */
 const CANVAS_NAME = /^\D+_\d{3,}_\d{3,}_/;
 const SEVERAL_STUDENTS = 'what may be several students (grade this entry by itself)';
+/** A directory's only entry is a class if it has more copies of a lab's file than this under names that may be students'. */
+const VERSIONS_MAX = { alone: 2, besideOwnFile: 4 };
 const DEPTH_MAX = 12;
 const ENTRIES_MAX = 20_000;
 
@@ -65,11 +67,13 @@ function collectBelow(root: TreeEntry, options: CollectOptions): CollectedSubmis
   const listed = root.list?.() ?? 'a file';
   const own = root.list === null ? basename(dirname(resolve(path))) : withoutArchiveSuffix(root, options.labs);
   if (typeof listed === 'string') return chooseFiles(own, filesBelow(root, own, options), options.labs);
-  const entries = listed.filter((entry) => isRelevant(entry, options));
+  const entries = relevantEntries(listed, options);
   const isDirect = (entry: TreeEntry): boolean => entry.list === null && labFor(entry.name, options.labs) !== undefined;
   const direct = entries.filter(isDirect).map((entry) => foundFile(entry, own, path));
   const others = entries.filter((entry) => !isDirect(entry)).map((entry) => ownedFiles(entry, direct, options));
-  const isSubmitted = (owner: Owner): boolean => hasLabFile(owner, options.labs) || studentsIn(owner, options.labs) > 1;
+  const mayBeClass = (owner: Owner): boolean => !isHidden(owner.entry) && (direct.length === 0 || isNamedAsClass(owner, options.labs));
+  const isSubmitted = (owner: Owner): boolean =>
+    hasLabFile(owner, options.labs) || (mayBeClass(owner) && studentsIn(owner, options.labs) > 1);
   const isKept = (owner: Owner): boolean => isSubmitted(owner) || direct.length === 0 || !isHandedOut(owner.entry);
   const owners = others.filter(isKept);
   const isClass = direct.length === 0 || owners.some((owner) => isSubmitted(owner) || parseMoodleName(owner.entry.name) !== null);
@@ -81,16 +85,14 @@ function collectBelow(root: TreeEntry, options: CollectOptions): CollectedSubmis
   const beside = owners.filter(({ entry }) => entry.list === null).map(({ entry }) => entry);
   const unowned = owners.filter((owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)));
   const owned = owners.filter((owner) => !unowned.includes(owner));
-  const { sections, unclear } = findSections(owned.filter(isSubmitted), own, options.labs);
-  const students = groupByStudent(owned.filter((owner) => !sections.includes(owner) && !unclear.includes(owner)));
+  const { sections, unclear } = findSections(owned.filter(isSubmitted), options.labs);
+  const students = groupByStudent(owned.filter((owner) => !sections.includes(owner)));
   const parts = [
-    ...students.map(({ student, files }) => chooseFiles(student, files, options.labs)),
+    ...students.map(({ student, files }) => {
+      const chosen = chooseFiles(student, files, options.labs);
+      return unclear.some((owner) => owner.student === student) ? withClassWarning(chosen) : chosen;
+    }),
     ...collectSections(sections, [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])], options),
-    ...unclear.map(({ student, files }) => ({
-      submitted: [],
-      missing: [{ student, found: [SEVERAL_STUDENTS, ...describeFiles(files, options.labs)] }],
-      skipped: [],
-    })),
   ];
   if (direct.length > 0) parts.unshift(chooseFiles(uniqueName(own, owners), direct, options.labs, beside));
   return {
@@ -116,8 +118,8 @@ const topLevelNames = (files: readonly FoundFile[]): string[] => files.filter(({
 
 const isFromCourseSystem = (name: string): boolean => parseMoodleName(name) !== null || CANVAS_NAME.test(name);
 
-/** Counts the students who may have a lab's file inside an entry. `isLoose` adds those with a misnamed or unreadable one. */
-function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose = false): number {
+/** Counts the students who may have a lab's file inside an entry. */
+function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[]): number {
   if (top.list === null || isFromCourseSystem(top.name)) return 0;
   // A directory from `lab start` is one student's, whatever they have named its subdirectories.
   const names = topLevelNames(files);
@@ -125,37 +127,65 @@ function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[], isLoose 
   const pathsFor = (lab: Lab): string[][] => {
     const exact = files.filter(({ name }) => labFor(name, [lab]) !== undefined);
     return files.flatMap((file) => {
-      const { entry, name, problem } = file;
+      const { entry, name } = file;
       const parts = relative(top.path, entry.path).split(sep);
       const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === dirname(entry.path));
       const prefix = studentPrefix(name, [lab]);
       if (prefix !== undefined && !isHelperOf(beside(), entry, labs)) return [[...parts.slice(0, -1), prefix]];
-      if (isLoose && problem !== null) return [parts];
-      return exact.includes(file) || (isLoose && labFor(name, labs) === undefined && mayBeWork(file, [lab])) ? [parts.slice(0, -1)] : [];
+      return exact.includes(file) ? [parts.slice(0, -1)] : [];
     });
   };
   return Math.max(...labs.map((lab) => countStudents(pathsFor(lab), lab.id)));
 }
 
+const hasOwnFile = ({ files }: Owner, labs: readonly Lab[]): boolean =>
+  topLevelNames(files).some((name) => labFor(name, labs) !== undefined);
+
+const pathsIn = ({ entry: top, files }: Owner): string[][] => files.map(({ entry }) => relative(top.path, entry.path).split(sep));
+
+/** Whether an entry has a name such as `section 2`, or a course system has named several students in it. */
+function isNamedAsClass(owner: Owner, labs: readonly Lab[]): boolean {
+  const names = pathsIn(owner).flat().filter(isFromCourseSystem);
+  // Only Canvas's name counts, because a backup's date and time look like its IDs.
+  const students = new Set(names.map((name) => parseMoodleName(name)?.number ?? name.replace(/\d.*/s, '')));
+  return studentsIn(owner, labs) > 0 && (isClassName(owner.entry.name) || students.size > 1);
+}
+
+/** Whether an entry has too many copies for one student, or has them all in a directory with a class's name. */
+function wrapsClass(owner: Owner, labs: readonly Lab[]): boolean {
+  const count = studentsIn(owner, labs);
+  if (hasOwnFile(owner, labs)) return count > VERSIONS_MAX.besideOwnFile;
+  const paths = pathsIn({ ...owner, files: owner.files.filter((file) => mayBeWork(file, labs)) });
+  return count > VERSIONS_MAX.alone || (count > 1 && paths.every((path) => path.slice(0, -1).some(isClassName)));
+}
+
 /**
- * Finds the entries that are a class or a section of one. Beside ordinary students, such an entry may also be one student's untidy project,
- * so it's `unclear` unless a course system named its contents.
+ * Finds the entries that are a class or a section of one. An untidy project looks much the same, so an entry that can be graded as one
+ * student's needs more evidence than its layout. Without that, it's `unclear`.
  */
-function findSections(submitted: readonly Owner[], parent: string, labs: readonly Lab[]): Record<'sections' | 'unclear', readonly Owner[]> {
-  const hasOwnFile = ({ files }: Owner): boolean => topLevelNames(files).some((name) => labFor(name, labs) !== undefined);
-  const hasCourseNames = ({ entry: top, files }: Owner): boolean =>
-    files.some(({ entry }) => relative(top.path, entry.path).split(sep).some(isFromCourseSystem));
+function findSections(submitted: readonly Owner[], labs: readonly LoadedLab[]): Record<'sections' | 'unclear', readonly Owner[]> {
   const nested = submitted.filter((owner) => studentsIn(owner, labs) > 0);
   const crowded = nested.filter((owner) => studentsIn(owner, labs) > 1);
-  const [only] = nested;
-  if (only !== undefined && submitted.length === 1) {
-    // Compressing a folder puts it inside an archive of the same name.
-    const isClass = !hasOwnFile(only) && (only.student === parent || hasCourseNames(only) || studentsIn(only, labs, true) > 1);
-    return { sections: isClass ? nested : crowded, unclear: [] };
-  }
-  if (nested.length === submitted.length && 2 * crowded.length > nested.length) return { sections: nested, unclear: [] };
-  const sections = crowded.filter(hasCourseNames);
+  const mayAllBeSections = nested.length === submitted.length && 2 * crowded.length > nested.length;
+  const isGradable = ({ student }: Owner): boolean => {
+    const files = submitted.flatMap((owner) => (owner.student === student ? owner.files : []));
+    return chooseFiles(student, files, labs).submitted.length > 0;
+  };
+  const sections = nested.filter(
+    (owner) => isNamedAsClass(owner, labs) || (mayAllBeSections && (wrapsClass(owner, labs) || !isGradable(owner))),
+  );
   return { sections, unclear: crowded.filter((owner) => !sections.includes(owner)) };
+}
+
+function withClassWarning({ submitted, missing, skipped }: CollectedSubmissions): CollectedSubmissions {
+  return {
+    submitted,
+    missing: missing.map((each) => ({ ...each, found: [...each.found, SEVERAL_STUDENTS] })),
+    skipped: skipped.map((each) => ({
+      ...each,
+      why: `${each.why}. If ${each.student} holds several students, grade that entry by itself`,
+    })),
+  };
 }
 
 /** A name that occurs twice gets its section's name too. `taken` are the students outside the sections. */
@@ -187,9 +217,14 @@ function mayBeStudent({ entry, files }: Owner, labs: readonly Lab[]): boolean {
   return endsWithLab || name.endsWith('.tgz') || files.some((file) => mayBeWork(file, labs));
 }
 
-function isRelevant({ name, path }: TreeEntry, { except, labs }: CollectOptions): boolean {
-  const isLabsOwn = isLabSource(name) && labFor(name, labs) === undefined && labs.some(({ files }) => Object.hasOwn(files, name));
-  return !SYSTEM_ENTRY.test(name) && !isLabsOwn && !except.some((each) => resolve(each) === resolve(path));
+function relevantEntries(entries: readonly TreeEntry[], { except, labs }: CollectOptions): TreeEntry[] {
+  // A program's helper may have the same name as one of a lab's own files.
+  const hasProgram = entries.some(({ name }) => labFor(name, labs.filter(isProgramLab)) !== undefined);
+  const isLabsOwn = (name: string): boolean =>
+    !hasProgram && isLabSource(name) && labFor(name, labs) === undefined && labs.some(({ files }) => Object.hasOwn(files, name));
+  return entries.filter(
+    ({ name, path }) => !SYSTEM_ENTRY.test(name) && !isLabsOwn(name) && !except.some((each) => resolve(each) === resolve(path)),
+  );
 }
 
 function foundFile(entry: TreeEntry, student: string, base: string, depth = 0, problem: string | null = null): FoundFile {
@@ -254,7 +289,7 @@ function filesBelow(top: TreeEntry, student: string, options: CollectOptions): F
     const listed = entry.list === null ? null : isTooLarge ? 'nested too deeply, or among too many files' : entry.list();
     if (listed === null || typeof listed === 'string') return void files.push(foundFile(entry, student, base, depth, listed));
     // A file that's already unpacked comes before its copy in an archive.
-    for (const each of listed) if (isRelevant(each, options)) visit(each, depth + (entry.isArchive ? 1.5 : 1));
+    for (const each of relevantEntries(listed, options)) visit(each, depth + (entry.isArchive ? 1.5 : 1));
   };
   visit(top, 0);
   return files;
@@ -278,7 +313,8 @@ function chooseFiles(
   const submitted: StudentFile[] = [];
   const used = new Set<TreeEntry>();
   for (const lab of labs) {
-    const rank = ({ depth, name }: FoundFile): number => depth + (name === submissionFileName(lab) ? 0 : 0.1);
+    const rank = ({ entry, depth, name }: FoundFile): number =>
+      nestingPenalty(entry) + depth + (name === submissionFileName(lab) ? 0 : 0.1);
     const [best, second] = files.filter(({ name }) => labFor(name, labs) === lab).sort((a, b) => rank(a) - rank(b));
     if (best === undefined || (second !== undefined && rank(second) === rank(best))) continue;
     const { entry } = best;
@@ -304,6 +340,12 @@ function chooseFiles(
   const whyNot = ({ problem }: FoundFile): string =>
     problem === null ? `${first.file} is the submission` : `it can't be read (${problem})`;
   return { submitted, missing: [], skipped: unused.map((file) => ({ student: first.student, file: file.entry.path, why: whyNot(file) })) };
+}
+
+/** Version 0.4.0 opened archives only two deep, so a copy in a deeper one must not replace the file that it graded. */
+function nestingPenalty({ path }: TreeEntry): number {
+  const archives = path.split(sep).filter((name) => /\.zip$/i.test(name));
+  return Math.max(0, archives.length - 2) * DEPTH_MAX;
 }
 
 /** Whether the student may have meant this file to be graded. */
