@@ -134,7 +134,9 @@ function reliabilityWarnings({ canary, properties, exercised, runs, notRun, scri
     ...(canary.found
       ? []
       : [
-          `the self-test missed a planted bug (${canary.mutation}) in ${runsText(canary.runs)}, so this hunt may have missed real ones too`,
+          canary.runs === 0
+            ? "the self-test didn't run"
+            : `the self-test missed a planted bug (${canary.mutation}) in ${runsText(canary.runs)}, so this hunt may have missed real ones too`,
         ]),
     ...properties
       .filter((id) => exercised[id] === undefined)
@@ -252,9 +254,9 @@ function abortedLines(aborted: AbortedRunGroup, { colors, columns }: Terminal): 
   ];
 }
 
-function partialResultsText({ seeds, aborted }: HuntJson): string {
+function partialResultsText({ seeds, aborted, runs }: HuntJson): string {
   if (hangsTooOften(aborted)) return `The hunt gave up after ${ABORTED_SEEDS_MAX} hangs, so these results are partial.`;
-  if (seeds === null) return 'The hunt was interrupted, so these results are partial.';
+  if (seeds === null || runs > seeds.last - seeds.first) return 'The hunt was interrupted, so these results are partial.';
   return `The hunt stopped before it had run every seed from ${formatCount(seeds.first)} to ${formatCount(seeds.last)}, so these results are partial.`;
 }
 

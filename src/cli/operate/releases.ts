@@ -8,7 +8,7 @@ import { bugEvidenceOf } from '../../text/bugs/evidence.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import type { HuntBenchJson } from '../bench/bench-json.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { readMuseumResults } from './museum-results.ts';
+import { readHuntResults } from './hunt-results.ts';
 import { mutationTitle, stripIssueId } from '../list/list.ts';
 import { releasesJson, type BugJson, type ReleasesJson } from './releases-json.ts';
 import { formatReleasesOverview, formatReleaseDetails } from './releases-text.ts';
@@ -38,7 +38,7 @@ function upgradePairs(requested: readonly string[]): UpgradePair[] {
 }
 
 function buildReleasesJson(releases: readonly string[], steps: readonly UpgradePair[]): ReleasesJson {
-  const { version, machine, hunts } = readMuseumResults();
+  const { version, machine, hunts } = readHuntResults();
   const shipped = listBuiltInScenarios();
   const defects = MUTATIONS.flatMap((mutation) => bugJsonOf(mutation, releases, hunts, shipped) ?? []).sort(byWeight);
   return releasesJson.parse({
