@@ -91,6 +91,14 @@ test('Why? names the earlier fault, the lost quorum, and the repair', () => {
   expect(why).toMatch(/^s1 is killed.*earlier fault.*\ns2 is killed.*too few servers[^]*s1 starts. Enough servers[^]*first answer/);
 });
 
+test.for([
+  [{ cut: 'all except s3 > s3' }, 'leader-timeout'],
+  [{ pause: 's3' }, 'timeout'],
+  [{ kill: 's3' }, 'election'],
+] as const)('the outage after %j starts with the phase %s', ([line, phase]) => {
+  expect(cardOf(playToCard([line])).parts[0]?.phase).toBe(phase);
+});
+
 test('a session that ends without a quorum is on the card, before and after the servers expire it', () => {
   const session = playToCard([{ kill: ['s1', 's2'] }, 30]);
   expect(cardOf(session)).toMatchObject({ abandoned: expect.arrayContaining(['alice']), expired: [] });

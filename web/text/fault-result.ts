@@ -95,6 +95,7 @@ export function outcomeText({ elected, writes, impact, canDetectLoss, applicatio
 export function partLabel({ phase }: OutagePart, { elected }: FaultResult): string {
   return {
     timeout: 'The followers waited out syncLimit',
+    'leader-timeout': 'The leader waited out syncLimit',
     unnoticed: 'No server had reacted yet',
     'no-quorum': 'Too few servers were left for a quorum',
     election: elected === null ? 'The servers looked for a leader' : `They elected ${elected.name} and synchronized`,

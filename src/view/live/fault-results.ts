@@ -12,7 +12,7 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { runningCountdowns, sessionDeadline } from './countdowns.ts';
 import { absentServers, findWorkingQuorum, isRunning } from '../../ensemble/health.ts';
-import { outageParts, type OutagePart } from './outage-parts.ts';
+import { outageParts, type LeaderTimeout, type OutagePart } from './outage-parts.ts';
 import { listWaits, longestWaitSince } from './request-totals.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
@@ -83,6 +83,7 @@ export interface FaultHistory {
   readonly results: FaultResult[];
   /** Events at which a client lost its connection or its process. */
   readonly interruptions: { readonly event: number; readonly node: number }[];
+  readonly timeouts: LeaderTimeout[];
   /** Events at which a client concluded that its session had expired. */
   readonly sessionEnds: { readonly event: number; readonly node: number; readonly session: string }[];
 }
@@ -103,21 +104,28 @@ const SLOW_US = 50_000;
 const SLOW_FACTOR = 5;
 
 export function makeFaultHistory(): FaultHistory {
-  return { actions: [], results: [], interruptions: [], sessionEnds: [] };
+  return { actions: [], results: [], interruptions: [], sessionEnds: [], timeouts: [] };
 }
 
-export function faultHistoryUpTo({ actions, results, interruptions, sessionEnds }: FaultHistory, id: number): FaultHistory {
+export function faultHistoryUpTo({ actions, results, interruptions, sessionEnds, timeouts }: FaultHistory, id: number): FaultHistory {
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
-  return { actions: cut(actions), results: cut(results), interruptions: cut(interruptions), sessionEnds: cut(sessionEnds) };
+  return {
+    actions: cut(actions),
+    results: cut(results),
+    interruptions: cut(interruptions),
+    sessionEnds: cut(sessionEnds),
+    timeouts: cut(timeouts),
+  };
 }
 
 /** Records the latest event. The lanes, requests, and steps must already include it. */
 export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks, ended: readonly RequestRecord[]): void {
-  const { actions, results, interruptions, sessionEnds } = eventLog.live.faults;
+  const { actions, results, interruptions, sessionEnds, timeouts } = eventLog.live.faults;
   const { record } = ensemble.world;
   for (const note of notesOf(record)) {
     if (note.type === 'acted' && isFaultOrRepair(ensemble, note)) actions.push(describeAction(eventLog, ensemble, note));
     if (note.type === 'client-expired') sessionEnds.push({ event: record.id, node: record.node, session: note.session });
+    if (note.type === 'handler-closed' && note.limit?.name === 'syncLimit') timeouts.push({ event: record.id, at: record.at });
     const isLoss = note.type === 'client-state' && note.state !== 'CONNECTED' && note.why !== 'opened' && note.why !== 'closed';
     const isHalt = (note.type === 'node-down' || note.type === 'node-paused') && !isServer(ensemble, record.node);
     if (isLoss || isHalt) interruptions.push({ event: record.id, node: record.node });
@@ -237,7 +245,7 @@ function buildResult(
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended, winner !== null)),
     elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
-    parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event))),
+    parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event)), faults.timeouts),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
     writes: {
       confirmed: count('confirmed'),
