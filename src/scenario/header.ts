@@ -10,11 +10,11 @@ export function readHeaderField(text: string, key: 'name' | 'about'): string {
     .replace(/^(["'])(.*)\1$/, '$2');
 }
 
-/** What a text is written as. An experiment may still have only one run, which `hasSeveralRuns` decides. */
+/** With a seed or clicks, an experiment's text was saved from one of its runs. */
 export function scenarioKind(text: string): 'experiment' | 'lesson' | 'run' {
   const keys = topLevelKeys(text.replace(/^\ufeff/, ''));
   const has = (...wanted: readonly string[]): boolean => wanted.some((key) => keys.includes(key));
-  if (has('vary', 'seeds')) return 'experiment';
+  if (has('vary', 'seeds') && !has('seed', 'clicks')) return 'experiment';
   return has('beats') ? 'lesson' : 'run';
 }
 

@@ -57,7 +57,7 @@ test("a text's kind and its edits don't depend on its layout", () => {
       const document = Object.fromEntries(chosen);
       const text = write(document);
       const single = 'beats' in document ? 'lesson' : 'run';
-      expect(scenarioKind(text)).toBe('seeds' in document ? 'experiment' : single);
+      expect(scenarioKind(text)).toBe('seeds' in document && !('seed' in document) ? 'experiment' : single);
       expect(readYaml(withSeed(text, '9'), 'x').plain).toEqual({ ...document, seed: '9' });
       expect(readYaml(withSeeds(text, { first: 3, last: 5 }), 'x').plain).toEqual({ ...document, seeds: '3..5' });
     }),
