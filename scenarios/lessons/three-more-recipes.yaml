@@ -197,6 +197,7 @@ beats:
     lost:
       You removed an order that you hadn't claimed, so another cook could be baking it too.: /orders/o-0000000002 missing on leader && alice never got /claim from create
       You removed Bob's claim while his session was alive. For all you know, he's still baking.: /claim missing on leader && session of bob known on leader
+      You gave up your claim before you removed the order, so another cook could bake it again.: alice got /claim from create && /claim missing on all && /orders/o-0000000002 exists on all
       Bob's claim went while you weren't watching it, so no event will come.: /claim missing on all && alice never got ok from *-w* /claim
     hint: Start with "stat -w /claim", and wait for the event. The last command looks like "multi { delete ORDER; delete /claim }".
     survive:
@@ -230,6 +231,13 @@ beats:
         - alice: create -e /claim
         - alice: multi { delete /orders/o-0000000002 }
         - alice: multi { delete /claim }
+      Check another znode:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: create -e /claim
+        - alice: create -e /other
+        - alice: multi { delete /claim }
+        - alice: multi { delete /orders/o-0000000002; check /other }
     right:
       Look around first:
         - alice: ls /orders

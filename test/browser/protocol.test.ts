@@ -37,6 +37,9 @@ suite('browser', findChromium(), (chromium) => {
   test('switching off a condition plays a run that pauses at the forbidden step, ends in harm, and links to the bug', async () => {
     const page = await bench.open('#zab', { reducedMotion: 'reduce' });
     await titled(page, 'Zab on one page').waitFor();
+    const marks = (hasText: string): Promise<number> => page.locator('.zab-condition', { hasText }).locator('.zab-has-run').count();
+    await expect.poll(() => marks('a quorum has acked the proposal')).toBe(1);
+    expect(await marks('someone proposed the epoch')).toBe(0);
     await page.locator('.zab-condition', { hasText: 'a quorum has acked the proposal' }).click();
     expect(page.url()).toMatch(/#zab=commit-3$/);
     await page.getByRole('button', { name: 'Ack before the fsync' }).click();

@@ -139,6 +139,14 @@ test("an answer's position and length don't give it away", () => {
   expect(Math.max(...scores)).toBeLessThan(1.2 * chance);
 });
 
+test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchronization says", () => {
+  const [file, text] = lessons.find(([name]) => name.includes('on-two-disks'))!;
+  const swapped = text.replace(/Begin with s3: .*/, "Swap: [{ start: 's1, s2' }, { wait: 5s }, { kill: s2 }, { start: s3 }]");
+  const problemWith = (header: string): unknown => [...checkLesson(parseScenario(header + swapped, file), {})].at(-1)!.problem;
+  expect(problemWith('')).toBeNull();
+  expect(problemWith('mutations: ZOOKEEPER-1549\n')).toContain('s3: Meet Bob at 9');
+});
+
 test('a link from before lesson 4 changed its preset opens the old text', () => {
   expect(['0.4.0', '0.5.0'].map((version) => resolveLinkedName(COURSE[3], version))).toEqual(['earlier/04-who-gets-the-crown', COURSE[3]]);
 });
