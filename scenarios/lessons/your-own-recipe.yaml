@@ -254,7 +254,7 @@ beats:
     hint: Run "sync /dj" and "ls /dj". Watch the znode just ahead with "stat -w", kill its owner, wait, and list again. Fence the write with a multi.
     survive:
       The write fails if you've lost your place:
-        before: [carol set, carol multi]
+        before: [carol create, carol set, carol multi]
         do: [{ expire: carol }, { until: carol is closed }, { open: carol }, { until: carol is connected }]
         lost: carol got ok from */music jazz
         why: We expired Carol's session just before her write, and it still went through. Check her znode in the same multi.
@@ -290,6 +290,15 @@ beats:
         - wait: 5s
         - carol: ls /dj
         - carol: set /music jazz
+      Replace the music:
+        - carol: sync /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - kill: alice
+        - wait: 5s
+        - carol: ls /dj
+        - carol: multi { delete /music }
+        - carol: create /music jazz
     right:
       Kill both at once:
         - carol: sync /dj
