@@ -31,8 +31,7 @@ export const RELEASE_TEXT = {
   no: 'No known bug loses data.',
   changes: { repairs: 'Fixed by this upgrade', keeps: 'Still present', brings: 'New' },
   noTicket: 'no known ticket',
-  found: (runs: string): string =>
-    `A hunt for this bug found it in simulated run ${runs}.`,
+  found: (runs: string): string => `A hunt for this bug found it in simulated run ${runs}.`,
   notFound: (runs: string): string => `A hunt for this bug didn't find it in ${runs} simulated runs.`,
   noScenario: 'It has no scenario.',
   notInProduction: "Can't happen in production",
