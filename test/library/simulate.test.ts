@@ -71,7 +71,8 @@ describe('a lock', () => {
     expect(violation).toBeInstanceOf(Violation);
     expect(violation).toMatchObject({ property: 'one holder at a time', event: sim.events, seed: '7' });
     const [narration = ''] = violation!.message.split('\n\nLook at it');
-    await expectTexts('library/violation.txt', { 'the message of a violation': withoutFigures(narration) });
+    // The link's bytes depend on Node's zlib.
+    await expectTexts('library/violation.txt', { 'the message of a violation': withoutFigures(narration.replace(/#k=\S+/, '#LINK')) });
     for (const line of [...violation!.ledTo, ...violation!.answers]) expect(narration).toContain(`\n  ${line}`);
     expect(violation?.link).toContain(`&e=${sim.events}&h=`);
     // Repeats the run without the programs.
