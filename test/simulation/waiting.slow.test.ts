@@ -142,7 +142,7 @@ beats:
   - { say: One., as: { first: leader }, do: { kill: first }, until: new leader }
   - { say: Two., do: { start: first }, until: all serving }
   - { say: Three., as: { second: leader }, do: { pause: second }, until: new leader, ask: Who?, answers: { other: leader is not second, same: otherwise } }`;
-  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})].at(-1)).toEqual({ answer: 'other', problem: null });
+  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})].at(-1)).toEqual({ answer: 'other', problem: null, samples: [] });
 });
 
 test('a search stops when the last of several conditions becomes true', () => {
@@ -166,5 +166,5 @@ test("a lesson's start waits for its stop", () => {
 name: restart
 begin: all serving
 beats: [{ say: One., do: [stop: s1, start: s1], until: 5s, ask: Up?, answers: { up: s1 serving, down: otherwise } }]`;
-  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})]).toEqual([{ answer: 'up', problem: null }]);
+  expect([...checkLesson(parseScenario(lesson, 'lesson.yaml'), {})]).toEqual([{ answer: 'up', problem: null, samples: [] }]);
 });
