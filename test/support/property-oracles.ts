@@ -127,8 +127,12 @@ const ORACLES: Readonly<
       each.note.type === 'config-activated' && each.note.version === version ? [each.note] : [],
     );
     if (earlier.length > 0) return earlier.some((each) => each.members.join() !== members.join());
-    const isCompleted = stateOf(history, node) === 'LEADING' && epochOf(version) < currentEpoch(history, node);
-    return counterOf(version) > 0 && !isCompleted && !history.committed.some(({ zxid }) => zxid === version);
+    const phase = latest(history, node, (each) => (each.type === 'zab-state' ? each.zabState : undefined));
+    // These histories propose no configurations, so a new leader can only number the initial one.
+    const isInitial = counterOf(version) === 0 && epochOf(version) <= currentEpoch(history, node);
+    const isCompleted = isInitial && stateOf(history, node) === 'LEADING' && phase !== 'BROADCAST';
+    // Version 0 is the configuration that the servers were started with.
+    return version !== 0 && !isCompleted && !history.committed.some(({ zxid }) => zxid === version);
   },
 
   'I-INT': ({ before }, { note }) =>
