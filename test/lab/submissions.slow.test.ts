@@ -6,10 +6,12 @@ import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { builtInLabs, requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { collectSubmissions } from '../../src/cli/lab/submissions.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { STARTER } from './repair/fixes.ts';
+import { solutionOf } from './solutions.ts';
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -205,29 +207,72 @@ test("an entry with a class's name is never graded as one, and namesakes stay ap
     missing: [],
   });
   expect(classOf('all/ann/vote.ts', 'all/ben/voting.ts')).toMatchObject({ submitted: [{ student: 'ann' }], missing: [{ student: 'ben' }] });
-  expect(classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts').submitted).toMatchObject([
-    { student: 'ann' },
-  ]);
-  expect(classOf('cs1/ann/vote.ts', 'cs1/ben/src/vote.ts', 'cs1/cy/lab1/vote.ts').submitted).toHaveLength(3);
+  const handout = classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts');
+  expect(handout).toMatchObject({ submitted: [{ student: 'ann' }], unclear: [] });
+  expect(classOf('cs1/ann/vote.ts', 'cs1/ben/voting.ts').unclear).toMatchObject([{ student: 'cs1', found: ['ann', 'ben'] }]);
   const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
   expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
 });
 
-test.for([
-  ['vote.ts', 'monday/vote.ts', 'friday/vote.ts'],
-  ['vote.ts', 'first_vote.ts', 'second_vote.ts'],
-  ['vote.ts', 'saved_1201_0900_vote.ts', 'saved_1202_0900_vote.ts'],
-  ['homework/vote.ts', 'utils/print.ts'],
-  ['monday/vote.ts', 'friday/src/vote.ts'],
-])('one student with %s and %s is graded by the first, as in 0.4.0', (paths) => {
-  const files = Object.fromEntries(paths.map((path) => [`ann/${path}`, path]));
-  const archive = join(put(newFolder(), wrap(files, 'ann.zip')), 'ann.zip');
-  for (const path of [archive, put(newFolder(), files), put(newFolder(), { ...files, 'ben/vote.ts': '' })]) {
-    const { submitted, missing, skipped } = collect(path);
-    expect([submitted.filter(({ student }) => student !== 'ben'), missing]).toMatchObject([[{ student: 'ann', source: paths[0] }], []]);
-    expect(skipped[0]?.why.includes('several students')).toBe(paths[1]?.endsWith('vote.ts'));
-  }
+test('whatever a class is named, each student is graded, at once or by following the warnings', () => {
+  const wrappers = fc.array(fc.constantFrom('cs101', 'cs101.zip', 'lab1', 'lab', 'Fall 2026', 'src', 'class'), {
+    minLength: 1,
+    maxLength: 3,
+  });
+  const layouts = fc.array(fc.constantFrom(...LAYOUTS), { minLength: 2, maxLength: 5 });
+  const stray = fc.constantFrom<Files>({}, { 'vote.ts': '' }, { 'zoe/vote.ts': '' }, { 'roster.csv': '' });
+  const follow = (path: string): string[] => {
+    const { submitted, unclear } = collect(path);
+    return [...submitted.map(({ student, source }) => `${student}=${source}`), ...unclear.flatMap(({ directory }) => follow(directory))];
+  };
+  fc.assert(
+    fc.property(layouts, wrappers, stray, (students, around, beside) => {
+      const inner = Object.fromEntries(students.flatMap((layout, i) => Object.entries(layout(`kim${i}`))));
+      const files = around.reduce((each: Files, name) => ({ ...wrap(each, name), ...beside }), inner);
+      expect(follow(put(newFolder(), files))).toEqual(expect.arrayContaining(students.map((_, i) => `kim${i}=kim${i}`)));
+    }),
+    { numRuns: 150 },
+  );
 });
+
+test("one student's least deep file is graded as in 0.4.0, however many copies there are, and usual names cause no warning", () => {
+  const usual = ['old/v1/vote.ts', 'hw1/src/vote.ts', 'backup/2026-01-02/vote.ts', 'first_vote.ts', 'wip-vote.ts', 'utils/print.ts'];
+  const odd = ['monday/x/vote.ts', 'friday/src/vote.ts', 'a/b/vote.ts', 'oops_vote.ts', 'at_1201_0900_vote.ts', 'at_1202_0900_vote.ts'];
+  fc.assert(
+    fc.property(fc.constantFrom('vote.ts', 'src/vote.ts', 'election/vote.ts'), fc.subarray(usual), fc.subarray(odd), (own, some, more) => {
+      const files = Object.fromEntries([own, ...some, ...more].map((path) => [`ann/${path}`, path]));
+      const archive = join(put(newFolder(), wrap(files, 'ann.zip')), 'ann.zip');
+      for (const path of [archive, put(newFolder(), files), put(newFolder(), { ...files, 'ben/vote.ts': '' })]) {
+        const { submitted, missing, unclear } = collect(path);
+        expect([submitted.filter(({ student }) => student !== 'ben'), missing]).toMatchObject([[{ student: 'ann', source: own }], []]);
+        if (more.length === 0) expect(unclear).toEqual([]);
+      }
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test('what may be a class fails despite full points, and the suggested command grades its students', async () => {
+  const source = solutionOf('vote');
+  const at = put(newFolder(), { 'cs1.zip': zip({ 'cs1/ann/vote.ts': source, 'cs1/ben/src/vote.ts': source }) });
+  const grade = (path: string) => zablab(['lab', 'grade', path, '--runs', '1', '--jobs', '1', '--quiet']);
+  const { code, out, err } = await grade(join(at, 'cs1.zip'));
+  expect([code, out]).toEqual([1, 'vote: 100 of 100\n']);
+  expect(await grade(/zablab lab grade (.*)/.exec(err)![1]!)).toMatchObject({ code: 0, out: expect.stringContaining('2 graded') });
+});
+
+test.for(['repair.ts', 'lib/repair.ts', 'Repair-2.ts'])(
+  "beside another lab's file, %s is lab 5 only if it has that lab's functions",
+  (name) => {
+    const labsIn = (files: Files): string[] =>
+      collectSubmissions(put(newFolder(), files), { labs: builtInLabs(), except: [], isOneStudent: false })
+        .submitted.map(({ lab }) => lab.id)
+        .sort();
+    expect(labsIn({ 'log.ts': '', [name]: 'export function repairLog() {}' })).toEqual(['log']);
+    expect(labsIn({ 'log.ts': '', [name]: STARTER })).toEqual(['log', 'repair']);
+    expect(labsIn({ [name]: '' })).toEqual(['repair']);
+  },
+);
 
 test('drafts, ties, deep backups, and helpers have the same results as in 0.4.0', () => {
   const drafts = { 'vote.ts': 'a', 'drafts/first_vote.ts': '', 'drafts/second_vote.ts': '' };

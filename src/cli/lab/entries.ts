@@ -1,7 +1,7 @@
 /** Shows directories and zip archives as one tree. Whatever can't be read stays in the tree with the reason, so that it can be reported. */
 import { isUtf8 } from 'node:buffer';
-import { closeSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
-import { basename, join, resolve, sep } from 'node:path';
+import { closeSync, existsSync, lstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve, sep } from 'node:path';
 import { compareText } from '../../base/text.ts';
 import { listZip, ZipError, type ByteSource, type ZippedFile } from './zip.ts';
 
@@ -30,7 +30,14 @@ const decodeName = (bytes: Buffer): string => bytes.toString(isUtf8(bytes) ? 'ut
 const byName = (a: TreeEntry, b: TreeEntry): number => compareText(a.name, b.name);
 
 export function openEntry(path: string): TreeEntry {
-  return diskEntry(Buffer.from(path), path, basename(resolve(path)), 0);
+  return findEntry(path) ?? unreadable(basename(path), path, 'no such file');
+}
+
+/** The path may continue through archives, like those that reports show. */
+export function findEntry(path: string): TreeEntry | undefined {
+  if (existsSync(path)) return diskEntry(Buffer.from(path), path, basename(resolve(path)), 0);
+  const siblings = dirname(path) === path ? undefined : findEntry(dirname(path))?.list?.();
+  return typeof siblings === 'string' ? undefined : siblings?.find(({ name }) => name === basename(path));
 }
 
 /** `bytes` is the real path, which may not be valid UTF-8. */

@@ -23,6 +23,7 @@ import { gradeJson, type GradeJson, type GradingReportJson } from './json.ts';
 import {
   formatGradesCsv,
   formatGrade,
+  describeUnclearEntry,
   formatUngradedSubmission,
   formatGradesJunit,
   formatGradingSummary,
@@ -155,7 +156,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (flags.excel === true && flags.csv === undefined)
     throw new InputError(wholeFileLocation('--excel'), 'this option only applies to a CSV file. Add --csv grades.csv');
   const settings = parseGradeSettings(flags, terminal);
-  const { labs, submitted, missing, skipped } = selectSubmissions(folder, flags);
+  const { labs, submitted, missing, skipped, unclear } = selectSubmissions(folder, flags);
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) if (flags[flag] !== undefined) assertWritableFile(`--${flag}`, flags[flag]);
@@ -172,6 +173,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     notJudged: notGraded,
     missing,
     skipped,
+    unclear,
     alike: findSimilarSubmissions(submitted),
     published: isPractice ? [] : findPublishedCopies(submitted),
     complete: isComplete,
@@ -183,9 +185,12 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
   printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags.quiet === true, terminal) });
+  for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
-  return missing.length + notGraded.length === 0 && submissions.every(({ points, of }) => points === of) ? EXIT_CODE.ok : EXIT_CODE.failed;
+  return missing.length + notGraded.length + unclear.length === 0 && submissions.every(({ points, of }) => points === of)
+    ? EXIT_CODE.ok
+    : EXIT_CODE.failed;
 }
 
 /** Opens with the summary of a class. One student's report opens with its points, which are all that `--quiet` keeps of it. */

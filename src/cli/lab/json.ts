@@ -53,6 +53,8 @@ export const gradingReportJson = z.strictObject({
   missing: z.array(z.strictObject({ student: z.string(), found: z.array(z.string()) })),
   /** Files that weren't graded, usually because another file is that student's submission. */
   skipped: z.array(z.strictObject({ student: z.string(), file: z.string(), why: z.string() })).default([]),
+  /** Directories that counted as one student's, although the names found in them may be several students. */
+  unclear: z.array(z.strictObject({ student: z.string(), directory: z.string(), found: z.array(z.string()) })).default([]),
   /** Pairs of students with similar code. */
   alike: z.array(z.strictObject({ lab: z.string(), students: z.tuple([z.string(), z.string()]), percent: z.int() })),
   /** Submissions that contain this percentage of a solution in Zablab's repository. */

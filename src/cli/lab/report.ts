@@ -42,8 +42,10 @@ export function formatPoints({ student, lab, points, of }: GradeJson, isClass: b
 
 function howToViewRun(lab: string, file: string): string {
   if (file.endsWith('.svg')) return `Space-time diagram: ${file}`;
-  return `zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${shellQuote(file.startsWith('-') ? `./${file}` : file)}`;
+  return `zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${quotePath(file)}`;
 }
+
+const quotePath = (path: string): string => shellQuote(path.startsWith('-') ? `./${path}` : path);
 
 export function formatUngradedSubmission(ungraded: GradingReportJson['notJudged'][number], { colors }: Terminal): string {
   return `${colors.bold(`${ungraded.lab}: not graded`)}\n${INDENT}${escapeControlChars(ungraded.why)}\n\n`;
@@ -80,6 +82,15 @@ export function formatGradingSummary(report: GradingReportJson): string {
     ({ student, lab, why }) => `Not graded: ${escapeControlChars(student)}, ${lab}, ${escapeControlChars(why)}\n`,
   );
   return `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points\n${others.join('')}${absent.join('')}${groups.join('')}${formatPublishedCopies(report)}`;
+}
+
+export function describeUnclearEntry({ student, directory, found }: GradingReportJson['unclear'][number]): string {
+  const lines = [
+    `${directory} may hold several students (${describeFoundFiles(found)}), but it counted as one, "${student}".`,
+    "If it's one student's, remove what shouldn't be graded. If it's a class, grade it with the same options:",
+    `zablab lab grade ${quotePath(directory)}`,
+  ];
+  return lines.map((line) => escapeControlChars(line)).join('\n  ');
 }
 
 const FOUND_MAX = 3;
@@ -135,10 +146,11 @@ export function formatGradeRows(rows: readonly (readonly string[])[]): string {
   return formatCsvRows(visible, '\r\n');
 }
 
-export function formatGradesJunit({ submissions, notJudged: notGraded, missing }: GradingReportJson): string {
+export function formatGradesJunit({ submissions, notJudged: notGraded, missing, unclear }: GradingReportJson): string {
   const failed = (name: string, property: string, message: string): JUnitTestCase => ({ name, property, message, seconds: 0, repro: '' });
   const absent = [
     ...missing.map(({ student, found }) => failed('file submitted', student, describeFoundFiles(found))),
+    ...unclear.map((entry) => failed('one student', entry.student, describeUnclearEntry(entry))),
     ...notGraded.map(({ student, lab, why }) => failed('grading finished', `${lab}.${student}`, why)),
   ];
   return formatJUnitXml([

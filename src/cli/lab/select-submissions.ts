@@ -7,6 +7,7 @@ import { acceptedFileNames, isProgramLab } from '../../lab/lab.ts';
 import { findLab } from '../../lab/labs.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
+import { findEntry } from './entries.ts';
 import type { LabGradeFlags } from './grade.ts';
 import { builtInLabs, LAB_COPY, requireLab } from './lab-directory.ts';
 import { describeFoundFiles } from './report.ts';
@@ -33,7 +34,7 @@ function acceptedLabs(path: string, flags: LabGradeFlags): LoadedLab[] {
 export function selectSubmissions(path: string, flags: LabGradeFlags): SubmissionSelection {
   const labs = acceptedLabs(path, flags);
   const advice = `Pass a directory that contains a lab's file (${labs.flatMap(acceptedFileNames).join(', ')}), or one with a subdirectory per student.`;
-  if (!existsSync(path)) throw new InputError(wholeFileLocation(path), `no such directory. ${advice}`);
+  if (findEntry(path) === undefined) throw new InputError(wholeFileLocation(path), `no such directory. ${advice}`);
   // Gradescope and GitHub grade one student at a time, so any subfolder is that student's.
   const isOneStudent = flags.gradescope !== undefined || flags.github === true;
   const ownLabs = labs.flatMap(({ name }) => (findLab(name) === null ? [name] : []));
@@ -43,9 +44,10 @@ export function selectSubmissions(path: string, flags: LabGradeFlags): Submissio
   if (exports.some(existsSync))
     assertInputsSurvive(flags, collectSubmissions(path, { labs, except: directories, isOneStudent }).submitted.flatMap(listSourcePaths));
   const except = [...directories, ...exports];
-  const { submitted, missing, skipped } = collectSubmissions(path, { labs, except, isOneStudent });
+  const collected = collectSubmissions(path, { labs, except, isOneStudent });
+  const { submitted, missing, skipped } = collected;
   if (submitted.length === 0) {
-    if (isOneStudent) return { labs, submitted, missing, skipped };
+    if (isOneStudent) return { labs, ...collected };
     const names = [
       ...missing.flatMap((each) => (each.found.length === 0 ? [each.student] : each.found)),
       ...skipped.map(({ file }) => basename(file)),
@@ -66,7 +68,7 @@ export function selectSubmissions(path: string, flags: LabGradeFlags): Submissio
       wholeFileLocation(flags.step === undefined ? '--seed' : '--step'),
       'this option is only for the "log" lab (--lab log).',
     );
-  return { labs: present, submitted, missing, skipped };
+  return { labs: present, ...collected };
 }
 
 /** Lists a submission's files, and the directories and archives that hold them. */

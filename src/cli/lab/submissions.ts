@@ -1,12 +1,12 @@
 /** Finds the submissions in a directory. Each of its entries ends up graded, missing, or skipped, unless it's one of `SYSTEM_ENTRY` or `HANDED_OUT`. */
-import { basename, dirname, extname, relative, resolve, sep } from 'node:path';
+import { basename, dirname, extname, join, relative, resolve, sep } from 'node:path';
 import type { LoadedLab } from '../../lab/directory/load.ts';
-import { acceptedFileNames, isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
+import { acceptedFileNames, isApplicationLab, isProgramLab, submissionFileName, type Lab } from '../../lab/lab.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { openEntry, type TreeEntry } from './entries.ts';
 import type { GradingReportJson } from './json.ts';
 import { parseMoodleName } from './student-names.ts';
-import { countStudents, isClassName } from './class-layout.ts';
+import { classifyEntry, isFromCourseSystem, mayBeClass, type LayoutEntry, type LayoutFile } from './class-layout.ts';
 import { isLabSource } from '../../lab/application/files.ts';
 
 export interface StudentFile {
@@ -18,9 +18,11 @@ export interface StudentFile {
   readonly helpers?: Readonly<Record<string, string>>;
 }
 
-export interface CollectedSubmissions extends Pick<GradingReportJson, 'missing' | 'skipped'> {
+interface ChosenFiles extends Pick<GradingReportJson, 'missing' | 'skipped'> {
   readonly submitted: StudentFile[];
 }
+
+export type CollectedSubmissions = ChosenFiles & Pick<GradingReportJson, 'unclear'>;
 
 export interface CollectOptions {
   readonly labs: readonly LoadedLab[];
@@ -30,17 +32,17 @@ export interface CollectOptions {
   readonly isOneStudent: boolean;
 }
 
+interface Search extends CollectOptions {
+  /** Whether an application lab's file must also mention the functions that the lab asks for. */
+  readonly needsExports: boolean;
+}
+
 /** Entries that operating systems and tools create. */
 const SYSTEM_ENTRY =
   /^(\._.*|\.DS_Store|\.git(hub|ignore|attributes|keep)?|\.vscode|\.idea|\.venv|\.history|__MACOSX|__pycache__|node_modules|Thumbs\.db|desktop\.ini)$/s;
 /** Entries that `lab start` and `npm test` create. */
 const HANDED_OUT = /^(README\.md|protocol\.md|package(-lock)?\.json|tsconfig\.json|sandbox\.d\.ts|public-.*\.yaml|zablab-.*\.tgz)$/;
 const HANDED_OUT_DIRECTORY = /^(hints|lab|runs)$/;
-/** Canvas puts the student's name and two IDs before the name of a file. */
-const CANVAS_NAME = /^\D+_\d{3,}_\d{3,}_/;
-const SEVERAL_STUDENTS = 'what may be several students (grade this entry by itself)';
-/** A directory's only entry is a class if it has more copies of a lab's file than this under names that may be students'. */
-const VERSIONS_MAX = { alone: 2, besideOwnFile: 4 };
 const DEPTH_MAX = 12;
 const ENTRIES_MAX = 20_000;
 
@@ -49,6 +51,7 @@ interface FoundFile {
   readonly entry: TreeEntry;
   /** The name without the student's prefix. */
   readonly name: string;
+  readonly lab: LoadedLab | undefined;
   /** Of several files for a lab, the least deep one is graded. */
   readonly depth: number;
   readonly problem: string | null;
@@ -59,41 +62,39 @@ interface FoundFile {
 }
 
 export function collectSubmissions(path: string, options: CollectOptions): CollectedSubmissions {
-  return collectBelow(openEntry(path), options);
+  const root = openEntry(path);
+  // Among other labs' files, `repair.ts` may be a helper that has nothing to do with lab 5.
+  const collected = collectBelow(root, { ...options, needsExports: options.labs.length > 1 });
+  if (options.labs.length === 1 || collected.submitted.some(({ lab }) => !isApplicationLab(lab))) return collected;
+  return collectBelow(root, { ...options, needsExports: false });
 }
 
-function collectBelow(root: TreeEntry, options: CollectOptions): CollectedSubmissions {
+function collectBelow(root: TreeEntry, options: Search): CollectedSubmissions {
   const { path } = root;
   const listed = root.list?.() ?? 'a file';
   const own = root.list === null ? basename(dirname(resolve(path))) : withoutArchiveSuffix(root, options.labs);
-  if (typeof listed === 'string') return chooseFiles(own, filesBelow(root, own, options), options.labs);
+  if (typeof listed === 'string') return { ...chooseFiles(own, filesBelow(root, own, options), options.labs), unclear: [] };
   const entries = relevantEntries(listed, options);
-  const isDirect = (entry: TreeEntry): boolean => entry.list === null && labFor(entry.name, options.labs) !== undefined;
-  const direct = entries.filter(isDirect).map((entry) => foundFile(entry, own, path));
+  const isDirect = (entry: TreeEntry): boolean => entry.list === null && identifyLab(entry, options) !== undefined;
+  const direct = entries.filter(isDirect).map((entry) => foundFile(entry, own, path, options));
   const others = entries.filter((entry) => !isDirect(entry)).map((entry) => ownedFiles(entry, direct, options));
-  const mayBeClass = (owner: Owner): boolean => !isHidden(owner.entry) && (direct.length === 0 || isNamedAsClass(owner, options.labs));
-  const isSubmitted = (owner: Owner): boolean =>
-    hasLabFile(owner, options.labs) || (mayBeClass(owner) && studentsIn(owner, options.labs) > 1);
+  const { sections, unclear } = findSections(options.isOneStudent ? [] : others, direct.length > 0, options);
+  const isSubmitted = (owner: Owner): boolean => hasLabFile(owner) || sections.includes(owner);
   const isKept = (owner: Owner): boolean => isSubmitted(owner) || direct.length === 0 || !isHandedOut(owner.entry);
   const owners = others.filter(isKept);
   const isClass = direct.length === 0 || owners.some((owner) => isSubmitted(owner) || parseMoodleName(owner.entry.name) !== null);
   if (options.isOneStudent || !isClass) {
     const files = owners.flatMap((owner) => owner.files.map((file) => ({ ...file, student: own, base: path, depth: file.depth + 1 })));
     const chosen = chooseFiles(own, [...direct, ...files], options.labs);
-    return options.isOneStudent ? chosen : withUnusedEntries(chosen, owners, own);
+    if (options.isOneStudent) return { ...chosen, unclear: [] };
+    const isHandout = entries.some(({ name }) => name === 'package.json');
+    return { ...withUnusedEntries(chosen, owners, own), unclear: isHandout ? [] : unclear.map((each) => ({ ...each, student: own })) };
   }
   const beside = owners.filter(({ entry }) => entry.list === null).map(({ entry }) => entry);
   const unowned = owners.filter((owner) => !isSubmitted(owner) && (isHidden(owner.entry) || !mayBeStudent(owner, options.labs)));
-  const owned = owners.filter((owner) => !unowned.includes(owner));
-  const { sections, unclear } = findSections(owned.filter(isSubmitted), options.labs);
-  const students = groupByStudent(owned.filter((owner) => !sections.includes(owner)));
-  const parts = [
-    ...students.map(({ student, files }) => {
-      const chosen = chooseFiles(student, files, options.labs);
-      return unclear.some((owner) => owner.student === student) ? withClassWarning(chosen) : chosen;
-    }),
-    ...collectSections(sections, [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])], options),
-  ];
+  const students = groupByStudent(owners.filter((owner) => !unowned.includes(owner) && !sections.includes(owner)));
+  const nested = collectSections(sections, [...students.map(({ student }) => student), ...(direct.length > 0 ? [own] : [])], options);
+  const parts = [...students.map(({ student, files }) => chooseFiles(student, files, options.labs)), ...nested];
   if (direct.length > 0) parts.unshift(chooseFiles(uniqueName(own, owners), direct, options.labs, beside));
   return {
     submitted: parts.flatMap(({ submitted }) => submitted),
@@ -102,6 +103,7 @@ function collectBelow(root: TreeEntry, options: CollectOptions): CollectedSubmis
       ...parts.flatMap(({ skipped }) => skipped),
       ...unowned.map(({ entry }) => ({ student: own, file: entry.path, why: isHidden(entry) ? "it's hidden" : "it isn't a lab's file" })),
     ],
+    unclear: [...unclear, ...nested.flatMap((each) => each.unclear)],
   };
 }
 
@@ -112,95 +114,65 @@ interface Owner {
   readonly files: readonly FoundFile[];
 }
 
-const hasLabFile = ({ files }: Owner, labs: readonly Lab[]): boolean => files.some(({ name }) => labFor(name, labs) !== undefined);
+const hasLabFile = ({ files }: Owner): boolean => files.some(({ lab }) => lab !== undefined);
 
-const topLevelNames = (files: readonly FoundFile[]): string[] => files.filter(({ depth }) => depth < 2).map(({ name }) => name);
-
-const isFromCourseSystem = (name: string): boolean => parseMoodleName(name) !== null || CANVAS_NAME.test(name);
-
-/** Counts the students who may have a lab's file inside an entry. */
-function studentsIn({ entry: top, files }: Owner, labs: readonly Lab[]): number {
-  if (top.list === null || isFromCourseSystem(top.name)) return 0;
-  // A directory from `lab start` is one student's, whatever they have named its subdirectories.
-  const names = topLevelNames(files);
-  if (names.includes('package.json') && names.some((name) => labFor(name, labs) !== undefined)) return 0;
-  const pathsFor = (lab: Lab): string[][] => {
-    const exact = files.filter(({ name }) => labFor(name, [lab]) !== undefined);
-    return files.flatMap((file) => {
-      const { entry, name } = file;
-      const parts = relative(top.path, entry.path).split(sep);
-      const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === dirname(entry.path));
-      const prefix = studentPrefix(name, [lab]);
-      if (prefix !== undefined && !isHelperOf(beside(), entry, labs)) return [[...parts.slice(0, -1), prefix]];
-      return exact.includes(file) ? [parts.slice(0, -1)] : [];
-    });
+function describeLayout({ entry: top, files }: Owner, options: Search): LayoutEntry {
+  const exact = files.filter(({ lab }) => lab !== undefined);
+  const describe = ({ entry, name, lab }: FoundFile): LayoutFile => {
+    // An archive that can't be opened may still be a student's.
+    const parent = entry.list === null ? dirname(entry.path) : entry.path;
+    const directories = entry === top || parent === top.path ? [] : relative(top.path, parent).split(sep);
+    const beside = (): FoundFile[] => exact.filter((each) => dirname(each.entry.path) === parent);
+    const prefix = studentPrefix(name, options.labs);
+    if (prefix === undefined || isHelperOf(beside(), entry, options.labs)) return { directories, name, lab: lab?.id ?? null, prefix: null };
+    return { directories, name, lab: identifyLab(entry, options, name.slice(prefix.length + 1))?.id ?? null, prefix };
   };
-  return Math.max(...labs.map((lab) => countStudents(pathsFor(lab), lab.id)));
+  return { name: top.name, files: files.map(describe) };
 }
 
-const hasOwnFile = ({ files }: Owner, labs: readonly Lab[]): boolean =>
-  topLevelNames(files).some((name) => labFor(name, labs) !== undefined);
-
-const pathsIn = ({ entry: top, files }: Owner): string[][] => files.map(({ entry }) => relative(top.path, entry.path).split(sep));
-
-/** Whether an entry has a name such as `section 2`, or a course system has named several students in it. */
-function isNamedAsClass(owner: Owner, labs: readonly Lab[]): boolean {
-  const names = pathsIn(owner).flat().filter(isFromCourseSystem);
-  // Only Canvas's name counts, because a backup's date and time look like its IDs.
-  const students = new Set(names.map((name) => parseMoodleName(name)?.number ?? name.replace(/\d.*/s, '')));
-  return studentsIn(owner, labs) > 0 && (isClassName(owner.entry.name) || students.size > 1);
-}
-
-/** Whether an entry has too many copies for one student, or has them all in a directory with a class's name. */
-function wrapsClass(owner: Owner, labs: readonly Lab[]): boolean {
-  const count = studentsIn(owner, labs);
-  if (hasOwnFile(owner, labs)) return count > VERSIONS_MAX.besideOwnFile;
-  const paths = pathsIn({ ...owner, files: owner.files.filter((file) => mayBeWork(file, labs)) });
-  return count > VERSIONS_MAX.alone || (count > 1 && paths.every((path) => path.slice(0, -1).some(isClassName)));
-}
-
-/**
- * Finds the entries that are a class or a section of one. An untidy project looks much the same, so an entry that can be graded as one
- * student's needs more evidence than its layout. Without that, it's `unclear`.
- */
-function findSections(submitted: readonly Owner[], labs: readonly LoadedLab[]): Record<'sections' | 'unclear', readonly Owner[]> {
-  const nested = submitted.filter((owner) => studentsIn(owner, labs) > 0);
-  const crowded = nested.filter((owner) => studentsIn(owner, labs) > 1);
-  const mayAllBeSections = nested.length === submitted.length && 2 * crowded.length > nested.length;
-  const isGradable = ({ student }: Owner): boolean => {
-    const files = submitted.flatMap((owner) => (owner.student === student ? owner.files : []));
-    return chooseFiles(student, files, labs).submitted.length > 0;
+/** Finds the entries that are a class or a section of one, and those that may be. */
+function findSections(
+  owners: readonly Owner[],
+  hasOwnFile: boolean,
+  options: Search,
+): { sections: Owner[] } & Pick<CollectedSubmissions, 'unclear'> {
+  const candidates = owners
+    .filter((owner) => hasLabFile(owner) || !isHidden(owner.entry))
+    .map((owner) => ({ owner, ...describeLayout(owner, options) }))
+    .filter(({ files }) => files.some(({ lab }) => lab !== null));
+  const neighborhood = {
+    isAlone: !hasOwnFile && candidates.length === 1,
+    mayAllBeClasses: candidates.every(mayBeClass),
+    isAnyoneGradable:
+      hasOwnFile || groupByStudent(owners).some(({ student, files }) => chooseFiles(student, files, options.labs).submitted.length > 0),
   };
-  const sections = nested.filter(
-    (owner) => isNamedAsClass(owner, labs) || (mayAllBeSections && (wrapsClass(owner, labs) || !isGradable(owner))),
-  );
-  return { sections, unclear: crowded.filter((owner) => !sections.includes(owner)) };
-}
-
-function withClassWarning({ submitted, missing, skipped }: CollectedSubmissions): CollectedSubmissions {
+  const layouts = candidates.map((each) => ({ owner: each.owner, layout: classifyEntry(each, neighborhood) }));
   return {
-    submitted,
-    missing: missing.map((each) => ({ ...each, found: [...each.found, SEVERAL_STUDENTS] })),
-    skipped: skipped.map((each) => ({
-      ...each,
-      why: `${each.why}. If ${each.student} holds several students, grade that entry by itself`,
-    })),
+    sections: layouts.filter(({ layout }) => layout.kind === 'class').map(({ owner }) => owner),
+    unclear: layouts.flatMap(({ owner: { student, entry }, layout }) =>
+      layout.kind === 'unclear' ? { student, directory: join(entry.path, ...layout.directories), found: [...layout.names] } : [],
+    ),
   };
 }
 
 /** A name that occurs twice gets its section's name too. `taken` are the students outside the sections. */
-function collectSections(sections: readonly Owner[], taken: readonly string[], options: CollectOptions): CollectedSubmissions[] {
+function collectSections(sections: readonly Owner[], taken: readonly string[], options: Search): CollectedSubmissions[] {
   const parts = sections.map(({ entry }) => collectBelow(entry, options));
   const names = [
     ...taken,
     ...parts.flatMap(({ submitted, missing }) => [...new Set([...submitted, ...missing].map(({ student }) => student))]),
   ];
-  return parts.map(({ submitted, missing, skipped }, i) => {
+  return parts.map(({ submitted, missing, skipped, unclear }, i) => {
     const qualify = <T extends { readonly student: string }>(each: T): T =>
       names.indexOf(each.student) === names.lastIndexOf(each.student)
         ? each
         : { ...each, student: `${each.student} (${sections[i]?.entry.name})` };
-    return { submitted: submitted.map(qualify), missing: missing.map(qualify), skipped: skipped.map(qualify) };
+    return {
+      submitted: submitted.map(qualify),
+      missing: missing.map(qualify),
+      skipped: skipped.map(qualify),
+      unclear: unclear.map(qualify),
+    };
   });
 }
 
@@ -217,30 +189,44 @@ function mayBeStudent({ entry, files }: Owner, labs: readonly Lab[]): boolean {
   return endsWithLab || name.endsWith('.tgz') || files.some((file) => mayBeWork(file, labs));
 }
 
-function relevantEntries(entries: readonly TreeEntry[], { except, labs }: CollectOptions): TreeEntry[] {
+function relevantEntries(entries: readonly TreeEntry[], options: Search): TreeEntry[] {
+  const { except, labs } = options;
+  const present = [...new Set(entries.flatMap((entry) => identifyLab(entry, options) ?? []))];
   // A program's helper may have the same name as one of a lab's own files.
-  const hasProgram = entries.some(({ name }) => labFor(name, labs.filter(isProgramLab)) !== undefined);
   const isLabsOwn = (name: string): boolean =>
-    !hasProgram && isLabSource(name) && labFor(name, labs) === undefined && labs.some(({ files }) => Object.hasOwn(files, name));
+    !present.some(isProgramLab) &&
+    isLabSource(name) &&
+    labFor(name, labs) === undefined &&
+    present.some(({ files }) => Object.hasOwn(files, name));
   return entries.filter(
     ({ name, path }) => !SYSTEM_ENTRY.test(name) && !isLabsOwn(name) && !except.some((each) => resolve(each) === resolve(path)),
   );
 }
 
-function foundFile(entry: TreeEntry, student: string, base: string, depth = 0, problem: string | null = null): FoundFile {
-  return { entry, name: entry.name, depth, problem, student, base };
+function foundFile(entry: TreeEntry, student: string, base: string, options: Search, name = entry.name): FoundFile {
+  return { entry, name, lab: identifyLab(entry, options, name), depth: 0, problem: null, student, base };
+}
+
+function identifyLab(entry: TreeEntry, { labs, needsExports }: Search, name = entry.name): LoadedLab | undefined {
+  const lab = labFor(name, labs);
+  if (lab === undefined || !needsExports || !isApplicationLab(lab)) return lab;
+  const bytes = entry.read();
+  return typeof bytes === 'string' || lab.requiredExports.every((each) => decodeSource(bytes).includes(each)) ? lab : undefined;
 }
 
 /** Course systems export either a directory per student, or files with names such as `alice_vote.ts`. */
-function ownedFiles(entry: TreeEntry, direct: readonly FoundFile[], options: CollectOptions): Owner {
+function ownedFiles(entry: TreeEntry, direct: readonly FoundFile[], options: Search): Owner {
   if (entry.list !== null) {
     const student = withoutArchiveSuffix(entry, options.labs);
     return { entry, student, files: filesBelow(entry, student, options) };
   }
   const student = studentPrefix(entry.name, options.labs);
-  const file = foundFile(entry, entry.name, dirname(entry.path));
-  if (student === undefined || isHelperOf(direct, entry, options.labs)) return { entry, student: entry.name, files: [file] };
-  return { entry, student, files: [{ ...file, student, name: entry.name.slice(student.length + 1) }] };
+  const base = dirname(entry.path);
+  if (student !== undefined && !isHelperOf(direct, entry, options.labs)) {
+    const file = foundFile(entry, student, base, options, entry.name.slice(student.length + 1));
+    if (file.lab !== undefined) return { entry, student, files: [file] };
+  }
+  return { entry, student: entry.name, files: [foundFile(entry, entry.name, base, options)] };
 }
 
 function studentPrefix(name: string, labs: readonly Lab[]): string | undefined {
@@ -280,14 +266,15 @@ function groupByStudent(owners: readonly Owner[]): Pick<Owner, 'student' | 'file
   return [...groups.values()];
 }
 
-function filesBelow(top: TreeEntry, student: string, options: CollectOptions): FoundFile[] {
+function filesBelow(top: TreeEntry, student: string, options: Search): FoundFile[] {
   const files: FoundFile[] = [];
   let entries = 0;
   const visit = (entry: TreeEntry, depth: number): void => {
     const base = entry === top || top.isArchive ? dirname(top.path) : top.path;
     const isTooLarge = depth > DEPTH_MAX || ++entries > ENTRIES_MAX;
     const listed = entry.list === null ? null : isTooLarge ? 'nested too deeply, or among too many files' : entry.list();
-    if (listed === null || typeof listed === 'string') return void files.push(foundFile(entry, student, base, depth, listed));
+    if (listed === null || typeof listed === 'string')
+      return void files.push({ ...foundFile(entry, student, base, options), depth, problem: listed });
     // A file that's already unpacked comes before its copy in an archive.
     for (const each of relevantEntries(listed, options)) visit(each, depth + (entry.isArchive ? 1.5 : 1));
   };
@@ -308,14 +295,14 @@ function chooseFiles(
   all: readonly FoundFile[],
   labs: readonly LoadedLab[],
   beside: readonly TreeEntry[] = [],
-): CollectedSubmissions {
+): ChosenFiles {
   const files = [...all];
   const submitted: StudentFile[] = [];
   const used = new Set<TreeEntry>();
   for (const lab of labs) {
     const rank = ({ entry, depth, name }: FoundFile): number =>
       nestingPenalty(entry) + depth + (name === submissionFileName(lab) ? 0 : 0.1);
-    const [best, second] = files.filter(({ name }) => labFor(name, labs) === lab).sort((a, b) => rank(a) - rank(b));
+    const [best, second] = files.filter((file) => file.lab === lab).sort((a, b) => rank(a) - rank(b));
     if (best === undefined || (second !== undefined && rank(second) === rank(best))) continue;
     const { entry } = best;
     const bytes = entry.read();
@@ -349,12 +336,12 @@ function nestingPenalty({ path }: TreeEntry): number {
 }
 
 /** Whether the student may have meant this file to be graded. */
-function mayBeWork({ entry }: FoundFile, labs: readonly Lab[]): boolean {
+function mayBeWork({ entry, lab }: FoundFile, labs: readonly Lab[]): boolean {
   const name = entry.name.toLowerCase();
   const isSimilar = (accepted: string): boolean =>
     extname(accepted) === extname(name) || name.startsWith(basename(accepted, extname(accepted)));
   const isGenerated = isHandedOut(entry) || HANDED_OUT_DIRECTORY.test(basename(dirname(entry.path)));
-  if (labFor(name, labs) !== undefined || /\.(tar|gz|7z|rar)$/.test(name)) return true;
+  if (lab !== undefined || /\.(tar|gz|7z|rar)$/.test(name)) return true;
   return !isGenerated && labs.flatMap(acceptedFileNames).some(isSimilar);
 }
 
@@ -367,7 +354,7 @@ function describeFiles(files: readonly FoundFile[], labs: readonly Lab[]): strin
 }
 
 /** A directory with a lab's file looks like one student's. If it's really a class, these notes show who was left out. */
-function withUnusedEntries(chosen: CollectedSubmissions, owners: readonly Owner[], student: string): CollectedSubmissions {
+function withUnusedEntries(chosen: ChosenFiles, owners: readonly Owner[], student: string): ChosenFiles {
   const [first] = chosen.submitted;
   const isNamed = ({ entry, files }: Owner): boolean =>
     chosen.submitted.some(({ helpers = {} }) => Object.hasOwn(helpers, entry.name)) ||
