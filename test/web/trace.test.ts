@@ -32,7 +32,7 @@ const EVENTS: TraceEventInput[] = [
   { at: 3000, type: 'receive', node: 's2', cause: 3, action: 1, actions: [{ do: 'apply', index: 1, entry: null }] },
   { at: 4000, type: 'network', text: 'a partition separates s1 from the rest', isolated: ['s1'] },
   { at: 5000, type: 'crash', node: 's1' },
-  { at: 9000, type: 'start', node: 's1', disk: [], actions: [{ do: 'send', to: 's2', message: 'late' }] },
+  { at: 19_000, type: 'start', node: 's1', disk: [], actions: [{ do: 'send', to: 's2', message: 'late' }] },
 ];
 const HEAD = { format: 'zablab trace', formatVersion: 1, title: '', summary: '', servers: ['s1', 's2'], clients: [], latency: 2000 };
 const text = JSON.stringify({ ...HEAD, violation: { rule: 'liveness', text: '', steps: [3, 8] }, events: EVENTS });

@@ -28,6 +28,7 @@ export const TRACE_TEXT = {
   crashed: 'Prevented by the crash',
   ended: 'Not executed before the run ended',
   undelivered: 'not delivered',
+  inFlight: 'may still be in flight',
   ignored: 'ignored by the client',
   server: 'Server',
   status: 'Status',

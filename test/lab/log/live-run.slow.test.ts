@@ -10,6 +10,8 @@ import { executePlan, outcomeSoFar } from '../../../src/lab/replicated-log/run.t
 import type { RunEntry } from '../../../src/lab/replicated-log/state.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { serializeTrace } from '../../../src/lab/trace/write.ts';
+import { describeMissingDelivery, indexTrace } from '../../../web/run/lab-trace/indexed-trace.ts';
+import { TRACE_TEXT } from '../../../web/text/trace.ts';
 import { playLiveLog } from '../../../web/worker/jobs/live-log.ts';
 import { inProcess } from './in-process.ts';
 
@@ -70,6 +72,23 @@ test('a cut link carries nothing in either direction, and a stale read ends the 
   const { entries, violation, end } = play(makeManualPlan(3), [...cuts, ...requests], 9e6, inProcess(stale));
   expect([end, violation?.rule]).toEqual(['violation', 'linearizability']);
   expect(entries.filter(({ server: to, line }) => line['event'] === 'message' && (to === 0 || line['from'] === 's1'))).toEqual([]);
+});
+
+test('wherever a run is paused, only the messages to a crashed server are called undelivered', () => {
+  const actions: LiveAction[] = [
+    { do: 'crash', servers: [0], at: 1000 },
+    { do: 'request', op: 'append', server: 1, at: 400_000 },
+  ];
+  const live = openLiveRun(makeManualPlan(3), raft);
+  const tags = { crashed: new Set(), running: new Set() };
+  for (let until = 2000; until < 600_000; until += 2000) {
+    advanceLiveRun(live, actions, until);
+    const run = indexTrace(readTrace(serializeTrace(outcomeSoFar(live.run)), 'live'), 'live');
+    for (const event of run.events)
+      for (const action of event.actions.filter((each) => 'to' in each))
+        tags[action.to === 's1' ? 'crashed' : 'running'].add(describeMissingDelivery(run, action, event.at));
+  }
+  expect(tags).toEqual({ crashed: new Set([TRACE_TEXT.inFlight, TRACE_TEXT.undelivered]), running: new Set([TRACE_TEXT.inFlight, null]) });
 });
 
 test('in the sandbox, each action names the line that made it', async () => {

@@ -16,6 +16,7 @@ import { arrowName, buildDiagramData, type DiagramData } from './diagram-data.ts
 import { Legend } from './Legend.tsx';
 import {
   payloadOf,
+  describeMissingDelivery,
   describeWithoutSubject,
   deliveredAction,
   subjectOf,
@@ -121,10 +122,8 @@ function describeHoveredObject(run: TracedRun, viewModel: SpaceTimeViewModel, fo
   if (found.what === 'mark' || found.end === 'received') return described;
   const sent = actionOfArrow(run, viewModel, found.index);
   if (sent === undefined) return described;
-  return {
-    ...described,
-    text: withPayload(`${actionText(sent)}${run.deliveries.has(sent) ? '' : ` (${TRACE_TEXT.undelivered})`}`, payloadOf(sent)),
-  };
+  const missing = describeMissingDelivery(run, sent, described.at);
+  return { ...described, text: withPayload(`${actionText(sent)}${missing === null ? '' : ` (${missing})`}`, payloadOf(sent)) };
 }
 
 function actionOfArrow(run: TracedRun, { arrows, kinds }: SpaceTimeViewModel, index: number): TraceAction | undefined {

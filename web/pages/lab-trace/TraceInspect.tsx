@@ -6,7 +6,15 @@ import { timeSpanText } from '../../../src/text/time.ts';
 import { actionText, causeText, deliveryText, lineText, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
-import { payloadOf, describeTraceEvent, deliveredAction, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import {
+  payloadOf,
+  describeMissingDelivery,
+  describeTraceEvent,
+  deliveredAction,
+  subjectOf,
+  timeOf,
+  type TracedRun,
+} from '../../run/lab-trace/indexed-trace.ts';
 import { showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { liveStore } from '../../run/lab-trace/live.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
@@ -74,7 +82,7 @@ function Action({
 }): ReactElement {
   const payload = payloadOf(action);
   const deliveries = run.deliveries.get(action) ?? [];
-  const isUndelivered = 'to' in action && deliveries.length === 0 && event.actions.includes(action);
+  const missing = event.actions.includes(action) ? describeMissingDelivery(run, action, event.at) : null;
   return (
     <>
       <p>
@@ -84,7 +92,7 @@ function Action({
             {deliveryText(i > 0, timeOf(run, arrival) - event.at)}
           </EventLink>
         ))}
-        {isUndelivered && <span className="tag">{action.do === 'reply' ? TRACE_TEXT.ignored : TRACE_TEXT.undelivered}</span>}
+        {missing !== null && <span className="tag">{missing}</span>}
       </p>
       {payload !== undefined && <ExpandableText text={formatJsonValue(payload)} />}
       {action.do === 'log' && <ExpandableText text={escapeControlChars(action.text, '\n\t')} />}

@@ -7,7 +7,7 @@ import type { LatestRunState } from '../../../src/view/space-time/window.ts';
 import { addArrow, makeSpaceTimeDiagram, type SpaceTimeDiagram } from '../../../src/view/space-time/recorder.ts';
 import { messageName } from '../../text/trace.ts';
 import type { DiagramAnnotations } from '../../panes/messages/geometry.ts';
-import { subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { mayBeInFlight, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 
 export interface DiagramData {
   readonly diagram: SpaceTimeDiagram;
@@ -21,7 +21,7 @@ export function buildDiagramData(run: TracedRun): DiagramData {
   const end = timeOf(run, events.length);
   events.forEach((event, i) => addEvent(diagram, run, event, i + 1));
   addLines(diagram, run);
-  const onWay = new Set(events.flatMap(({ at }, i) => (end - at <= run.latency ? [i + 1] : [])));
+  const onWay = new Set(events.flatMap(({ at }, i) => (mayBeInFlight(run, at) ? [i + 1] : [])));
   const violations = steps.slice(-1).map((event) => ({ event, at: timeOf(run, event), property: violation?.rule ?? '' }));
   const numbered = steps.map((event) => ({ event, at: timeOf(run, event), node: names.indexOf(subjectOf(events[event - 1])) }));
   return { diagram, head: { at: end, onWay, violations }, annotations: { steps: numbered, partitions: partitionsOf(run) } };

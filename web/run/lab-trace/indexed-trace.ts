@@ -1,6 +1,6 @@
 /** A trace with the indexes that its panes need. Events are numbered from 1. */
 import type { LabTrace, TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
-import { eventText, lateArrivalText, responseText } from '../../text/trace.ts';
+import { eventText, lateArrivalText, responseText, TRACE_TEXT } from '../../text/trace.ts';
 
 /** Extra time, beyond the network latency, that a message can take because its sender and receiver fsync. */
 const HANDLING_US = 10_000;
@@ -46,6 +46,17 @@ export function deliveredAction({ events }: LabTrace, event: TraceEvent): TraceA
 export const subjectOf = (event: TraceEvent | undefined): string => (event === undefined || event.type === 'network' ? '' : event.node);
 
 export const timeOf = ({ events }: LabTrace, event: number): number => events[event - 1]?.at ?? 0;
+
+/** A trace doesn't record losses, so a message counts as lost only once it's overdue. */
+export const mayBeInFlight = (run: LabTrace, sentAt: number): boolean =>
+  timeOf(run, run.events.length) - sentAt <= run.latency + HANDLING_US;
+
+/** Says why no event receives a message; null if one does, or if the action isn't a message. */
+export function describeMissingDelivery(run: TracedRun, action: TraceAction, sentAt: number): string | null {
+  if (!('to' in action) || run.deliveries.has(action)) return null;
+  if (action.do === 'reply') return TRACE_TEXT.ignored;
+  return mayBeInFlight(run, sentAt) ? TRACE_TEXT.inFlight : TRACE_TEXT.undelivered;
+}
 
 export function describeWithoutSubject(run: TracedRun, event: TraceEvent): string {
   const sent = deliveredAction(run, event);

@@ -24,7 +24,7 @@ const PARENTS: Partial<Record<PageName, PageName>> = {
   experiment: 'experiments',
   bug: 'bugs',
   compare: 'workbench',
-  trace: 'workbench',
+  trace: 'learn',
 };
 
 export function SiteHeader(): ReactElement {
