@@ -306,6 +306,20 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-CAUSE',
+    'A failed connection to a learner',
+    'Its leader has only just stepped down',
+    falseAlarm('connect-before-follower-notices'),
+    change('left-role', ({ role }) => (role === 'LEADING' ? [] : {})),
+  ],
+  [
+    'I-CAUSE',
+    'A lost connection',
+    'It carried a `check` outside a multi',
+    falseAlarm('check-queued-before-connecting'),
+    change('client-invoked', ({ operation }) => (operation.op === 'check' ? { operation: { op: 'sync', path: '/' } } : {})),
+  ],
+  [
+    'I-CAUSE',
     'A dropped request',
     'Its local session changed servers while being upgraded',
     falseAlarm('moved-during-an-upgrade'),

@@ -61,6 +61,8 @@ export interface ClientFaultHistory {
    * When the client last gave a server a reason to disconnect it: a request that ends the connection, or a zxid newer than the server's.
    */
   readonly provokedAt: number;
+  /** Its last call of `check` outside a multi, until that returns. A call that waits for a connection provokes that connection's server. */
+  readonly pendingCheck: number | null;
   /** When the client last got a reply or a connection. */
   readonly heardAt: number;
   readonly timeoutMs: number;
@@ -115,6 +117,7 @@ const NEW_CLIENT: ClientFaultHistory = {
   hasSession: false,
   isReadOnly: false,
   provokedAt: NEVER,
+  pendingCheck: null,
   heardAt: NEVER,
   timeoutMs: Infinity,
   tried: [],
@@ -284,12 +287,16 @@ function recordClientNote(past: RecentFaults, note: EventNote, { at, node }: Not
   else if (note.type === 'client-invoked' && note.operation.op === 'auth' && !isAuthAccepted(note.operation))
     past.clients[node] = { ...client, hasBadAuth: true };
   else if (note.type === 'node-down') past.clients[node] = NEW_CLIENT;
-  else if (note.type === 'client-returned' && note.zxid !== -1) past.clients[node] = { ...client, heardAt: at };
   // Servers close the connection on a `check` outside a multi, and after refusing an operation that they don't know (PIPE-07).
-  else if (
-    note.type === 'client-returned' ? note.error === 'UNIMPLEMENTED' : note.type === 'client-invoked' && note.operation.op === 'check'
-  )
-    past.clients[node] = { ...client, provokedAt: at };
+  else if (note.type === 'client-invoked' && note.operation.op === 'check')
+    past.clients[node] = { ...client, provokedAt: at, pendingCheck: note.call };
+  else if (note.type === 'client-returned') past.clients[node] = applyReturn(client, note, at);
+}
+
+function applyReturn(client: ClientFaultHistory, { call, zxid, error }: NoteOf<'client-returned'>, at: number): ClientFaultHistory {
+  const pendingCheck = call === client.pendingCheck ? null : client.pendingCheck;
+  if (zxid !== -1) return { ...client, pendingCheck, heardAt: at };
+  return { ...client, pendingCheck, provokedAt: error === 'UNIMPLEMENTED' ? at : client.provokedAt };
 }
 
 function isAuthAccepted({ scheme, auth }: Extract<Operation, { op: 'auth' }>): boolean {
@@ -300,7 +307,8 @@ function applyClientStateChange(client: ClientFaultHistory, { state, why }: Note
   if (why === 'opened') return { ...NEW_CLIENT, waitingAt: at, wasMoved: client.wasMoved };
   if (state !== 'CONNECTED') return { ...client, waitingAt: state === 'CONNECTING' ? at : Infinity, isReadOnly: false };
   const isReadOnly = why === 'established-read-only';
-  return { ...client, waitingAt: Infinity, heardAt: at, tried: [], isReadOnly, hasSession: client.hasSession || !isReadOnly };
+  const provokedAt = client.pendingCheck === null ? client.provokedAt : at;
+  return { ...client, provokedAt, waitingAt: Infinity, heardAt: at, tried: [], isReadOnly, hasSession: client.hasSession || !isReadOnly };
 }
 
 /** Longest time that one message and one fsync can take together. */

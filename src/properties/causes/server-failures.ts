@@ -48,7 +48,7 @@ export function isRoleLossJustified(moment: FailureContext, server: ServerGhost,
 }
 
 /** Returns the leader that a learner has joined, if it's still serving in that epoch. */
-function workingLeaderOf({ past, ghost }: FailureContext, { zabState, ackedEpoch }: ServerGhost): ServerGhost | null {
+export function workingLeaderOf({ past, ghost }: FailureContext, { zabState, ackedEpoch }: ServerGhost): ServerGhost | null {
   const leader = zabState === 'BROADCAST' ? ghost.servers[ghost.epochs.get(ackedEpoch)?.leader ?? -1] : undefined;
   if (leader?.state !== 'LEADING' || leader.ledEpoch !== ackedEpoch) return null;
   const { servingAt, isStopping } = serverFaultHistory(past, leader.node);
