@@ -2,8 +2,8 @@
 import type * as z from 'zod/mini';
 import { InputError } from '../scenario/input-error.ts';
 
-export function controlError(what: string): InputError {
-  return new InputError({ file: 'control', line: 0, column: 0 }, what);
+export function controlError(what: string, source = 'control'): InputError {
+  return new InputError({ file: source, line: 0, column: 0 }, what);
 }
 
 /** An empty body stands for {}. */
@@ -16,11 +16,11 @@ export function parseJsonBody(body: string): unknown {
 }
 
 /** Throws an InputError that names the field and ends with `usage`. */
-export function parseControlInput<T>(schema: z.ZodMiniType<T>, value: unknown, usage: string): T {
+export function parseControlInput<T>(schema: z.ZodMiniType<T>, value: unknown, usage: string, source?: string): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
-  if (issue?.code === 'unrecognized_keys') throw controlError(`unknown key "${issue.keys[0]}". ${usage}`);
+  if (issue?.code === 'unrecognized_keys') throw controlError(`unknown key "${issue.keys[0]}". ${usage}`, source);
   const field = issue?.path.findLast((key) => typeof key === 'string');
-  throw controlError(`${field === undefined ? 'the body' : `"${field}"`} is missing or invalid. ${usage}`);
+  throw controlError(`${field === undefined ? 'the body' : `"${field}"`} is missing or invalid. ${usage}`, source);
 }

@@ -48,5 +48,5 @@ test('a report groups failures, and accounts for every case', () => {
 });
 
 test.each([{ reruns: 0 }, { without: ['expiry'] }, { budget: 3 }])('the options %j are refused by name', (options) => {
-  expect(() => new Sweep(options)).toThrow(`"${Object.keys(options)[0]}"`);
+  expect(() => new Sweep(options)).toThrow(new RegExp(`^the sweep's options: .*"${Object.keys(options)[0]}"`));
 });

@@ -49,7 +49,7 @@ export class Sweep {
 
   /** Throws InputError. */
   constructor(options: unknown) {
-    this.#options = parseControlInput(OPTIONS, options, OPTIONS_USAGE);
+    this.#options = parseControlInput(OPTIONS, options, OPTIONS_USAGE, "the sweep's options");
   }
 
   /** Arms the run's fault. The first run has none, and its timeout is 0 for no limit. */

@@ -74,8 +74,9 @@ suite('kazoo', findKazoo(), (python) => {
     copyFileSync('fixtures/pytest_zablab.py', join(folder, 'pytest_zablab.py'));
     copyFileSync('test/real/clients/python/sweep_cases.py', join(folder, 'test_cases.py'));
     const report = await shell(project, `${python} -m pytest -q --strict-markers -p no:cacheprovider`);
-    expect(report).toContain('4 failed, 5 passed');
-    expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(4);
+    expect(report).toContain('5 failed, 5 passed');
+    expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(5);
+    expect(report).toContain("ValueError: A sweep's options need their names");
     expect(report).toMatch(
       /never fired[^]*still running after 2 s[^]*Nothing was swept[^]*2 ended in a connection error[^]*Skipped: 2 reruns/,
     );

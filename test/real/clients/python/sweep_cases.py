@@ -49,6 +49,11 @@ def test_fails_without_requests(zablab):
     zablab.status()
 
 
+@pytest.mark.zablab_sweep(2)
+def test_fails_with_an_unnamed_option(zablab):
+    zablab.status()
+
+
 @pytest.mark.zablab_sweep(reruns=1, strict=True)
 def test_fails_strictly(client):
     client.create("/a")
