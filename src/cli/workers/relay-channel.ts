@@ -43,9 +43,9 @@ export function openRelayChannel(launch: ProgramLaunch): StudentChannel {
       if (typeof bytes === 'string') return { bytes };
       return bytes === null ? 'exited' : 'late';
     },
-    close: () => {
+    close: (mayBeStuck) => {
       own.close();
-      killProcessGroup(launch.workspace, pid);
+      killProcessGroup(launch.workspace, pid, mayBeStuck);
     },
   };
 }

@@ -15,7 +15,7 @@ export interface StudentChannel {
   readonly write: (text: string, deadline: number) => void;
   /** Waits for more output, until the `Date.now()` given as the deadline. Each character of `bytes` is one byte. */
   readonly read: (deadline: number) => { readonly bytes: string } | 'exited' | 'late';
-  readonly close: () => void;
+  readonly close: (mayBeStuck: boolean) => void;
 }
 
 export const RESPONSE_BYTES_MAX = 1_000_000;

@@ -40,7 +40,8 @@ export function prepareStudentProgram(
   switch (extname(file)) {
     case '.py':
       importedBy(source, others).forEach(write);
-      return [around === '' ? findPython() : 'python3', '-S', write(['log.py', source])];
+      // A container has its own Python, but Windows rarely has one named `python3`.
+      return [around === '' || process.platform === 'win32' ? findPython() : 'python3', '-S', write(['log.py', source])];
     case '.java': {
       const main = mainClassOf(source);
       build('javac', ['-proc:none', '-encoding', 'UTF-8', '-d', folder], [`${main}.java`, source]);

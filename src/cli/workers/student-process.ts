@@ -36,16 +36,16 @@ function exitText(errors: string, folder: string): string {
 
 function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fifo: string | undefined): RunningProcess {
   const errors = join(workspace.folder, `${randomUUID()}.err`);
-  const env = around === '' ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0', PYTHONUTF8: '1' } : { ...process.env };
+  const env = around === '' ? { PATH: process.env['PATH'], PYTHONHASHSEED: '0', PYTHONUTF8: '1' } : { PYTHONUTF8: '1', ...process.env };
   const launch = { argv, around, env, workspace, errors };
   const channel = fifo === undefined ? openRelayChannel(launch) : openFifoChannel(launch, fifo);
   let isOpen = true;
   // The first answer includes the start of the interpreter, which is slow on a busy machine.
   let patience = FIRST_RESPONSE_TIMEOUT_FACTOR * patienceMs;
-  const close = (): void => {
+  const close = (mayBeStuck = false): void => {
     if (!isOpen) return;
     isOpen = false;
-    channel.close();
+    channel.close(mayBeStuck);
   };
   const exchange = (line: string): { text: string } | { protocolError: string; isLate: boolean } => {
     const deadline = Date.now() + patience;
@@ -63,7 +63,7 @@ function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fi
     const said = exchange(line);
     const answer = 'text' in said ? parseActions(said.text) : said;
     patience = patienceMs;
-    if ('protocolError' in answer) close();
+    if ('protocolError' in answer) close(true);
     return answer;
   };
   return { ask, close, isOpen: () => isOpen };

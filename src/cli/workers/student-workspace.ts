@@ -1,4 +1,5 @@
 /** Tracks the temporary directory and process groups of a student's program, so that another thread can clean up after a blocked grader. */
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { closeSync, constants, mkdirSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,17 +23,20 @@ export function makeWorkspace(): StudentWorkspace {
 
 export function openEmptyFolder(workspace: StudentWorkspace): void {
   clearWorkspace(workspace);
-  mkdirSync(workspace.folder, { mode: 0o700 });
+  mkdirSync(workspace.folder, { mode: 0o700, recursive: true });
 }
 
 export function addProcessGroup({ groups }: StudentWorkspace, pid: number): void {
   Atomics.store(groups, groups.indexOf(0), pid);
 }
 
-/** Kills a program together with the processes that it or its wrapper started. Windows has no groups, so there those end with their input. */
-export function killProcessGroup({ groups }: StudentWorkspace, pid: number): void {
+/** Kills a program together with the processes that it or its wrapper started. */
+export function killProcessGroup({ groups }: StudentWorkspace, pid: number, mayBeStuck = true): void {
   const slot = groups.indexOf(pid);
   if (pid <= 0 || slot === -1) return;
+  // Windows has no groups. taskkill is slow, and a program that isn't stuck ends with its input.
+  if (process.platform === 'win32' && mayBeStuck)
+    spawnSync('taskkill', ['/f', '/t', '/pid', String(pid)], { stdio: 'ignore', windowsHide: true });
   try {
     process.kill(process.platform === 'win32' ? pid : -pid, 'SIGKILL');
   } catch {
@@ -68,6 +72,8 @@ export function clearWorkspace(workspace: StudentWorkspace): void {
     try {
       return rmSync(workspace.folder, { recursive: true, force: true });
     } catch (error) {
+      // A temporary directory that stays in use mustn't end a class's grading.
+      if (attempt === REMOVAL_ATTEMPTS && process.platform === 'win32') return;
       if (attempt === REMOVAL_ATTEMPTS) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20 * attempt);
     }

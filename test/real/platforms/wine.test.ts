@@ -10,6 +10,7 @@ import { unpackPackage } from '../../support/package.ts';
 import { suite } from '../../support/suites.ts';
 
 const windowsNode = process.env['ZABLAB_WINDOWS_NODE'];
+const windowsPython = process.env['ZABLAB_WINDOWS_PYTHON'];
 
 suite(
   'wine',
@@ -20,7 +21,7 @@ suite(
 
     beforeAll(() => {
       const prefix = newFolder();
-      const WINEPATH = `Z:${resolve(folder).replaceAll('/', '\\')}`;
+      const WINEPATH = [folder, windowsPython ?? folder].map((each) => `Z:${resolve(each).replaceAll('/', '\\')}`).join(';');
       env = { ...env, WINEPREFIX: prefix, WINEPATH, WINEDEBUG: '-all', WINEDLLOVERRIDES: 'mscoree,mshtml=', LANG: 'C.UTF-8' };
       execFileSync('wine', ['winecfg', '-v', 'win10'], { env, stdio: 'ignore' });
       cwd = join(prefix, 'drive_c', 'Zoë M');
@@ -61,6 +62,17 @@ suite(
       mkdirSync(join(cwd, lab), { recursive: true });
       copyFileSync(`test/lab/${lab}/reference.ts`, join(cwd, lab, `${lab}.ts`));
       expect(run(...COMMAND, 'lab', 'grade', lab, '--lab', lab, '--runs', '1').out).toMatch(/100( of |\/)100/);
+    });
+
+    test.skipIf(windowsPython === undefined).for(['', 'call'])('lab 7 is graded in Python, with --with "%s"', (wrapper) => {
+      copyFileSync('test/lab/log/reference.py', join(cwd, 'log.py'));
+      expect(run(...COMMAND, 'lab', 'grade', 'log.py', '--step', '1', '--runs', '1', '--with', wrapper).out).toContain('5 of 5');
+    });
+
+    test("a program that hangs inside --with doesn't crash the grader", { timeout: 120_000 }, () => {
+      writeFileSync(join(cwd, 'log.js'), `console.log('{"do":"done"}'); setTimeout(() => {}, 30_000);`);
+      const { status, out } = run(...COMMAND, 'lab', 'grade', 'log.js', '--step', '1', '--runs', '1', '--with', 'call');
+      expect([status, out]).toEqual([1, expect.stringContaining("didn't respond")]);
     });
   },
 );
