@@ -1,0 +1,21 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { stripTypes } from '../../src/programs/sandbox/strip-types.ts';
+
+const FUNCTIONS = [
+  ['list.forEach((entry, n) => {', '});'],
+  ['const f = (a: number): void => {', '};'],
+  ['await retry(async () => {', '});'],
+  ['list.map((x) => call(() => {', '}));'],
+  ['function g() {', '}'],
+];
+
+test('a syntax error names its own line, however deep in functions it is', () => {
+  const mistakes = fc.constantFrom('a = ) b;', 'const = 1;', 'call(a b);', 'call(a) => {\n};');
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(...FUNCTIONS), { maxLength: 4 }), mistakes, (around, mistake) => {
+      const source = around.reduce((inner, [start, end]) => `${start}\nif (a) return;\n${inner}\n${end}`, mistake);
+      expect(() => stripTypes(source, 'log.ts')).toThrow(`log.ts:${2 * around.length + 1}:`);
+    }),
+  );
+});
