@@ -148,6 +148,7 @@ beats:
     rewind: 8
     draw: [zxid, epoch, log, votes, sync, invariants]
     stress: [epoch]
+    moves: 6
     allow: [start, kill]
     goal:
       s1 has discarded the 9: once s1 serving && /note = Meet Bob at 8 on s1

@@ -162,6 +162,7 @@ beats:
       The cook of Bob's other dish is "alice": /party/dishes/pie/cook = alice on leader && alice is idle
     hint: Start with "ls /party/dishes". A dish's cook is in a znode such as /party/dishes/bread/cook.
     lost:
+      That was a lucky guess, and the dish could have been Carol's. Read the cooks with get first.: /party/dishes/pie/cook = alice on leader && alice never got ok from get*/cook
       That dish was Carol's. Read a cook with get before you change it.:
         - not /party/dishes/bread/cook = carol on leader
         - not /party/dishes/salad/cook = carol on leader
@@ -175,8 +176,12 @@ beats:
       Take the soup: { alice: set /party/dishes/soup/cook alice }
       Take every dish: [{ alice: set /party/dishes/bread/cook alice }, { alice: set /party/dishes/pie/cook alice }]
       Use a capital letter: { alice: set /party/dishes/pie/cook Alice }
+      Guess: { alice: set /party/dishes/pie/cook alice }
     right:
-      Replace his claim: [{ alice: delete /party/dishes/pie/cook }, { alice: create /party/dishes/pie/cook alice }]
+      Replace his claim:
+        - alice: get /party/dishes/pie/cook
+        - alice: delete /party/dishes/pie/cook
+        - alice: create /party/dishes/pie/cook alice
     after: >
       That was most of the API.
       You've seen create, delete, set, get, ls, and stat. Programs call the last four setData, getData, getChildren, and exists. But how

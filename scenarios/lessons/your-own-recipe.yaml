@@ -248,6 +248,7 @@ beats:
       You changed the music before a list showed that you're first.: leader elected && not /music = polka on leader && carol never got carol-0000000002 from ls
       Bob is just ahead of you. If everyone watched the DJ, each change would wake a herd.: carol got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader
       You weren't watching the znode ahead, so nothing tells you that it's your turn.: /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
+      After Bob left, you didn't watch Alice's znode, so nothing tells you that it's your turn.: carol got alice-0000000000, carol-0000000002 from ls && /dj/alice-0000000000 missing on all && carol never got ok from *-w* /dj/alice-0000000000
       You can't push in by deleting someone else's znode.: [carol got ok from multi*delete*/dj/alice, carol got ok from multi*delete*/dj/bob]
       You gave up your place in line.: /dj/carol-0000000002 missing on leader && not /music = jazz on leader
       Only Alice and Bob are in your way. Carol and the servers have to keep running.: [carol is down, 1 of all are down]
@@ -299,6 +300,16 @@ beats:
         - carol: ls /dj
         - carol: multi { delete /music }
         - carol: create /music jazz
+      Poll after the first event:
+        - carol: sync /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - wait: 5s
+        - carol: ls /dj
+        - kill: alice
+        - wait: 5s
+        - carol: ls /dj
+        - carol: multi { check /dj/carol-0000000002; set /music jazz }
     right:
       Kill both at once:
         - carol: sync /dj

@@ -13,7 +13,7 @@ export function checkChallenge(beat: LessonBeat, at: StepScope): void {
   const { goal, allow } = beat;
   if (beat.until !== undefined && goal !== undefined)
     fail(at('goal'), 'a step can end with "until" or "goal", but not both', { isUnwanted: true });
-  for (const key of ['lost', 'for', 'notBefore', 'solution', 'survive', 'wrong', 'right'] as const)
+  for (const key of ['lost', 'for', 'notBefore', 'moves', 'solution', 'survive', 'wrong', 'right'] as const)
     if (beat[key] !== undefined && goal === undefined) fail(at(key), `"${key}" needs a "goal" in the same step`, { isUnwanted: true });
   if (goal !== undefined && listGoals(beat).length === 0) fail(at('goal'), '"goal" needs at least one condition');
   checkOutcomes(beat, at);

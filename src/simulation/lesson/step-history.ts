@@ -12,6 +12,9 @@ import { isMomentary } from '../../scenario/run-condition.ts';
 import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
+import { pluralize } from '../../base/english.ts';
+import { errorOf } from '../../zookeeper/client/sequence.ts';
+import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 
 /** Why a challenge can no longer be solved. */
 export interface Loss {
@@ -38,6 +41,10 @@ export interface StepHistory {
   /** Virtual time since which the goal has held without a break; null while it doesn't hold. */
   heldSince: number | null;
   loss: Loss | null;
+  /** How many actions have changed something, apart from clients' commands. */
+  moves: number;
+  /** The client that was last given a command, and its latest result since then. */
+  lastCommand: { readonly node: number; readonly error: ErrorCode } | null;
 }
 
 export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHistory {
@@ -56,12 +63,25 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
   const watched = [...conditions.values()].flat().filter((each) => each.is === 'past');
   const { now, events } = context.ensemble.world;
   const history = { beat, goals, losses, conditions, watched, from: events, startedAt: now, seen: new Set<string>() };
-  return observeState({ ...history, heldSince: null, loss: null }, context, false);
+  return observeState({ ...history, heldSince: null, loss: null, moves: 0, lastCommand: null }, context, false);
 }
 
 /** Call this after each event of the step. */
 export function observeStepEvent(history: StepHistory, context: RunContext): void {
+  const { record } = context.ensemble.world;
+  for (const note of notesOf(record)) {
+    if (note.type === 'client-returned' && record.node === history.lastCommand?.node)
+      history.lastCommand = { node: record.node, error: errorOf(note) };
+    if (note.type !== 'acted') continue;
+    if (note.action.type === 'invoke') history.lastCommand = { node: note.action.node, error: 'OK' };
+    else if (note.applied) history.moves++;
+  }
   observeState(history, context, true);
+  const { moves = Infinity } = history.beat;
+  if (history.moves <= moves) return;
+  // Undoing only the last move would leave the reader with none.
+  history.loss ??= { why: `You only have ${pluralize(moves, 'move')}, so plan them before you begin.`, event: history.from };
+  history.heldSince = null;
 }
 
 /** The event before the step's start isn't part of it, so only the state that it left counts. */

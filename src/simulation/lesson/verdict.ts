@@ -1,13 +1,14 @@
 /** Decides whether a challenge is solved, and says what's missing. The page and the command share this. */
 import { formatDuration } from '../../base/duration.ts';
+import { pluralize } from '../../base/english.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
 import { listGoals } from '../../scenario/lesson/challenge.ts';
-import { describeActualState } from '../conditions/actual-state.ts';
+import { describeMissingGoal } from './missing-goal.ts';
 import { findFailedTest } from './fault-tests.ts';
 import { playStep, type StepHost, type StepLimits, type StepPosition, type StepStatus } from './play-step.ts';
 import { listReaderActions } from './reader-actions.ts';
 import { afterLines, branchRun, hostStep, untilDecided } from './simulation-host.ts';
-import { partHolds, type Loss } from './step-history.ts';
+import { partHolds, type Loss, type StepHistory } from './step-history.ts';
 
 export interface ChecklistItem {
   readonly text: string;
@@ -51,10 +52,18 @@ export function challengeVerdict(host: StepHost, isSolved: boolean): ChallengeVe
       ...listGoals(beat).map(({ text, when }) => checkGoal(host, text, when)),
       ...describeTiming(beat).map((text) => item(text, failed !== -1)),
       ...tests.map((text, i): ChecklistItem => (i === failed ? { text, state: 'failed', found: '' } : item(text, i < failed))),
+      ...checkMoves(host.history, isSolved),
     ],
     loss,
     undoTo: listReaderActions(host).findLast(({ behind }) => behind < (loss?.event ?? Infinity))?.behind ?? from,
   };
+}
+
+function checkMoves({ beat, moves }: StepHistory, isSolved: boolean): ChecklistItem[] {
+  if (beat.moves === undefined) return [];
+  const text = `It takes at most ${pluralize(beat.moves, 'move')} (${moves} used, and waiting is free)`;
+  if (moves > beat.moves) return [{ text, state: 'failed', found: '' }];
+  return [{ text, state: isSolved ? 'met' : 'open', found: '' }];
 }
 
 function describeTiming({ notBefore, for: span }: LessonBeat): string[] {
@@ -68,10 +77,5 @@ function checkGoal({ history, context }: StepHost, text: string, when: string): 
   const state = context();
   const unmet = history.conditions.get(when)?.find((part) => !partHolds(history, state, part));
   if (unmet === undefined) return { text, state: 'met', found: '' };
-  if (unmet.is === 'past' || unmet.is === 'not' || unmet.is === 'violated' || unmet.is === 'at-least')
-    return { text, state: 'open', found: '' };
-  const found = describeActualState(state.ensemble, unmet, state.bound);
-  const wanted = unmet.is === 'node' ? (unmet.data ?? '') : '';
-  const differsInCase = !found.includes(wanted) && found.toLowerCase().includes(wanted.toLowerCase());
-  return { text, state: 'open', found: differsInCase ? `${found}, but capital letters matter` : found };
+  return { text, state: 'open', found: describeMissingGoal(history, state, unmet) };
 }

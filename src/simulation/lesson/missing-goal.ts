@@ -1,0 +1,70 @@
+/** Tells the reader of a challenge what the run has instead of a goal, and what's in the way. */
+import { establishedLeader, isUp } from '../../actions/server-ref.ts';
+import { joinWithAnd } from '../../base/english.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import { isQuorumPossible, isRunning } from '../../ensemble/health.ts';
+import { isServer, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
+import { canRoundTrip } from '../../kernel/link-path.ts';
+import type { Condition } from '../../scenario/condition.ts';
+import type { StepCondition } from '../../scenario/lesson/step-condition.ts';
+import { allVoters } from '../../zookeeper/zab/quorum-config.ts';
+import { describeActualState } from '../conditions/actual-state.ts';
+import { clientFacts } from '../conditions/client-state.ts';
+import { dataAt, existingPaths, serversOf } from '../conditions/evaluate-condition.ts';
+import type { RunContext } from '../conditions/run-conditions.ts';
+import type { StepHistory } from './step-history.ts';
+
+const ROLES = { LOOKING: 'looking for a leader', FOLLOWING: 'following', LEADING: 'leading', OBSERVING: 'observing' } as const;
+
+/** Returns '' if there's nothing to add to the goal's own sentence. */
+export function describeMissingGoal(history: StepHistory, context: RunContext, unmet: StepCondition): string {
+  const { ensemble } = context;
+  return [describeUnmet(context, unmet), describeMissingQuorum(ensemble), describeLastCommand(history, ensemble)]
+    .filter((text) => text !== '')
+    .join('; ');
+}
+
+function describeUnmet({ ensemble, bound }: RunContext, unmet: StepCondition): string {
+  if (unmet.is === 'past' || unmet.is === 'not' || unmet.is === 'violated' || unmet.is === 'at-least') return '';
+  if (unmet.is === 'zxid') return `the latest zxid on ${describeActualState(ensemble, unmet, bound)}`;
+  const nodes = unmet.is === 'node' || unmet.is === 'state' || unmet.is === 'serving' ? serversOf(ensemble, unmet.servers, bound) : [];
+  if (nodes.length === 0 || !nodes.every((node) => isServer(ensemble, node))) return describeActualState(ensemble, unmet, bound);
+  return joinWithAnd(nodes.map((node) => describeServer(ensemble, serverAt(ensemble, node), unmet)));
+}
+
+function describeServer(ensemble: Ensemble, server: ServerHandle, unmet: Condition): string {
+  const { name, power, paused, state, serving } = serverView(ensemble, server.node);
+  if (power !== 'up') return `${name} is ${power}`;
+  if (unmet.is !== 'node') return `${name} is ${paused ? 'paused' : serving || state === 'LOOKING' ? ROLES[state] : 'synchronizing'}`;
+  const paths = [...existingPaths(ensemble, server, unmet.path)];
+  if (paths.length === 0) return `${name} doesn't have the znode`;
+  if (unmet.data === null) return `${name} has ${paths[0]}`;
+  const data = paths.map((path) => dataAt(ensemble, server, path)).find((each) => each !== unmet.data) ?? unmet.data;
+  const differsInCase = data !== unmet.data && data.toLowerCase() === unmet.data.toLowerCase();
+  return `${name} has ${data === 'null' ? 'no value' : `"${data}"`}${differsInCase ? ', but capital letters matter' : ''}`;
+}
+
+function describeMissingQuorum(ensemble: Ensemble): string {
+  const { world, servers } = ensemble;
+  if (servers.some(({ node }) => serverView(ensemble, node).power === 'starting') || isQuorumPossible(ensemble)) return '';
+  const witness = establishedLeader(ensemble) ?? servers.find(({ node }) => isRunning(world, node));
+  if (witness === undefined) return 'no server is running';
+  const voters = allVoters(serverContextOf(ensemble, witness.node));
+  const stopped = servers.filter(({ sid, node }) => voters.includes(sid) && !isRunning(world, node)).map(({ name }) => name);
+  return `no server can reach a quorum of the ${voters.length} voters${stopped.length === 0 ? '' : ` without ${joinWithAnd(stopped)}`}`;
+}
+
+function describeLastCommand({ lastCommand }: StepHistory, ensemble: Ensemble): string {
+  const client = ensemble.clients.find(({ node }) => node === lastCommand?.node);
+  if (lastCommand === null || client === undefined) return '';
+  const { name, node } = client;
+  if (!isUp(ensemble, node)) return `${name} is down`;
+  const { state, servers, pending } = clientFacts(ensemble, name);
+  const unreachable = ensemble.servers.filter((server) => !canRoundTrip(ensemble.world, node, server.node));
+  const cut = unreachable.filter((server) => servers.length === 0 || servers.includes(server.node));
+  if (cut.length > 0) return `${name} is cut off from ${joinWithAnd(cut.map((server) => server.name))}`;
+  if (state === 'closed') return `${name}'s session has ended`;
+  if (servers.length === 0) return `${name} isn't connected to a server`;
+  if (pending > 0) return `${name} is waiting for a reply`;
+  return lastCommand.error === 'OK' ? '' : `${name}'s last command ended in ${lastCommand.error}`;
+}
