@@ -50,6 +50,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Play', exact: true }).click();
     await page.getByText('Durable commits: violated.').waitFor();
     await page.getByText('You predicted it.').waitFor();
+    expect(await page.locator('.zab-messages path').count()).toBeGreaterThan(0);
     expect(await accessibilityViolations(page, '.zab-page')).toEqual([]);
     expect(await page.getByRole('link', { name: 'What if ZooKeeper did this?' }).getAttribute('href')).toBe('#bug=ack-before-fsync');
     await page.locator('.zab-condition', { hasText: 'someone proposed the epoch' }).click();

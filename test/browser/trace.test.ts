@@ -30,7 +30,7 @@ suite('browser', findChromium(), (chromium) => {
   const atEvent = (page: Page, event: string): Promise<void> => page.locator('.timeline-clock').getByText(`event ${event} of`).waitFor();
 
   async function openTrace(text: string, options: BrowserContextOptions = WIDE): Promise<Page> {
-    const page = await open('#lessons', options);
+    const page = await open('#recap', options);
     await dropText(page, text, 'renamed.txt');
     await titled(page, 'Step 2: Persistence').waitFor();
     return page;

@@ -198,8 +198,16 @@ async function playSetup(): Promise<void> {
 }
 
 /** Plays up to a beat without animation, including the solutions of earlier challenges. */
-export async function skipToBeat({ beat: place, isOver }: StepAddress): Promise<void> {
+export async function skipToBeat(step: StepAddress): Promise<void> {
   const opened = openedRunCount();
+  try {
+    await playUpTo(step, opened);
+  } finally {
+    if (openedRunCount() === opened) changeProgress({ isSkipping: false });
+  }
+}
+
+async function playUpTo({ beat: place, isOver }: StepAddress, opened: number): Promise<void> {
   await setUpBeat();
   const last = Math.min(place, (getState().run?.beats.length ?? 0) - 1);
   for (let beat = getState().guide?.beat ?? last; beat < last; beat++) {
@@ -243,7 +251,7 @@ export async function showSolution(): Promise<void> {
 /** Moves to the next or previous step, like the lesson's own buttons. It never selects an answer for the reader. */
 export function stepLesson(direction: 1 | -1): void {
   const { guide, run } = getState();
-  if (guide === null) return;
+  if (guide === null || guide.isSkipping === true) return;
   if (direction === -1) void returnToBeat(Math.max(0, guide.beat - 1));
   else if (guide.phase === 'running') void endBeat();
   else if (guide.phase === 'told' && run?.beats[guide.beat]?.isStill === false) void beginBeat(-1);

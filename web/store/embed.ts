@@ -2,7 +2,7 @@
 import { PANE_NAMES, type PaneName } from './panes.ts';
 import { escapeXml } from '../../src/base/xml.ts';
 
-/** Released names of views that are now panes, or parts of panes. `branches` and `compare` open outside the panes. */
+/** Released names of views that are now panes, or parts of panes. `branches`, `compare`, and `caption` are outside the panes. */
 const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
   stage: ['ensemble'],
   faults: ['ensemble'],
@@ -16,6 +16,7 @@ const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
   scenario: ['editor'],
   branches: [],
   compare: [],
+  caption: [],
 };
 
 const EMBEDDABLE: readonly string[] = [...PANE_NAMES, ...Object.keys(ALIASES)];

@@ -12,6 +12,7 @@ export const GUIDE_TEXT = {
   toRecap: 'Read the recap',
   finish: 'Finish',
   ahead: 'Skip ahead',
+  skipping: 'Playing the earlier steps…',
   guess: 'Just show me',
   doIt: 'Do it',
   watchAgain: 'Watch again',

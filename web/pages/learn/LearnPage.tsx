@@ -51,7 +51,7 @@ export function LearnPage(): ReactElement {
           </a>
         </div>
       </div>
-      <CourseOpening />
+      <CourseOpening isNewReader={finished.length === 0 && progress.bookmark === null} />
       {COURSE_PARTS.map(({ title }, part) => (
         <section key={title} className="course-part">
           <h2>

@@ -20,6 +20,8 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   const canReplay = useStore((state) => replayableRange(state) !== null);
   const written = run?.beats[guide?.beat ?? 0];
   if (guide === null || run === null || written === undefined) return null;
+  // A command typed into one of the steps on the way would change the run.
+  if (guide.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
   const beat = substituteNames(written, guide, run);
   const besides = beat.panes.filter((pane) => pane !== mainPaneOf(beat));
   // On a phone, a console that the step asks the reader to type in goes right below the task.

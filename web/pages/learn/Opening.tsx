@@ -1,17 +1,31 @@
-/** The course opens with what ZooKeeper is for: a live master failover. */
-import type { ReactElement } from 'react';
-import { Icon } from '../../browser/icons.tsx';
+/** The course opens with what ZooKeeper is for: a live master failover. It plays in an embed, so the reader's open run stays as it is. */
+import { useState, type ReactElement } from 'react';
+import { Button } from '../../browser/ui/Button.tsx';
+import { embedAddress } from '../../store/embed.ts';
+import { useStore } from '../../store/store.ts';
 import { APPLICATION_LINKS, OPENING_TEXT } from '../../text/learn.ts';
 
-export function CourseOpening(): ReactElement {
+const [FAILOVER] = APPLICATION_LINKS.cards;
+
+export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }): ReactElement {
+  const [isShown, show] = useState(isNewReader);
+  // An embed reads the theme when it loads.
+  const theme = useStore((state) => state.theme);
   return (
     <section className="course-opening">
-      <h2 className="serif">{OPENING_TEXT.title}</h2>
-      <p>{OPENING_TEXT.purpose}</p>
-      <p>{OPENING_TEXT.task}</p>
-      <a className="btn primary" href={APPLICATION_LINKS.cards[0].address}>
-        <Icon name="play" /> {OPENING_TEXT.open}
-      </a>
+      <div>
+        <h2 className="serif">{OPENING_TEXT.title}</h2>
+        <p>{OPENING_TEXT.purpose}</p>
+        {isShown && <p>{OPENING_TEXT.task}</p>}
+        <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
+      </div>
+      {isShown && (
+        <iframe
+          key={theme}
+          title={FAILOVER.title}
+          src={embedAddress(new URL(FAILOVER.address, location.href).href, ['ensemble', 'caption'])}
+        />
+      )}
     </section>
   );
 }

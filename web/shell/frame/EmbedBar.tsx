@@ -9,12 +9,14 @@ import { EMBED_TEXT } from '../../text/embed.ts';
 import { PRODUCT_NAME } from '../../text/page.ts';
 import { RUN_BAR_TEXT } from '../../text/run-bar.ts';
 import { BranchMenu } from '../run-bar/BranchMenu.tsx';
+import { CaptionBar } from './CaptionBar.tsx';
 
 export function EmbedBar(): ReactElement {
   const name = useStore((state) => state.run?.name ?? '');
   const isComparing = useStore((state) => state.route.page === 'compare');
   const isEditing = useStore((state) => state.isEditing);
   const names = EMBEDDED?.names ?? [];
+  if (names.includes('caption')) return <CaptionBar />;
   const hasAll = names.length === 0;
   return (
     <div className="embed-bar">
