@@ -16,6 +16,19 @@ async function returnFromRun(page: Page): Promise<void> {
   await page.goBack();
 }
 
+/** The diagram is a canvas, so this clicks along a row between two servers until a message opens Inspect. */
+async function clickMessage(page: Page): Promise<void> {
+  await page.getByRole('tab', { name: 'Servers' }).click();
+  const box = (await page.locator('.space-time-box').boundingBox())!;
+  let x = 0;
+  const tryNext = async (): Promise<number> => {
+    x = (x + 11) % 300;
+    await page.mouse.click(box.x + 150 + x, box.y + 0.5 * box.height);
+    return page.getByRole('tab', { name: 'Inspect', selected: true }).count();
+  };
+  await expect.poll(tryNext, { timeout: 30_000 }).toBe(1);
+}
+
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
 
@@ -111,6 +124,8 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Replayed with the same faults: no violation so far.', { exact: true }).waitFor();
     await region(page, 'Logs').getByText('Down').waitFor();
     expect(await page.evaluate(() => localStorage.getItem('zablab-lab-log'))).toBe(solutionOf('log'));
+    await clickMessage(page);
+    await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
     expect(problems).toEqual([]);
   }, 200_000);
 

@@ -8,6 +8,7 @@ import { generateRunPlan, makeManualPlan, seedsForStep, type LogRunPlan } from '
 import { relevantEntries } from '../../../src/lab/replicated-log/relevant-events.ts';
 import { executePlan, outcomeSoFar } from '../../../src/lab/replicated-log/run.ts';
 import type { RunEntry } from '../../../src/lab/replicated-log/state.ts';
+import { gradeInSandbox } from '../../../src/lab/sandbox/grade-task.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { serializeTrace } from '../../../src/lab/trace/write.ts';
 import { describeMissingDelivery, indexTrace } from '../../../web/run/lab-trace/indexed-trace.ts';
@@ -77,11 +78,11 @@ test('a cut link carries nothing in either direction, and a stale read ends the 
 test('wherever a run is paused, only the messages to a crashed server are called undelivered', () => {
   const actions: LiveAction[] = [
     { do: 'crash', servers: [0], at: 1000 },
-    { do: 'request', op: 'append', server: 1, at: 400_000 },
+    ...[1, 2, 3, 4, 5, 6].map((i): LiveAction => ({ do: 'request', op: 'append', server: 1, at: 400_000 + i })),
   ];
-  const live = openLiveRun(makeManualPlan(3), raft);
+  const live = openLiveRun(makeManualPlan(5), raft);
   const tags = { crashed: new Set(), running: new Set() };
-  for (let until = 2000; until < 600_000; until += 2000) {
+  for (let until = 400_000; until < 500_000; until += 1000) {
     advanceLiveRun(live, actions, until);
     const run = indexTrace(readTrace(serializeTrace(outcomeSoFar(live.run)), 'live'), 'live');
     for (const event of run.events)
@@ -97,6 +98,12 @@ test('in the sandbox, each action names the line that made it', async () => {
   const lines = RAFT.split('\n');
   expect(new Set(actions.map((each) => each.do)).size).toBe(4);
   expect(actions.filter((each) => lines[each.lines![0]!.line - 1]?.includes(`${each.do}(`) !== true)).toEqual([]);
+});
+
+test('grading a step starts with the run that failed last time', async () => {
+  const source = readFileSync('docs/labs/07-a-log-of-your-own/starter.ts', 'utf8');
+  const task = { lab: 'log', file: 'log.ts', source, scenarios: [], seed: 0, seeds: 1, steps: [3], rerun: { suspect: 77, isBrief: true } };
+  expect((await gradeInSandbox(task)).marks).toMatchObject([{ rerun: { step: 3, seed: 77 } }]);
 });
 
 test('among many writes, the short trace has those that store or replace a conflicting entry', () => {
