@@ -37,6 +37,7 @@ function titleOf({ route: { page }, run }: State): string {
 export function App(): ReactElement {
   const screen = useStore(screenOf);
   const lacksRun = useStore(({ route, run }) => showsRun(route.page) && run === null);
+  const isReplacingRun = useStore(({ run, phase }) => run !== null && phase === 'opening');
   const Screen = screen === 'workbench' ? Workbench : PAGE_COMPONENTS[screen];
   const title = useStore(titleOf);
   const subject = useStore(({ route, run, navigations }) => (showsRun(route.page) ? run : navigations));
@@ -55,6 +56,7 @@ export function App(): ReactElement {
         <ErrorBoundary subject={subject}>
           <Suspense fallback={null}>{lacksRun ? <NoRun /> : <Screen />}</Suspense>
         </ErrorBoundary>
+        {isReplacingRun && <OpeningStatus className="run-opening" />}
       </main>
       {screen === 'compare' && !lacksRun && (
         <div className="compare-timeline">
@@ -95,11 +97,14 @@ function Announcement(): ReactElement {
   return <output className="hidden">{said}</output>;
 }
 
+function OpeningStatus({ className }: { readonly className: string }): ReactElement {
+  const progress = useStore((state) => state.progress);
+  return <output className={className}>{progress === null ? STARTING_TEXT : progressText(progress.goal, progress.events)}</output>;
+}
+
 function NoRun(): ReactElement {
   const phase = useStore((state) => state.phase);
-  const progress = useStore((state) => state.progress);
-  if (phase === 'opening')
-    return <output className="no-run muted">{progress === null ? STARTING_TEXT : progressText(progress.goal, progress.events)}</output>;
+  if (phase === 'opening') return <OpeningStatus className="no-run muted" />;
   return (
     <div className="no-run">
       <h2>{NO_RUN_TEXT.title}</h2>

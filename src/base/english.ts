@@ -19,3 +19,8 @@ export function joinWithAnd(names: readonly string[]): string {
 export function joinFirstFew(names: readonly string[]): string {
   return joinWithAnd(names.length > 3 ? [...names.slice(0, 3), `${formatCount(names.length - 3)} more`] : names);
 }
+
+/** For example, `there is no leader` or `there are no followers`. */
+export function thereIsNo(noun: string): string {
+  return `there ${/^[a-z]+s\b/.test(noun) ? 'are' : 'is'} no ${noun}`;
+}

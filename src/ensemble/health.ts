@@ -60,9 +60,11 @@ export function isQuorum(ensemble: Ensemble, by: ServerHandle, servers: readonly
 }
 
 /** Whether some server that isn't down or paused can reach enough others to lead them. */
-export function isQuorumPossible(ensemble: Ensemble): boolean {
+export function isQuorumPossible(ensemble: Ensemble, withoutNode = -1): boolean {
   const { world } = ensemble;
-  const up = currentServers(ensemble).filter(({ node }) => isRunning(world, node) || processStatus(world, node) === 'starting');
+  const up = currentServers(ensemble).filter(
+    ({ node }) => node !== withoutNode && (isRunning(world, node) || processStatus(world, node) === 'starting'),
+  );
   return up.some((server) =>
     isQuorum(
       ensemble,

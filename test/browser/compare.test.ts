@@ -6,7 +6,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { atEvent, dropText, eventOf, delayRequests, saveScreenshot, region, workbench } from './workbench.ts';
+import { atEvent, dropText, eventOf, delayRequests, saveScreenshot, region, runCommand, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
@@ -86,6 +86,25 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('rowheader').getByRole('button').nth(3).click();
     await expect.poll(() => eventOf(page)).toBeLessThan(700);
     expect(problems).toEqual([]);
+  });
+
+  test('a comparison leads with the card of each run', async () => {
+    const page = await openAt(1000, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
+    await chooseAction(page, 's3', /^Isolate/);
+    await runCommand(page, '30s');
+    await region(page, 'Result').waitFor();
+    await runCommand(page, '10s');
+    await region(page, 'Result').waitFor({ state: 'detached' });
+    await page.getByRole('button', { name: 'Clear all' }).click();
+    await page.getByRole('button', { name: 'Branch clear all faults' }).click();
+    await page.getByRole('menuitem', { name: 'Compare runs' }).click();
+    await region(page, '1: main')
+      .getByRole('heading', { name: /Writes stopped.*took over/ })
+      .waitFor();
+    await region(page, '2: clear all faults')
+      .getByRole('heading', { name: /Writes stopped for \d(\.\d)? s/ })
+      .waitFor();
+    expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
   });
 
   test('two branches with different actions can be compared', async () => {

@@ -21,6 +21,15 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt, problems } = bench;
 
+  test('strategies and invariants stay under Advanced until the keyboard opens it', async () => {
+    const page = await open('#hunt');
+    const fields = page.locator('.hunt-advanced select:visible');
+    await page.getByText('Advanced', { exact: true }).focus();
+    expect(await fields.count()).toBe(0);
+    await page.keyboard.press('Enter');
+    await expect.poll(() => fields.count()).toBe(2);
+  });
+
   test('a hunt finds the injected bug, and its file replays the same in the browser and the CLI', async () => {
     const page = await open('#hunt');
     await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();

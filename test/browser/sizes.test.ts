@@ -38,6 +38,24 @@ suite('browser', findChromium(), (chromium) => {
     }
   });
 
+  test('a new size says that it is starting until its run is open', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await page.evaluate(() => {
+      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+      Worker.prototype.postMessage = function (message: { type: string }): void {
+        if (message.type !== 'open') return send.call(this, message);
+        Worker.prototype.postMessage = send;
+        addEventListener('release', () => send.call(this, message), { once: true });
+      };
+    });
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('radio', { name: '5', exact: true }).click();
+    const sign = page.getByText('Starting the simulation…');
+    await sign.waitFor();
+    await page.evaluate(() => dispatchEvent(new Event('release')));
+    await sign.waitFor({ state: 'detached' });
+  });
+
   test('many servers are grouped by side and role, and a long jump reaches its time unless it is stopped', async () => {
     const page = await openAt(0, undefined, LAPTOP);
     const script = '[until: all serving, partition: [[leader, s6, s7]]]';

@@ -10,17 +10,19 @@ import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import { isShown } from '../../src/view/live/shown-steps.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { headlineText } from '../../web/text/fault-result.ts';
-import { clicksOf } from '../../web/worker/branches.ts';
+import { branchInfo, clicksOf } from '../../web/worker/branches.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { resultCauses } from '../../web/worker/live/result-causes.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
 import { writeSharedScenario } from '../../web/worker/saved-run/shared-scenario.ts';
 import { writeExperiment } from '../../web/worker/saved-run/varied-run.ts';
-import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
-import { click, FAULT_AT, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
+import { click, FAULT_AT, listMenuFaults, listSiteFaults, openAtFault, playTo, playToMessage } from './menu-faults.ts';
 import { NOTHING } from './moment.ts';
+import { resizeEnsemble } from '../../src/scenario/resize.ts';
+import { isMeasured } from '../../src/view/live/requests.ts';
 
 const PAIRS = 8;
 const HOLDS_MAX = 12;
@@ -29,6 +31,11 @@ const LONG = { timeout: 240_000 };
 const cardOf = (session: Session): FaultResult => activeBranch(session).eventLog.live.faults.results.at(-1)!;
 const whyOf = (session: Session): string[] =>
   resultCauses(session, cardOf(session).event).map(({ subject, text, reason }) => `${subject} ${text}. ${reason}`.trim());
+
+const violationOf = (session: Session): string | null => session.cursor.monitor.checker.violations[0]?.property ?? null;
+const storyOf = (label: string, session: Session): string =>
+  [`[${label}] ${headlineText(cardOf(session), violationOf(session))}`, ...whyOf(session)].join('\n  ');
+const openWithEnsemble = (keys: string): Session => openAtFault(undefined, (text) => text.replace('servers: 3', keys));
 
 /** A number waits for that many seconds, and anything else is a click. It then plays until the next card or revision. */
 function playToCard(plan: readonly (number | object)[], session = openAtFault()): Session {
@@ -43,7 +50,9 @@ function playToCard(plan: readonly (number | object)[], session = openAtFault())
 
 async function checkCard(label: string, session: Session): Promise<void> {
   const branch = activeBranch(session);
-  const { event, writes, expired, elected, longestWait } = cardOf(session);
+  const { event, writes, expired, abandoned, elected, longestWait } = cardOf(session);
+  // The user's own request, such as a reconfig, isn't part of the traffic.
+  const unanswered = branch.eventLog.live.requests.requests.filter((each) => !isMeasured(each) && each.end?.outcome === 'unknown').length;
   const holds = branch.eventLog.live.steps.filter((step) => step.at > FAULT_AT && isShown(step, false));
   expect.soft(holds.length, label).toBeLessThan(HOLDS_MAX);
   expect
@@ -54,14 +63,21 @@ async function checkCard(label: string, session: Session): Promise<void> {
     .toBe(true);
   expect.soft(writeTest(session, event).failure, label).toBeNull();
   const view = { event, hash: null, marks: [], lesson: null, engine: VERSION };
-  const link = await writeFragment({ scenario: { name: 'basics/live-ensemble' }, choices: {}, clicks: clicksOf(branch), ...view });
+  const link = await writeFragment({ scenario: { text: branch.run.scenario.source }, choices: {}, clicks: clicksOf(branch), ...view });
   for (const source of [`http://127.0.0.1/${link}`, '-']) {
     const { out } = await zablab(['run', source, '--json'], { stdin: writeSharedScenario(session) });
     const { ok, measurements } = JSON.parse(out) as { ok: boolean; measurements: Record<string, number> };
     const counts = ['failed', 'unknown', 'lost', 'expired'].map((name) => measurements[`traffic ${name}`]);
     expect
       .soft([ok, ...counts, measurements['elections']! > 0], label)
-      .toEqual([true, writes.failed, writes.unknown, writes.lost, expired.length, elected !== null]);
+      .toEqual([
+        violationOf(session) === null,
+        writes.failed,
+        writes.unknown - unanswered,
+        writes.lost,
+        expired.length + abandoned.length,
+        elected !== null,
+      ]);
     // The run's figure also covers the ordinary waits before the fault.
     if ((longestWait?.durationUs ?? 0) > 50_000) expect.soft(measurements['traffic outage'], label).toBe(longestWait!.durationUs / 1000);
   }
@@ -72,12 +88,72 @@ test('each fault in the menus has a card that the link, the download, and the sa
   for (const { label, lines } of listMenuFaults()) {
     const session = playToCard(lines);
     await checkCard(label, session);
-    cards.push([`[${label}] ${headlineText(cardOf(session), null)}`, ...whyOf(session)].join('\n  '));
+    cards.push(storyOf(label, session));
   }
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
 });
 
-test('so does a sample of overlapping pairs', LONG, async () => {
+test('so does each fault of a message, a site, the membership, and a lone server', LONG, async () => {
+  const cards: string[] = [];
+  const check = async (label: string, lines: readonly object[], session: Session): Promise<void> => {
+    await checkCard(label, playToCard(lines, session));
+    cards.push(storyOf(label, session));
+  };
+  for (const { label, lines } of playToMessage(openAtFault(), 'PROPOSAL')) {
+    const session = openAtFault();
+    playToMessage(session, 'PROPOSAL');
+    await check(label, lines, session);
+  }
+  const sites = 'servers: 5\nsites: { east: [s4, s5], west: [s3, bob], north: [s1, s2, alice, carol, dave, erin, frank] }';
+  for (const { label, lines } of listSiteFaults(openWithEnsemble(sites)))
+    if (/^east: (?!Restore)/.test(label)) await check(label, lines, openWithEnsemble(sites));
+  for (const change of ['-remove 2', '-remove 3'])
+    await check(change, [{ alice: `reconfig ${change}` }], openWithEnsemble('servers: 3\n  reconfigEnabled: true\n  skipACL: true'));
+  for (const line of [{ partition: [['s1']] }, { restart: 's1' }, { disk: { server: 's1', full: 'true' } }])
+    await check(
+      'one server',
+      [line],
+      openAtFault(undefined, (text) => resizeEnsemble(text, ['s1', 's2', 's3'], 1, 0)),
+    );
+  await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('other-fault-cards.txt');
+});
+
+test('each fault in the menus gives its branch a name of its own', () => {
+  const session = openAtFault();
+  const faults = listMenuFaults();
+  const from = session.cursor.ensemble.world.events - 1;
+  for (const { lines } of faults) {
+    goTo(session, from);
+    click(session, lines);
+  }
+  const names = branchInfo(session)
+    .branches.slice(1)
+    .map(({ firstClick }) => firstClick);
+  expect(new Set(names).size).toBe(faults.length);
+  expect(names).toEqual(expect.arrayContaining(['wipe s2', 'cut the power to s3 (torn write)']));
+});
+
+test.for(['kill', 'pause', 'stop', 'power-loss'])('%s of every server has a card without any traffic', (verb) => {
+  for (const clients of ['[]', '[alice]']) {
+    const session = playToCard(
+      [{ [verb]: 'all' }],
+      openAtFault(undefined, () => `name: Idle\nclients: ${clients}`),
+    );
+    expect(headlineText(cardOf(session), null)).toMatch(/s1, s2, and s3.*Too few servers/);
+    expect(writeTest(session, cardOf(session).event).failure).toBeNull();
+  }
+});
+
+test.for([
+  [[{ kill: 's1' }, 8, { stop: 's3' }], /clean shutdown.*too few servers/],
+  [[{ disk: { server: 's3', lying: 'true' } }, 4, { network: { latency: '100ms' } }], /^all links/],
+  [[{ disk: { server: 's2', slow: '100' } }, 4, { kill: 's3' }], /^s2's disk.*earlier fault/],
+  [[{ cut: 's2 <> s3' }, 4, { cut: 's3 > s1' }], /^the link between s2 and s3 is cut/],
+] as const)('Why? after %j matches %s', ([plan, pattern]) => {
+  expect(whyOf(playToCard(plan)).join('\n')).toMatch(pattern);
+});
+
+test('overlapping pairs of faults have cards that agree with the terminal', LONG, async () => {
   // A loop takes too many events, and a destroyed server has no menu.
   const faults = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
   for (let i = 0; i < PAIRS; i++) {

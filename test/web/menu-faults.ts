@@ -1,10 +1,12 @@
 // Lists the faults that the workbench's menus offer, and clicks them as the page does.
 
-import { clientMenu, serverMenu, type ActionMenuItem } from '../../web/panes/ensemble/menus.ts';
+import { clientMenu, messageMenu, serverMenu, type ActionMenuItem } from '../../web/panes/ensemble/menus.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { extendBranch, type Session } from '../../web/worker/session.ts';
 import { NOTHING, scenarioText } from './moment.ts';
+import { siteMenu } from '../../web/panes/ensemble/site-menu.ts';
+import { findPackets } from '../../src/kernel/network-faults.ts';
 
 export interface MenuFault {
   readonly label: string;
@@ -18,8 +20,8 @@ export function playTo(session: Session, time: number, stops?: () => boolean): v
   session.time = stops?.() === true ? session.cursor.ensemble.world.now : time;
 }
 
-export function openAtFault(id = 'basics/live-ensemble'): Session {
-  const session = openSession({ text: scenarioText(id), file: 'live.yaml', event: 0 });
+export function openAtFault(id = 'basics/live-ensemble', edit = (text: string) => text): Session {
+  const session = openSession({ text: edit(scenarioText(id)), file: 'live.yaml', event: 0 });
   playTo(session, FAULT_AT);
   return session;
 }
@@ -28,7 +30,7 @@ export function click(session: Session, lines: readonly object[]): void {
   for (const line of lines) performClick(session, JSON.stringify(line), session.time);
 }
 
-function flatten(subject: string, items: readonly ActionMenuItem[]): MenuFault[] {
+export function flatten(subject: string, items: readonly ActionMenuItem[]): MenuFault[] {
   return items.flatMap(({ label, actions = [], items: inner = [] }) => {
     const lines = actions.flatMap((action): object[] => (0 in action ? [{ [action[0]]: action[1] }] : []));
     return lines.length > 0 ? { label: `${subject}: ${label}`, lines } : flatten(subject, inner);
@@ -48,4 +50,22 @@ export function listMenuFaults(): MenuFault[] {
     { label: 'network: loss', lines: [{ network: { loss: '30%' } }] },
     { label: 'network: delay', lines: [{ network: { latency: '100ms' } }] },
   ];
+}
+
+export function listSiteFaults(session: Session): MenuFault[] {
+  const { stage } = frameAt(session, NOTHING);
+  return stage.sites.flatMap((site) => flatten(site.name, siteMenu(stage, site)));
+}
+
+/** Plays until a message of that type is in flight, and lists its menu. */
+export function playToMessage(session: Session, type: string): MenuFault[] {
+  playTo(session, session.time + 5e6, () => findPackets(session.cursor.ensemble.world, {}).some(({ packet }) => packet.type === type));
+  const { stage } = frameAt(session, NOTHING);
+  return flatten(
+    type,
+    messageMenu(
+      stage,
+      stage.messages.find((message) => message.type === type)!,
+    ).flat(),
+  );
 }

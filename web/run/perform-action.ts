@@ -14,7 +14,7 @@ export async function performAction(verb: string, value: unknown): Promise<strin
   const objection = findLessonObjection(getState(), verb, value);
   if (objection !== null) return objection;
   cancelSearch();
-  if (!(await waitUntilIdle())) return words.NO_RUN_ERROR;
+  if (!(await waitUntilIdle())) return getState().phase === 'empty' ? words.NO_RUN_ERROR : words.STILL_OPENING_ERROR;
   const line = JSON.stringify({ [verb]: value });
   const reply = await sendExclusive({ type: 'act', line, time: shownTime(), frameRequest: buildFrameRequest(getState()) }, true);
   if (reply?.type === 'frame') {

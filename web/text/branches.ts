@@ -22,7 +22,7 @@ export const BRANCH_TEXT = {
 export function branchName(index: number, branch: BranchViewModel | undefined): string {
   if (branch !== undefined && branch.name !== '') return branch.name;
   if (branch === undefined || index === 0) return 'main';
-  if (branch.parent !== -1) return branch.line === '' ? `from event ${branch.from}` : scriptLineText(branch.line);
+  if (branch.parent !== -1) return branch.firstClick === '' ? `from event ${branch.from}` : branch.firstClick;
   const { preset, mutations } = branch.overrides;
   const bugs = mutations === undefined ? [] : [mutations.length === 0 ? 'with the fix' : `with ${mutations.join(', ')}`];
   return [`seed ${branch.seed}`, ...(preset === undefined ? [] : [preset === 'fixed' ? 'all fixes' : preset]), ...bugs].join(', ');

@@ -8,12 +8,14 @@ import { conditionText, listText } from './captions.ts';
 import { costText, handoverText, type Emphasized } from './application.ts';
 import type { RequestTotals } from '../../src/view/live/request-totals.ts';
 import { faultsText } from './injected-faults.ts';
+import type { Condition } from '../../src/view/live/status.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
   earlier: 'Earlier results',
   why: 'Why?',
   causes: 'Causes, from the fault to the recovery',
+  tracing: 'Tracing the causes…',
   replay: 'Replay slowly',
   undo: 'Undo',
   share: 'Share',
@@ -49,10 +51,22 @@ export function impactText(result: FaultResult): Emphasized {
   return ['', pluralize(lost, 'confirmed write'), ` ${lost === 1 ? 'was' : 'were'} lost.${rest}`];
 }
 
-function serviceText({ impact, at }: FaultResult): Emphasized {
+function stillStoppedText(condition: Condition, { at, hasOneServer }: FaultResult): string {
+  if (condition.kind === 'working') return `${condition.leader} is serving, but no answer reaches the clients.`;
+  return hasOneServer && condition.kind === 'no-quorum' ? 'The only server isn’t running.' : conditionText(condition, at);
+}
+
+function leaderText({ elected, impact, hasOneServer }: FaultResult): string[] {
+  if (elected === null || impact.kind === 'still-stopped') return [];
+  if (hasOneServer) return [`${elected.name} is serving again.`];
+  return [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
+}
+
+function serviceText(result: FaultResult): Emphasized {
+  const { impact } = result;
   switch (impact.kind) {
     case 'still-stopped':
-      return [`Writes are still stopped. ${conditionText(impact.condition, at)}`, '', ''];
+      return [`Writes are still stopped. ${stillStoppedText(impact.condition, result)}`, '', ''];
     case 'stopped':
       if (impact.count > 1)
         return [
@@ -75,7 +89,8 @@ function serviceText({ impact, at }: FaultResult): Emphasized {
 }
 
 /** `violated` is the first invariant that was violated by then. Without a new leader's word, nobody knows what was lost. */
-export function outcomeText({ elected, writes, impact, canDetectLoss, application, at }: FaultResult, violated: string | null): string {
+export function outcomeText(result: FaultResult, violated: string | null): string {
+  const { elected, writes, impact, canDetectLoss, application, at } = result;
   if (application !== null) {
     const isDown = application.hasPrograms && impact.kind === 'still-stopped' && impact.condition.kind === 'no-quorum';
     return [
@@ -85,8 +100,7 @@ export function outcomeText({ elected, writes, impact, canDetectLoss, applicatio
       ...(violated === null ? [] : [`${violated} was violated.`]),
     ].join(' ');
   }
-  const leader =
-    elected === null || impact.kind === 'still-stopped' ? [] : [`${elected.name} ${elected.isAgain ? 'was elected again' : 'took over'}.`];
+  const leader = leaderText(result);
   if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
   return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');

@@ -1,10 +1,11 @@
 /** Says what was done, such as `You killed s1 and s2.` One click can be many actions, so those that are alike share a clause. */
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
-import type { FaultAction } from '../../src/view/live/fault-actions.ts';
+import { chosenFaults, type FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import { listText } from './captions.ts';
 
 interface Wording {
+  readonly command: string;
   readonly active: string;
   /** If it differs from the active form. */
   readonly passive?: string;
@@ -13,25 +14,35 @@ interface Wording {
 }
 
 const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
-  isolate: { active: 'isolated' },
-  kill: { active: 'killed' },
-  pause: { active: 'paused' },
-  stop: { active: 'stopped' },
-  restart: { active: 'restarted' },
-  wipe: { active: 'wiped' },
-  remove: { active: 'destroyed' },
-  'power-loss': { active: 'cut the power to', passive: 'powered off' },
-  'disconnect-client': { active: 'disconnected' },
-  'move-client': { active: 'moved' },
-  cut: { active: 'cut' },
-  link: { active: 'changed' },
-  network: { active: 'changed' },
-  disk: { active: 'degraded', part: 'disk' },
-  clock: { active: 'changed', part: 'clock' },
-  dns: { active: 'broke', passive: 'broken', part: 'DNS name' },
-  close: { active: 'reset', part: 'connection' },
-  expire: { active: 'expired', part: 'session' },
+  isolate: { command: 'isolate', active: 'isolated' },
+  kill: { command: 'kill', active: 'killed' },
+  pause: { command: 'pause', active: 'paused' },
+  stop: { command: 'stop', active: 'stopped' },
+  restart: { command: 'restart', active: 'restarted' },
+  wipe: { command: 'wipe', active: 'wiped' },
+  remove: { command: 'destroy', active: 'destroyed' },
+  'power-loss': { command: 'cut the power to', active: 'cut the power to', passive: 'powered off' },
+  'disconnect-client': { command: 'disconnect', active: 'disconnected' },
+  'move-client': { command: 'move', active: 'moved' },
+  cut: { command: 'cut', active: 'cut' },
+  link: { command: 'change', active: 'changed' },
+  network: { command: 'change', active: 'changed' },
+  disk: { command: 'degrade', active: 'degraded', part: 'disk' },
+  clock: { command: 'change', active: 'changed', part: 'clock' },
+  dns: { command: 'break', active: 'broke', passive: 'broken', part: 'DNS name' },
+  close: { command: 'reset', active: 'reset', part: 'connection' },
+  expire: { command: 'expire', active: 'expired', part: 'session' },
+  upgrade: { command: 'restart', active: 'restarted' },
+  reconfig: { command: 'request', active: 'requested' },
+  drop: { command: 'drop', active: 'dropped' },
+  duplicate: { command: 'duplicate', active: 'duplicated' },
+  hold: { command: 'hold', active: 'held' },
+  release: { command: 'release', active: 'released' },
+  delay: { command: 'delay', active: 'delayed' },
+  deliver: { command: 'deliver', active: 'delivered' },
 };
+
+const FIXED_SUBJECTS: Partial<Record<FaultAction['verb'], Subject>> = { network: ['all links', true], reconfig: ['a reconfig', false] };
 
 const CLAUSES_MAX = 3;
 
@@ -43,10 +54,10 @@ export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 
   const isByUser = faults.every((fault) => fault.isByUser);
   if (faultCount > faults.length) return 'Many faults were injected.';
   const groups = distinct(faults.map(({ verb }) => verb)).map((verb) => faults.filter((fault) => fault.verb === verb));
-  const clauses = groups.flatMap((group) => clauseText(group, isByUser) ?? []);
+  const clauses = groups.flatMap((group) => clauseText(group, isByUser ? 'active' : 'past') ?? []);
   if (clauses.length === groups.length && clauses.length <= CLAUSES_MAX)
     return `${isByUser ? 'You ' : ''}${joinWithAnd(clauses)}.`.replace(
-      /^(?:the|all) /,
+      /^(?:the|all|a) /,
       (word) => word.charAt(0).toUpperCase() + word.slice(1),
     );
   const count = distinct(faults.map(({ at, verb }) => `${at} ${verb}`)).length;
@@ -54,25 +65,43 @@ export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 
   return `${isByUser ? 'You injected a fault' : 'A fault was injected'}: ${listText(distinct(faults.map(({ text }) => text)), 'change')}.`;
 }
 
-function clauseText(group: readonly FaultAction[], isByUser: boolean): string | null {
+/** Names a click by its first fault or repair, such as `wipe s1`; undefined if it has none. */
+export function clickText(actions: readonly FaultAction[]): string | undefined {
+  const [first] = actions;
+  if (first?.isRepair === true) return first.verb === 'calm' ? 'clear all faults' : first.text;
+  const faults = chosenFaults(actions);
+  return (
+    clauseText(
+      faults.filter(({ verb }) => verb === faults[0]?.verb),
+      'command',
+    ) ?? first?.text
+  );
+}
+
+/** Describes actions with the same verb; null if that verb has no wording. `past` and `present` are passive. */
+export function clauseText(group: readonly FaultAction[], form: 'command' | 'active' | 'past' | 'present'): string | null {
   const verb = group[0]?.verb;
-  const wording = verb && WORDINGS[verb];
-  const subject = verb === 'network' ? (['all links', true] as const) : (describeLinks(group) ?? describeTargets(group, wording?.part));
+  if (verb === undefined) return null;
+  const wording = WORDINGS[verb];
+  const subject = FIXED_SUBJECTS[verb] ?? describeLinks(group) ?? describeTargets(group, wording?.part);
   if (wording === undefined || subject === null) return null;
   const { active, passive = active } = wording;
   const [text, isPlural] = subject;
   // A later setting of the same thing replaces the earlier one.
   const latest = new Map(group.map(({ targets, links, setting }) => [[targets, links].join(), setting]));
   const settings = distinct([...latest.values()]).filter((setting) => setting !== '');
-  const detail = settings.length === 0 ? '' : ` (${settings.join('; ').replaceAll(/\d m?s\b/g, '$& delay')})`;
-  return isByUser ? `${active} ${text}${detail}` : `${text} ${isPlural ? 'were' : 'was'} ${passive}${detail}`;
+  const detail = settings.length === 0 ? '' : ` (${settings.join('; ')})`;
+  if (form === 'command' || form === 'active') return `${wording[form]} ${text}${detail}`;
+  const [singular, plural] = form === 'past' ? ['was', 'were'] : ['is', 'are'];
+  return `${text} ${isPlural ? plural : singular} ${passive}${detail}`;
 }
 
 function describeTargets(group: readonly FaultAction[], part: string | undefined): Subject | null {
   const names = distinct(group.flatMap(({ targets }) => targets));
   if (names.length === 0) return null;
   const who = listText(names, 'machine');
-  if (part === undefined) return [who, names.length > 1];
+  const [site, otherSite] = distinct(group.flatMap(({ sites }) => sites));
+  if (part === undefined) return [site === undefined || otherSite !== undefined ? who : `${who} at site ${site}`, names.length > 1];
   return names.length > 1 ? [`the ${part}s of ${who}`, true] : [`${who}’s ${part}`, false];
 }
 
@@ -84,5 +113,7 @@ function describeLinks(group: readonly FaultAction[]): Subject | null {
   const count = distinct(links.map((link) => link.toSorted().join())).length;
   if (sources.length === 1 || ends.length === 1)
     return [`the link${count > 1 ? 's' : ''} from ${listText(sources, 'machine')} to ${listText(ends, 'machine')}`, count > 1];
-  return count === 1 ? [`the link between ${joinWithAnd(sources)}`, false] : [pluralize(count, 'link'), true];
+  if (count === 1) return [`the link between ${joinWithAnd(sources)}`, false];
+  const site = group[0]?.sites.find((name) => group.every(({ sites }) => sites.includes(name)));
+  return [site === undefined ? pluralize(count, 'link') : `${count} of site ${site}’s links`, true];
 }

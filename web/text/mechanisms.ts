@@ -15,15 +15,28 @@ export const REASONS = {
   loop: (turns: number): string => `It tries again each time, and has dropped out ${formatCount(turns)} times in a row.`,
 } as const;
 
+export const FATAL_EXIT_TEXT = 'exits because of an error that it can’t recover from';
+
 const CLOSED = 'Its connections close, so peers that can reach it notice at once.';
 const SILENT = 'No connection is closed, so peers hear only silence and have to wait for a timeout.';
 const SESSION = 'A session outlives its connection, and expires only after its timeout passes without a heartbeat.';
 const MESSAGE = 'A connection delivers in order, so a late message holds up those behind it.';
+const EARLY = 'A connection delivers in order, so this changes only the timing.';
+const TORN = 'Only a record that wasn’t fsynced yet can be left half-written.';
 
 const MECHANISMS: Partial<Record<FaultAction['verb'], string>> = {
   kill: CLOSED,
   stop: CLOSED,
   restart: CLOSED,
+  upgrade: CLOSED,
+  hold: MESSAGE,
+  delay: MESSAGE,
+  deliver: EARLY,
+  release: EARLY,
+  drop: 'TCP never skips a message on an open connection, so ZooKeeper doesn’t resend it.',
+  duplicate: 'TCP never delivers a message twice, so ZooKeeper doesn’t expect a copy.',
+  reconfig:
+    'A reconfig commits like a write, but needs quorums of both the old and the new voters. A leader that loses its vote steps down.',
   isolate: SILENT,
   partition: SILENT,
   cut: SILENT,
@@ -40,14 +53,15 @@ const MECHANISMS: Partial<Record<FaultAction['verb'], string>> = {
 export function mechanismText({ verb, action, setting, isOnClients }: FaultAction): string {
   if (action.type === 'disk') return diskText(action.faults);
   if (verb === 'link' || verb === 'network') return linkText(setting);
-  if (action.type === 'packets' || action.type === 'message-rule')
-    return action.action === 'hold' || action.action === 'delay' ? MESSAGE : '';
+  if (action.type === 'power-loss' && action.torn) return `${TORN} ${SILENT}`;
   return isOnClients && verb !== 'expire' && verb !== 'clock' ? SESSION : (MECHANISMS[verb] ?? '');
 }
 
 function linkText(setting: string): string {
   if (setting.includes('% loss'))
     return 'TCP resends a dropped packet after a timeout that doubles each time, and later messages wait behind it.';
+  if (setting.includes('Mbit/s') && !setting.includes('delay'))
+    return 'Limited bandwidth delays a message by its size, so it matters most for snapshots and large znodes.';
   return 'A write waits for each link on its way: to the leader, to a quorum, and back.';
 }
 

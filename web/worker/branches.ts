@@ -2,6 +2,9 @@
 import type { ManualAction } from '../../src/scenario/click.ts';
 import type { BranchInfo } from '../protocol/protocol.ts';
 import { activeBranch, goTo, cursorEvent, eventCount, forkBranchAt, type Branch, type Session } from './session.ts';
+import { actionsOfClick } from '../../src/view/live/fault-actions.ts';
+import { scriptLineText } from '../text/branches.ts';
+import { clickText } from '../text/injected-faults.ts';
 
 /** Begins a branch at the cursor and shows it. */
 export function beginBranch(session: Session): void {
@@ -56,7 +59,7 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
       return {
         id,
         name,
-        line: firstLine(each),
+        firstClick: describeFirstClick(each),
         seed: run.seed,
         overrides,
         from,
@@ -69,7 +72,9 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
   };
 }
 
-function firstLine(branch: Branch): string {
-  const { from, parent } = branch;
-  return parent === -1 ? '' : (clicksOf(branch).find(({ after }) => after >= from)?.line ?? '');
+function describeFirstClick(branch: Branch): string {
+  const { from, parent, eventLog } = branch;
+  const click = parent === -1 ? undefined : clicksOf(branch).find(({ after }) => after >= from);
+  if (click === undefined) return '';
+  return clickText(actionsOfClick(eventLog.live.faults.actions, click.after, click.at)) ?? scriptLineText(click.line);
 }

@@ -25,6 +25,7 @@ import {
   type StateCondition,
   type ServerCondition,
 } from './evaluate-condition.ts';
+import { thereIsNo } from '../../base/english.ts';
 
 export function describeActualState(ensemble: Ensemble, parsed: Condition, bindings: NameBindings): string {
   const condition = meaningOf(ensemble, parsed, bindings);
@@ -106,7 +107,7 @@ function stateText(ensemble: Ensemble, { is, servers }: StateCondition, node: nu
 
 function each(ensemble: Ensemble, refs: ServerRefList, bindings: NameBindings, report: (server: ServerHandle) => string): string {
   const nodes = serversOf(ensemble, refs, bindings);
-  if (nodes.length === 0) return `there is no ${formatServerRefs(refs)}`;
+  if (nodes.length === 0) return thereIsNo(formatServerRefs(refs));
   return nodes.map((node) => `${serverAt(ensemble, node).name}: ${report(serverAt(ensemble, node))}`).join('; ');
 }
 

@@ -16,6 +16,7 @@ import { operationText, describeResult } from './operations.ts';
 import { describeReasonCode, type NarrationTable } from './zab.ts';
 import { timeoutText } from '../time.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
+import { thereIsNo } from '../../base/english.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   const parts = [match.packet ?? 'packet'];
@@ -215,7 +216,7 @@ function describeScriptNote({ what, text, name }: Extract<EnsembleFact, { readon
     case 'timed-out':
       return `timed out: ${text}`;
     case 'nobody':
-      return `skipped because there is no ${name}: ${text}`;
+      return `skipped because ${thereIsNo(name)}: ${text}`;
     case 'down':
       return `skipped because ${name} is down: ${text}`;
     case 'nothing':

@@ -4,11 +4,15 @@ import type { Action } from '../../actions/action.ts';
 import type { ActionNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isQuorumPossible } from '../../ensemble/health.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
+import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { FaultSnapshot } from '../record/fault-spans.ts';
+import type { PacketAction, PacketsAction } from '../../actions/act-on-packets.ts';
+import { siteNames } from '../../ensemble/sites.ts';
+import { timeSpanText } from '../../text/time.ts';
+import type { MessageRule } from '../../kernel/network-state.ts';
 
 /** An action that began or ended a fault. */
 export interface FaultAction {
@@ -20,12 +24,15 @@ export interface FaultAction {
   readonly isByUser: boolean;
   readonly action: Action;
   /** `isolate` is a partition that separates one group from all others, or a client that's cut off. */
-  readonly verb: Action['type'] | 'isolate';
+  readonly verb: Action['type'] | 'isolate' | 'reconfig' | MessageRule['action'] | Extract<PacketAction, string>;
+  /** The machines, or the message in flight. */
   readonly targets: readonly string[];
   readonly isOnClients: boolean;
   /** The directions that it cuts or changes. */
   readonly links: readonly (readonly [from: string, to: string])[];
-  /** What it sets a link, a disk, or a clock to, such as `30% loss`. */
+  /** The sites of its targets, or of its link's ends. */
+  readonly sites: readonly string[];
+  /** What distinguishes it from other uses of its verb, such as `30% loss` or `torn write`. */
   readonly setting: string;
   /** The action's narration, for the verbs that have no wording of their own. */
   readonly text: string;
@@ -41,7 +48,12 @@ const RECONNECTING_VERBS: readonly Action['type'][] = ['disconnect-client', 'mov
 const ONE_CLICK_US = 250_000;
 
 export function isFaultOrRepair({ world }: Ensemble, { applied, action }: ActionNote): boolean {
-  return applied && (faultEffectOf(action) !== null || (world.record.actor === 'input' && RECONNECTING_VERBS.includes(action.type)));
+  const isOffered = RECONNECTING_VERBS.includes(action.type) || isReconfig(action);
+  return applied && (faultEffectOf(action) !== null || (world.record.actor === 'input' && isOffered));
+}
+
+function isReconfig(action: Action): boolean {
+  return action.type === 'invoke' && action.operation.op === 'reconfig';
 }
 
 /** Leaves out the repairs. The menus restart or wipe a server by killing it first, so such a kill takes the name of what was chosen. */
@@ -55,6 +67,23 @@ export function chosenFaults(actions: readonly FaultAction[]): FaultAction[] {
   });
 }
 
+/** The actions of the click at time `at`, which followed event `after`. */
+export function actionsOfClick(actions: readonly FaultAction[], after: number, at: number): FaultAction[] {
+  const found = actions.filter((each) => each.isClick && each.event > after && each.at - at <= ONE_CLICK_US);
+  return found[0]?.at === at ? found : [];
+}
+
+/** One click can cut or change many links, with one action for each direction. Returns each such series. */
+export function listLinkSeries(actions: readonly FaultAction[]): FaultAction[][] {
+  const series: FaultAction[][] = [];
+  for (const each of actions.filter(({ links, isRepair }) => links.length > 0 && !isRepair)) {
+    const first = series.at(-1)?.[0];
+    if (first?.verb === each.verb && each.at - first.at <= (each.isClick ? ONE_CLICK_US : 0)) series.at(-1)?.push(each);
+    else series.push([each]);
+  }
+  return series.filter(({ length }) => length > 1);
+}
+
 export function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ensemble, note: ActionNote): FaultAction {
   const { id: event, at, node, actor } = ensemble.world.record;
   const { action } = note;
@@ -64,8 +93,9 @@ export function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ens
   const isRepair = faultEffectOf(action) === 'heal' || isRestored;
   const [group, ...others] = action.type === 'partition' ? action.groups : [];
   const isolated = others.length === 0 ? group : undefined;
-  const targets = isolated ?? (node === -1 ? [] : [node]);
-  const links = action.type === 'cut' || action.type === 'link' ? [[names.node(action.from), names.node(action.to)] as const] : [];
+  const targets = isolated ?? (node === -1 || isReconfig(action) ? [] : [node]);
+  const links = action.type === 'cut' || action.type === 'link' ? [[action.from, action.to] as const] : [];
+  const sites = siteNames(ensemble.spec.network);
   const detail = faultSnapshots.at(-1)?.active.find((fault) => fault.event === event)?.detail ?? '';
   return {
     event,
@@ -74,15 +104,40 @@ export function describeAction({ faultSnapshots, live }: EventLog, ensemble: Ens
     isClick: actor === 'input',
     isByUser: live.isUserActing,
     action,
-    verb: isolated !== undefined || (action.type === 'cut-off' && node !== -1) ? 'isolate' : action.type,
-    targets: targets.map(names.node),
+    verb: isolated !== undefined || (action.type === 'cut-off' && node !== -1) ? 'isolate' : verbOf(action),
+    targets: action.type === 'packets' ? nameMessage(action, names) : targets.map(names.node),
     isOnClients: targets.length > 0 && !targets.some((each) => isServer(ensemble, each)),
-    links,
-    setting: action.type === 'network' ? detail : detail.split(', ').slice(1).join(', '),
+    links: links.map(([from, to]) => [names.node(from), names.node(to)]),
+    sites: [...targets, ...links.flat()].flatMap((each) => sites[ensemble.world.nodes[each]?.site ?? -1] ?? []),
+    setting: describeSetting(action, detail, names),
     text: describeNote(note, names),
-    isQuorumPossible: isQuorumPossible(ensemble),
+    // A server exits several events after its `stop`.
+    isQuorumPossible: isQuorumPossible(ensemble, action.type === 'stop' ? action.node : -1),
     sparesServers: RECONNECTING_VERBS.includes(action.type) || sparesServers(faultSnapshots.at(-1), ensemble),
   };
+}
+
+function verbOf(action: Action): FaultAction['verb'] {
+  if (action.type === 'message-rule') return action.action;
+  if (action.type === 'packets') return typeof action.action === 'string' ? action.action : 'delay';
+  return isReconfig(action) ? 'reconfig' : action.type;
+}
+
+/** Empty unless the action selects one message, as its menu does. */
+function nameMessage({ match: { packet, from, to }, times }: PacketsAction, names: NameLookup): string[] {
+  if (packet === undefined || from === undefined || to === undefined || times !== 1) return [];
+  return [`the ${packet} message from ${names.node(from)} to ${names.node(to)}`];
+}
+
+/** `detail` is the text of the fault's chip. */
+function describeSetting(action: Action, detail: string, names: NameLookup): string {
+  if (action.type === 'power-loss') return action.torn ? 'torn write' : '';
+  if (action.type === 'move-client') return `to ${names.node(action.server)}`;
+  if (action.type === 'packets') return typeof action.action === 'string' ? '' : `by ${timeSpanText(action.action.delayUs)}`;
+  if (action.type === 'restart' && (action.voters ?? action.trustsEmptySnapshot) !== undefined) return 'edited zoo.cfg';
+  if (action.type === 'restart' || action.type === 'upgrade') return action.to === undefined ? '' : `release ${action.to}`;
+  const setting = action.type === 'network' ? detail : detail.split(', ').slice(1).join(', ');
+  return setting.replaceAll(/\d m?s\b/g, '$& delay');
 }
 
 /** A momentary fault, such as a reset, may well affect the servers. */

@@ -35,6 +35,7 @@ import { currentLoops, type Departure } from './loops.ts';
 import { compareRequests, isCostGrowing, type BeforeAndDuring } from './ongoing-faults.ts';
 import type { RoleChange } from '../record/lane-history.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
+import { nextTime } from '../../kernel/run.ts';
 
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
@@ -60,6 +61,8 @@ export interface FaultResult {
   readonly application: ApplicationCost | null;
   /** The winner of the last election since the first fault; null if there was none. */
   readonly elected: { readonly name: string; readonly isAgain: boolean } | null;
+  /** A lone server holds no elections and needs no quorum. */
+  readonly hasOneServer: boolean;
   readonly parts: readonly OutagePart[];
   /** The longest that one client waited for an answer, as in Metrics. That's longer than the stop if another client was back first. */
   readonly longestWait: { readonly client: string; readonly durationUs: number; readonly isUnfinished: boolean } | null;
@@ -138,9 +141,15 @@ export function recordFaults(eventLog: EventLog, ensemble: Ensemble, checks: Run
   if (first === undefined) return;
   const isRevision = first.event === previous?.faults[0].event;
   const quietUs = record.at - last.at;
-  if (isRevision ? !isRevisionDue(previous, eventLog, record.at, ended) : quietUs < SETTLED_US) return;
-  const isSettled = quietUs >= SETTLED_US ? hasSettled(eventLog, ensemble, checks) : previous?.isSettled === true;
-  if (isRevision || isSettled || quietUs >= OVERDUE_US) results.push(buildResult(eventLog, ensemble, checks, first, isSettled));
+  const isLast = isLastEvent(ensemble);
+  if (!isLast && (isRevision ? !isRevisionDue(previous, eventLog, record.at, ended) : quietUs < SETTLED_US)) return;
+  const isSettled = isLast || quietUs >= SETTLED_US ? hasSettled(eventLog, ensemble, checks) : previous?.isSettled === true;
+  if (isLast || isRevision || isSettled || quietUs >= OVERDUE_US) results.push(buildResult(eventLog, ensemble, checks, first, isSettled));
+}
+
+/** With every process down or idle, no later event will come to deliver a result. */
+export function isLastEvent({ world }: Ensemble): boolean {
+  return nextTime(world) === Infinity;
 }
 
 /** The latest revision of each of the last results at event `id`, oldest first. */
@@ -245,6 +254,7 @@ function buildResult(
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended, winner !== null)),
     elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
+    hasOneServer: ensemble.servers.length === 1,
     parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event)), faults.timeouts),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
     writes: {

@@ -21,6 +21,7 @@ import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { countUpToEvent } from './binary-search.ts';
 import { isOffCourse } from '../live/steps.ts';
 import { isLoopEvent } from '../live/loops.ts';
+import { isLastEvent } from '../live/fault-results.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -144,7 +145,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   eventLog.upTo = record.id;
   recordConnectivity(eventLog, ensemble);
   recordMetrics(eventLog.figures, ensemble);
-  if (record.notes.length === 0 && !record.isExit) return;
+  if (record.notes.length === 0 && !record.isExit && !isLastEvent(ensemble)) return;
   recordQuorumRounds(eventLog.agreementEvents, ensemble);
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });

@@ -5,7 +5,7 @@ import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { useMediaQuery } from '../../browser/use-media.ts';
 import { onTick, shownTime } from '../../run/clock.ts';
 import { showPane } from '../../run/navigate.ts';
-import { visibleMarks, type MenuTarget } from '../../store/state.ts';
+import { visibleMarks, type MenuTarget, countLabeledSteps } from '../../store/state.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { COMMON_ACTIONS } from '../../text/menus.ts';
 import { openMenu, selectNodes, toggleNodeSelection } from './actions.ts';
@@ -51,7 +51,7 @@ function CurrentScene(): ReactElement {
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const clock = useMemo(() => ({ subscribe: onTick, now: shownTime, isStill }), [isStill]);
   const explanation = useStore((state) => state.explanation);
-  const reached = useStore((state) => state.explanation?.steps.filter(({ event }) => event <= state.cursor.event).length ?? 0);
+  const reached = useStore(countLabeledSteps);
   const whole = useStore((state) => state.stage);
   const pace = useStore((state) => (state.isPlaying && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
   const stage = useMemo(() => (pace === null ? whole : { ...whole, messages: messagesOfStep(whole, pace.step) }), [whole, pace]);

@@ -6,7 +6,7 @@ import type { ZxidRange } from '../../../src/view/logs/collapse.ts';
 import type { LogColumn, LogViewModel } from '../../../src/view/logs/view-model.ts';
 import { setSelection } from '../../run/select.ts';
 import { useHighlight, type Highlight } from '../../run/highlight.ts';
-import { visibleMarks } from '../../store/state.ts';
+import { visibleMarks, countLabeledSteps } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { columnTitle, describeColumn, epochTitle, serverGroupName, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
 import { LogLine, LogRowStatus } from './LogLine.tsx';
@@ -25,7 +25,7 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
   const highlight = useHighlight();
   const marks = useStore(visibleMarks);
   const steps = useStore((state) => state.explanation?.steps) ?? [];
-  const reached = useStore(({ explanation, cursor }) => explanation?.steps.filter(({ event }) => event <= cursor.event).length ?? 0);
+  const reached = useStore(countLabeledSteps);
   const [isMerged, setMerged] = useState(true);
   const rows = buildLogGridRows(logs, steps.slice(0, reached), marks, (node) => !isMerged || highlight.nodes.includes(node));
   const isWide = (width - 400) / columns.length >= 104;

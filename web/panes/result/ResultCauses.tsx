@@ -9,9 +9,10 @@ import { RESULT_TEXT } from '../../text/fault-result.ts';
 export function ResultCauses({ result: { event } }: { readonly result: FaultResult }): ReactElement {
   const [causes, setCauses] = useState<QueryResult<'resultCauses'>>();
   useEffect(() => void sendQuery('resultCauses', { event }).then(setCauses), [event]);
+  if (causes === undefined) return <output className="muted">{RESULT_TEXT.tracing}</output>;
   return (
     <ol className="result-causes" aria-label={RESULT_TEXT.causes}>
-      {causes?.map((cause) => (
+      {causes.map((cause) => (
         <li key={cause.event}>
           <button type="button" onClick={() => goTo(cause.event)}>
             <time>{shortTimeText(cause.at)}</time>

@@ -12,11 +12,13 @@ import { describeIsolation } from '../../../src/view/timeline/key-event-list.ts'
 import { allCauses, branchHistory } from '../causes.ts';
 import { activeBranch, headEnsemble, type Session } from '../session.ts';
 import { expiryText } from '../../text/application.ts';
-import type { FaultAction } from '../../../src/view/live/fault-actions.ts';
+import { listLinkSeries, type FaultAction } from '../../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { LOOP_TURNS, type Departure } from '../../../src/view/live/loops.ts';
 import type { EventLog } from '../../../src/view/record/event-log.ts';
-import { mechanismText, REASONS } from '../../text/mechanisms.ts';
+import { FATAL_EXIT_TEXT, mechanismText, REASONS } from '../../text/mechanisms.ts';
+import { clauseText } from '../../text/injected-faults.ts';
+import type { DiskFaults } from '../../../src/kernel/disk-state.ts';
 
 export interface ResultCause extends CausalStep {
   /** Why the event matters; '' if it speaks for itself. */
@@ -44,21 +46,35 @@ export function resultCauses(session: Session, event: number): ResultCause[] {
   const turningPoints = during(result, eventLog.keyEvents).filter(
     (each) => chain.has(each.event) && each.notes.some(({ type }) => TURNING_POINTS.has(type)),
   );
-  const earlier = earlierFaults(eventLog, result, chain);
+  const series = listLinkSeries(faults.actions.slice(0, countUpToEvent(faults.actions, event)));
+  const seriesAt = new Map(series.flatMap((each) => each.map((fault) => [fault.event, each])));
+  // A series has one row, at its last action.
+  const rowOf = (id: number): number => seriesAt.get(id)?.at(-1)?.event ?? id;
+  const onePerRow = (list: FaultAction[]): FaultAction[] => [...new Map(list.map((fault) => [rowOf(fault.event), fault])).values()];
+  const earlier = onePerRow(earlierFaults(eventLog, result, chain)).slice(-CAUSES_MAX);
   const reasons: Reason[] = [
     ...earlier.map((fault): Reason => [fault.event, REASONS.earlier]),
-    ...explainFaults([...earlier, ...suspects(eventLog, result, chain, leader?.node)]),
+    ...explainFaults([...earlier, ...onePerRow(suspects(eventLog, result, chain, leader?.node)).slice(0, CAUSES_MAX)]),
     ...quorumChanges(eventLog, result),
+    [findSurvivedFault(eventLog, result)?.event, REASONS.quorumKept],
     ...[...turningPoints.slice(-CAUSES_MAX), effect].map(withoutReason),
     ...serverEvents(eventLog, result),
     ...clientEvents(eventLog, result),
   ];
-  const events = new Set(reasons.flatMap(([id]) => id ?? []));
+  const events = new Set(reasons.flatMap(([id]) => id ?? []).map(rowOf));
   const causes = [...events].flatMap((id) => {
-    const reason = reasons.flatMap(([own, text]) => (own === id && text !== '' ? text : [])).join(' ');
-    return describeEvent(session, id).map((step) => ({ ...step, reason }));
+    const reason = reasons.flatMap(([own = 0, text]) => (rowOf(own) === id && text !== '' ? text : [])).join(' ');
+    return describeEvent(session, id).map((step) => ({
+      ...step,
+      text: clauseText(seriesAt.get(id) ?? [], 'present') ?? step.text,
+      reason,
+    }));
   });
-  return [...causes, ...leaderTimeouts(session, events, result)].sort((a, b) => a.event - b.event);
+  return [
+    ...causes,
+    ...leaderTimeouts(session, events, result),
+    ...fatalExits(eventLog, result).filter((exit) => !causes.some((cause) => cause.event === exit.event)),
+  ].sort((a, b) => a.event - b.event);
 }
 
 function during<T extends { readonly event: number }>({ faults: [first], event }: FaultResult, list: readonly T[]): T[] {
@@ -72,8 +88,10 @@ function withoutReason(each: { readonly event: number } | null | undefined): Rea
 /** The result's own faults, without the bystanders. */
 function suspects({ live, faultSnapshots }: EventLog, result: FaultResult, chain: ReadonlySet<number>, winner?: number): FaultAction[] {
   const injected = during(result, live.faults.actions).filter(({ isRepair }) => !isRepair);
-  // A leader is elected and established over its own links.
-  const isElsewhere = ({ event, isQuorumPossible }: FaultAction): boolean => {
+  // A leader is elected and established over its own links. But it takes several cuts together to depose one.
+  const isDeposedByCuts = injected.some(({ verb, event }) => verb === 'cut' && chain.has(event));
+  const isElsewhere = ({ event, verb, isQuorumPossible }: FaultAction): boolean => {
+    if (isDeposedByCuts && verb === 'cut') return false;
     const begun = obstaclesBegunAt(faultSnapshots, event);
     if (winner === undefined || !isQuorumPossible || begun.length === 0) return false;
     return begun.every(({ nodes }) => nodes.length === 2 && !nodes.includes(winner));
@@ -83,7 +101,7 @@ function suspects({ live, faultSnapshots }: EventLog, result: FaultResult, chain
     (fault) =>
       !(fault.sparesServers || isElsewhere(fault)) || chain.has(fault.event) || fault.targets.some((name) => victims.includes(name)),
   );
-  return (found.length > 0 ? found : injected).slice(0, CAUSES_MAX);
+  return found.length > 0 ? found : injected;
 }
 
 /** The faults from before the result that were still active, and that its cost depends on. */
@@ -92,18 +110,25 @@ function earlierFaults({ live, lanes, faultSnapshots }: EventLog, result: FaultR
   const obstacles = faultSnapshots[countUpToEvent(faultSnapshots, faults[0].event - 1) - 1]?.obstacles ?? [];
   const hasLostQuorum = faults.some(({ isQuorumPossible }) => !isQuorumPossible);
   const isHeldUp = impact.kind === 'slowed' || impact.kind === 'still-stopped' || (impact.kind === 'stopped' && elected === null);
-  const matters = ({ event, sparesServers, targets, verb }: FaultAction): boolean => {
+  const matters = ({ event, sparesServers, targets, verb, action }: FaultAction): boolean => {
     const own = obstacles.filter((each) => each.event === event);
     if (own.length === 0 || chain.has(event)) return own.length > 0;
     if (longestWait?.isUnfinished === true && targets.includes(longestWait.client)) return true;
     if (sparesServers) return false;
     if (verb === 'dns') return during(result, lanes.phases).some(({ role }) => role === 'looking');
     if (writes.lost > 0) return true;
+    if (action.type === 'disk' && isDormant(action.faults)) return false;
+    if (verb === 'disk' && targets.includes(elected?.name ?? '')) return true;
     if (hasLostQuorum) return own.some(({ severity }) => severity === 'total');
     return isHeldUp || (impact.kind === 'stopped' && own.some(({ nodes, severity }) => nodes.length === 0 || severity === 'partial'));
   };
   const removed = (fault: FaultAction): boolean => hasLostQuorum && fault.verb === 'remove' && fault.event < faults[0].event;
-  return live.faults.actions.filter((fault) => !fault.isRepair && (matters(fault) || removed(fault))).slice(-CAUSES_MAX);
+  return live.faults.actions.filter((fault) => !fault.isRepair && (matters(fault) || removed(fault)));
+}
+
+/** Such a disk does no harm until the power fails. */
+function isDormant({ full = false, failing = null, slow = 1 }: Partial<DiskFaults>): boolean {
+  return !full && failing === null && slow <= 1;
 }
 
 /** Faults that work the same way share one explanation. */
@@ -119,13 +144,18 @@ function quorumChanges({ live: { faults } }: EventLog, result: FaultResult): Rea
     if (wasPossible !== isQuorumPossible) return [[event, isQuorumPossible ? REASONS.quorumBack : REASONS.quorumLost]];
     return isRepair ? [[event, '']] : [];
   });
-  const isKept =
-    result.elected === null &&
-    result.impact.kind === 'interrupted' &&
-    result.impact.didOthersWrite &&
-    result.faults.every((each) => each.isQuorumPossible);
-  const last = result.faults.findLast(({ sparesServers, isOnClients }) => !sparesServers && !isOnClients);
-  return [...changes.slice(-CAUSES_MAX), [isKept ? last?.event : undefined, REASONS.quorumKept]];
+  return changes.slice(-CAUSES_MAX);
+}
+
+/** The last fault that took a server away from the leader, if the leader carried on without it. */
+function findSurvivedFault({ live, faultSnapshots }: EventLog, result: FaultResult): FaultAction | undefined {
+  const { elected, impact, faults } = result;
+  if (elected !== null || impact.kind === 'still-stopped' || faults.some((each) => !each.isQuorumPossible)) return undefined;
+  const suspected = faults.filter(({ sparesServers, isOnClients }) => !sparesServers && !isOnClients);
+  const isTotal = ({ event, verb }: FaultAction): boolean =>
+    ['restart', 'upgrade', 'remove'].includes(verb) || obstaclesBegunAt(faultSnapshots, event).some(({ severity }) => severity === 'total');
+  const [departure] = listDepartures(live, result);
+  return suspected.findLast(isTotal) ?? suspected.findLast(({ event }) => event < (departure?.event ?? 0));
 }
 
 function listDepartures({ departures }: EventLog['live'], result: FaultResult): Departure[] {
@@ -141,6 +171,15 @@ function leaderTimeouts(session: Session, events: ReadonlySet<number>, result: F
     .flatMap(({ event }) => allCauses(session, event))
     .filter(({ event }) => !events.has(event) && eventAt(event)?.notes.some((note) => note.type === 'handler-closed' && 'limit' in note))
     .map((cause) => ({ ...cause, reason: '' }));
+}
+
+/** The narration has no line for a server that goes down without any action. */
+function fatalExits({ faultSnapshots }: EventLog, result: FaultResult): ResultCause[] {
+  return during(result, faultSnapshots)
+    .flatMap(({ action, active, event }) => (action === null ? active.filter((fault) => fault.event === event) : []))
+    .filter(({ kind, server }) => kind === 'down' && server !== -1)
+    .slice(0, CAUSES_MAX)
+    .map(({ event, at, detail }) => ({ event, at, subject: detail, text: FATAL_EXIT_TEXT, reason: '' }));
 }
 
 function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] {
@@ -173,6 +212,7 @@ function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reaso
     const end = during(result, live.requests.stalls).find(({ to, hasResumed }) => hasResumed && to === impact.longest.to);
     return [...others, [end?.event, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed]];
   }
+  if (impact.kind === 'still-stopped') return others;
   const [loss] = during(result, live.faults.interruptions);
   const reconnection = during(result, keyEvents).find(
     ({ node, event, notes }) =>
@@ -185,8 +225,10 @@ function describeEvent(session: Session, id: number): CausalStep[] {
   const names = makeNameLookup(headEnsemble(session));
   const expiry = activeBranch(session).eventLog.live.application.expiries.find(({ event }) => event === id);
   if (expiry !== undefined) return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted) }];
-  const restart = activeBranch(session).eventLog.live.faults.actions.find(({ event, verb }) => event === id && verb === 'restart');
-  if (restart !== undefined) return [{ event: id, at: restart.at, subject: '', text: restart.text }];
+  const action = activeBranch(session).eventLog.live.faults.actions.find(
+    ({ event, verb }) => event === id && ['restart', 'upgrade', 'reconfig'].includes(verb),
+  );
+  if (action !== undefined) return [{ event: id, at: action.at, subject: '', text: action.text }];
   return eventsBetween(checkpointsOf(activeBranch(session).simulation), id, id).flatMap(({ at, node, notes }) => {
     const who = names.node(node);
     const narrated = notes.filter((each) => isNarrated(each, 'story'));

@@ -44,9 +44,14 @@ export function* listRunDocuments(branch: Branch, end: Cursor): Generator<PlainM
   const clicks = inputs.map(({ at, after, line }) => ({ at: formatDuration(at), after, ...line }));
   const exact = { ...base, clicks, until: formatDuration(now) };
   if (seek(checkpointsOf(simulation), inputs[0]?.behind ?? events).monitor.outcome.scriptDone) {
-    const lines = inputs.map(({ at, line }) => ({ at: roundUp(at, MILLISECOND_US), ...withoutWaiting(line) }));
+    // A message may be sent in the click's own microsecond, and arrive before the next millisecond.
+    const isOnMessages = eventLog.live.faults.actions.some(({ isClick, action }) => isClick && action.type === 'packets');
+    const lines = inputs.map(({ at, line }) => ({
+      at: isOnMessages ? formatDuration(at + 1) : roundUp(at, MILLISECOND_US),
+      ...withoutWaiting(line),
+    }));
     const unused = liveViewModel(end.ensemble, eventLog, now).clients.flatMap((client) => (client.spare === 'unused' ? client.name : []));
-    const clients = clientsOf(base).filter((client) => !unused.includes(clientName(client)));
+    const clients = clientsOf(base).filter((client) => 'sites' in base || !unused.includes(clientName(client)));
     const readable = { ...base, clients, script: [...scriptLinesOf(base), ...lines], until: roundUp(now, TENTH_US) };
     yield readable;
     // A fault that's still active may keep `eventually` from holding.
