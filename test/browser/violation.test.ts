@@ -30,6 +30,10 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => steps(page).count()).toBe(5);
     expect(await accessibilityViolations(page, '.violation-tab')).toEqual([]);
 
+    await page.locator('.scene-callout.is-wrong').first().waitFor();
+    await page.keyboard.press('ArrowRight');
+    await expect.poll(() => page.locator('.scene-callout').count()).toBe(0);
+
     await steps(page).getByRole('button', { name: 's3 truncates 1.3' }).press('Enter');
     await expect.poll(() => steps(page).nth(3).getAttribute('aria-current')).toBe('step');
     expect(await eventOf(page)).toBeLessThan(VIOLATED_AT);

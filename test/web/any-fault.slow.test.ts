@@ -22,7 +22,6 @@ import { zablab } from '../support/command-line.ts';
 import { click, FAULT_AT, listMenuFaults, listSiteFaults, openAtFault, playTo, playToMessage } from './menu-faults.ts';
 import { NOTHING } from './moment.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
-import { isMeasured } from '../../src/view/live/requests.ts';
 
 const PAIRS = 8;
 const HOLDS_MAX = 12;
@@ -33,7 +32,7 @@ const whyOf = (session: Session): string[] =>
   resultCauses(session, cardOf(session).event).map(({ subject, text, reason }) => `${subject} ${text}. ${reason}`.trim());
 
 const violationOf = (session: Session): string | null => session.cursor.monitor.checker.violations[0]?.property ?? null;
-const storyOf = (label: string, session: Session): string =>
+const describeCard = (label: string, session: Session): string =>
   [`[${label}] ${headlineText(cardOf(session), violationOf(session))}`, ...whyOf(session)].join('\n  ');
 const openWithEnsemble = (keys: string): Session => openAtFault(undefined, (text) => text.replace('servers: 3', keys));
 
@@ -51,8 +50,8 @@ function playToCard(plan: readonly (number | object)[], session = openAtFault())
 async function checkCard(label: string, session: Session): Promise<void> {
   const branch = activeBranch(session);
   const { event, writes, expired, abandoned, elected, longestWait } = cardOf(session);
-  // The user's own request, such as a reconfig, isn't part of the traffic.
-  const unanswered = branch.eventLog.live.requests.requests.filter((each) => !isMeasured(each) && each.end?.outcome === 'unknown').length;
+  // The card also counts a reconfig, which isn't part of the traffic. Its answer is lost when it replaces the leader.
+  const unanswered = Number(cardOf(session).faults[0].verb === 'reconfig' && elected !== null);
   const holds = branch.eventLog.live.steps.filter((step) => step.at > FAULT_AT && isShown(step, false));
   expect.soft(holds.length, label).toBeLessThan(HOLDS_MAX);
   expect
@@ -88,7 +87,7 @@ test('each fault in the menus has a card that the link, the download, and the sa
   for (const { label, lines } of listMenuFaults()) {
     const session = playToCard(lines);
     await checkCard(label, session);
-    cards.push(storyOf(label, session));
+    cards.push(describeCard(label, session));
   }
   await expect(`${cards.join('\n')}\n`).toMatchFileSnapshot('menu-fault-cards.txt');
 });
@@ -97,7 +96,7 @@ test('so does each fault of a message, a site, the membership, and a lone server
   const cards: string[] = [];
   const check = async (label: string, lines: readonly object[], session: Session): Promise<void> => {
     await checkCard(label, playToCard(lines, session));
-    cards.push(storyOf(label, session));
+    cards.push(describeCard(label, session));
   };
   for (const { label, lines } of playToMessage(openAtFault(), 'PROPOSAL')) {
     const session = openAtFault();

@@ -70,7 +70,11 @@ function narrationRow({ event, at, node, notes }: EventLogEntry, names: NameLook
     at,
     node,
     subject,
-    text: notes.map((note) => describeNoteAt(note, names.node(node), names)).join('; '),
+    // The action that clears the faults already says so.
+    text: notes
+      .filter((note) => note === first || note.type !== 'calm')
+      .map((note) => describeNoteAt(note, names.node(node), names))
+      .join('; '),
     isNoteworthy: true,
     isFault: notes.some(isFaultNote),
   };
