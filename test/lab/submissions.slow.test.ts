@@ -210,6 +210,7 @@ test("an entry with a class's name is never graded as one, and namesakes stay ap
   const handout = classOf('ann/vote.ts', 'ann/package.json', 'ann/monday/vote.ts', 'ann/friday/vote.ts');
   expect(handout).toMatchObject({ submitted: [{ student: 'ann' }], unclear: [] });
   expect(classOf('cs1/ann/vote.ts', 'cs1/ben/voting.ts').unclear).toMatchObject([{ student: 'cs1', found: ['ann', 'ben'] }]);
+  expect(classOf('class/test1/vote.ts', 'class/test2/src/vote.ts').unclear).toHaveLength(1);
   const { submitted } = classOf('am/li/vote.ts', 'am/bo/vote.ts', 'pm/li/vote.ts', 'pm/cy/vote.ts');
   expect(submitted.map(({ student }) => student)).toEqual(['bo', 'li (am)', 'cy', 'li (pm)']);
 });

@@ -53,7 +53,11 @@ export function classifyEntry(entry: LayoutEntry, { isAlone, mayAllBeClasses, is
   const files = sharedFiles(entry);
   const copies = files.filter(({ lab }) => lab !== null);
   const authors = countAuthors(copies);
-  if (authors === 0) return { kind: 'student' };
+  if (authors === 0) {
+    // The names contradict each other in `class/test1` and `class/test2`.
+    const names = [...new Set(copies.flatMap((file) => namesAbove(file).slice(0, 1)))];
+    return CLASS_NAME.test(entry.name) && names.length > 1 ? { kind: 'unclear', directories: [], names } : { kind: 'student' };
+  }
   const isInClass = copies.every(({ directories }) => directories.some((name) => CLASS_NAME.test(name)));
   const isNamed = CLASS_NAME.test(entry.name) || countEnrolled(entry) > 1 || (mayAllBeClasses && isInClass);
   if (isNamed || (authors > 1 && !isAnyoneGradable)) return { kind: 'class' };

@@ -10,18 +10,20 @@ import { unpackPackage } from '../../support/package.ts';
 import { suite } from '../../support/suites.ts';
 
 const windowsNode = process.env['ZABLAB_WINDOWS_NODE'];
-const windowsPython = process.env['ZABLAB_WINDOWS_PYTHON'];
+const windowsPython = process.env['ZABLAB_WINDOWS_PYTHON'] ?? '';
 
 suite(
   'wine',
-  windowsNode === undefined ? { install: 'install wine, and set ZABLAB_WINDOWS_NODE to the folder of node.exe' } : { found: windowsNode },
+  windowsNode === undefined || windowsPython === ''
+    ? { install: 'install wine, and set ZABLAB_WINDOWS_NODE and ZABLAB_WINDOWS_PYTHON to the folders of node.exe and python.exe' }
+    : { found: windowsNode },
   (folder) => {
     let cwd = '';
     let env = process.env;
 
     beforeAll(() => {
       const prefix = newFolder();
-      const WINEPATH = [folder, windowsPython ?? folder].map((each) => `Z:${resolve(each).replaceAll('/', '\\')}`).join(';');
+      const WINEPATH = [folder, windowsPython].map((each) => `Z:${resolve(each).replaceAll('/', '\\')}`).join(';');
       env = { ...env, WINEPREFIX: prefix, WINEPATH, WINEDEBUG: '-all', WINEDLLOVERRIDES: 'mscoree,mshtml=', LANG: 'C.UTF-8' };
       execFileSync('wine', ['winecfg', '-v', 'win10'], { env, stdio: 'ignore' });
       cwd = join(prefix, 'drive_c', 'Zoë M');
@@ -64,7 +66,7 @@ suite(
       expect(run(...COMMAND, 'lab', 'grade', lab, '--lab', lab, '--runs', '1').out).toMatch(/100( of |\/)100/);
     });
 
-    test.skipIf(windowsPython === undefined).for(['', 'call'])('lab 7 is graded in Python, with --with "%s"', (wrapper) => {
+    test.for(['', 'call'])('lab 7 is graded in Python, with --with "%s"', (wrapper) => {
       copyFileSync('test/lab/log/reference.py', join(cwd, 'log.py'));
       expect(run(...COMMAND, 'lab', 'grade', 'log.py', '--step', '1', '--runs', '1', '--with', wrapper).out).toContain('5 of 5');
     });
