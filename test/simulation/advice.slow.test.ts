@@ -40,3 +40,14 @@ test.for(SERVERS)('reading again after an event gives the latest value, even if 
   const miss = `alice: get -w /a, wait: 10ms, cut-off: alice, disconnect: alice, bob: set /a 1, bob: set /a 2, wait: 50ms, kill: ${server}, let-back: alice`;
   expect(holdsAfter(server, `${miss}, until: alice got NodeDataChanged, alice: get -w /a, wait: 1s`, 'alice got 2 from get')).toBe('yes');
 });
+
+test.for(SERVERS)('only the reply says that a watched znode was already gone, even after %s crashes', (server) => {
+  const lines = `bob: delete /a, wait: 50ms, alice: stat -w /a, wait: 10ms, kill: ${server}, wait: 5s`;
+  expect(holdsAfter(server, lines, 'alice got NONODE && alice is connected && alice never got NodeDeleted')).toBe('yes');
+});
+
+test.for(SERVERS)('a client on %s that starts over after Expired has neither its ephemeral znode nor its watch', (server) => {
+  const expire = 'alice: create -e /a/mine, alice: get -w /a, wait: 50ms, pause: alice, wait: 11s, resume: alice, until: alice is closed';
+  const lines = `${expire}, open: alice, until: alice is connected, bob: set /a 1, wait: 1s`;
+  expect(holdsAfter(server, lines, '/a = 1 on all && /a/mine missing on all && alice never got NodeDataChanged')).toBe('yes');
+});

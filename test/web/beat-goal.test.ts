@@ -56,7 +56,7 @@ beats:
     return look(true);
   };
   const first = type('create -e /a B');
-  expect([first.needsOnlyTime, first.verdict!.checklist[0]!.found]).toEqual([false, 's3: B, but capital letters matter']);
+  expect([first.needsOnlyTime, first.verdict!.checklist[0]!.found]).toEqual([false, 's3 has "B", but capital letters matter']);
   expect(type('set /a b').needsOnlyTime).toBe(true);
   expect(session.time - since).toBeLessThan(20_000);
   const { checklist, loss, undoTo } = finishStep(session, [from], 0).verdict!;

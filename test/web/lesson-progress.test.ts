@@ -8,6 +8,8 @@ import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { formatLessonProgress, hasBeatStart, parseLessonProgress, parseStepAddress } from '../../web/run/lesson-progress.ts';
 import { readProgress, saveStep } from '../../web/store/course.ts';
 import { releasedSteps } from '../../web/store/released-steps.ts';
+import { findLessonObjection } from '../../web/store/current-step.ts';
+import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 
 const THIRD = 'lessons/03-did-it-happen';
@@ -87,4 +89,12 @@ test('links still count the steps that were cut from a lesson', () => {
   expect(progress).toMatchObject({ beat: 1, begun: [{ event: 10 }, { event: 30 }] });
   expect(parseLessonProgress(formatLessonProgress(progress, id), id)).toEqual(progress);
   expect(parseLessonProgress('told-0.-1.-1.900.10.20', id)).toMatchObject({ beat: 0, phase: 'over' });
+});
+
+test("the reader can't act while a challenge's solution is playing", () => {
+  const run = { beats: [{ isGoal: true, allow: null }] } as unknown as State['run'];
+  const objections = ['running-1.-1.-1.0.0', 'running-0.0.-1.0.0'].map((progress) =>
+    findLessonObjection({ ...INITIAL_STATE, run, guide: parseLessonProgress(progress, null) }, 'kill', 's1'),
+  );
+  expect(objections).toEqual([expect.stringContaining('solution'), null]);
 });

@@ -144,7 +144,7 @@ test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchron
   const swapped = text.replace(/Begin with s3: .*/, "Swap: [{ start: 's1, s2' }, { wait: 5s }, { kill: s2 }, { start: s3 }]");
   const problemWith = (header: string): unknown => [...checkLesson(parseScenario(header + swapped, file), {})].at(-1)!.problem;
   expect(problemWith('')).toBeNull();
-  expect(problemWith('mutations: ZOOKEEPER-1549\n')).toContain('s3: Meet Bob at 9');
+  expect(problemWith('mutations: ZOOKEEPER-1549\n')).toContain('s3 has "Meet Bob at 9"');
 });
 
 test('a link from before lesson 4 changed its preset opens the old text', () => {

@@ -30,6 +30,8 @@ export function findLessonObjection(state: State, verb: string, value: unknown):
   if (!mayPerform(state, verb, value)) return GUIDE_TEXT.notAllowed(currentStep(state)?.allow ?? []);
   if (!isInChallenge(state)) return null;
   if (isChallengeLost(state)) return GUIDE_TEXT.undoFirst;
+  // Spoiling the solution and undoing that would pass it off as the reader's own.
+  if (state.guide?.phase === 'running' && state.guide.answer === -1) return GUIDE_TEXT.solutionIsPlaying;
   return state.cursor.event < (state.guide?.begun.at(-1)?.event ?? 0) ? GUIDE_TEXT.beforeChallenge : null;
 }
 

@@ -55,6 +55,7 @@ export const GUIDE_TEXT = {
   showFailure: 'Show that run',
   stepBack: 'Undo',
   undoFirst: 'This attempt is over. Choose Undo or Reset to try again.',
+  solutionIsPlaying: 'The solution is playing. Choose Reset to try it yourself.',
   beforeChallenge: 'This moment is before the challenge. Move forward on the timeline first.',
   application: 'See it in a live application',
   tries: 'Now break it yourself',
