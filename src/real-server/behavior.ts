@@ -38,6 +38,9 @@ export interface Behavior {
   readonly isWhole: boolean;
 }
 
+/** Expected replies with an address, a time, or a session ID. The rest of such a reply is still compared. */
+const EXPECTS_UNSHARED_VALUE = / returns .*\b(ip: |server\.\d+=|(ctime|mtime|ephemeralOwner) ?=)/s;
+
 export class BehaviorRecorder {
   readonly #observations: Observation[] = [];
   readonly #counts = new Map<string, number>();
@@ -84,7 +87,7 @@ export class BehaviorRecorder {
       this.#addTree(name, tree);
     }
     for (const { text, ok } of result.expectations) {
-      if (!isVisibleFromOutside(text)) continue;
+      if (!isVisibleFromOutside(text) || EXPECTS_UNSHARED_VALUE.test(text)) continue;
       const count = this.#count(text);
       const subject = count === 1 ? `"${text}"` : `"${text}" (number ${count})`;
       this.#add({ kind: 'expectation', subject, value: ok ? 'met' : 'not met', event: Infinity, server: null });

@@ -24,7 +24,7 @@ import { detectRelease, type ZooKeeperRelease } from './release.ts';
 import { withRelaxedTiming } from './scenario-variants.ts';
 import { buildLockstepSchedule } from './schedule.ts';
 import { isAlwaysObserved } from './unsupported.ts';
-import { firstViolationOf, chooseAttempt, decideVerdict, reviseVerdict, type VerdictReason } from './verdict.ts';
+import { firstViolationOf, chooseAttempt, decideVerdict, isSettled, reviseVerdict, type VerdictReason } from './verdict.ts';
 import { BehaviorRecorder } from './behavior.ts';
 import { compareBehavior, type BehaviorComparison } from './behavior-comparison.ts';
 
@@ -90,7 +90,7 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
   onPart('real', modelMs);
   const first = await runAttempt({ ...options, schedule, wallMsMax: wallMsMax + STEP_MS_MAX * (schedule?.steps.length ?? 0) }, expected);
   const attempts = [first];
-  if (schedule !== null && !isSettled(first) && !signal.aborted) {
+  if (schedule !== null && !isSettled(first.reason, firstViolationOf(model.result) !== null) && !signal.aborted) {
     onPart('again', modelMs);
     if (requested.keepIn !== null) moveIntoSubdirectory(requested.keepIn, 'lockstep');
     attempts.push(await runAttempt(options, expected));
@@ -111,12 +111,6 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
       ? await runWithRealServer({ ...options, keepIn: null, scenario: parseScenario(withRelaxedTiming(scenario, real), file) })
       : null,
   };
-}
-
-/** Whether a run in real time couldn't improve on this run in lockstep. */
-function isSettled({ reason, compared }: Attempt): boolean {
-  if (reason === 'like-preset') return compared.wholeRun;
-  return reason === 'like-model' || reason === 'fixed' || reason === 'extra-violation' || reason === 'different-behavior';
 }
 
 /**

@@ -123,6 +123,8 @@ class QuorumCodec implements PacketCodec {
   }
 }
 
+const REPLY_HEADER_BYTES = 16;
+
 /** Connection of a simulated client to the real server. */
 class ClientCodec implements PacketCodec {
   readonly #framer: Framer = makeFramer('client');
@@ -135,7 +137,8 @@ class ClientCodec implements PacketCodec {
   receive(chunk: Uint8Array): Item[] {
     if (this.#isAskedWord) return [{ type: 'TEXT', text: Buffer.from(chunk).toString('utf8') } as Item];
     return splitFrames(this.#framer, chunk).map((body) => {
-      if (!this.#isConnected) {
+      // A read-only server refuses a global session with a bare reply header (ReadOnlyRequestProcessor.sendErrorResponse).
+      if (!this.#isConnected && body.length !== REPLY_HEADER_BYTES) {
         this.#isConnected = true;
         return decodeConnected(body);
       }

@@ -111,11 +111,17 @@ export function reviseVerdict(reason: VerdictReason, cause: DifferenceCause | un
   if (reason === 'unfinished' || VERDICT_BY_REASON[reason] === 'parted') return reason;
   if (cause === 'server') return 'different-behavior';
   if (testsBug) return reason;
-  // If everything agrees, including the script's waits, it doesn't matter how the server got there.
-  if (cause === undefined && (reason === 'off-schedule' || reason === 'slow-machine')) return 'like-model';
-  if (reason !== 'like-model') return reason;
-  if (cause === 'unknown') return 'unexplained-behavior';
-  return cause === 'release' ? 'like-preset' : reason;
+  // If everything agrees with the model or the preset, including the script's waits, it doesn't matter how the server got there.
+  if (reason !== 'like-model' && reason !== 'off-schedule' && reason !== 'slow-machine') return reason;
+  if (cause === undefined) return 'like-model';
+  if (cause === 'release') return 'like-preset';
+  return reason === 'like-model' && cause === 'unknown' ? 'unexplained-behavior' : reason;
+}
+
+/** Whether a run in real time couldn't improve on a run in lockstep. Avoiding the release's other bugs helps only if there's a bug to show. */
+export function isSettled(reason: VerdictReason, expectsViolation: boolean): boolean {
+  if (reason === 'like-preset') return !expectsViolation;
+  return reason === 'like-model' || reason === 'fixed' || reason === 'extra-violation' || reason === 'different-behavior';
 }
 
 /** Returns the attempt that says the most. A run that passes never outranks one with a violation that no known bug accounts for. */

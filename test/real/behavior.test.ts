@@ -3,9 +3,11 @@
 import { expect, test } from 'vitest';
 import type { Behavior, Observation } from '../../src/real-server/behavior.ts';
 import { compareBehavior, simulateBehavior } from '../../src/real-server/behavior-comparison.ts';
-import { reviseVerdict, VERDICT_BY_REASON } from '../../src/real-server/verdict.ts';
+import { makePacketCodec } from '../../src/real-server/packet-codec.ts';
+import { isSettled, reviseVerdict, VERDICT_BY_REASON } from '../../src/real-server/verdict.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
+import { CLIENT_PORT } from '../../src/zookeeper/server/protocol.ts';
 
 function referenceFor(script: string, releaseBugs: readonly string[] = []) {
   const text = `name: x
@@ -62,6 +64,7 @@ test('either winner of a race is allowed', () => {
 
 test('a run that left the schedule is SAME only if everything agrees and no bug was to be shown', () => {
   expect(reviseVerdict('off-schedule', undefined, false)).toBe('like-model');
+  expect(reviseVerdict('off-schedule', 'release', false)).toBe('like-preset');
   expect(reviseVerdict('off-schedule', 'timing', false)).toBe('off-schedule');
   expect(reviseVerdict('off-schedule', undefined, true)).toBe('off-schedule');
 });
@@ -69,4 +72,24 @@ test('a run that left the schedule is SAME only if everything agrees and no bug 
 test("the call numbers in a recipe's znodes aren't a difference", () => {
   const locked = referenceFor('alice: create /l, alice: lock /l, alice: ls /l');
   expect(compareBehavior(locked, simulateBehavior({ ...locked.run, seed: '7' }, 's1', []), Infinity).difference).toBeNull();
+});
+
+test("a release's bug isn't hidden by a second attempt, unless it hid the scenario's own", () => {
+  expect([isSettled('like-preset', false), isSettled('like-preset', true)]).toEqual([true, false]);
+});
+
+test.for([
+  ['whoami', 'ip: 10.0.0.4', 0],
+  ['stat /', 'mtime = 5', 0],
+  ['stat /', 'version = 0', 1],
+] as const)('%s that expects %s adds %i to the compared expectations', ([command, value, count]) => {
+  const reference = referenceFor(`{ alice: ${command}, expect: "${value}" }`);
+  const { compared } = compareBehavior(reference, simulateBehavior(reference.run, 's1', []), Infinity);
+  expect(compared).toMatchObject({ replies: 1, expectations: 2 + count });
+});
+
+test("a read-only server's refusal of a session reaches the client", () => {
+  const codec = makePacketCodec({ port: CLIENT_PORT, isOpenedByReal: false, own: { address: '', config: '' } });
+  const frame = Buffer.from(['00000010', '00000000', '0000000100000002', 'ffffff89'].join(''), 'hex');
+  expect(codec.receive(frame)).toMatchObject([{ type: 'REPLY', error: 'NOTREADONLY' }]);
 });

@@ -15,6 +15,7 @@ test('--jar takes a directory of jars, a release with a lib directory, or a clas
   const folder = newFolder();
   const lib = join(folder, 'lib');
   expect(() => resolveClassPath(folder)).toThrow('there are no jars');
+  expect(() => resolveClassPath('')).toThrow('the value is empty');
   mkdirSync(lib);
   writeFileSync(join(lib, 'zookeeper.jar'), '');
   for (const jar of [folder, lib, join(lib, '*')]) expect(resolveClassPath(jar)).toBe(join(lib, '*'));

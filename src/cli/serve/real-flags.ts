@@ -21,6 +21,7 @@ export function resolveClassPath(jar: string | undefined): string {
     if (DEBIAN_JARS.every(existsSync)) return DEBIAN_JARS.join(delimiter);
     throw jarError(`${DEBIAN_JARS[0]} doesn't exist. ${ADVICE}`);
   }
+  if (jar === '') throw jarError(`the value is empty, perhaps because a shell variable isn't set. ${ADVICE}`);
   const first = firstClassPathEntry(jar, delimiter);
   if (!existsSync(first)) throw jarError(`${first} doesn't exist. ${ADVICE}`);
   if (first !== jar || !isFolder(jar)) return jar;
