@@ -140,3 +140,28 @@ test.for([
   const { warnings } = runProgram(source, { show, script: [{ wait: '8s' }, { kill: 'app' }, { wait: '5s' }] }).result;
   expect(warnings).toHaveLength(count);
 });
+
+const LONG_NAME = 'x'.repeat(20_000);
+
+test.for([
+  ['localSessionsEnabled is set', 'localSessionsEnabled: true', 'a: create -e /e'],
+  ['localSessionsEnabled is set', 'localSessionsEnabled: true', 'a: lock /k'],
+  ['a reconfig needs reconfigEnabled', '', 'a: reconfig -remove 1'],
+  ['a request was longer than jute.maxbuffer', 'jute.maxbuffer: 2000', `a: set /k ${LONG_NAME}`],
+  ['a reply was longer than jute.maxbuffer', '', `{ repeat: 53, do: [a: create -s /k/${LONG_NAME}] }, a: ls /k`],
+] as const)('a warning says that %s, but only for the request that failed for it (%#)', ([cause, settings, lines]) => {
+  const text = scenarioWith([lines, 'wait: 3s, lose-reply: { path: /k }, a: get /k']);
+  const [first, later] = warningsOf(`${text}ensemble: { ${settings} }`);
+  expect(first?.text).toContain(`, because ${cause}`);
+  expect(first?.text.length).toBeLessThan(300);
+  expect(later?.text).toContain('failed with CONNECTIONLOSS. If');
+});
+
+test("a warning names each setting that fails a workload's requests, once", () => {
+  const text = scenarioWith([`workload: { clients: app, do: [create -e /e, set /k ${LONG_NAME}], rate: 1/s }, wait: 9s`]);
+  const warnings = warningsOf(`${text}ensemble: { localSessionsEnabled: true, jute.maxbuffer: 2000 }`);
+  expect(warnings.filter(({ kind }) => kind === 'unchecked-failure')).toMatchObject([
+    { text: expect.stringContaining('localSessionsEnabled') },
+    { text: expect.stringContaining('jute.maxbuffer') },
+  ]);
+});

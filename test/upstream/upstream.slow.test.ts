@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { zablab } from '../support/command-line.ts';
 
 const FOLDER = 'test/upstream/scenarios';
 
@@ -46,4 +47,9 @@ test("the manual gives the list's figures", () => {
   expect(readFileSync('docs/fidelity.md', 'utf8')).toContain(
     `| ${[tried.length, count('whole'), count('partial'), count('not expressed')].join(' | ')} | 0 |`,
   );
+});
+
+test('fixed misses a repeated check of testGlobalSessionInRO, which is reported once', async () => {
+  const { out } = await zablab(['run', `${FOLDER}/ReadOnlyModeTest.testGlobalSessionInRO.yaml`, '--preset', 'fixed', '--quiet']);
+  expect(out.match(/not met: .*/g)).toEqual([expect.stringMatching(/, \d+ times$/)]);
 });

@@ -81,7 +81,7 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
 function answerText(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
   const violations = violationsInEventOrder(result).map((violation) => violatedText(run, violation));
-  const missed = result.expectations.filter(({ ok }) => !ok).map((each) => `  ${unmetExpectationText(each)}\n`);
+  const missed = describeUnmet(result.expectations.filter(({ ok }) => !ok)).map((line) => `  ${line}\n`);
   const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
   const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : []));
   const doubt = unknown.length === 0 ? '' : ` (inconclusive: ${unknown.join(', ')})`;
@@ -146,8 +146,15 @@ function measurementsText({ measurements }: RunResult): string {
 function expectationsText({ expectations }: RunResult, bad: Paint): string {
   if (expectations.length === 0) return 'Expectations: none\n';
   const missed = expectations.filter(({ ok }) => !ok);
-  const lines = missed.map((one) => bad(`  ${unmetExpectationText(one)}`));
+  const lines = describeUnmet(missed).map((line) => bad(`  ${line}`));
   return [`Expectations: ${expectations.length - missed.length} of ${expectations.length} met`, ...lines, ''].join('\n');
+}
+
+/** A line in a `repeat` can fail in the same way many times. */
+function describeUnmet(missed: readonly ExpectationResult[]): string[] {
+  const counts = new Map<string, number>();
+  for (const text of missed.map(unmetExpectationText)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  return [...counts].map(([text, count]) => (count === 1 ? text : `${text}, ${count} times`));
 }
 
 function unmetExpectationText({ text, place, found, mayMiss }: ExpectationResult): string {
@@ -162,7 +169,7 @@ function violatedText(run: Run, violation: Violation): string {
 /** Returns all deviations from the scenario's expectations; empty if the run is ok. */
 export function describeFailures(run: Run, { expectations, unexpected }: RunResult): string[] {
   return [
-    ...expectations.filter(failsRun).map(unmetExpectationText),
+    ...describeUnmet(expectations.filter(failsRun)),
     ...violationsInEventOrder({ properties: unexpected }).map((violation) => violatedText(run, violation)),
   ];
 }

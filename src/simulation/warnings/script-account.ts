@@ -6,6 +6,7 @@ import { notesOf, type ActionNote, type EventNote } from '../../actions/note.ts'
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
+import { shortenMiddle } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import type { World } from '../../kernel/world.ts';
@@ -17,6 +18,7 @@ import { isServingCondition } from '../conditions/evaluate-condition.ts';
 import { nodesInCondition, scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import { changedTimeoutWarning, unknownPeerWarning } from './client-warnings.ts';
+import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
 import type { RunWarning } from './warning.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
 import { misreadValues } from './misread-values.ts';
@@ -55,10 +57,12 @@ export interface ScriptAccount {
   startedPrograms: readonly number[];
   reportedNames: readonly string[];
   idlePeriods: readonly IdlePeriods[];
+  oversizedSessions: readonly string[];
 }
 
 export type ArmedRules = Pick<ScriptAccount, 'unfired'>;
 
+const QUOTE_LENGTH_MAX = 120;
 /** Verbs that a script uses to change a state. Others, such as `calm` or `link`, are often written just in case. */
 const STATE_VERBS: readonly string[] = [
   'start',
@@ -94,6 +98,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     startedPrograms: [],
     reportedNames: [],
     idlePeriods: [],
+    oversizedSessions: [],
   };
 }
 
@@ -105,9 +110,11 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
   if (record.actor === 'driver') onDriverEvent(account, scenario, ensemble);
   for (const note of notesOf(record)) {
     account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
+    account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
-      if (index !== undefined) onReply(account, scenario.lines[index], note);
+      if (index !== undefined) onReply(account, world, scenario.lines[index], note);
+      else if (account.workloads.length > 0) onBackgroundReply(account, world, scenario, note);
     } else if (note.type === 'client-session') warn(account, changedTimeoutWarning(scenario, ensemble, note.timeoutMs));
     else if (note.type === 'acted' && record.actor === 'input') armRule(account, world, note.action, null);
     else if (note.type === 'program-started') account.startedPrograms = including(account.startedPrograms, [record.node]);
@@ -216,7 +223,7 @@ function isInMinority(ensemble: Ensemble, node: number): boolean {
   return 2 * voters.filter((other) => other === node || canRoundTrip(ensemble.world, node, other)).length <= voters.length;
 }
 
-function onReply(account: ScriptAccount, line: ScriptLine | undefined, note: Parameters<typeof endingOf>[0]): void {
+function onReply(account: ScriptAccount, world: World, line: ScriptLine | undefined, note: Parameters<typeof endingOf>[0]): void {
   if (line?.verb !== 'operation' || line.expect !== undefined || isSequence(line.operation) !== (note.type === 'client-sequence-done'))
     return;
   const { error, outcome } = endingOf(note, true);
@@ -224,14 +231,23 @@ function onReply(account: ScriptAccount, line: ScriptLine | undefined, note: Par
   if (outcome === 'unknown' && line.async === true) return;
   // Watching a znode that doesn't exist yet is what exists is for.
   if (error === 'OK' || (error === 'NONODE' && line.operation.op === 'exists' && line.operation.watch)) return;
-  const isEarly = error === 'CONNECTIONLOSS' && outcome === 'failed';
+  const cause = findSettingCause(world, line.operation.op, error, account.oversizedSessions);
+  const isEarly = cause === null && error === 'CONNECTIONLOSS' && outcome === 'failed';
   const advice = isEarly ? ` before it was sent. Wait with "until: ${line.client} is connected", or add` : `. If that's intended, add`;
-  const cause = error === 'UNIMPLEMENTED' && line.operation.op === 'createTTL' ? ', because a TTL needs extendedTypesEnabled' : '';
   warn(account, {
     kind: 'unchecked-failure',
-    text: `"${line.text}" failed with ${error}${cause}${advice} "expect: ${error}"`,
+    text: `"${shortenMiddle(line.text, QUOTE_LENGTH_MAX)}" failed with ${error}${cause === null ? '' : `, because ${cause.reason}`}${advice} "expect: ${error}"`,
     place: line.place,
   });
+}
+
+/** A workload's errors are results, so only those that a setting causes get a warning. */
+function onBackgroundReply(account: ScriptAccount, world: World, { placeOf }: Scenario, note: EventNote): void {
+  if (note.type !== 'client-returned' || note.error === 'OK') return;
+  const cause = findSettingCause(world, note.operation.op, note.error, account.oversizedSessions);
+  if (cause === null) return;
+  const text = `requests failed with ${note.error}, because ${cause.reason}`;
+  warn(account, { kind: 'unchecked-failure', text, place: placeOf(['ensemble', cause.setting]) });
 }
 
 export function armRule(account: ArmedRules, { parts, network, record }: World, action: Action, line: ScriptLine | null): void {
