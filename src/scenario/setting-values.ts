@@ -12,6 +12,6 @@ export function allowedSettingValues(
   const shape: Readonly<Record<string, z.ZodMiniType>> = SETTING_SCHEMAS[section].shape;
   const schema = shape[name];
   const { type, minimum, maximum } = (schema instanceof z.ZodMiniOptional ? z.globalRegistry.get(schema.def.innerType) : undefined) ?? {};
-  if (type === 'boolean') return 'flag';
+  if ([type].flat()[0] === 'boolean') return 'flag';
   return typeof minimum === 'number' && typeof maximum === 'number' ? { minimum, maximum } : null;
 }

@@ -105,7 +105,7 @@ export function serverIntegerProperty(field: NumberField<ServerConfig>, least: n
   return supportedSetting((draft, value) => withInteger(value, (n) => void (draft.server[field] = Math.max(least, n))));
 }
 
-function withInteger(value: string, set: (n: number) => void): string | void {
+export function withInteger(value: string, set: (n: number) => void): string | void {
   if (!/^[+-]?\d{1,10}$/.test(value)) return "isn't a whole number, so ZooKeeper uses its default";
   set(Number(value));
 }

@@ -12,6 +12,7 @@ import {
   serveOnlySetting,
   ignoredSetting,
   isTrue,
+  withInteger,
   refusedSetting,
   serverBooleanProperty,
   serverIntegerProperty,
@@ -110,6 +111,11 @@ function enforcedSchemes({ server }: SettingsDraft, value: string): void {
 
 function clientAuth(_: SettingsDraft, value: string): void {
   if (!/^(need|want|none|)$/i.test(value)) throw new InvalidSettingError('need, want, or none');
+}
+
+function electionPortBindRetry({ zoo }: SettingsDraft, value: string): string | void {
+  if (value.startsWith('-')) return 'is negative, so ZooKeeper uses its default';
+  return withInteger(value, (n) => void (zoo.electionPortBindRetry = n));
 }
 
 const saslSuperUser = serveOnlySetting(({ server }, value) => void (server.saslSuperUsers = [...(server.saslSuperUsers ?? []), value]));
@@ -277,7 +283,7 @@ export const ZOOKEEPER_SETTINGS: readonly SettingRow[] = [
   ),
   setting('tcpKeepAlive', ignoredSetting(BETWEEN_SERVERS)),
   setting('clientTcpKeepAlive', ignoredSetting(NO_SOCKETS)),
-  setting('electionPortBindRetry', zooIntegerProperty('electionPortBindRetry', 0)),
+  setting('electionPortBindRetry', supportedSetting(electionPortBindRetry)),
   setting('observer.reconnectDelayMs', ignoredSetting(BETWEEN_SERVERS)),
   setting('observer.election.DelayMs', zooIntegerProperty('observerElectionDelayMs', 0)),
   fileOnlyRow(
