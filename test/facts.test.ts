@@ -77,9 +77,8 @@ describe('facts.json', () => {
     for (const title of ['error SYSTEMERROR -1', 'setting flushDelay', 'priority queue']) expect(isThere(title), title).toBe(false);
   });
 
-  test('states every fact outside SASL and TLS, and a statement cites only facts that exist', () => {
-    expect(file.facts.filter(({ id, statement }) => statement === undefined && !/^(SASL|TLS)-/.test(id))).toEqual([]);
-    const cited = file.facts.flatMap(({ statement = '' }) => idsIn(statement));
+  test('a statement cites only facts that exist', () => {
+    const cited = file.facts.flatMap(({ statement }) => idsIn(statement));
     expect(cited.filter((id) => file.areas.some(({ area }) => area === factAreaOf(id)) && !known.has(id))).toEqual([]);
   });
 
@@ -145,6 +144,11 @@ describe('zablab facts', () => {
   test('states a single fact and names its Java method', async () => {
     expect((await zablab(['facts', 'BCAST-07'])).out).toMatch(/allowedToCommit.*\n\n {2}In ZooKeeper: Leader.processAck\n$/s);
     expect((await zablab(['facts', 'BCAST'])).out).not.toContain('In ZooKeeper');
+  });
+
+  test('finds the facts that mention a setting or a Java method', async () => {
+    expect((await zablab(['facts', 'Leader.processAck'])).out).toContain('BCAST-07');
+    expect((await zablab(['facts', 'synclimit'])).out).toContain('setting syncLimit');
   });
 
   test('exits with 2 for an unknown area and suggests the closest match', async () => {

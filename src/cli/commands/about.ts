@@ -45,7 +45,7 @@ export function addFacts(program: ZablabCommand, terminal: Terminal, finish: Exi
   program
     .command('facts')
     .description('list which ZooKeeper behaviors are tested, modeled, or left out')
-    .argument('[prefix]', 'list one area, such as ELEC, or state one fact, such as BCAST-07')
+    .argument('[prefix]', 'an area (ELEC), a fact to state (BCAST-07), or a word (syncLimit)')
     .addOption(sharedOption('--level', 'either one lists every behavior'))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))

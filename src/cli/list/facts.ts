@@ -19,8 +19,8 @@ export const factsJson = z.strictObject({
       status: factStatus,
       /** Reason for leaving the fact out; null for facts that are tested or modeled. */
       why: z.string().nullable(),
-      /** What ZooKeeper does; null if the fact has only its title. */
-      statement: z.string().nullable(),
+      /** What ZooKeeper does. */
+      statement: z.string(),
       /** The Java classes and methods that the statement describes, if any. */
       source: z.string().nullable(),
     }),
@@ -38,7 +38,7 @@ export function factsCommand(prefix: string | undefined, flags: OutputFlags, ter
 }
 
 function buildFactsJson(file: FactsFile, prefix: string | undefined): FactsJson {
-  const listed = file.facts.filter(({ id }) => prefix === undefined || id === prefix || factAreaOf(id) === prefix);
+  const listed = prefix === undefined ? file.facts : findFacts(file, prefix);
   if (prefix !== undefined && listed.length === 0) {
     const known = prefix.includes('-') ? file.facts.map(({ id }) => id) : file.areas.map(({ area }) => area);
     throw new InputError({ file: 'facts', line: 0, column: 0 }, unknownNameMessage(prefix.includes('-') ? 'id' : 'area', prefix, known));
@@ -49,7 +49,7 @@ function buildFactsJson(file: FactsFile, prefix: string | undefined): FactsJson 
   return {
     formatVersion: 1,
     counts: { tested: count('tested'), modelled: count('modelled'), 'left-out': count('left-out') },
-    facts: listed.map(({ id, title, status, statement = null, source = null }) => ({
+    facts: listed.map(({ id, title, status, statement, source = null }) => ({
       id,
       area: areas.get(factAreaOf(id)) ?? '',
       title,
@@ -59,6 +59,14 @@ function buildFactsJson(file: FactsFile, prefix: string | undefined): FactsJson 
       source,
     })),
   };
+}
+
+/** `wanted` is an ID, an area, or else whole words of a fact's text, in upper case. */
+function findFacts({ facts }: FactsFile, wanted: string): FactsFile['facts'] {
+  const named = facts.filter(({ id }) => id === wanted || factAreaOf(id) === wanted);
+  if (named.length > 0) return named;
+  const spaced = (text: string): string => ` ${text.toUpperCase().replace(/\W+/g, ' ').trim()} `;
+  return facts.filter(({ title, statement, source }) => spaced([title, statement, source].join(' ')).includes(spaced(wanted)));
 }
 
 function omissionReasonsById({ leftOut }: FactsFile): Map<string, string> {
@@ -91,7 +99,7 @@ function formatFacts({ facts }: FactsJson, { colors }: Terminal): string {
 
 /** Only a single fact gets its statement, so that lists keep one line for each. */
 function formatStatement({ facts: [fact, ...others] }: FactsJson, { columns }: Terminal): string {
-  if (fact === undefined || fact.statement === null || others.length > 0) return '';
+  if (fact === undefined || others.length > 0) return '';
   const paragraphs = fact.source === null ? [fact.statement] : [fact.statement, `In ZooKeeper: ${fact.source}`];
   return paragraphs.map((text) => `\n${wrapText(text, columns, '  ')}\n`).join('');
 }
