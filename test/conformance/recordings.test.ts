@@ -1,7 +1,8 @@
-// Checks that every recording and every known difference belongs to an existing case.
+// Checks that every recording and every known difference belongs to an existing case, and that the manual's figures are right.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { KNOWN } from './known-differences.ts';
+import { KNOWN, knownDifference } from './known-differences.ts';
 import { readRecordings } from './recordings.ts';
 import { RELEASES, subjectsOf } from './releases.ts';
 import { SETUPS, type SetupName } from './setups.ts';
@@ -28,4 +29,22 @@ test('there are at least 250 scripts, and their names are unique within each sub
 test('every known difference refers to an existing case', () => {
   const isCase = (subject: string, name: string): boolean => SUBJECTS.some((each) => each.name === subject && namesOf(each).includes(name));
   expect(KNOWN.filter((each) => !isCase(each.subject, each.case))).toEqual([]);
+});
+
+test.for(RELEASES)('the manual says how many scripts agree with %s', (release) => {
+  const differences = setups.flatMap((setup) =>
+    subjectsOf(release, setup).flatMap((subject) => namesOf(subject).map((name) => knownDifference(setup, subject.name, name))),
+  );
+  const figure = `${differences.filter((each) => each === null).length} of ${differences.length}`;
+  expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(new RegExp(`^\\| ${release} .* ${figure}`, 'm'));
+});
+
+test('the manual counts the bugs by their evidence', () => {
+  const rows = readFileSync('docs/bug-evidence.md', 'utf8');
+  const [all, real, known, modeled] = ['\n| `', '| Reproduced on', '| Known upstream', '| Seen only'].map(
+    (text) => rows.split(text).length - 1,
+  );
+  expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(
+    new RegExp(`shown ${real} of the .${all} bugs.* ${known} more.*\\b${modeled} were seen`),
+  );
 });
