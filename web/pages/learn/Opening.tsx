@@ -8,7 +8,9 @@ import { APPLICATION_LINKS, OPENING_TEXT } from '../../text/learn.ts';
 const [FAILOVER] = APPLICATION_LINKS.cards;
 
 export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }): ReactElement {
-  const [isShown, show] = useState(isNewReader);
+  // Without a web server, workers inherit the page's security policy, which forbids the WebAssembly that runs applications.
+  const canPlay = location.protocol !== 'file:';
+  const [isShown, show] = useState(isNewReader && canPlay);
   // An embed reads the theme when it loads.
   const theme = useStore((state) => state.theme);
   return (
@@ -17,7 +19,11 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
         <h2 className="serif">{OPENING_TEXT.title}</h2>
         <p>{OPENING_TEXT.purpose}</p>
         {isShown && <p>{OPENING_TEXT.task}</p>}
-        <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
+        {canPlay ? (
+          <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
+        ) : (
+          <p className="muted">{OPENING_TEXT.needsServer}</p>
+        )}
       </div>
       {isShown && (
         <iframe
