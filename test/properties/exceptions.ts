@@ -309,7 +309,8 @@ export const EXCEPTIONS: readonly Exception[] = [
     'A failed connection to a learner',
     'Its leader has only just stepped down',
     falseAlarm('connect-before-follower-notices'),
-    change('left-role', ({ role }) => (role === 'LEADING' ? [] : {})),
+    // The same failure while the leader works.
+    change('client-dials', ({ server }) => (server === 0 ? [{}, { type: 'client-attempt-failed', why: 'eof' }] : {})),
   ],
   [
     'I-CAUSE',
