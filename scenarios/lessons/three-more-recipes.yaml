@@ -211,6 +211,11 @@ beats:
         do: [{ expire: alice }, { until: alice is closed }, { open: alice }, { until: alice is connected }]
         lost: alice got ok from multi*delete*/orders/o-0000000002
         why: We expired Alice's session, and she still removed an order that was no longer hers. Delete the order and the claim in one multi.
+      It stays if someone removes your claim:
+        before: alice multi
+        do: [{ carol: delete /claim }, { wait: 100ms }]
+        lost: alice got ok from multi*delete*/orders/o-0000000002
+        why: We deleted Alice's claim, and she still removed the order. Delete the order and the claim in one multi.
     do:
       - alice: stat -w /claim
       - until: alice got NodeDeleted
@@ -238,6 +243,13 @@ beats:
         - alice: create -e /other
         - alice: multi { delete /claim }
         - alice: multi { delete /orders/o-0000000002; check /other }
+      Check only the session:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: create -e /claim
+        - alice: create -e /other
+        - alice: multi { delete /orders/o-0000000002; check /other }
+        - alice: multi { delete /claim }
     right:
       Look around first:
         - alice: ls /orders

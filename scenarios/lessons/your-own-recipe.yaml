@@ -259,6 +259,11 @@ beats:
         do: [{ expire: carol }, { until: carol is closed }, { open: carol }, { until: carol is connected }]
         lost: carol got ok from */music jazz
         why: We expired Carol's session just before her write, and it still went through. Check her znode in the same multi.
+      It fails if you've resigned:
+        before: carol multi
+        do: [{ carol: delete /dj/carol-0000000002 }, { wait: 100ms }]
+        lost: carol got ok from */music jazz
+        why: We deleted Carol's place in line, and her write still went through. That's the znode to check.
     do:
       - carol: sync /dj
       - carol: ls /dj
@@ -310,6 +315,14 @@ beats:
         - wait: 5s
         - carol: ls /dj
         - carol: multi { check /dj/carol-0000000002; set /music jazz }
+      Check another znode:
+        - carol: sync /dj
+        - carol: create -e /other
+        - carol: stat -w /dj/bob-0000000001
+        - kill: alice, bob
+        - wait: 5s
+        - carol: ls /dj
+        - carol: multi { check /other; set /music jazz }
     right:
       Kill both at once:
         - carol: sync /dj

@@ -62,5 +62,5 @@ beats:
   const { checklist, loss, undoTo } = finishStep(session, [from], 0).verdict!;
   expect([checklist.map(({ state }) => state), loss!.why, undoTo]).toEqual([['met', 'met', 'failed'], 'Gone.', from]);
   applyFaultSearchResult(session, loss!.replay!, () => undefined);
-  expect(look(false).verdict!.checklist[0]!.found).toBe('s3: missing');
+  expect(look(false).verdict!.checklist[0]!.found).toBe("s3 doesn't have the znode");
 });

@@ -26,6 +26,7 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
         )}
       </div>
       {isShown && (
+        // oxlint-disable-next-line react/iframe-missing-sandbox -- it's this page, and its worker needs the same origin
         <iframe
           key={theme}
           title={FAILOVER.title}
