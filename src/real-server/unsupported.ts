@@ -90,6 +90,8 @@ export function findUnsupportedStep(ensemble: Ensemble, { lines }: Scenario, nod
   if (line.verb === 'until') return findUnsupportedWait(ensemble, line, node);
   if (acted === undefined) return null;
   const { action } = acted;
+  if (action.type === 'stop' && action.node === node && acted.upshot === 'done')
+    return unsupportedLine(line, 'its process has no clean shutdown. Use "kill", which is what zkServer.sh stop amounts to');
   const target = action.type === 'expire' ? establishedLeader(ensemble)?.node : 'node' in action ? action.node : undefined;
   const reason = target === node ? unsupportedReason(line, action.type === 'stall' ? threadNameOf(action.kind) : undefined) : undefined;
   return reason === undefined ? null : unsupportedLine(line, reason);

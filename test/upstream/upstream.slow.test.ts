@@ -47,6 +47,9 @@ test("the manual gives the list's figures", () => {
   expect(readFileSync('docs/fidelity.md', 'utf8')).toContain(
     `| ${[tried.length, count('whole'), count('partial'), count('not expressed')].join(' | ')} | 0 |`,
   );
+  expect(readFileSync('README.md', 'utf8')).toMatch(
+    new RegExp(`${tried.length} upstream tests.* ${restated.length} .*${count('partial')} in part`),
+  );
 });
 
 test('fixed misses a repeated check of testGlobalSessionInRO, which is reported once', async () => {
