@@ -147,6 +147,7 @@ test.for([
   [[{ kill: 's1' }, 8, { stop: 's3' }], /clean shutdown.*too few servers/],
   [[{ disk: { server: 's3', lying: 'true' } }, 4, { network: { latency: '100ms' } }], /^all links/],
   [[{ disk: { server: 's2', slow: '100' } }, 4, { kill: 's3' }], /^s2's disk.*earlier fault/],
+  [[{ pause: 's2' }, { pause: 'alice' }], /bob is disconnected.*\nbob reconnects.*\n.*first answer/],
   [[{ cut: 's2 <> s3' }, 4, { cut: 's3 > s1' }], /^the link between s2 and s3 is cut/],
 ] as const)('Why? after %j matches %s', ([plan, pattern]) => {
   expect(whyOf(playToCard(plan)).join('\n')).toMatch(pattern);

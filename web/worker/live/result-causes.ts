@@ -206,19 +206,29 @@ function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] 
 }
 
 function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reason[] {
-  const { impact, application } = result;
+  const { impact, application, elected } = result;
   const others = [...during(result, live.application.expiries).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
-  if (impact.kind === 'stopped') {
-    const end = during(result, live.requests.stalls).find(({ to, hasResumed }) => hasResumed && to === impact.longest.to);
-    return [...others, [end?.event, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed]];
-  }
   if (impact.kind === 'still-stopped') return others;
-  const [loss] = during(result, live.faults.interruptions);
-  const reconnection = during(result, keyEvents).find(
-    ({ node, event, notes }) =>
-      node === loss?.node && event > loss.event && notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTED'),
-  );
-  return [...others, withoutReason(reconnection)];
+  const losses = during(result, live.faults.interruptions);
+  const reconnectionAfter = (loss: (typeof losses)[number] | undefined): Reason =>
+    withoutReason(
+      during(result, keyEvents).find(
+        ({ node, event, notes }) =>
+          node === loss?.node && event > loss.event && notes.some((note) => note.type === 'client-state' && note.state === 'CONNECTED'),
+      ),
+    );
+  if (impact.kind !== 'stopped') return [...others, reconnectionAfter(losses[0])];
+  const last = during(result, live.requests.stalls).find(({ to, hasResumed }) => hasResumed && to === impact.longest.to)?.event;
+  if (last === undefined) return others;
+  // Without an election, an outage often ends because a client moves to another server.
+  const answered = elected === null ? live.requests.requests.findLast(({ end }) => end?.event === last) : undefined;
+  const loss = losses.findLast(({ node, event }) => node === answered?.node && event < last);
+  return [
+    ...others,
+    withoutReason(loss),
+    reconnectionAfter(loss),
+    [last, impact.count > 1 ? REASONS.resumedAfterLongest : REASONS.resumed],
+  ];
 }
 
 function describeEvent(session: Session, id: number): CausalStep[] {
