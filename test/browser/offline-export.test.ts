@@ -19,7 +19,7 @@ suite('browser', findChromium(), (chromium) => {
       expect(notices).toContain(`## ${name} - `);
   });
 
-  test('the home page, the workbench, and the docs run without a server', { timeout: 180_000 }, async () => {
+  test('the home page, the workbench, the docs, and an application run without a server', { timeout: 180_000 }, async () => {
     const folder = join(newFolder(), 'memory stick #1');
     cpSync(bench.outDir, folder, { recursive: true });
     await build({ mode: 'classic', logLevel: 'error', build: { outDir: join(folder, 'without-server') } });
@@ -32,5 +32,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(new URL(page.url()).hash).toContain('s=basics/alices-note');
     await runCommand(page, 'docs');
     await titled(page, 'Tutorial').waitFor();
+    await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
+    const demo = page.frameLocator('.course-opening iframe');
+    await demo.getByRole('button', { name: /^master\d, active/ }).waitFor({ timeout: 90_000 });
+    await page.close();
   });
 });

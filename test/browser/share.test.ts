@@ -213,7 +213,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.goto(`${served.address}#s=basics/first-steps&seed=1&e=650`);
       await atEvent(page, 650);
       const policy = await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content');
-      expect(policy).not.toContain('unsafe');
+      expect(policy).not.toContain("'unsafe-");
       expect(policy).toContain("default-src 'none'");
       await page.evaluate(() =>
         document.addEventListener('securitypolicyviolation', ({ violatedDirective }) => console.log(violatedDirective)),

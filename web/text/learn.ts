@@ -28,7 +28,6 @@ export const OPENING_TEXT = {
   purpose:
     'Your service has two masters, and only one may be active. If it dies, the other has to take over. ZooKeeper is how they agree on that.',
   open: 'Try it for a minute',
-  needsServer: 'To try it live, open this site from a web server, such as “npx zablab page”.',
   close: 'Close the demo',
   task: 'Take a minute to try it. Pause or kill the active master, and watch the standby take over. Then start lesson 1, where ZooKeeper’s own servers fail.',
 } as const;

@@ -8,9 +8,7 @@ import { APPLICATION_LINKS, OPENING_TEXT } from '../../text/learn.ts';
 const [FAILOVER] = APPLICATION_LINKS.cards;
 
 export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }): ReactElement {
-  // Without a web server, workers inherit the page's security policy, which forbids the WebAssembly that runs applications.
-  const canPlay = location.protocol !== 'file:';
-  const [isShown, show] = useState(isNewReader && canPlay);
+  const [isShown, show] = useState(isNewReader);
   // An embed reads the theme when it loads.
   const theme = useStore((state) => state.theme);
   return (
@@ -19,11 +17,7 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
         <h2 className="serif">{OPENING_TEXT.title}</h2>
         <p>{OPENING_TEXT.purpose}</p>
         {isShown && <p>{OPENING_TEXT.task}</p>}
-        {canPlay ? (
-          <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
-        ) : (
-          <p className="muted">{OPENING_TEXT.needsServer}</p>
-        )}
+        <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
       </div>
       {isShown && (
         // oxlint-disable-next-line react/iframe-missing-sandbox -- it's this page, and its worker needs the same origin
