@@ -1,5 +1,6 @@
-// The workload `set /k x` with ZooKeeper's Java client. Arguments: requests per second, then one connect string per client.
-// It prints "ready" once the clients are warm, writes until a line arrives on stdin, and prints "result" with each client's outage and p50 in ms.
+// The workload `set /k x` with ZooKeeper's Java client. Arguments: requests per second, the session timeout in ms, then one connect string per client.
+// It prints "ready" once the clients are warm, writes until a line arrives on stdin, and prints "result" with each client's outage and p50 in ms,
+// and whether its first session has expired.
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,7 +13,9 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 public class Load {
+  private static int timeoutMs;
   private final String servers;
+  private final ZooKeeper first;
   private final List<Long> latencies = new ArrayList<>();
   private ZooKeeper client;
   private Long waitingSince;
@@ -20,7 +23,7 @@ public class Load {
 
   Load(String servers) throws Exception {
     this.servers = servers;
-    client = new ZooKeeper(servers, 10_000, event -> {});
+    first = client = new ZooKeeper(servers, timeoutMs, event -> {});
     try {
       client.create("/k", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     } catch (KeeperException.NodeExistsException exists) {
@@ -32,7 +35,7 @@ public class Load {
     long due = System.nanoTime();
     if (waitingSince == null) waitingSince = due;
     try {
-      if (!client.getState().isAlive()) client = new ZooKeeper(servers, 10_000, event -> {});
+      if (!client.getState().isAlive()) client = new ZooKeeper(servers, timeoutMs, event -> {});
     } catch (java.io.IOException error) {
       throw new IllegalStateException(error);
     }
@@ -49,12 +52,13 @@ public class Load {
   synchronized String result() {
     long waiting = waitingSince == null ? 0 : System.nanoTime() - waitingSince;
     Collections.sort(latencies);
-    return Math.max(outage, waiting) / 1e6 + "," + latencies.get(latencies.size() / 2) / 1e6;
+    return Math.max(outage, waiting) / 1e6 + "," + latencies.get(latencies.size() / 2) / 1e6 + "," + (first.getState().isAlive() ? 0 : 1);
   }
 
   public static void main(String[] args) throws Exception {
     List<Load> loads = new ArrayList<>();
-    for (int i = 1; i < args.length; i++) loads.add(new Load(args[i]));
+    timeoutMs = Integer.parseInt(args[1]);
+    for (int i = 2; i < args.length; i++) loads.add(new Load(args[i]));
     var timer = Executors.newSingleThreadScheduledExecutor();
     long period = 1_000_000 / Integer.parseInt(args[0]);
     for (int i = 0; i < loads.size(); i++) timer.scheduleAtFixedRate(loads.get(i)::write, period * i / loads.size(), period, TimeUnit.MICROSECONDS);

@@ -23,7 +23,7 @@ const RUNS = Number(process.env['ZABLAB_RUNS'] ?? 11);
 const LONG = { timeout: 3_600_000, retry: 0 };
 
 function findTools(): Tool<string> {
-  if (!isRequired(SUITE)) return { install: `it takes ten minutes on an idle machine: ZABLAB_REQUIRE='${SUITE}'` };
+  if (!isRequired(SUITE)) return { install: `it takes twelve minutes on an idle machine: ZABLAB_REQUIRE='${SUITE}'` };
   return spawnSync('javac', ['-version']).status === 0 ? findZkCli() : { install: 'on Debian: apt-get install default-jdk-headless' };
 }
 
@@ -35,10 +35,10 @@ async function simulated(text: string, options: ExperimentOptions, ...names: str
   return names.map((name) => settings[0]!.measurements[name]!.median.value ?? Infinity);
 }
 
-function compare(what: string, real: number, model: number, slackMs: number): void {
-  process.stdout.write(`${what}: real ${Math.round(real)} ms, Zablab ${Math.round(model)} ms\n`);
+function compare(what: string, real: number, model: number, slack: number, unit = 'ms'): void {
+  process.stdout.write(`${what}: real ${Math.round(real)} ${unit}, Zablab ${Math.round(model)} ${unit}\n`);
   if (real === Infinity) expect(model, what).toBe(Infinity);
-  else expect(Math.abs(model - real), what).toBeLessThanOrEqual(Math.max(slackMs, real / 4));
+  else expect(Math.abs(model - real), what).toBeLessThanOrEqual(Math.max(slack, real / 4));
 }
 
 const REJOIN = readFileSync('test/real/what-if/rejoin.yaml', 'utf8');
@@ -74,9 +74,9 @@ suite(SUITE, findTools(), (jar) => {
     links?.close();
   });
 
-  /** Writes while `act` runs. Returns each client's outage and median latency. */
-  async function underLoad(rate: number, clients: readonly string[], act: () => Promise<void>): Promise<number[][]> {
-    const load = spawn('java', ['-Xmx128m', '-cp', `${jar}:${classes}`, 'Load', String(rate), ...clients], {
+  /** Writes while `act` runs. Returns each client's outage, its median latency, and 1 if its session expired. */
+  async function underLoad(rate: number, clients: readonly string[], act: () => Promise<void>, timeoutMs = 10_000): Promise<number[][]> {
+    const load = spawn('java', ['-Xmx128m', '-cp', `${jar}:${classes}`, 'Load', String(rate), String(timeoutMs), ...clients], {
       stdio: ['pipe', 'pipe', 'ignore'],
     });
     const ended = once(load, 'close');
@@ -113,6 +113,27 @@ suite(SUITE, findTools(), (jar) => {
     }
     const [model] = await simulated(builtIn('failover'), { set: { fault, tick: '2s' } }, 'app outage');
     compare(`Outage after ${signal} (${outages.map(Math.round).join(', ')})`, quantile(outages, 0.5), model!, 500);
+  });
+
+  test('the number of sessions that expire when a quorum returns is within 25% or two', LONG, async () => {
+    const counts: number[] = [];
+    while (counts.length < 5) {
+      await ensemble?.stop();
+      const real = await start({}, false);
+      const leader = await leaderOf(real);
+      const followers = real.servers.filter(({ sid }) => sid !== leader.sid);
+      const pauseFollowers = async (): Promise<void> => {
+        await pause(1300);
+        for (const { sid } of followers) real.signal(sid, 'SIGSTOP');
+        await pause(25_000);
+        for (const { sid } of followers) real.signal(sid, 'SIGCONT');
+        await pause(15_000);
+      };
+      const results = await underLoad(5, Array<string>(12).fill(connectStringOf(real)), pauseFollowers, 4000);
+      counts.push(results.filter((each) => each[2] === 1).length);
+    }
+    const [model] = await simulated(readFileSync('test/real/what-if/quorum-returns.yaml', 'utf8'), {}, 'short expired');
+    compare(`Expired after a quorum returns (${counts.join(', ')})`, quantile(counts, 0.5), model!, 2, 'sessions');
   });
 
   test('write latencies between distant servers are within 25%', LONG, async () => {
