@@ -37,3 +37,18 @@ test('the sandbox grades correct, incorrect, and invalid programs', async () => 
   expect((await graded('const')).marks).toMatchObject([{ title: 'the file loads', points: 0 }]);
   expect((await graded('let x = 1;')).marks[0]?.why[0]).toContain('the loop');
 });
+
+test.for([
+  ['refuse(request);', 'console.log(request);', /log.ts:31:1: console.log\(\) prints.* Use log\(\)/],
+  ['class Server {', 'console.info(1); class Server {', /log.ts:20:1: .*console.info\(\) prints/],
+  ['class Server {', 'const buffer = []; class Server {', /syntax error/],
+  [/^import .*/m, '', /the main loop needs this line/],
+] as const)('an edit that breaks the saved file fails in the sandbox too: %s to %s', async ([before, after, message]) => {
+  expect((await graded(STARTER.replace(before, after))).marks[0]?.why.join(' ')).toMatch(message);
+});
+
+test("standard error and a student's own loop are allowed", async () => {
+  const source = REFERENCE.replace(/^(.* the loop\n)[^]*/m, "console.error(1);\n$1import { createInterface } from 'node:readline';");
+  expect(source).toContain('node:readline');
+  expect(executePlan(generateRunPlan(1, 3), openLogPrograms(await loadSandbox(), source, 'log.ts')).violation).toBeNull();
+});

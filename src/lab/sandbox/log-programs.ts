@@ -7,6 +7,12 @@ import { stripTypes } from '../../programs/sandbox/strip-types.ts';
 
 /** Comment in the starter above its main loop. */
 const MAIN_LOOP_MARKER = /^\/\/ -+ the loop$/m;
+const FS_IMPORT = /^import .* from 'node:fs';$/m;
+
+/** Printing breaks the protocol when an instructor grades the saved file, so it must fail here too. */
+const REFUSE_PRINTING = `for (const name of ['log', 'info', 'debug']) console[name] = () => {
+  throw new Error('console.' + name + '() prints to standard output, which carries the protocol. Use log() for debug output.');
+};`;
 
 /**
  * Replaces the starter's main loop by a function that handles one line. It follows the student's code, so line numbers in error messages stay
@@ -35,12 +41,13 @@ export function openLogPrograms({ open }: Sandbox, source: string, file: string)
       { file, line: 0, column: 0 },
       "the line `// ---- the loop` is missing. Keep it above the starter's main loop, which the web UI replaces with its own.",
     );
-  const program = script.slice(0, loop.index).replace(/^import .* from 'node:fs';$/m, '') + LINE_HANDLER_SOURCE;
-  open(program, file).close();
+  const program = script.slice(0, loop.index).replace(FS_IMPORT, '') + LINE_HANDLER_SOURCE;
+  open(program, file, REFUSE_PRINTING).close();
+  checkMainLoop(open, script, file);
   const codes = new Map<StudentProcess, SandboxedCode>();
   return {
     take: () => {
-      const code = open(program, file);
+      const code = open(program, file, REFUSE_PRINTING);
       const process = processOf(code);
       codes.set(process, code);
       return process;
@@ -50,6 +57,18 @@ export function openLogPrograms({ open }: Sandbox, source: string, file: string)
       codes.delete(process);
     },
   };
+}
+
+/** The saved file runs with its own loop, which needs its import and its variables' names. */
+function checkMainLoop(open: Sandbox['open'], script: string, file: string): void {
+  try {
+    open(script.replace(FS_IMPORT, 'const readSync = () => 0;'), file, 'globalThis.Buffer = { alloc() {} };').close();
+  } catch (error) {
+    if (!(error instanceof InputError) || error.what.startsWith('syntax error')) throw error;
+    if (error.what.includes("'readSync' is not defined"))
+      throw new InputError(error.place, "the main loop needs this line at the top: import { readSync, writeSync } from 'node:fs';");
+    // A student's own loop may use parts of Node.js that the sandbox lacks.
+  }
 }
 
 function processOf(code: SandboxedCode): StudentProcess {

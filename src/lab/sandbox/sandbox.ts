@@ -17,8 +17,8 @@ import type { AsyncCallState, SandboxedCode } from '../sandboxed-code.ts';
 import { stripTypes } from '../../programs/sandbox/strip-types.ts';
 
 export interface Sandbox {
-  /** Runs a module and keeps its exports. Throws an InputError that gives the line of the error. */
-  readonly open: (source: string, file: string) => SandboxedCode;
+  /** Runs a module and keeps its exports. The `setup` script runs first. Throws an InputError that gives the line of the error. */
+  readonly open: (source: string, file: string, setup?: string) => SandboxedCode;
 }
 
 /** Maximum number of interrupts during one call, or while the module is loaded. QuickJS interrupts the code about every ten thousand steps. */
@@ -122,10 +122,10 @@ export type SandboxCallListener = (isInside: boolean) => void;
 export async function loadSandbox(onCall: SandboxCallListener = () => {}): Promise<Sandbox> {
   const wasmMemory = new WebAssembly.Memory(ENGINE_PAGES);
   const engine = await newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmMemory }));
-  return { open: (source, file) => openCode(engine.newRuntime(), source, file, onCall) };
+  return { open: (source, file, setup = '') => openCode(engine.newRuntime(), source, file, setup, onCall) };
 }
 
-function openCode(runtime: QuickJSRuntime, source: string, file: string, onCall: SandboxCallListener): SandboxedCode {
+function openCode(runtime: QuickJSRuntime, source: string, file: string, setup: string, onCall: SandboxCallListener): SandboxedCode {
   const script = stripTypes(source, file);
   runtime.setMemoryLimit(MEMORY_BYTES);
   runtime.setMaxStackSize(STACK_BYTES);
@@ -144,6 +144,7 @@ function openCode(runtime: QuickJSRuntime, source: string, file: string, onCall:
   const context = runtime.newContext();
   const printed = capturePrinting(context);
   const own = context.unwrapResult(context.evalCode(PRELUDE, 'zablab'));
+  context.unwrapResult(context.evalCode(setup, 'zablab')).dispose();
   const evaluated = inside(() => context.evalCode(script, file, { type: 'module' }));
   const code = unwrapResult(context, evaluated, file, 'the file');
   /** Calls the function named `how` in the prelude, the trusted script that's loaded before the student's code. */
