@@ -4,6 +4,7 @@ import { zxidText } from '../base/zxid.ts';
 import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';
 import type { NameLookup } from '../ensemble/names.ts';
+import { truncateText } from '../base/text.ts';
 
 function voteText({ leader, peerEpoch, zxid }: Vote, name = `s${leader}`): string {
   return `${name} (epoch ${peerEpoch}, zxid ${zxidText(zxid)})`;
@@ -38,6 +39,8 @@ export const LAB_TEXT = {
   hidden: (held: number, runs: number, messages: number | null, isPractice: boolean): string =>
     `${held} of ${runs} ${isPractice ? 'practice' : 'hidden'} runs passed${messages === null ? '' : `, using ${percentAsFactor(messages)} times as many messages as ZooKeeper`}`,
   hunt: (runs: number, isPractice: boolean): string => `a hunt with ${pluralize(runs, `${isPractice ? 'practice' : 'hidden'} run`)}`,
+  lastAnswer: (client: string, message: string): string => `${client}'s last answer to a call was an error: ${truncateText(message, 200)}`,
+  oneFile: (file: string): string => `Only the lab's own files can be imported, so keep all your code in ${file}.`,
   scenariosFirst: 'The hunt starts once every public scenario passes.',
   unrepeatable: (property: string): string => `a run violated ${property}, but it couldn't be saved as a scenario`,
   tooBusy: 'a run reached its limit of events before it could be checked. Look for a loop that sends requests without waiting',

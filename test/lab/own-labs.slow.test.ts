@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { adaptHandout } from '../../src/lab/directory/handout.ts';
 import { loadLab, taskForLab } from '../../src/lab/directory/load.ts';
 import { isProgramLab } from '../../src/lab/lab.ts';
 import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
@@ -76,6 +77,37 @@ test("a milestone has its own points, and an instructor's schedule can fail a st
   expect(marksFor(RAFT).map(({ points }) => points)).toEqual([40, 60]);
   const forgetful = marksFor(edited(RAFT, [['disk: Disk) {', 'disk: Disk) {\n    disk = {};']]));
   expect(forgetful[1]?.why[1]).toContain('what happens when a follower restarts with the only reachable copy');
+});
+
+test("a milestone's handout has its points, and a schedule outside its steps gets a warning", async () => {
+  skipPacking();
+  const at = examples({ 'milestone/lab.yaml': 'extends: log\nsteps: { 3: 40, 4: 60 }' });
+  const start = (from: string) => zablab(['lab', 'start', join(from, 'milestone'), join(from, 'ann')]);
+  expect(await start(at)).toMatchObject({ code: 0, err: expect.stringContaining('"step: 5", but') });
+  expect(readFileSync(join(at, 'ann/README.md'), 'utf8')).toMatch(/^# .*\n\n.*gives 40 points for step 3 and 60 points for step 4/);
+  expect((await start(examples())).err).not.toContain('Warning');
+});
+
+test("a handout names the student's file, and notes only points that differ from its own", () => {
+  const load = (files: Record<string, string>) => loadLab('x', files, ({ id }) => requireLab(id, 'test').files);
+  for (const id of ['happen', 'vote', 'order', 'sync', 'lock', 'repair', 'find', 'log'])
+    expect(adaptHandout(load({ 'lab.yaml': `extends: ${id}` }), 'a.ts')).not.toContain('This assignment');
+  const variant = { 'lab.yaml': 'extends: vote\npoints: { public: 5 }' };
+  expect(adaptHandout(load(variant), 'vote.ts')).toContain('gives 5 points for the public');
+  expect(adaptHandout(load({ ...variant, 'handout.md': 'Mine\n' }), 'vote.ts')).toBe('Mine\n');
+  const log = requireLab('log', 'test');
+  if (!isProgramLab(log)) throw new Error('not lab 7');
+  expect(adaptHandout({ ...log, languages: ['.ts'] }, 'log.ts')).not.toContain('starter.py');
+});
+
+test.for([
+  ['export const offer = (zk) => zk.get("/q");', /timed out.*\nuser1's last answer to a call was an error.*NONODE/],
+  ['let n = 0; export async function offer(zk) { await (n++ ? 0 : zk.get("/q")); }', /^checker failed an assertion.*$/],
+  ['export { offer } from "./mine.ts";', /can't import ".\/mine.ts".* keep all your code in queue.ts/],
+] as const)("a recipe's grade names the student's mistake: %s", async ([offer, why]) => {
+  const task = taskForLab(requireLab(join(examples(), 'queue-lab'), 'test'));
+  const { marks } = await gradeInSandbox({ ...task, source: `${offer}\nexport function take() {}`, file: 'queue.ts', seed: 0, seeds: 1 });
+  expect(marks[0]?.why.join('\n')).toMatch(why);
 });
 
 test('lab directories of version 0.4.0 still open', async () => {

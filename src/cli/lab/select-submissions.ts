@@ -53,7 +53,8 @@ export function selectSubmissions(path: string, flags: LabGradeFlags): Submissio
       ...skipped.map(({ file }) => basename(file)),
     ];
     const found = names.length === 0 ? '' : ` (${describeFoundFiles(names)})`;
-    throw new InputError(wholeFileLocation(path), `no submissions found${found}. ${advice}`);
+    const ownLab = flags.lab === undefined ? ' For a lab of your own, add --lab DIR.' : '';
+    throw new InputError(wholeFileLocation(path), `no submissions found${found}. ${advice}${ownLab}`);
   }
   const present = labs.filter((lab) => submitted.some((each) => each.lab === lab));
   if (flags.moodle !== undefined && present.length > 1) {

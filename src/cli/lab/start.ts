@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { scenarioFiles, type LabFiles } from '../../lab/directory/define.ts';
+import { adaptHandout } from '../../lab/directory/handout.ts';
 import { withoutHiddenFiles, type LoadedLab } from '../../lab/directory/load.ts';
 import {
   submissionFileName,
@@ -10,7 +11,6 @@ import {
   isCodeLab,
   isProgramLab,
   isSandboxedLab,
-  starterFileName,
   type ProgramLab,
 } from '../../lab/lab.ts';
 import { findLab } from '../../lab/labs.ts';
@@ -66,12 +66,13 @@ export async function startLab(
     for (const { text } of lab.hunted) await loadPrograms(text);
     assertNeedsWork(lab, starter);
   }
+  if (isProgramLab(lab)) warnOfUnusedSchedules(lab, terminal);
   ensureWritableDirectory('lab start', folder);
   buildInCheckout('lab start');
   const usesNode = isProgramLab(lab) && ending === '.ts';
   const files = {
     [file]: drawn === null ? starter : withBugs(starter, drawn),
-    'README.md': (lab.files['handout.md'] ?? '').replaceAll(starterFileName(lab), file) + hintsSection(lab),
+    'README.md': adaptHandout(lab, file) + hintsSection(lab),
     ...(isProgramLab(lab) ? { 'protocol.md': lab.files['protocol.md'] ?? '' } : {}),
     ...(isSandboxedLab(lab) ? { 'sandbox.d.ts': SANDBOX_TYPES } : {}),
     'package.json': `${JSON.stringify(studentPackageJson(lab, usesNode, isBuiltIn), null, 2)}\n`,
@@ -108,6 +109,12 @@ function inDirectory(directory: string, files: LabFiles): LabFiles {
 function hintsSection({ hints }: LoadedLab): string {
   const links = hints.map((_, i) => `[${i + 1}](hints/${i + 1}.md)`);
   return links.length === 0 ? '' : `\n## Hints\n\nIf you're stuck, open one at a time. Each gives more away: ${links.join(', ')}.\n`;
+}
+
+function warnOfUnusedSchedules({ steps, schedules }: ProgramLab, terminal: Terminal): void {
+  for (const step of new Set(schedules.map((each) => each.step)))
+    if (!steps.some((each) => each.step === step))
+      terminal.err(`Warning: a fault schedule has "step: ${step}", but that step isn't graded. Add it to "steps" in lab.yaml.\n`);
 }
 
 /** Nobody could pass a scenario that ZooKeeper's own code fails. */

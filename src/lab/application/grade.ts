@@ -1,4 +1,6 @@
 /** Grades an application: each public scenario as it's written, and then hunts that continue every scenario with random faults. */
+import { notesOf } from '../../actions/note.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
 import { collectFiles } from '../../programs/files.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
@@ -24,10 +26,21 @@ const CANDIDATES_MAX = 40;
 /** Returns the functions that the student's file exports. Throws an InputError if it doesn't load, or lacks a required one. */
 export function checkExports(lab: ApplicationLab, source: string): readonly string[] {
   const file = submissionFileName(lab);
-  const exports = installedInterpreter()?.listExports(collectFiles(file, source, makeSourceReader(lab, source))) ?? [];
+  const exports = listExports(lab, file, source);
   const missing = lab.requiredExports.filter((name) => !exports.includes(name));
   if (missing.length > 0) throw new InputError({ file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
   return exports;
+}
+
+function listExports(lab: ApplicationLab, file: string, source: string): readonly string[] {
+  try {
+    return installedInterpreter()?.listExports(collectFiles(file, source, makeSourceReader(lab, source))) ?? [];
+  } catch (error) {
+    if (!(error instanceof InputError) || error.place.file !== file) throw error;
+    // The interpreter's advice is for a scenario's author.
+    const [problem] = /^can't import ".*?"/.exec(error.what) ?? [];
+    throw problem === undefined ? error : new InputError(error.place, `${problem}. ${LAB_TEXT.oneFile(file)}`);
+  }
 }
 
 export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, GradedItem[]> {
@@ -48,9 +61,26 @@ export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: Gra
 /** Runs a scenario that has its programs in it. Returns null if it passes. */
 export function findFailure({ file, text }: PublicScenario): Failure | null {
   const run = openRun(parseScenario(text, file));
-  const result = runToEnd(run);
+  const names = makeNameLookup(run.ensemble);
+  // A checker retries failed calls, so a function that always throws would look like one that hangs.
+  const lastErrors = new Map<string, string>();
+  let hasProgramFailed = false;
+  const result = runToEnd(run, ({ world }) => {
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'program-failed') hasProgramFailed = true;
+      if (note.type !== 'call-answered') continue;
+      const client = names.node(world.record.node);
+      lastErrors.delete(client);
+      if ('code' in note.outcome) lastErrors.set(client, LAB_TEXT.lastAnswer(client, note.outcome.message));
+    }
+  });
   if (result.ok && result.violation === null) return null;
-  return { why: describeSymptoms(run, result).slice(0, 1), scenario: text, event: result.violation?.violation?.event ?? result.events };
+  const errors = hasProgramFailed ? [] : [...lastErrors.values()].slice(-1);
+  return {
+    why: [...describeSymptoms(run, result).slice(0, 1), ...errors],
+    scenario: text,
+    event: result.violation?.violation?.event ?? result.events,
+  };
 }
 
 /** The runs take turns among the scenarios. One counterexample is enough, because a real mistake fails only a few runs. */

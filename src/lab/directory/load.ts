@@ -12,6 +12,7 @@ export type LoadedLab = Lab & {
   readonly name: string;
   readonly about: string;
   readonly hints: readonly string[];
+  readonly inheritsHandout: boolean;
   /** Its own files, and those that it inherits. */
   readonly files: LabFiles;
 };
@@ -45,7 +46,8 @@ export function loadLab(name: string, own: LabFiles, readBuiltIn: (lab: Lab) => 
     throw missing('public-1-NAME.yaml', 'Add a scenario, or set "points: { public: 0 }".');
   const about = fields.has('about') ? fields.text(['about'], '"Decide when a write commits."') : '';
   const hints = readHints(fields.has('hints') ? fields : openFields(inherited[MANIFEST] ?? '', MANIFEST));
-  return { ...lab, name, about, hints, files: withoutUnusedSources(lab, files, isApplicationLab(lab) ? lab.hunted : []) };
+  const inheritsHandout = files['handout.md'] === inherited['handout.md'];
+  return { ...lab, name, about, hints, inheritsHandout, files: withoutUnusedSources(lab, files, isApplicationLab(lab) ? lab.hunted : []) };
 }
 
 function withoutUnusedSources(lab: Lab, files: LabFiles, scenarios: readonly PublicScenario[]): LabFiles {

@@ -2,9 +2,10 @@
 import { useMemo, type ReactElement, type ReactNode } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
+import { adaptHandout } from '../../../src/lab/directory/handout.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
-import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName, type ProgramLab } from '../../../src/lab/lab.ts';
+import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
 import { makeManualPlan, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
@@ -25,10 +26,9 @@ import { resetProgram, mountProgramEditor, loadProgram, undoReset, useEditor } f
 export function LabsPage(): ReactElement | null {
   const lab = useLab();
   if (lab === undefined) return null;
-  const handout = `${lab.files['handout.md'] ?? ''}\n${lab.files['protocol.md'] ?? ''}`
+  const handout = `${adaptHandout(lab, submissionFileName(lab))}\n${lab.files['protocol.md'] ?? ''}`
     .replace(/^# .*\s+/, '')
-    .replace(/^## In a terminal\r?\n[^]*?(?=^#{1,2} |(?![^]))/gm, '')
-    .replaceAll(starterFileName(lab), submissionFileName(lab));
+    .replace(/^## In a terminal\r?\n[^]*?(?=^#{1,2} |(?![^]))/gm, '');
   return (
     <div className="site-page labs-page">
       <header>
