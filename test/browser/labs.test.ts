@@ -162,9 +162,10 @@ suite('browser', findChromium(), (chromium) => {
         );
         location.hash = '#labs=mine';
       },
-      JSON.stringify({ mine: files, broken: {} }),
+      JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
     );
     await page.getByText('Count servers. <script>x</script>').waitFor();
+    await page.getByRole('button', { name: 'Who should lead (exam)' }).waitFor();
     await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
     await page.getByRole('button', { name: 'Grade' }).click();
     await page.getByText('0 of 60 practice runs passed').waitFor({ timeout: 120_000 });

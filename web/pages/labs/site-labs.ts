@@ -49,7 +49,11 @@ function loadSiteLabs(): { readonly labs: readonly LoadedLab[]; readonly problem
       return [];
     }
   });
-  return { labs: labs.sort((a, b) => a.number - b.number), problems };
+  // A variant inherits its title, and students must be able to tell it from the original.
+  const titled = labs.map((lab) =>
+    labs.find(({ title }) => title === lab.title) === lab ? lab : { ...lab, title: `${lab.title} (${lab.name})` },
+  );
+  return { labs: titled.sort((a, b) => a.number - b.number), problems };
 }
 
 export const SITE_LABS = loadSiteLabs();
