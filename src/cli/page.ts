@@ -37,7 +37,7 @@ export async function pageCommand(
   const included = include === undefined ? null : await readIncluded(include, terminal);
   if (folder !== undefined) ensureWritableDirectory('--out', folder);
   if (folder !== undefined) buildInCheckout('page', 'production', 'classic');
-  else if (!existsSync(join(built, 'index.html'))) buildInCheckout('page', 'production');
+  else buildInCheckout('page', 'production');
   if (!existsSync(join(built, 'index.html')))
     throw new InputError(
       { file: 'page', line: 0, column: 0 },
