@@ -50,3 +50,7 @@ test('a report groups failures, and accounts for every case', () => {
 test.each([{ reruns: 0 }, { without: ['expiry'] }, { budget: 3 }])('the options %j are refused by name', (options) => {
   expect(() => new Sweep(options)).toThrow(new RegExp(`^the sweep's options: .*"${Object.keys(options)[0]}"`));
 });
+
+test('a wrong option is quoted', () => {
+  expect(() => new Sweep({ without: ['expiry'] })).toThrow('"without" has the invalid value "expiry"');
+});
