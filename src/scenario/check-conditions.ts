@@ -48,7 +48,8 @@ export function checkConjunction(text: string, scope: Scope): void {
 }
 
 export function checkRule(text: string, scope: Scope): void {
-  checkCondition(text, scope);
+  if (scope.path[0] === 'eventually') checkConditionOrThreshold(text, scope);
+  else checkCondition(text, scope);
   if (parseConditions(text)?.some(isMomentary) === true)
     fail(scope, `"${scope.path[0]}" needs a state, but "${text}" is a single event. Wait for it with "until" instead`);
 }
@@ -62,7 +63,7 @@ export function checkConditionOrThreshold(text: string, scope: Scope): void {
 
 export function checkCondition(text: string, scope: Scope): void {
   if (scope.measurements.has(parseThreshold(text)?.name ?? ''))
-    fail(scope, `"${text}" compares a measurement, which only works in "check" or as a plain entry of "expect"`);
+    fail(scope, `"${text}" compares a measurement, which only works in "check", in "eventually", or as a plain entry of "expect"`);
   const [, workload = '', measure = ''] = /^(\S+) (?:has )?(\S+) (?:above|below) /.exec(text) ?? [];
   if (scope.measurements.has(`${workload} p50`) && !scope.servers.includes(workload)) {
     checkKnownName('measurement', measure, Object.keys(WORKLOAD_MEASURES), scope);

@@ -1,15 +1,48 @@
 /** Prepares a scenario's `always` and `eventually` conditions for the invariant that checks them. */
 import { assert } from '../base/assert.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
+import { serverAt } from '../ensemble/views.ts';
+import { currentMeasurements } from '../measurements/measure.ts';
+import type { MeasurementState } from '../measurements/state.ts';
 import type { ApplicationRule } from '../properties/checks/application.ts';
-import { parseCondition } from '../scenario/condition.ts';
+import { parseCondition, type Condition } from '../scenario/condition.ts';
 import type { ScenarioDocument } from '../scenario/document.ts';
-import { conditionHolds } from './conditions/evaluate-condition.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
+import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
+import { conditionHolds, serversOf } from './conditions/evaluate-condition.ts';
 import { scriptStateOf } from './driver.ts';
 import { describeActualState } from './conditions/actual-state.ts';
+import { evaluateThreshold, type ExpectationResult } from './outcome.ts';
 import { runsPrograms } from '../scenario/programs/client-programs.ts';
 
-export function listApplicationRules({ always = [], eventually = [] }: ScenarioDocument): ApplicationRule[] {
-  return [...always.map((text) => makeRule('always', text)), ...eventually.map((text) => makeRule('eventually', text))];
+/** The rules read `measurements`, so each fork of a run needs its own. */
+export function listApplicationRules(scenario: Scenario, measurements: MeasurementState): ApplicationRule[] {
+  const { always = [], eventually = [] } = scenario.document;
+  return [
+    ...always.map((text) => makeRule('always', text)),
+    ...eventually.map((text) => makeThresholdRule(text, scenario, measurements) ?? makeRule('eventually', text)),
+  ];
+}
+
+function makeThresholdRule(text: string, { placeOf }: Scenario, measurements: MeasurementState): ApplicationRule | null {
+  const threshold = parseThreshold(text);
+  if (threshold === null) return null;
+  const place = placeOf(['eventually']);
+  const check = (ensemble: Ensemble): ExpectationResult => {
+    // A hunt kills clients in mid-wait, and an outage of "at least 2 s" doesn't disprove a limit of 10 s.
+    const soFar = currentMeasurements(measurements, ensemble, ensemble.world.now).map(({ atLeast, ...exact }) => ({
+      ...exact,
+      value: atLeast ?? exact.value,
+    }));
+    return evaluateThreshold(soFar, threshold, text, place);
+  };
+  return {
+    kind: 'eventually',
+    text,
+    holds: (ensemble) => check(ensemble).ok,
+    isExcused: () => false,
+    describeActual: (ensemble) => check(ensemble).found,
+  };
 }
 
 function makeRule(kind: ApplicationRule['kind'], text: string): ApplicationRule {
@@ -19,11 +52,25 @@ function makeRule(kind: ApplicationRule['kind'], text: string): ApplicationRule 
     kind,
     text,
     holds: (ensemble) => conditionHolds(ensemble, condition, scriptStateOf(ensemble.world)),
+    isExcused: (ensemble) => holdsWhereServed(ensemble, condition),
     describeActual: (ensemble) => describeActualState(ensemble, condition, scriptStateOf(ensemble.world).bindings),
   };
 }
 
+/** A server's tree is empty or partial while it restarts or synchronizes, but no client can read it then. */
+function holdsWhereServed(ensemble: Ensemble, condition: Condition): boolean {
+  if (condition.is !== 'node' && condition.is !== 'session') return false;
+  const scope = scriptStateOf(ensemble.world);
+  return serversOf(ensemble, condition.servers, scope.bindings).every((node) => {
+    const servers = [{ name: serverAt(ensemble, node).name, except: [] }];
+    return (
+      conditionHolds(ensemble, { is: 'serving', servers, not: true }, scope) || conditionHolds(ensemble, { ...condition, servers }, scope)
+    );
+  });
+}
+
 /** Whether the scenario has programs or rules of its own, which I-APP checks. */
 export function isApplication(document: ScenarioDocument): boolean {
-  return runsPrograms(document) || listApplicationRules(document).length > 0;
+  const { always = [], eventually = [] } = document;
+  return runsPrograms(document) || always.length + eventually.length > 0;
 }

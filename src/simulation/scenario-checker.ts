@@ -5,6 +5,7 @@ import { copyChecker, isLoopingForever, observeEvent, type Checker } from '../pr
 import { isRecovering } from '../properties/checks/application.ts';
 import { DURATION_DEFAULTS } from '../scenario/defaults.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
+import { listApplicationRules } from './application-rules.ts';
 import { copyExpectationState, unperformedLineResult, updateExpectations, type ExpectationState } from './outcome.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import type { Copyable } from './timeline.ts';
@@ -50,12 +51,15 @@ export function makeScenarioChecker(
       if (outcome.events < end.throughEvent) return Infinity;
       return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end.tailEvents);
     },
-    copy: () =>
-      makeScenarioChecker(
+    copy: () => {
+      const copied = copyMeasurementState(measurements);
+      const rules = listApplicationRules(scenario, copied);
+      return makeScenarioChecker(
         scenario,
-        { checker: copyChecker(checker), outcome: copyExpectationState(outcome), measurements: copyMeasurementState(measurements) },
+        { checker: copyChecker(checker, rules), outcome: copyExpectationState(outcome), measurements: copied },
         end,
-      ),
+      );
+    },
   };
 }
 

@@ -46,3 +46,19 @@ test('an expiry names the deleted znodes, even if a write of the session follows
   const script = [{ until: 'app is connected' }, { wait: '30ms' }, { expire: 'app' }, { wait: '1s' }];
   expect(JSON.stringify(stepsOf(source, { script, eventually: ['app reports done 1'] }))).toContain('ZooKeeper deletes /lease');
 });
+
+const MEMBER = `export async function app(zk) { await zk.create('/me', '', { ephemeral: true }); await zk.sleep(1e6); }`;
+
+test.for(['kill', 'power-loss'])('a fault that breaks a condition at once is a step: %s', (verb) => {
+  const steps = stepsOf(MEMBER, { script: [{ wait: '2s' }, { [verb]: 'leader' }], always: ['leader elected'] });
+  expect(steps.map(({ kind }) => kind)).toEqual(['fault', 'violation']);
+});
+
+test.for([
+  [3, { isolate: 'leader' }, false],
+  [1, { 'cut-off': 'app' }, true],
+] as const)('an expiry deletes znodes only if it commits: %i servers, %j', ([servers, fault, deletes]) => {
+  const script = [{ wait: '2s' }, fault, { wait: '7s' }];
+  const text = JSON.stringify(stepsOf(MEMBER, { ensemble: { servers }, until: '9s', script, eventually: ['app reports done 1'] }));
+  expect([text.includes('deletes /me'), text.includes('times out on')]).toEqual([deletes, !deletes]);
+});

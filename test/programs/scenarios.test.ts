@@ -92,3 +92,24 @@ test.for(['always: [holds: I-LOSS]', 'always: { a: b }', 'eventually: [holds: I-
     expect(() => parseScenario(`name: x\n${line}\n`, 'x.yaml')).toThrow(/For example: .*(all serving|same tree on all)/);
   },
 );
+
+test.for([
+  ['/a = 1 on all', 'restart: leader', false],
+  ['/a exists on leader', 'kill: leader', false],
+  ['session of alice known on all', 'restart: follower', false],
+  ['/a = 1 on all', 'kill: s1, alice: set /a 2', true],
+  ['session of alice known on all', 'kill: s1, expire: alice', true],
+  ['all serving', 'restart: follower', true],
+] as const)('"always" checks data only where it is served: %s after %s', ([rule, lines, breaks]) => {
+  const script = `[until: all serving, alice: create /a 1, wait: 1s, ${lines}]`;
+  const { violation } = runText(`name: x\nclients: [{ name: alice, servers: s2 }]\nscript: ${script}\nalways: [${rule}]`);
+  expect(violation).toEqual(breaks ? expect.stringContaining('stopped holding') : null);
+});
+
+test('an unfinished outage violates "eventually" only beyond the limit', () => {
+  const script = '[workload: { clients: app, do: get /, rate: 2/s }, wait: 2s, cut-off: app, wait: 3s, kill: app]';
+  const violationAt = (limit: string) =>
+    runText(`name: x\nclients: [app]\nscript: ${script}\neventually: [app has outage below ${limit}]`).violation;
+  expect(violationAt('10s')).toBeNull();
+  expect(violationAt('1s')).toContain('app outage: ');
+});

@@ -36,7 +36,7 @@ const found = z.strictObject({
   moreSeeds: z.array(count).default([]),
   /** What happens in the counterexample, in one sentence. Empty until the hunt ends. */
   sentence: z.string().default(''),
-  /** In a hunt of an application, who is at fault and the steps that lead to the violation. */
+  /** In a hunt from a script, who is at fault and the steps that lead to the violation. */
   account: z.strictObject({ blame: z.string(), steps: names }).optional(),
   /** Invariant that `seed` violated, if the hunt extended that broken rule into the harm that `property` names. */
   brokenRule: z.string().nullable().default(null),

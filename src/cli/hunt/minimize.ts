@@ -47,17 +47,21 @@ export async function minimizeCounterexamples({ hunt, options, save }: HuntConte
 }
 
 /** Replays each counterexample to say what happens in it. Minimizing changes the names and zxids, so this comes last. */
-export function describeCounterexamples({ found }: Hunt): void {
-  for (const [i, each] of found.entries()) found[i] = { ...each, ...attempt(() => describe(each)) };
+export function describeCounterexamples({ found, order }: Hunt): void {
+  const isFromScript = order.settings.script !== undefined;
+  for (const [i, each] of found.entries()) found[i] = { ...each, ...attempt(() => describe(each, isFromScript)) };
 }
 
-function describe({ repro, property }: HuntCounterexample): Pick<HuntCounterexample, 'sentence' | 'account'> | null {
+function describe(
+  { repro, property, shrunk }: HuntCounterexample,
+  isFromScript: boolean,
+): Pick<HuntCounterexample, 'sentence' | 'account'> | null {
   const scenario = parseScenario(repro, 'counterexample');
   const run = openRun(scenario);
   const violation = runToEnd(run).properties.find(({ id }) => id === property)?.violation ?? null;
   if (violation === null) return null;
   const sentence = describeViolation(violation, makeNameLookup(run.ensemble));
-  if (!isApplication(scenario.document)) return { sentence };
+  if (!isApplication(scenario.document) && !(isFromScript && shrunk)) return { sentence };
   const { blame, steps } = runToCompletion(explainViolation(scenario, {}, violation));
   const lines = steps.map(
     ({ at, title, text, sequel }) => `${shortTimeText(at)}: ${[`${title}.`, text, sequel].filter((each) => each !== '').join(' ')}`,

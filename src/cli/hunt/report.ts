@@ -309,7 +309,7 @@ function counterexampleLines(
 function accountLines({ account }: CounterexampleJson, columns: number): string[] {
   if (account === undefined) return [];
   const steps = account.steps.map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`);
-  return [wrapText(escapeControlChars(account.blame), columns, '  '), ...steps];
+  return account.blame === '' ? steps : [wrapText(escapeControlChars(account.blame), columns, '  '), ...steps];
 }
 
 function testFixLines({ repro }: CounterexampleJson, file: string): string[] {
@@ -349,6 +349,7 @@ const NEXT_SEEDS_MIN = 1000;
 /** Describes the counterexample in the figures that its file shows. Minimizing may have changed its seed. */
 function savedScenarioText({ repro, shrunk, strategy, deviations }: CounterexampleJson): string {
   const state = shrunk ? 'minimized to' : 'not minimized:';
+  if (strategy === APPLICATION_STRATEGY && deviations === 0) return 'needs no added fault: the script and the recovery phase are enough';
   if (strategy === APPLICATION_STRATEGY) return `${state} ${pluralize(deviations, 'fault')}, followed by the recovery phase`;
   const { plain } = readYaml(repro, 'counterexample');
   const [script, clicks, seed] = ['script', 'clicks', 'seed'].map((key) => valueAt(plain, [key]));

@@ -31,8 +31,10 @@ export function applicationSteps(evidence: ViolationEvidence, faults: readonly F
     ...(LATE_KINDS.includes(evidence.violation.kind) ? persistentErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence),
   ];
+  // A fault can break a condition in its own event.
+  const last = evidence.violation.event;
   return candidates
-    .filter(({ event }) => event < evidence.violation.event)
+    .filter(({ event, kind }) => event < last || (event === last && kind === 'fault'))
     .toSorted((a, b) => b.weight - a.weight || b.event - a.event)
     .filter((candidate, i, all) => all.findIndex(({ event }) => event === candidate.event) === i)
     .slice(0, STEPS_MAX)
@@ -101,10 +103,15 @@ function expirySteps({ history, names }: ViolationEvidence): StepCandidate[] {
     const { session } = expiry.note;
     const node = clientOfSession(history, session);
     if (node === null) return [];
-    const bodies = notesOfType(history, 'broadcast').flatMap(({ note: { txn } }) => (txn.session === session ? bodyOf(txn) : []));
-    const paths = unique(bodies.flatMap((body) => (body.type === 'closeSession' ? body.paths2Delete : [])));
+    const closes = notesOfType(history, 'broadcast').flatMap(({ node: leader, note: { txn } }) => {
+      const body = leader === expiry.node && txn.session === session ? bodyOf(txn) : null;
+      return body?.type === 'closeSession' && hasCommit(history, txn.zxid) ? body : [];
+    });
+    const paths = unique(closes.flatMap(({ paths2Delete }) => paths2Delete));
     const isOld = latestNote(history, 'client-session', node, expiry.event)?.note.session !== session;
-    const title = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session expires`;
+    const subject = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session`;
+    // A leader that has lost its quorum still times sessions out, but they survive.
+    const title = closes.length > 0 ? `${subject} expires` : `${subject} times out on ${names.node(expiry.node)}`;
     const sentences = paths.length === 0 ? [] : [`ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`];
     const weight = paths.length > 0 ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
     return [{ ...stepPosition(expiry), node, kind: 'fault', weight, title, sentences, clients: [node], paths }];
@@ -170,11 +177,11 @@ function hasThrown(note: RecordedNoteOf<'client-returned'>['note']): boolean {
 
 function wasCommitted({ history }: ViolationEvidence, { note: { session, xid } }: RecordedNoteOf<'client-returned'>): boolean {
   const txn = notesOfType(history, 'broadcast').find(({ note }) => note.txn.session === session && note.txn.cxid === xid)?.note.txn;
-  return (
-    txn !== undefined &&
-    classifyTxn(txn) === 'changes-nodes' &&
-    notesOfType(history, 'committed').some(({ note }) => note.zxid === txn.zxid)
-  );
+  return txn !== undefined && classifyTxn(txn) === 'changes-nodes' && hasCommit(history, txn.zxid);
+}
+
+function hasCommit(history: ViolationEvidence['history'], zxid: number): boolean {
+  return notesOfType(history, 'committed').some(({ note }) => note.zxid === zxid);
 }
 
 /** The last two things that the failing process learned. */

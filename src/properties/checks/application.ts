@@ -20,6 +20,8 @@ export interface ApplicationRule {
   readonly kind: 'always' | 'eventually';
   readonly text: string;
   readonly holds: (ensemble: Ensemble) => boolean;
+  /** Whether it's about data, and fails only on servers that aren't serving. */
+  readonly isExcused: (ensemble: Ensemble) => boolean;
   readonly describeActual: (ensemble: Ensemble) => string;
 }
 
@@ -119,7 +121,7 @@ function checkAlways({ rules, counts }: CheckState, ensemble: Ensemble, states: 
     if (rule.holds(ensemble)) {
       states[i] = true;
       counts['I-APP'] += 1;
-    } else if (states[i] === true) {
+    } else if (states[i] === true && !rule.isExcused(ensemble)) {
       states[i] = false;
       return broken('always', rule, ensemble);
     }

@@ -29,6 +29,7 @@ test('a hunt continues a passing script with its sites and workloads, and resume
   const hunt = ['hunt', '-', '--from-script', ...bug, '--runs', '10', '--jobs', '1', '--json', '--out', newFolder()];
   const [found] = huntJson.parse(JSON.parse((await zablab(hunt, { stdin: NEAR_LIMIT })).out)).found;
   expect(found).toMatchObject({ mutations: ['sequence-number-sticks'], shrunk: true, repro: expect.stringContaining('sites:') as string });
+  expect(found?.account?.steps.length).toBeGreaterThan(0);
   expect((await zablab(['replay', '-'], { stdin: found?.repro ?? '' })).code).toBe(0);
   expect((await zablab([...hunt, '--resume'], { stdin: NEAR_LIMIT.replace('2/s', '3/s') })).err).toContain("can't resume");
 });
@@ -88,4 +89,17 @@ test('a hunt says what it ignores, and its advice leads to the fault', async () 
     });
   expect(await hunt('expect')).toMatchObject({ code: 0, err: expect.stringMatching(/--from-script.*"expect".*"eventually"/s) as string });
   expect(await hunt('eventually')).toMatchObject({ code: 1, err: expect.not.stringContaining('warning') as string });
+});
+
+test.for([
+  ['eventually: [app has errors below 1]', 1, /\(app errors: [1-9][^]*minimized to 1 fault/],
+  ['eventually: [app has outage below 10min]', 0, /No violations/],
+  ['eventually: [no leader]', 1, /needs no added fault/],
+  ['always: [app has outage below 5s]', 2, /only works in .*"eventually"/],
+  ['always: [no such condition]', 2, /:4:10: /],
+] as const)('a hunt answers "%s"', async ([rule, code, text]) => {
+  const stdin = `name: load\nclients: [app]\nscript: [until: all serving, workload: { clients: app, do: get /, rate: 1/s }, wait: 2s]\n${rule}\n`;
+  const hunted = await zablab(['hunt', '-', '--runs', '5', '--jobs', '1'], { stdin });
+  expect(hunted.out + hunted.err).toMatch(text);
+  expect(hunted.code).toBe(code);
 });
