@@ -171,10 +171,13 @@ beats:
       - until: /guests = 8 on all && bob is idle
     allow: [alice multi, alice get, alice ls, alice stat, alice sync]
     goal:
-      /receipts has frank, gina, and hugo: /receipts/gina exists on leader
+      /receipts has frank, gina, and hugo: not /receipts/gina missing on leader # "exists" would tell the reader whose is missing
       The count includes each guest once: /guests = 9 on leader && alice is idle
     lost:
       That counts someone twice. A guest with a receipt has already been counted.: /guests = 10 on leader
+      That's a receipt for someone who isn't a guest. The names are frank, gina, and hugo, in lowercase.:
+        - alice got ok from multi*create*/receipts/ && /receipts/gina missing on all
+        - alice got ok from multi*create*/receipts/*create*/receipts/
       You deleted a receipt, so a retry would count that guest again.:
         - /receipts/erin missing on leader
         - /receipts/frank missing on leader
@@ -205,6 +208,7 @@ beats:
       Use two multis: [{ alice: 'multi { create /receipts/gina }' }, { alice: 'multi { set -v 8 /guests 9 }' }]
       Leave out the version: { alice: 'multi { create /receipts/gina; set /guests 9 }' }
       Leave an ephemeral receipt: { alice: 'multi { create -e /receipts/gina; set -v 8 /guests 9 }' }
+      Add a stray receipt: { alice: 'multi { create /receipts/gina; set -v 8 /guests 9; create /receipts/zed }' }
     right:
       Retry both:
         - alice: multi { create /receipts/frank; set -v 8 /guests 9 }

@@ -192,17 +192,22 @@ beats:
     allow: [alice create, alice stat, alice get, alice ls, alice multi]
     goal:
       Get an event when Bob's claim goes: alice got NodeDeleted from /claim && once session of bob unknown on leader
-      Create your own /claim: alice got /claim from create
+      Create your own /claim: alice got ok from *create* /claim
       Remove the order and the claim: /orders/o-0000000002 missing on leader && /claim missing on leader && alice is idle
     lost:
-      You removed an order that you hadn't claimed, so another cook could be baking it too.: /orders/o-0000000002 missing on leader && alice never got /claim from create
+      You removed an order that you hadn't claimed, so another cook could be baking it too.:
+        - /orders/o-0000000002 missing on leader && alice never got ok from *create* /claim
+        - /orders/o-0000000002 missing on leader && session of bob known on leader
       You removed Bob's claim while his session was alive. For all you know, he's still baking.: /claim missing on leader && session of bob known on leader
-      You gave up your claim before you removed the order, so another cook could bake it again.: alice got /claim from create && /claim missing on all && /orders/o-0000000002 exists on all
+      You deleted the whole queue, so nobody can order again.: /orders missing on leader
+      That's still Bob's claim, and changing it doesn't make it yours.: alice got ok from multi*set* /claim && session of bob known on leader
+      The order is still there and you don't hold /claim, so another cook could bake it too.: alice got ok from *create* /claim && /claim missing on all && /orders/o-0000000002 exists on all
+      That watch is for any change to a list of children. Watch /claim itself.: alice got ok from ls*-w && /claim missing on all && alice never got ok from *-w* /claim
       Bob's claim went while you weren't watching it, so no event will come.: /claim missing on all && alice never got ok from *-w* /claim
     hint: Start with "stat -w /claim", and wait for the event. The last command looks like "multi { delete ORDER; delete /claim }".
     survive:
       Your claim goes away if you crash:
-        after: alice create
+        after: [alice create, alice multi]
         do: [{ kill: alice }, { wait: 6s }]
         goal: /claim missing on leader
         why: We crashed Alice after her create, and her claim stayed, so nobody can ever take over. Make it ephemeral.
@@ -250,7 +255,21 @@ beats:
         - alice: create -e /other
         - alice: multi { delete /orders/o-0000000002; check /other }
         - alice: multi { delete /claim }
+      Claim and finish at once:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: multi { create -e /claim; delete /orders/o-0000000002; delete /claim }
+      Delete the queue too:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: create -e /claim
+        - alice: multi { delete /orders/o-0000000002; delete /claim; delete /orders }
     right:
+      Claim only if the order is there:
+        - alice: stat -w /claim
+        - wait: 5s
+        - alice: multi { check /orders/o-0000000002; create -e /claim }
+        - alice: multi { delete /orders/o-0000000002; delete /claim }
       Look around first:
         - alice: ls /orders
         - alice: create -e /claim

@@ -162,10 +162,14 @@ beats:
       The cook of Bob's other dish is "alice": /party/dishes/pie/cook = alice on leader && alice is idle
     hint: Start with "ls /party/dishes". A dish's cook is in a znode such as /party/dishes/bread/cook.
     lost:
-      That was a lucky guess, and the dish could have been Carol's. Read the cooks with get first.: /party/dishes/pie/cook = alice on leader && alice never got ok from get*/cook
+      That was a lucky guess, and the dish could have been Carol's. Read the cooks with get first.:
+        - /party/dishes/pie/cook = alice on leader && alice never got ok from *get */pie/cook && alice never got ok from *get */bread/cook
+        - /party/dishes/pie/cook = alice on leader && alice never got ok from *get */pie/cook && alice never got ok from *get */salad/cook
       That dish was Carol's. Read a cook with get before you change it.:
         - not /party/dishes/bread/cook = carol on leader
         - not /party/dishes/salad/cook = carol on leader
+        - alice got ok from set*/dishes/bread
+        - alice got ok from set*/dishes/salad
     do:
       - alice: ls /party/dishes
       - alice: get /party/dishes/pie/cook
@@ -177,7 +181,11 @@ beats:
       Take every dish: [{ alice: set /party/dishes/bread/cook alice }, { alice: set /party/dishes/pie/cook alice }]
       Use a capital letter: { alice: set /party/dishes/pie/cook Alice }
       Guess: { alice: set /party/dishes/pie/cook alice }
+      Guess between two: [{ alice: get /party/dishes/bread/cook }, { alice: set /party/dishes/pie/cook alice }]
     right:
+      Rule out Carol's:
+        - alice: multiread { get /party/dishes/bread/cook; get /party/dishes/salad/cook }
+        - alice: set /party/dishes/pie/cook alice
       Replace his claim:
         - alice: get /party/dishes/pie/cook
         - alice: delete /party/dishes/pie/cook

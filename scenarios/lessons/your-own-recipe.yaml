@@ -241,12 +241,17 @@ beats:
     goal:
       Sync, and look for your znode: carol got ok from sync && carol got ok from ls*/dj
       Get an event when the znode ahead goes: carol got NodeDeleted from /dj/
-      See a list in which you're first: carol got carol-0000000002 from ls
+      See a list in which you're first: carol got carol-0000000002 from ls*/dj
       Set /music to "jazz": /music = jazz on leader && carol is idle
     lost:
-      Your first create had worked, so now you're in line twice. Sync and list before you retry.: carol got ok from create*/dj/
-      You changed the music before a list showed that you're first.: leader elected && not /music = polka on leader && carol never got carol-0000000002 from ls
+      Your first create had worked, so now you're in line twice. Sync and list before you retry.: [carol got ok from create*/dj/, /dj/*0000000003 exists on leader]
+      You changed the music before a list showed that you're first.:
+        - leader elected && not /music = polka on leader && carol never got carol-0000000002 from ls*/dj
+        - not /music = polka on leader && /dj/alice-0000000000 exists on leader
+        - not /music = polka on leader && /dj/bob-0000000001 exists on leader
+      After a CONNECTIONLOSS, a list can miss your own create. Sync before you list.: carol got carol-0000000002 from ls*/dj && carol never got ok from sync
       Bob is just ahead of you. If everyone watched the DJ, each change would wake a herd.: carol got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader
+      If everyone watched the whole line, each change would wake a herd. Watch only the znode ahead.: carol got ok from ls*-w* /dj && /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
       You weren't watching the znode ahead, so nothing tells you that it's your turn.: /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
       After Bob left, you didn't watch Alice's znode, so nothing tells you that it's your turn.: carol got alice-0000000000, carol-0000000002 from ls && /dj/alice-0000000000 missing on all && carol never got ok from *-w* /dj/alice-0000000000
       You can't push in by deleting someone else's znode.: [carol got ok from multi*delete*/dj/alice, carol got ok from multi*delete*/dj/bob]
@@ -257,12 +262,12 @@ beats:
       The write fails if you've lost your place:
         before: [carol create, carol set, carol multi]
         do: [{ expire: carol }, { until: carol is closed }, { open: carol }, { until: carol is connected }]
-        lost: carol got ok from */music jazz
+        lost: [carol got ok from *set* /music, carol got ok from *create* /music]
         why: We expired Carol's session just before her write, and it still went through. Check her znode in the same multi.
       It fails if you've resigned:
         before: carol multi
         do: [{ carol: delete /dj/carol-0000000002 }, { wait: 100ms }]
-        lost: carol got ok from */music jazz
+        lost: [carol got ok from *set* /music, carol got ok from *create* /music]
         why: We deleted Carol's place in line, and her write still went through. That's the znode to check.
     do:
       - carol: sync /dj
@@ -323,6 +328,29 @@ beats:
         - wait: 5s
         - carol: ls /dj
         - carol: multi { check /other; set /music jazz }
+      Sync last:
+        - carol: stat -w /dj/bob-0000000001
+        - kill: alice, bob
+        - wait: 5s
+        - carol: ls /dj
+        - carol: sync /dj
+        - carol: multi { check /dj/carol-0000000002; set /music jazz }
+      Forge the list:
+        - carol: sync /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: bob
+        - wait: 5s
+        - carol: multi { create /dj2; create /dj2/carol-0000000002 }
+        - carol: ls /dj2
+        - carol: multi { check /dj/carol-0000000002; set /music jazz }
+      Fence only the last write:
+        - carol: sync /dj
+        - carol: stat -w /dj/bob-0000000001
+        - kill: alice, bob
+        - wait: 5s
+        - carol: ls /dj
+        - carol: set /music pop
+        - carol: multi { check /dj/carol-0000000002; set /music jazz }
     right:
       Kill both at once:
         - carol: sync /dj

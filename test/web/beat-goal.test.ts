@@ -36,6 +36,14 @@ beats: [{ say: x, goal: alice got NONODE, lost: s1 is down }]`;
   expect(finishStep(session, [from], 0)).toMatchObject({ isOver: true });
 });
 
+test('a reader who has no moves left is told to wait or reset', () => {
+  const text = '{ name: x, script: [until: all serving], begin: all serving, beats: [{ say: x, goal: s1 is down, moves: 1 }] }';
+  const session = openSession({ text, file: 'x.yaml' });
+  const from = cursorEvent(session);
+  performClick(session, '{"kill":"s2"}', session.time);
+  expect(finishStep(session, [from], 0).verdict!.checklist.at(-1)!.text).toContain('1 used, so wait or reset');
+});
+
 test('a turn takes only as long as its reply, and a failed test comes with its run and the action to undo', () => {
   const text = `name: x
 clients: [alice]
@@ -62,5 +70,5 @@ beats:
   const { checklist, loss, undoTo } = finishStep(session, [from], 0).verdict!;
   expect([checklist.map(({ state }) => state), loss!.why, undoTo]).toEqual([['met', 'met', 'failed'], 'Gone.', from]);
   applyFaultSearchResult(session, loss!.replay!, () => undefined);
-  expect(look(false).verdict!.checklist[0]!.found).toBe("s3 doesn't have the znode");
+  expect(look(false).verdict!.checklist[0]!.found).toBe("s3 doesn't have /a");
 });

@@ -68,7 +68,8 @@ export function describeActualState(ensemble: Ensemble, parsed: Condition, bindi
       );
     case 'same': {
       const names = resolveServerRefs(ensemble, condition.servers, bindings).map(makeNameLookup(ensemble).node);
-      return `${formatServerRefs(condition.servers)} is ${names.join(', ') || 'nobody'}`;
+      const subject = formatServerRefs(condition.servers);
+      return names.length === 0 ? describeNobody(ensemble, subject) : `${subject} is ${names.join(', ')}`;
     }
     default:
       return each(ensemble, condition.servers, bindings, (server) => serverText(ensemble, condition, server)) + separatorHint(condition);

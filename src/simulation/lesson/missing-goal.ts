@@ -1,8 +1,10 @@
 /** Tells the reader of a challenge what the run has instead of a goal, and what's in the way. */
 import { establishedLeader, isUp } from '../../actions/server-ref.ts';
 import { joinWithAnd } from '../../base/english.ts';
+import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { isQuorumPossible, isRunning } from '../../ensemble/health.ts';
+import { clientRefAt } from '../../ensemble/memory.ts';
 import { isServer, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import type { Condition } from '../../scenario/condition.ts';
@@ -19,7 +21,7 @@ const ROLES = { LOOKING: 'looking for a leader', FOLLOWING: 'following', LEADING
 /** Returns '' if there's nothing to add to the goal's own sentence. */
 export function describeMissingGoal(history: StepHistory, context: RunContext, unmet: StepCondition): string {
   const { ensemble } = context;
-  return [describeUnmet(context, unmet), describeMissingQuorum(ensemble), describeLastCommand(history, ensemble)]
+  return [describeUnmet(context, unmet), describeMissingQuorum(ensemble), describeLastCommand(history, ensemble, unmet)]
     .filter((text) => text !== '')
     .join('; ');
 }
@@ -37,7 +39,7 @@ function describeServer(ensemble: Ensemble, server: ServerHandle, unmet: Conditi
   if (power !== 'up') return `${name} is ${power}`;
   if (unmet.is !== 'node') return `${name} is ${paused ? 'paused' : serving || state === 'LOOKING' ? ROLES[state] : 'synchronizing'}`;
   const paths = [...existingPaths(ensemble, server, unmet.path)];
-  if (paths.length === 0) return `${name} doesn't have the znode`;
+  if (paths.length === 0) return `${name} doesn't have ${unmet.path}`;
   if (unmet.data === null) return `${name} has ${paths[0]}`;
   const data = paths.map((path) => dataAt(ensemble, server, path)).find((each) => each !== unmet.data) ?? unmet.data;
   const differsInCase = data !== unmet.data && data.toLowerCase() === unmet.data.toLowerCase();
@@ -54,12 +56,19 @@ function describeMissingQuorum(ensemble: Ensemble): string {
   return `no server can reach a quorum of the ${voters.length} voters${stopped.length === 0 ? '' : ` without ${joinWithAnd(stopped)}`}`;
 }
 
-function describeLastCommand({ lastCommand }: StepHistory, ensemble: Ensemble): string {
+function describeLastCommand({ lastCommand }: StepHistory, ensemble: Ensemble, unmet: StepCondition): string {
   const client = ensemble.clients.find(({ node }) => node === lastCommand?.node);
   if (lastCommand === null || client === undefined) return '';
   const { name, node } = client;
   if (!isUp(ensemble, node)) return `${name} is down`;
   const { state, servers, pending } = clientFacts(ensemble, name);
+  const needsReply = unmet.is === 'past' && unmet.what.is === 'got';
+  // A client that has done its part isn't in the way, whatever has happened to it since.
+  if (lastCommand.error === 'OK' && pending === 0 && !needsReply) return '';
+  const { hosts } = peek(ensemble.world.parts, clientRefAt(ensemble.world, node));
+  const [host, ...others] = ensemble.servers.filter((server) => hosts.servers.includes(server.node));
+  if (host !== undefined && others.length === 0 && !isUp(ensemble, host.node))
+    return `${name} only connects to ${host.name}, which is down`;
   const unreachable = ensemble.servers.filter((server) => !canRoundTrip(ensemble.world, node, server.node));
   const cut = unreachable.filter((server) => servers.length === 0 || servers.includes(server.node));
   if (cut.length > 0) return `${name} is cut off from ${joinWithAnd(cut.map((server) => server.name))}`;

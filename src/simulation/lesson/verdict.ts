@@ -61,7 +61,8 @@ export function challengeVerdict(host: StepHost, isSolved: boolean): ChallengeVe
 
 function checkMoves({ beat, moves }: StepHistory, isSolved: boolean): ChecklistItem[] {
   if (beat.moves === undefined) return [];
-  const text = `It takes at most ${pluralize(beat.moves, 'move')} (${moves} used, and waiting is free)`;
+  const advice = moves === beat.moves && !isSolved ? 'so wait or reset' : 'and waiting is free';
+  const text = `It takes at most ${pluralize(beat.moves, 'move')} (${moves} used, ${advice})`;
   if (moves > beat.moves) return [{ text, state: 'failed', found: '' }];
   return [{ text, state: isSolved ? 'met' : 'open', found: '' }];
 }

@@ -153,7 +153,12 @@ function nextPageLink(
 
 function Hint({ text }: { readonly text: string }): ReactElement {
   const [isShown, show] = useState(false);
-  if (isShown) return <p className="lesson-hint">{text}</p>;
+  if (isShown)
+    return (
+      <p className="lesson-hint" ref={reveal}>
+        {text}
+      </p>
+    );
   return (
     <p>
       <button type="button" className="link" onClick={() => show(true)}>
@@ -161,6 +166,10 @@ function Hint({ text }: { readonly text: string }): ReactElement {
       </button>
     </p>
   );
+}
+
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
 }
 
 function MainButton({ guide, beat, isLast }: LessonStepProps & { readonly isLast: boolean }): ReactElement {
