@@ -16,9 +16,16 @@
     `position: fixed; inset: auto 12px 12px; z-index: 1000; display: flex; flex-wrap: wrap; gap: 8px 12px; align-items: center; max-width: 44em;
      margin: auto; padding: 12px 16px; border: 1px solid; border-radius: 10px; background: Canvas; color: CanvasText; font: 15px/1.4 system-ui`,
   );
+  // Without the site, the page would have no landmark or heading.
+  const addEmptyPage = () => {
+    const emptyPage = create('main', {});
+    emptyPage.replaceChildren(create('h1', { textContent: 'Zablab' }, 'margin: 0; padding: 24px; font: bold 24px system-ui'));
+    document.querySelector('#root')?.append(emptyPage);
+  };
   /** @type {(text: string, ...controls: HTMLElement[]) => void} */
   const show = (text, ...controls) => {
     document.querySelector('#root > .loading')?.remove();
+    if (document.querySelector('#root > *') === null) addEmptyPage();
     message.textContent = text;
     banner.replaceChildren(message, ...controls);
     if (document.body === null) addEventListener('DOMContentLoaded', () => show(text, ...controls));

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
+import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { saveScreenshot, workbench } from './workbench.ts';
 
@@ -27,6 +28,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.route('**/assets/*.js', (route) => route.abort());
     await page.goto(bench.address);
     expect(await page.getByRole('alert').textContent()).toContain("couldn't be loaded");
+    expect(await accessibilityViolations(page)).toEqual([]);
     await saveScreenshot(page, 'load-failure-phone');
   });
 

@@ -19,6 +19,9 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => page.locator('.lanes-name').allTextContents()).toEqual(['Faults', 'Clients', 's1', 's2', 's3']);
     await openPanel(page, 'Election');
     expect(await page.locator('.pane-side').getByRole('tab').allTextContents()).toEqual(['Events', 'Inspect', 'Invariants', 'Election']);
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('dialog', { name: 'Ensemble' }).waitFor();
+    expect(await accessibilityViolations(page, null, ['region', 'aria-valid-attr-value'])).toEqual([]);
   });
 
   test('a phone shows one pane at a time, with no control under 24 px', async () => {

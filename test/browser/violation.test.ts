@@ -4,6 +4,11 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../web/text/bugs.ts';
 import { INVARIANTS_TEXT, VIOLATION_TEXT } from '../../web/text/violation.ts';
+import { VERSION } from '../../src/base/version.ts';
+import { writeFragment } from '../../src/scenario/share/fragment.ts';
+import { clicksOf } from '../../web/worker/branches.ts';
+import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
+import { click, openAtFault, playTo, playToMessage } from '../web/menu-faults.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
@@ -53,6 +58,20 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, VIOLATION_TEXT.compare).click();
     await steps(page).first().waitFor({ state: 'detached' });
     expect(problems).toEqual([]);
+  });
+
+  test("a violation from the user's own faults becomes a test with one click", async () => {
+    const session = openAtFault();
+    click(session, playToMessage(session, 'PROPOSAL').find(({ label }) => label.endsWith('Drop'))!.lines);
+    playTo(session, session.time + 2e6, () => session.cursor.monitor.checker.violations.length > 0);
+    const branch = activeBranch(session);
+    const view = { event: cursorEvent(session), hash: null, marks: [], lesson: null, engine: VERSION };
+    const page = await open(
+      await writeFragment({ scenario: { text: branch.run.scenario.source }, choices: {}, clicks: clicksOf(branch), ...view }),
+    );
+    await page.getByText(VIOLATION_TEXT.anomalies).waitFor();
+    await button(page, 'Save as a test').click();
+    await page.getByText('The test passes').first().waitFor();
   });
 
   test('the index filters bugs by harm and release, and searches them', async () => {

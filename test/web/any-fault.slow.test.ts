@@ -9,8 +9,8 @@ import { hasSeveralRuns, readScenarioYaml } from '../../src/scenario/variables.t
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import { isShown } from '../../src/view/live/shown-steps.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
-import { headlineText } from '../../web/text/fault-result.ts';
-import { branchInfo, clicksOf } from '../../web/worker/branches.ts';
+import { headlineText, listRemarks } from '../../web/text/fault-result.ts';
+import { branchInfo, clicksOf, describeLastAction } from '../../web/worker/branches.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { resultCauses } from '../../web/worker/live/result-causes.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
@@ -22,6 +22,7 @@ import { zablab } from '../support/command-line.ts';
 import { click, FAULT_AT, listMenuFaults, listSiteFaults, openAtFault, playTo, playToMessage } from './menu-faults.ts';
 import { NOTHING } from './moment.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
+import { TRAFFIC_COMMANDS } from '../../src/view/live/traffic.ts';
 
 const PAIRS = 8;
 const HOLDS_MAX = 12;
@@ -151,6 +152,58 @@ test.for([
   [[{ cut: 's2 <> s3' }, 4, { cut: 's3 > s1' }], /^the link between s2 and s3 is cut/],
 ] as const)('Why? after %j matches %s', ([plan, pattern]) => {
   expect(whyOf(playToCard(plan)).join('\n')).toMatch(pattern);
+});
+
+const traffic = (keys: object): object => ({ workload: { clients: ['alice', 'bob'], as: 'traffic', rate: '1/s', ...keys } });
+const ISOLATE = { partition: [['s3']] };
+const BREAK_DNS = { dns: { server: 's1', resolves: 'false' } };
+
+test.for([
+  [[{ kill: 's1' }, 8, { pause: 's2' }], /^You paused s2 while s1 was down\./],
+  [[{ remove: 's1' }, 20, { kill: 's2' }], /^You killed s2 while s1 was gone\./],
+  [[{ kill: 's1' }, 8, { start: 's1' }, 4, { kill: 's2' }], /^You killed s2\./],
+  [[ISOLATE, 20, { partition: [['s3'], ['s1']] }], /^You partitioned the network \(.*\) while s3 was isolated\./],
+  [[{ network: { latency: '100ms' } }, 5, BREAK_DNS], /while all links were degraded\. Writes took up to 60\d ms \(60\d ms before\)/],
+  [[{ network: { latency: '50ms' } }, 40, { network: { latency: '100ms' } }], /delay\)\. Writes took up to 60\d ms \(30\d ms before\)/],
+  [[{ disk: { server: 's2', fail: 'fsync' } }, 8, { kill: 's1' }], /^You killed s1\./],
+  [[BREAK_DNS, { restart: 's1' }, 8], /s1 exited because of an error/],
+  [[{ clock: { server: 's3', speed: '10%' } }, ISOLATE, 20], /s3 hasn’t noticed being cut off/],
+  [[{ expire: 'alice' }, { 'power-loss': 's3' }, 20], /expiry wasn’t committed for alice/],
+  [[{ expire: 'alice' }], /was lost\.$/],
+  [[traffic({ rate: '0/s' }), 2, ISOLATE], /couldn’t be measured/],
+] as const)('the card after %j matches %s', ([plan, pattern]) => {
+  const card = cardOf(playToCard(plan));
+  expect([headlineText(card, null), ...listRemarks(card)].join(' ')).toMatch(pattern);
+});
+
+test("without a quorum, the card names the running servers that can't vote", () => {
+  const session = openWithEnsemble('servers: 3\n  reconfigEnabled: true\n  skipACL: true');
+  playToCard([{ alice: 'reconfig -add server.2=s2:2888:3888:observer;2181' }], session);
+  expect(headlineText(cardOf(session), null)).toContain('(make s2 an observer)');
+  expect(listRemarks(cardOf(playToCard([{ kill: 's1' }], session)))).toEqual(['s2 can’t vote.']);
+});
+
+test('a card stops counting once the clients have stopped trying', () => {
+  expect(cardOf(playToCard([ISOLATE, 1, traffic({ rate: '0/s' })]))).toMatchObject({ isRunning: false, parts: [] });
+});
+
+test.for([[ISOLATE], [{ kill: 's3' }], [{ pause: 's2' }], [{ kill: ['s1', 's2'] }, 20, { calm: 'all' }, 10]])(
+  'traffic that mostly reads shows the same outage after %j as writes do',
+  (plan) => {
+    const [writing, reading] = [TRAFFIC_COMMANDS.write, TRAFFIC_COMMANDS.read].map((commands) => {
+      const { impact } = cardOf(playToCard([traffic({ do: commands }), 3, ...plan]));
+      return { count: 0, durationUs: 0, ...impact };
+    });
+    expect(reading).toMatchObject({ kind: writing!.kind, count: writing!.count });
+    expect(Math.abs(reading!.durationUs - writing!.durationUs)).toBeLessThan(1e6);
+  },
+);
+
+test('Undo names the last action as its card does', () => {
+  const session = openAtFault();
+  expect(describeLastAction(session)).toBeNull();
+  click(session, [{ kill: 's1' }, { disk: { server: 's2', slow: '100' } }]);
+  expect(describeLastAction(session)).toBe('degrade s2’s disk (100× slower)');
 });
 
 test('overlapping pairs of faults have cards that agree with the terminal', LONG, async () => {

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { findDecisiveEvent } from '../../src/explain/divergence/decisive-difference.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
-import { branchInfo, chooseBranch, deleteBranch, renameBranch } from '../../web/worker/branches.ts';
+import { branchInfo, clicksOf, describeLine, chooseBranch, deleteBranch, renameBranch } from '../../web/worker/branches.ts';
 import { compareWith, runAgain } from '../../web/worker/compare.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -182,7 +182,10 @@ test.each([1, 2, 3])('two branches are compared at the same time and with the sa
   let viewModel = compareWith(session, { branch: 0, since: null })!;
   while (viewModel.behind !== null) viewModel = compareWith(session, { branch: 0, since: null })!;
   expect(branchInfo(session)).toEqual(before);
-  expect(viewModel.borrowed).toEqual({ mine: plan.faults.map(({ line }) => line), theirs: [] });
+  const main = session.branches[0]!;
+  const planned = clicksOf(main).slice(-plan.faults.length);
+  expect(viewModel.borrowed).toEqual({ mine: planned.map((click) => describeLine(main, click)), theirs: [] });
+  expect(planned.map(({ line }) => line)).toEqual(plan.faults.map(({ line }) => line));
   // Each side must match a run that was played by hand with these actions.
   const sides = { mine: playFaults({ ...plan, faults: [kill, ...plan.faults] }), theirs: playFaults(plan) };
   for (const side of ['mine', 'theirs'] as const) {

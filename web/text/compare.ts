@@ -5,7 +5,7 @@ import type { FirstViolation, LogStorage } from '../../src/view/compare/compare.
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { BranchViewModel, RunInfo } from '../protocol/protocol.ts';
-import { branchTitle, scriptLineText } from './branches.ts';
+import { branchTitle } from './branches.ts';
 
 const ACTIONS_MAX = 3;
 
@@ -38,7 +38,7 @@ export const COMPARE_TEXT = {
   behind: (at: number): string => `Playing both runs… They've reached ${shortTimeText(at)}.`,
   played: (until: number, borrowed: readonly string[]): string => {
     const more = borrowed.length > ACTIONS_MAX ? [`${borrowed.length - ACTIONS_MAX} more`] : [];
-    const actions = joinWithAnd([...borrowed.slice(0, ACTIONS_MAX).map(scriptLineText), ...more]);
+    const actions = joinWithAnd([...borrowed.slice(0, ACTIONS_MAX), ...more]);
     return `Both were played to ${shortTimeText(until)}${borrowed.length === 0 ? '' : `, with the same later actions (${actions})`}.`;
   },
   keepActions: 'Compare the branches as they are',

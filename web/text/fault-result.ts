@@ -4,10 +4,10 @@ import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
 import type { RequestOutcome } from '../../src/measurements/samples.ts';
-import { conditionText, listText } from './captions.ts';
+import { conditionText, listText, loopText } from './captions.ts';
 import { costText, handoverText, type Emphasized } from './application.ts';
 import type { RequestTotals } from '../../src/view/live/request-totals.ts';
-import { faultsText } from './injected-faults.ts';
+import { situationText } from './injected-faults.ts';
 import type { Condition } from '../../src/view/live/status.ts';
 
 export const RESULT_TEXT = {
@@ -79,8 +79,10 @@ function serviceText(result: FaultResult): Emphasized {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
       return [impact.didOthersWrite ? `${who}, but other writes continued.` : `${who}.`, '', ''];
     }
-    case 'slowed':
-      return ['Writes took up to ', timeSpanText(impact.slowestUs), '.'];
+    case 'slowed': {
+      const before = impact.slowestBeforeUs === null ? '' : ` (${timeSpanText(impact.slowestBeforeUs)} before)`;
+      return ['Writes took up to ', timeSpanText(impact.slowestUs), `${before}.`];
+    }
     case 'unnoticed':
       return ['Clients didn’t notice.', '', ''];
     default:
@@ -104,6 +106,31 @@ export function outcomeText(result: FaultResult, violated: string | null): strin
   if (writes.lost > 0) return leader.join('');
   if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
   return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');
+}
+
+/** What the headline leaves out, but a reader needs to draw the right conclusion. */
+export function listRemarks(result: FaultResult): string[] {
+  const { loop, exits, nonVoters, unaware, faults, expired, isRunning } = result;
+  const exited = [...new Set(exits.map(({ detail }) => detail))];
+  // Only a simulated client has the same name in both lists.
+  const spared = faults
+    .flatMap(({ action, targets }) => (action.type === 'expire' && 'node' in action.client ? targets : []))
+    .filter((name) => !expired.includes(name));
+  const remarks = [
+    loop !== null && loopText(loop),
+    nonVoters.length > 0 && `${listText(nonVoters, 'server')} can’t vote.`,
+    exited.length > 0 && `${listText(exited, 'server')} exited because of an error.`,
+    unaware.length > 0 && `${listText(unaware, 'server')} ${unaware.length === 1 ? 'hasn’t' : 'haven’t'} noticed being cut off yet.`,
+    spared.length > 0 && !isRunning && `The expiry wasn’t committed for ${listText([...new Set(spared)], 'client')}.`,
+    lacksWrites(result) && 'No client kept writing, so the outage couldn’t be measured.',
+  ];
+  return remarks.filter((remark) => remark !== false);
+}
+
+function lacksWrites({ impact, writes, elected, application, longestWait }: FaultResult): boolean {
+  if (application !== null) return false;
+  if (impact.kind === 'stopped') return impact.longest.isOver && !impact.longest.hasResumed;
+  return impact.kind === 'interrupted' && elected !== null && writes.confirmed === 0 && longestWait === null;
 }
 
 export function partLabel({ phase }: OutagePart, { elected }: FaultResult): string {
@@ -153,7 +180,7 @@ export function sessionRows({ expired, abandoned, application }: FaultResult): (
 
 /** The card's three sentences. */
 export function headlineText(result: FaultResult, violated: string | null): string {
-  return `${faultsText(result)} ${impactText(result).join('')} ${outcomeText(result, violated)}`.trim();
+  return `${situationText(result)} ${impactText(result).join('')} ${outcomeText(result, violated)}`.trim();
 }
 
 export function periodText({ faults: [first], at }: FaultResult, isCounting: boolean): string {

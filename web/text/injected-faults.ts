@@ -2,6 +2,7 @@
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { chosenFaults, type FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
+import type { EarlierFault } from '../../src/view/live/circumstances.ts';
 import { listText } from './captions.ts';
 
 interface Wording {
@@ -15,6 +16,7 @@ interface Wording {
 
 const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
   isolate: { command: 'isolate', active: 'isolated' },
+  partition: { command: 'partition', active: 'partitioned' },
   kill: { command: 'kill', active: 'killed' },
   pause: { command: 'pause', active: 'paused' },
   stop: { command: 'stop', active: 'stopped' },
@@ -42,9 +44,33 @@ const WORDINGS: Partial<Record<FaultAction['verb'], Wording>> = {
   deliver: { command: 'deliver', active: 'delivered' },
 };
 
-const FIXED_SUBJECTS: Partial<Record<FaultAction['verb'], Subject>> = { network: ['all links', true], reconfig: ['a reconfig', false] };
+const FIXED_SUBJECTS: Partial<Record<FaultAction['verb'], Subject>> = {
+  network: ['all links', true],
+  partition: ['the network', false],
+  reconfig: ['a reconfig', false],
+};
+
+/** A string is the whole clause. */
+const EARLIER_STATES: Readonly<Record<EarlierFault['kind'], string | { readonly state: string; readonly part?: string }>> = {
+  down: { state: 'down' },
+  off: { state: 'powered off' },
+  destroyed: { state: 'gone' },
+  paused: { state: 'paused' },
+  isolated: { state: 'isolated' },
+  stalled: { state: 'stalled' },
+  disk: { state: 'degraded', part: 'disk' },
+  clock: { state: 'drifting', part: 'clock' },
+  dns: { state: 'broken', part: 'DNS name' },
+  partition: 'the network was partitioned',
+  cut: 'part of the network was cut',
+  lossy: 'part of the network was lossy',
+  link: 'part of the network was slow',
+  network: 'all links were degraded',
+  held: 'messages were held',
+};
 
 const CLAUSES_MAX = 3;
+const EARLIER_CLAUSES_MAX = 2;
 
 type Subject = readonly [text: string, isPlural: boolean];
 
@@ -63,6 +89,20 @@ export function faultsText({ faults, faultCount }: Pick<FaultResult, 'faults' | 
   const count = distinct(faults.map(({ at, verb }) => `${at} ${verb}`)).length;
   if (count > 1) return isByUser ? `You injected ${count} faults.` : `${count} faults were injected.`;
   return `${isByUser ? 'You injected a fault' : 'A fault was injected'}: ${listText(distinct(faults.map(({ text }) => text)), 'change')}.`;
+}
+
+/** A card's first sentence. Without the earlier faults, the latest one would get the blame for their cost. */
+export function situationText(result: FaultResult): string {
+  const { earlier } = result;
+  if (earlier.length === 0) return faultsText(result);
+  const clauses = distinct(earlier.map(({ kind }) => kind)).map((kind) => {
+    const wording = EARLIER_STATES[kind];
+    if (typeof wording === 'string') return wording;
+    const [text, isPlural] = nameTargets(distinct(earlier.flatMap((each) => (each.kind === kind ? each.target : []))), wording.part);
+    return `${text} ${isPlural ? 'were' : 'was'} ${wording.state}`;
+  });
+  const states = clauses.length > EARLIER_CLAUSES_MAX ? `${earlier.length} earlier faults were active` : joinWithAnd(clauses);
+  return `${faultsText(result).slice(0, -1)} while ${states}.`;
 }
 
 /** Names a click by its first fault or repair, such as `wipe s1`; undefined if it has none. */
@@ -88,7 +128,7 @@ export function clauseText(group: readonly FaultAction[], form: 'command' | 'act
   const { active, passive = active } = wording;
   const [text, isPlural] = subject;
   // A later setting of the same thing replaces the earlier one.
-  const latest = new Map(group.map(({ targets, links, setting }) => [[targets, links].join(), setting]));
+  const latest = new Map(group.map(({ targets, links, setting }) => [verb === 'reconfig' ? setting : [targets, links].join(), setting]));
   const settings = distinct([...latest.values()]).filter((setting) => setting !== '');
   const detail = settings.length === 0 ? '' : ` (${settings.join('; ')})`;
   if (form === 'command' || form === 'active') return `${wording[form]} ${text}${detail}`;
@@ -99,9 +139,14 @@ export function clauseText(group: readonly FaultAction[], form: 'command' | 'act
 function describeTargets(group: readonly FaultAction[], part: string | undefined): Subject | null {
   const names = distinct(group.flatMap(({ targets }) => targets));
   if (names.length === 0) return null;
-  const who = listText(names, 'machine');
+  const [text, isPlural] = nameTargets(names, part);
   const [site, otherSite] = distinct(group.flatMap(({ sites }) => sites));
-  if (part === undefined) return [site === undefined || otherSite !== undefined ? who : `${who} at site ${site}`, names.length > 1];
+  return [part === undefined && site !== undefined && otherSite === undefined ? `${text} at site ${site}` : text, isPlural];
+}
+
+function nameTargets(names: readonly string[], part: string | undefined): Subject {
+  const who = listText(names, 'machine');
+  if (part === undefined) return [who, names.length > 1];
   return names.length > 1 ? [`the ${part}s of ${who}`, true] : [`${who}’s ${part}`, false];
 }
 

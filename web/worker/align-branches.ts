@@ -5,12 +5,13 @@
 import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
 import type { RunInput } from '../../src/simulation/entry.ts';
 import { checkpointsOf, scheduleInputs } from '../../src/simulation/simulation.ts';
+import { describeLine } from './branches.ts';
 import { forkBranchAt, type Branch } from './session.ts';
 
 export interface AlignedBranches {
   readonly mine: Branch;
   readonly theirs: Branch;
-  /** Script lines of the later actions that each copy took over from the other branch. */
+  /** Names of the later actions that each copy took over from the other branch. */
   readonly borrowed: { readonly mine: readonly string[]; readonly theirs: readonly string[] };
   /** Virtual time to which both must be played. */
   readonly until: number;
@@ -45,11 +46,12 @@ function copyBoth(mine: Branch, theirs: Branch, sharesActions: boolean): Omit<Al
   const differing = hasSameSetup(mine, theirs) ? first : undefined;
   const later = (clicks: readonly RunInput[]): RunInput[] =>
     sharesActions ? clicks.filter(({ at, after }) => at !== differing?.at && after !== differing?.after) : [];
-  const linesOf = (clicks: readonly RunInput[]): string[] => later(clicks).flatMap(({ written }) => written ?? []);
+  const describe = (branch: Branch, clicks: readonly RunInput[]): string[] =>
+    later(clicks).flatMap(({ at, after, written }) => (written === undefined ? [] : describeLine(branch, { at, after, line: written })));
   return {
     mine: copyWith(mine, later(onlyTheirs)),
     theirs: copyWith(theirs, later(onlyMine)),
-    borrowed: { mine: linesOf(onlyTheirs), theirs: linesOf(onlyMine) },
+    borrowed: { mine: describe(theirs, onlyTheirs), theirs: describe(mine, onlyMine) },
     differsAt: differing?.at ?? -Infinity,
   };
 }

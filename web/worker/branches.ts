@@ -72,6 +72,21 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
   };
 }
 
+/** Names one of the branch's script lines. A menu item can have several. */
+export function describeLine(branch: Branch, { after, at, line }: ManualAction): string {
+  const next = branch.simulation.log.find((input) => input.written !== undefined && input.after > after)?.after ?? Infinity;
+  return (
+    clickText(actionsOfClick(branch.eventLog.live.faults.actions, after, at).filter(({ event }) => event <= next)) ?? scriptLineText(line)
+  );
+}
+
+/** Names the last action before the cursor; null for none. */
+export function describeLastAction(session: Session): string | null {
+  const branch = activeBranch(session);
+  const last = clicksOf(branch).findLast(({ after }) => after < cursorEvent(session));
+  return last === undefined ? null : describeLine(branch, last);
+}
+
 function describeFirstClick(branch: Branch): string {
   const { from, parent, eventLog } = branch;
   const click = parent === -1 ? undefined : clicksOf(branch).find(({ after }) => after >= from);

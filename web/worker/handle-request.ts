@@ -3,7 +3,7 @@ import { unreachable } from '../../src/base/assert.ts';
 import type { FrameRequest } from '../../src/view/frame.ts';
 import type { WorkerReply, RunSnapshot, ToWorker } from '../protocol/protocol.ts';
 import type * as ActionModule from './perform-action.ts';
-import { branchInfo, chooseBranch, clicksOf, deleteBranch, renameBranch } from './branches.ts';
+import { branchInfo, chooseBranch, clicksOf, describeLastAction, deleteBranch, renameBranch } from './branches.ts';
 import { loadSandboxIfNeeded } from './load-sandbox.ts';
 import { DEFAULT_SCENARIO } from './default-scenario.ts';
 import { hashesAt } from './hashes.ts';
@@ -134,6 +134,7 @@ function snapshotRun(of: Session, frameRequest: FrameRequest): RunSnapshot {
     frame: frameAt(of, frameRequest),
     branches: branchInfo(of),
     clicks: clicksOf(activeBranch(of)),
+    lastActionText: describeLastAction(of),
     bug: of.bug,
   };
 }

@@ -95,7 +95,7 @@ export interface ComparisonScope {
   readonly until: number;
   /** Virtual time that both have reached, if that's not far enough yet; otherwise null. */
   readonly behind: number | null;
-  /** Script lines of the later actions that each run took over from the other. */
+  /** Names of the later actions that each run took over from the other. */
   readonly borrowed: { readonly mine: readonly string[]; readonly theirs: readonly string[] };
 }
 

@@ -132,12 +132,25 @@ function nameMessage({ match: { packet, from, to }, times }: PacketsAction, name
 /** `detail` is the text of the fault's chip. */
 function describeSetting(action: Action, detail: string, names: NameLookup): string {
   if (action.type === 'power-loss') return action.torn ? 'torn write' : '';
+  if (action.type === 'invoke' && action.operation.op === 'reconfig') return describeReconfig(action.operation);
+  if (action.type === 'partition') return action.groups.length > 1 ? detail.replace(/^\S+$/, '$& | the rest') : '';
   if (action.type === 'move-client') return `to ${names.node(action.server)}`;
   if (action.type === 'packets') return typeof action.action === 'string' ? '' : `by ${timeSpanText(action.action.delayUs)}`;
   if (action.type === 'restart' && (action.voters ?? action.trustsEmptySnapshot) !== undefined) return 'edited zoo.cfg';
   if (action.type === 'restart' || action.type === 'upgrade') return action.to === undefined ? '' : `release ${action.to}`;
   const setting = action.type === 'network' ? detail : detail.split(', ').slice(1).join(', ');
   return setting.replaceAll(/\d m?s\b/g, '$& delay');
+}
+
+function describeReconfig({
+  joiningServers,
+  leavingServers,
+}: Readonly<Record<'joiningServers' | 'leavingServers', string | null>>): string {
+  const joining = [...(joiningServers ?? '').matchAll(/server\.(\d+)=([^,]*)/g)];
+  return [
+    ...joining.map(([, sid, address = '']) => `make s${sid} ${/:observer/i.test(address) ? 'an observer' : 'a voter'}`),
+    ...(leavingServers?.match(/\d+/g) ?? []).map((sid) => `remove s${sid}`),
+  ].join(', ');
 }
 
 /** A momentary fault, such as a reset, may well affect the servers. */

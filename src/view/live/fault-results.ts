@@ -32,17 +32,20 @@ import { applicationCost, haveProgramsSettled, type ApplicationCost } from '../a
 import { hasPrograms } from '../application/history.ts';
 import { chosenFaults, describeAction, isFaultOrRepair, type FaultAction } from './fault-actions.ts';
 import { currentLoops, type Departure } from './loops.ts';
-import { compareRequests, isCostGrowing, type BeforeAndDuring } from './ongoing-faults.ts';
+import { compareRequests, hasOngoingFault, isCostGrowing, type BeforeAndDuring } from './ongoing-faults.ts';
 import type { RoleChange } from '../record/lane-history.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { nextTime } from '../../kernel/run.ts';
+import type { RecordedFault } from '../record/fault-spans.ts';
+import { listEarlierFaults, listFatalExits, listNonVoters, type EarlierFault } from './circumstances.ts';
 
 /** What the clients saw, from the most to the least severe. */
 export type ClientImpact =
   | { readonly kind: 'still-stopped'; readonly condition: Condition }
   | { readonly kind: 'stopped'; readonly durationUs: number; readonly count: number; readonly longest: Stall; readonly hasResumed: boolean }
   | { readonly kind: 'interrupted'; readonly clients: readonly string[]; readonly didOthersWrite: boolean }
-  | { readonly kind: 'slowed'; readonly slowestUs: number }
+  /** `slowestBeforeUs` is null unless writes were slow already. */
+  | { readonly kind: 'slowed'; readonly slowestUs: number; readonly slowestBeforeUs: number | null }
   | { readonly kind: 'unnoticed' }
   | { readonly kind: 'no-writes' };
 
@@ -57,6 +60,12 @@ export interface FaultResult {
   /** The first faults, and how many there were. */
   readonly faults: readonly [FaultAction, ...FaultAction[]];
   readonly faultCount: number;
+  readonly earlier: readonly EarlierFault[];
+  /** Empty while there's a working quorum. */
+  readonly nonVoters: readonly string[];
+  readonly exits: readonly RecordedFault[];
+  /** The servers that still serve, although they've lost touch with the working quorum. */
+  readonly unaware: readonly string[];
   readonly impact: ClientImpact;
   readonly application: ApplicationCost | null;
   /** The winner of the last election since the first fault; null if there was none. */
@@ -225,8 +234,9 @@ function buildResult(
   const actions = faults.actions.slice(countUpToEvent(faults.actions, onset.event - 1));
   const [first = onset, ...others] = chosenFaults(actions);
   const winner = findWinner(eventLog, first.event);
-  const ended = history.requests.filter(({ isWrite, end }) => isWrite && end !== null && end.event >= first.event);
-  const stalls = outages(stallsSince(history, first.at, event, at), ended, winner?.at ?? null).map((stall) => ({
+  const probes = history.requests.filter(({ isProbe, end }) => isProbe && end !== null && end.event >= first.event);
+  const ended = probes.filter(({ isWrite }) => isWrite);
+  const stalls = outages(stallsSince(history, first.at, event, at), probes, winner?.at ?? null).map((stall) => ({
     ...stall,
     from: Math.max(stall.from, first.at),
   }));
@@ -238,6 +248,8 @@ function buildResult(
   const sessions = endedSessions(eventLog, first.event, names.node);
   const writes = history.requests.filter(({ isWrite }) => isWrite);
   const wait = longestWaitSince(listWaits(writes, history, measurements, ensemble, at), first.at);
+  // If the clients gave up, the stalls cover only some of the outage.
+  const isCutShort = stalls.some(({ isOver, hasResumed }) => isOver && !hasResumed);
   return {
     event,
     at,
@@ -249,13 +261,17 @@ function buildResult(
     comparison: compareRequests(eventLog, first),
     faults: [first, ...others.slice(0, FAULTS_KEPT - 1)],
     faultCount: 1 + others.length,
+    earlier: listEarlierFaults(eventLog, first.event),
+    nonVoters: quorum === null ? listNonVoters(ensemble) : [],
+    exits: listFatalExits(eventLog, first.event),
+    unaware: quorum === null ? [] : absentServers(ensemble, quorum).flatMap(({ name, why }) => (why === 'cut-off' ? name : [])),
     application: applicationCost(eventLog, ensemble, measurements, first),
     impact: isStopped
       ? { kind: 'still-stopped', condition: findCondition(ensemble, quorum, countdowns) }
       : (stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended, winner !== null)),
     elected: winner && { name: names.node(winner.node), isAgain: winner.isAgain },
     hasOneServer: ensemble.servers.length === 1,
-    parts: isStopped ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event)), faults.timeouts),
+    parts: isStopped || isCutShort ? [] : outageParts(stalls, actions, steps.slice(countUpToEvent(steps, first.event)), faults.timeouts),
     longestWait: wait === null ? null : { client: names.node(wait.node), durationUs: wait.to - wait.from, isUnfinished: wait.isUnfinished },
     writes: {
       confirmed: count('confirmed'),
@@ -289,7 +305,7 @@ function stoppedImpact(stalls: readonly Stall[]): ClientImpact | null {
 }
 
 function milderImpact(
-  { live }: EventLog,
+  { live, faultSnapshots }: EventLog,
   ensemble: Ensemble,
   first: FaultAction,
   ended: readonly RequestRecord[],
@@ -302,11 +318,19 @@ function milderImpact(
   if (clients.length > 0) return { kind: 'interrupted', clients, didOthersWrite: confirmed.some(({ node }) => !nodes.has(node)) };
   if (ended.length === 0) return { kind: 'no-writes' };
   const usual = requestsBefore(live.requests, first.event);
-  const slowestUs = ended.reduce((most, { end }) => Math.max(most, end?.latencyUs ?? 0), 0);
+  const slowestUs = longestLatency(ended);
+  const beforeUs = longestLatency(usual.filter(({ isWrite }) => isWrite));
+  // Under an earlier fault, what was usual is no measure of what clients notice.
+  if (Math.min(slowestUs, beforeUs) >= SLOW_US && hasOngoingFault(faultSnapshots, first.event - 1))
+    return { kind: 'slowed', slowestUs, slowestBeforeUs: beforeUs };
   // An election also holds up the clients that are still connecting.
   return hasElected || slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0))
-    ? { kind: 'slowed', slowestUs }
+    ? { kind: 'slowed', slowestUs, slowestBeforeUs: null }
     : { kind: 'unnoticed' };
+}
+
+function longestLatency(requests: readonly RequestRecord[]): number {
+  return requests.reduce((most, { end }) => Math.max(most, end?.latencyUs ?? 0), 0);
 }
 
 /** Counts the unknown writes whose transaction was committed and changed the tree. */

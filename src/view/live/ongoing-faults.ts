@@ -32,10 +32,16 @@ const IS_ONGOING: Readonly<Record<FaultKind, boolean>> = {
   clock: true,
 };
 
+export function hasOngoingFault(snapshots: EventLog['faultSnapshots'], id: number): boolean {
+  return snapshots[countUpToEvent(snapshots, id) - 1]?.active.some(({ kind }) => IS_ONGOING[kind]) === true;
+}
+
 /** Whether an ongoing fault is active, or some client still gets no answer. */
 export function isCostGrowing(ensemble: Ensemble, measurements: MeasurementState): boolean {
   const waits = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, ensemble.world.now));
-  return waits.some(({ isUnfinished }) => isUnfinished) || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
+  // The wait of a client that has stopped trying stays unfinished, but no longer grows.
+  const isWaiting = waits.some(({ isUnfinished, to }) => isUnfinished && to === ensemble.world.now);
+  return isWaiting || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
 }
 
 /** Compares the requests before `first` with those made during the ongoing faults since then; null without such faults or requests. */

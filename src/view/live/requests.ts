@@ -1,6 +1,7 @@
 /** Keeps every request that the measurements report, in a form that can rewind, and the stretches in which no write got through. */
 import type { Zxid } from '../../base/zxid.ts';
-import type { EventRecord } from '../../kernel/world.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
 import type { Wait } from '../../measurements/outages.ts';
 import { NO_WORKLOAD, requestKey, type RequestChange, type RequestEnding } from '../../measurements/requests.ts';
 import type { RequestSample } from '../../measurements/samples.ts';
@@ -20,6 +21,8 @@ export interface RequestEnd extends Moment, RequestEnding, Pick<RequestSample, '
 /** Its moment is when the client submitted it, which can be after it was due. */
 export interface RequestRecord extends Moment, Pick<RequestSample, 'workload' | 'call' | 'isWrite' | 'dueAt'> {
   readonly node: number;
+  /** Whether stalls count it as a write. A workload's reads do if it also writes, or else one outage would fall apart between its writes. */
+  readonly isProbe: boolean;
   /** When a recipe stopped waiting for a server, when it began again, and so on in turn. */
   turns: readonly Moment[];
   end: RequestEnd | null;
@@ -55,6 +58,7 @@ export interface RequestHistory {
   /** The waits of workloads that have ended, each with its last event. */
   readonly waits: (Wait & { readonly event: number })[];
   readonly tallies: Tally[];
+  readonly writingWorkloads: Set<string>;
   /** `event` ended the stall. */
   readonly stalls: (Stall & { readonly event: number })[];
   /** First event of background traffic; 0 for none. */
@@ -79,7 +83,7 @@ const STALL_MIN_US = 100_000;
 const GIVEN_UP_US = 1_500_000;
 
 export function makeRequestHistory(): RequestHistory {
-  return { requests: [], open: new Map(), waits: [], tallies: [], stalls: [], trafficSince: 0 };
+  return { requests: [], open: new Map(), waits: [], tallies: [], writingWorkloads: new Set(), stalls: [], trafficSince: 0 };
 }
 
 export function requestHistoryUpTo({ requests, waits, tallies, stalls, trafficSince }: RequestHistory, id: number): RequestHistory {
@@ -89,6 +93,7 @@ export function requestHistoryUpTo({ requests, waits, tallies, stalls, trafficSi
     open: new Map(kept.filter(({ end }) => end === null).map((request) => [requestKey(request.node, request.call), request])),
     waits: waits.slice(0, countUpToEvent(waits, id)),
     tallies: tallies.slice(0, countUpToEvent(tallies, id)),
+    writingWorkloads: new Set(kept.flatMap(({ isWrite, workload }) => (isWrite ? workload : []))),
     stalls: stalls.slice(0, countUpToEvent(stalls, id)),
     trafficSince: trafficSince > id ? 0 : trafficSince,
   };
@@ -160,11 +165,8 @@ function latestStall({ stalledSince, waitingWrites, lastWriteAt }: Tally, time: 
 }
 
 /** Records what the latest event changed, and returns the requests that it ended. */
-export function recordRequests(
-  history: RequestHistory,
-  { id: event, at }: EventRecord,
-  changes: readonly RequestChange[],
-): RequestRecord[] {
+export function recordRequests(history: RequestHistory, ensemble: Ensemble, changes: readonly RequestChange[]): RequestRecord[] {
+  const { id: event, at } = ensemble.world.record;
   const ended: RequestRecord[] = [];
   for (const change of changes) {
     if (change.type === 'waited') history.waits.push({ ...change.wait, event });
@@ -174,9 +176,12 @@ export function recordRequests(
       const { client, call, session, xid, zxid, isTimed, dueAt } = change.request;
       const request = history.open.get(requestKey(client, call));
       if (request === undefined) continue;
-      if (change.type === 'step') takeTurn(history, request, { event, at }, change.reply);
+      const reply = change.type === 'step' ? change.reply : change.ending;
+      // A server can answer reads without a quorum.
+      const endsStall = request.isProbe && reply?.isAnswered === true && (request.isWrite || findWorkingQuorum(ensemble) !== null);
+      if (change.type === 'step') takeTurn(history, request, { event, at }, reply, endsStall);
       else {
-        finish(history, request, { ...change.ending, event, at, session, xid, zxid, isTimed, latencyUs: at - dueAt });
+        finish(history, request, { ...change.ending, event, at, session, xid, zxid, isTimed, latencyUs: at - dueAt }, endsStall);
         ended.push(request);
       }
     }
@@ -198,24 +203,26 @@ function endStall({ stalls }: RequestHistory, event: number, from: number | null
 }
 
 function begin(history: RequestHistory, { workload, client: node, call, isWrite, dueAt }: RequestSample, { event, at }: Moment): void {
-  const request: RequestRecord = { event, at, node, workload, call, isWrite, dueAt, turns: [], end: null, lostBy: 0 };
+  if (isWrite) history.writingWorkloads.add(workload);
+  const isProbe = isWrite || (isWorkloadCall(call) && history.writingWorkloads.has(workload));
+  const request: RequestRecord = { event, at, node, workload, call, isWrite, isProbe, dueAt, turns: [], end: null, lostBy: 0 };
   history.requests.push(request);
   history.open.set(requestKey(node, call), request);
   if (history.trafficSince === 0 && workload !== NO_WORKLOAD) history.trafficSince = event;
   startWaiting(history, request, request);
 }
 
-function takeTurn(history: RequestHistory, request: RequestRecord, moment: Moment, reply: RequestEnding | null): void {
+function takeTurn(history: RequestHistory, request: RequestRecord, moment: Moment, reply: RequestEnding | null, endsStall: boolean): void {
   if (waitsForServer(request) === (reply === null)) return;
   request.turns = [...request.turns, moment];
   if (reply === null) startWaiting(history, request, moment);
-  else stopWaiting(history, request, moment, reply);
+  else stopWaiting(history, request, moment, endsStall);
 }
 
-function finish(history: RequestHistory, request: RequestRecord, end: RequestEnd): void {
+function finish(history: RequestHistory, request: RequestRecord, end: RequestEnd, endsStall: boolean): void {
   request.end = end;
   history.open.delete(requestKey(request.node, request.call));
-  if (waitsForServer(request)) stopWaiting(history, request, end, end);
+  if (waitsForServer(request)) stopWaiting(history, request, end, endsStall);
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   if (request.isWrite) addTally(history, { ...last, event: end.event, [end.outcome]: last[end.outcome] + 1 });
 }
@@ -223,19 +230,19 @@ function finish(history: RequestHistory, request: RequestRecord, end: RequestEnd
 function startWaiting(history: RequestHistory, request: RequestRecord, { event, at }: Moment): void {
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting + 1 };
-  if (!request.isWrite) return addTally(history, next);
+  if (!request.isProbe) return addTally(history, next);
   const [stall] = latestStall(last, at) ?? [];
   if (stall?.isOver === true) endStall(history, event, stall.from, stall.to, false);
   const stalledSince = stall === undefined || stall.isOver ? at : stall.from;
   addTally(history, { ...next, waitingWrites: last.waitingWrites + 1, stalledSince, lastWriteAt: at });
 }
 
-function stopWaiting(history: RequestHistory, request: RequestRecord, { event, at }: Moment, { isAnswered }: RequestEnding): void {
+function stopWaiting(history: RequestHistory, request: RequestRecord, { event, at }: Moment, endsStall: boolean): void {
   const last = history.tallies.at(-1) ?? NO_REQUESTS;
   const next = { ...last, event, waiting: last.waiting - 1 };
-  if (!request.isWrite) return addTally(history, next);
-  if (isAnswered) endStall(history, event, last.stalledSince, at, true);
-  const stalledSince = isAnswered ? null : last.stalledSince;
+  if (!request.isProbe) return addTally(history, next);
+  if (endsStall) endStall(history, event, last.stalledSince, at, true);
+  const stalledSince = endsStall ? null : last.stalledSince;
   addTally(history, { ...next, waitingWrites: last.waitingWrites - 1, stalledSince, lastWriteAt: at });
 }
 

@@ -5,7 +5,7 @@ import { notesOf, type EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isServer } from '../../ensemble/views.ts';
-import type { World } from '../../kernel/world.ts';
+import type { NodeHandle, World } from '../../kernel/world.ts';
 import { currentObstacles, type Obstacle } from '../causes/obstacles.ts';
 import { activeFaults, type ActiveFault } from '../stage/faults.ts';
 import { countUpToEvent } from './binary-search.ts';
@@ -30,6 +30,8 @@ export interface FaultSnapshot extends Onset {
   /** Stalls and message rules end without a note, so the next stall's end and the number of rules tell when to look again. */
   readonly stallEndsAt: number;
   readonly ruleCount: number;
+  /** The disks whose next operations fail. That also ends without a note. */
+  readonly failingDisks: readonly NodeHandle[];
 }
 
 export interface FaultSpan {
@@ -47,7 +49,9 @@ export function recordFaultSnapshot(snapshots: FaultSnapshot[], ensemble: Ensemb
   const { record } = world;
   const before = snapshots.at(-1);
   const ruleCount = peek(world.parts, world.network).rules.length;
-  const isOutdated = before !== undefined && (before.stallEndsAt <= record.at || before.ruleCount !== ruleCount);
+  const isFailing = ({ disk }: NodeHandle): boolean => peek(world.parts, disk).faults.failing !== null;
+  const isOutdated =
+    before !== undefined && (before.stallEndsAt <= record.at || before.ruleCount !== ruleCount || !before.failingDisks.every(isFailing));
   if (!isOutdated && !record.isExit && !notesOf(record).some(changesFaults)) return;
   const [action = null] = notesOf(record).flatMap((note) => (note.type === 'acted' && changesFaults(note) ? note.action : []));
   const now = { event: record.id, at: record.at };
@@ -65,6 +69,7 @@ export function recordFaultSnapshot(snapshots: FaultSnapshot[], ensemble: Ensemb
     obstacles: keepKnown(obstacles, before?.obstacles),
     stallEndsAt: findNextStallEnd(world),
     ruleCount,
+    failingDisks: world.nodes.filter(isFailing),
   });
 }
 

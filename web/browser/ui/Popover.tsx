@@ -17,7 +17,8 @@ export interface OverlayProps extends Omit<PopoverProps, 'children' | 'className
 /** Use it inside a `DialogTrigger`, or pass `triggerRef`, `isOpen`, and `onOpenChange`. */
 export function Popover({ children, ...rest }: OverlayProps): ReactElement {
   return (
-    <Overlay {...rest}>
+    // oxlint-disable-next-line jsx-a11y/aria-proptypes -- It clears the trigger's label, because only the dialog has a role to name.
+    <Overlay {...rest} aria-labelledby="">
       <Dialog className="ui-dialog" aria-label={rest.title}>
         {children}
       </Dialog>

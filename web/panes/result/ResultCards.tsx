@@ -8,10 +8,10 @@ import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import * as words from '../../text/fault-result.ts';
-import { huntFromHere, replaySlowly, saveAsTest, undoFaults, varyRun } from './actions.ts';
+import { canCarryRunOn, huntFromHere, replaySlowly, saveAsTest, undoFaults, varyRun } from './actions.ts';
 import { ResultCauses } from './ResultCauses.tsx';
 import { ResultFigures, ResultHeadline } from './ResultFigures.tsx';
-import { faultsText } from '../../text/injected-faults.ts';
+import { faultsText, situationText } from '../../text/injected-faults.ts';
 
 const { RESULT_TEXT } = words;
 
@@ -60,7 +60,7 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
       {open !== null && <ResultCard key={idOf(open)} result={open} />}
       {/* A screen reader would announce every revision of a running figure. */}
       <output className="hidden">
-        {open !== null && `${faultsText(open)} ${open.isRunning ? RESULT_TEXT.running : words.impactText(open).join('')}`}
+        {open !== null && `${situationText(open)} ${open.isRunning ? RESULT_TEXT.running : words.impactText(open).join('')}`}
       </output>
     </div>
   );
@@ -70,7 +70,7 @@ function ResultCard({ result }: { readonly result: FaultResult }): ReactElement 
   const violated = useStore(({ light: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
   const [showsCauses, setShowsCauses] = useState(false);
   const isCurrent = useStore(({ live }) => live.isResultCurrent && live.results.at(-1) === result);
-  const canCarryOn = useStore(({ run }) => EMBEDDED === null && run?.recorded === null);
+  const canCarryOn = useStore(canCarryRunOn);
   const canHunt = useStore(({ light }) => light.first === null);
   return (
     <section className="result-card" aria-label={RESULT_TEXT.title}>

@@ -7,9 +7,8 @@ import type { BeforeAndDuring } from '../../../src/view/live/ongoing-faults.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
 import { costRows } from '../../text/application.ts';
-import { loopText } from '../../text/captions.ts';
 import * as words from '../../text/fault-result.ts';
-import { faultsText } from '../../text/injected-faults.ts';
+import { situationText } from '../../text/injected-faults.ts';
 import './result.css';
 
 const { RESULT_TEXT } = words;
@@ -18,7 +17,7 @@ export function ResultHeadline({ result, violated }: { readonly result: FaultRes
   const [before, figure, after] = words.impactText(result);
   return (
     <h3>
-      <span>{faultsText(result)}</span>{' '}
+      <span>{situationText(result)}</span>{' '}
       <span>
         {before}
         <b>{figure}</b>
@@ -30,12 +29,13 @@ export function ResultHeadline({ result, violated }: { readonly result: FaultRes
 }
 
 export function ResultFigures({ result, isCurrent }: { readonly result: FaultResult; readonly isCurrent: boolean }): ReactElement {
-  const { application, faults, loop, comparison, isRunning } = result;
+  const { application, faults, comparison, isRunning } = result;
+  const remarks = words.listRemarks(result);
   const rows = application === null ? [] : costRows(application, faults[0].at);
   return (
     <>
       {isRunning && <p className="muted">{words.periodText(result, isCurrent)}</p>}
-      {loop !== null && <p>{loopText(loop)}</p>}
+      {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
       {comparison !== null && <Comparison {...comparison} />}
       {rows.length > 0 && (
         <ul className="result-ledger is-plain">

@@ -10,6 +10,13 @@ import { notify } from '../../run/notify.ts';
 import { openExperiment } from '../../run/open-experiment.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
 import { downloadBlob, scenarioFileName } from '../editor/download.ts';
+import { EMBEDDED } from '../../store/embed.ts';
+import type { State } from '../../store/state.ts';
+
+/** Whether the run can become a test, an experiment, or a hunt. */
+export function canCarryRunOn({ run }: State): boolean {
+  return EMBEDDED === null && run?.recorded === null;
+}
 
 /** Returns to the fault, and plays every step from there to the result. */
 export async function replaySlowly({ faults: [first], event }: FaultResult): Promise<void> {

@@ -12,12 +12,16 @@ import { BrokenRuleCard } from '../protocol/BrokenRuleCard.tsx';
 import { compareWithFix } from './compare-with-fix.ts';
 import { BugVersusFix } from './BugVersusFix.tsx';
 import { StepItem } from './StepItem.tsx';
+import { RESULT_TEXT } from '../../text/fault-result.ts';
+import { canCarryRunOn, saveAsTest } from '../result/actions.ts';
 import './violation.css';
 
 export function ViolationPane(): ReactElement {
   const explanation = useStore((state) => state.explanation);
   const reached = useStore(({ cursor }) => explanation?.steps.findLast(({ event }) => event <= cursor.event)?.number ?? 0);
   const hasFix = useStore(hasBugsEnabled);
+  // Playback stops here before the user's fault has a card.
+  const canSave = useStore((state) => state.clicks.length > 0 && canCarryRunOn(state));
   if (explanation === null) return <output className="empty">{VIOLATION_TEXT.working}</output>;
   const { headline, invariant, blame, brokenRule, steps } = explanation;
   // I-APP's statement lists every kind of rule, and the headline already names the broken one.
@@ -45,6 +49,7 @@ export function ViolationPane(): ReactElement {
           {VIOLATION_TEXT.replay}
         </Button>
         {hasFix && <Button onPress={() => void compareWithFix()}>{VIOLATION_TEXT.compare}</Button>}
+        {canSave && <Button onPress={() => void saveAsTest(explanation.event)}>{RESULT_TEXT.save}</Button>}
       </footer>
     </div>
   );

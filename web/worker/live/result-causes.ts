@@ -73,7 +73,7 @@ export function resultCauses(session: Session, event: number): ResultCause[] {
   return [
     ...causes,
     ...leaderTimeouts(session, events, result),
-    ...fatalExits(eventLog, result).filter((exit) => !causes.some((cause) => cause.event === exit.event)),
+    ...fatalExits(result).filter((exit) => !causes.some((cause) => cause.event === exit.event)),
   ].sort((a, b) => a.event - b.event);
 }
 
@@ -174,12 +174,8 @@ function leaderTimeouts(session: Session, events: ReadonlySet<number>, result: F
 }
 
 /** The narration has no line for a server that goes down without any action. */
-function fatalExits({ faultSnapshots }: EventLog, result: FaultResult): ResultCause[] {
-  return during(result, faultSnapshots)
-    .flatMap(({ action, active, event }) => (action === null ? active.filter((fault) => fault.event === event) : []))
-    .filter(({ kind, server }) => kind === 'down' && server !== -1)
-    .slice(0, CAUSES_MAX)
-    .map(({ event, at, detail }) => ({ event, at, subject: detail, text: FATAL_EXIT_TEXT, reason: '' }));
+function fatalExits({ exits }: FaultResult): ResultCause[] {
+  return exits.slice(0, CAUSES_MAX).map(({ event, at, detail }) => ({ event, at, subject: detail, text: FATAL_EXIT_TEXT, reason: '' }));
 }
 
 function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] {

@@ -1,0 +1,46 @@
+/** What a result's own faults don't tell: what was broken already, which servers can't vote, and which went down by themselves. */
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { isRunning } from '../../ensemble/health.ts';
+import { currentServers } from '../../ensemble/views.ts';
+import { ISOLATE_TITLE } from '../../text/narration/network.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import type { EventLog } from '../record/event-log.ts';
+import type { RecordedFault } from '../record/fault-spans.ts';
+import { ensembleConfigs, membershipIn } from '../stage/membership.ts';
+
+export interface EarlierFault {
+  readonly kind: RecordedFault['kind'] | 'destroyed';
+  /** The machine, for the kinds that affect only one. */
+  readonly target: string;
+}
+
+/** The faults that were active at event `id`, except for those that it replaced. */
+export function listEarlierFaults({ faultSnapshots, live }: EventLog, id: number): EarlierFault[] {
+  const [before, after] = [id - 1, id].map((event) => faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]);
+  const actions = live.faults.actions.slice(0, countUpToEvent(live.faults.actions, id - 1));
+  // A partition that grows is recorded as a new fault, but its cuts keep their events.
+  const remaining = new Set([...(after?.active ?? []), ...(after?.obstacles ?? [])].map(({ event }) => event));
+  const active = (before?.active ?? []).filter(({ event, isSlight }) => !isSlight && remaining.has(event));
+  const destroyed = actions.flatMap(({ verb, targets }) => (verb === 'remove' ? targets : []));
+  return [
+    ...destroyed.map((target) => ({ kind: 'destroyed' as const, target })),
+    ...active.map(({ kind, title, detail }) => ({ kind: title === ISOLATE_TITLE ? 'isolated' : kind, target: detail.replace(/,.*/, '') })),
+  ];
+}
+
+/** The running servers that don't count toward a quorum. */
+export function listNonVoters(ensemble: Ensemble): string[] {
+  const configs = ensembleConfigs(ensemble);
+  if (configs === null || ensemble.servers.length === 1) return [];
+  return currentServers(ensemble)
+    .filter(({ node, sid }) => isRunning(ensemble.world, node) && membershipIn(configs.current, sid) !== 'voter')
+    .map(({ name }) => name);
+}
+
+/** The servers that went down without any action, from event `id` on. */
+export function listFatalExits({ faultSnapshots }: EventLog, id: number): RecordedFault[] {
+  return faultSnapshots
+    .slice(countUpToEvent(faultSnapshots, id - 1))
+    .flatMap(({ action, active, event }) => (action === null ? active.filter((fault) => fault.event === event) : []))
+    .filter(({ kind, server }) => kind === 'down' && server !== -1);
+}
