@@ -84,6 +84,12 @@ export function openWaits(state: MeasurementState, tally: WorkloadTally, ensembl
   });
 }
 
+/** The waits of the clients that still get no answer. */
+export function ongoingOutages(state: MeasurementState, ensemble: Ensemble): Wait[] {
+  const waits = [...state.workloads.values()].flatMap((tally) => openWaits(state, tally, ensemble, ensemble.world.now));
+  return waits.filter(({ isUnfinished }) => isUnfinished);
+}
+
 function waitSoFar(state: MeasurementState, { name }: WorkloadTally, client: ClientTally, now: number): Wait {
   const { node, waiting, waitingSince, lastEndedAt, hasFailed, usualUs } = client;
   const to = waiting > 0 ? now : Math.min(now, Math.max(client.to, lastEndedAt));

@@ -3,6 +3,7 @@ import { assert } from '../base/assert.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { serverAt } from '../ensemble/views.ts';
 import { currentMeasurements } from '../measurements/measure.ts';
+import { ongoingOutages } from '../measurements/outages.ts';
 import type { MeasurementState } from '../measurements/state.ts';
 import type { ApplicationRule } from '../properties/checks/application.ts';
 import { parseCondition, type Condition } from '../scenario/condition.ts';
@@ -29,11 +30,12 @@ function makeThresholdRule(text: string, { placeOf }: Scenario, measurements: Me
   if (threshold === null) return null;
   const place = placeOf(['eventually']);
   const check = (ensemble: Ensemble): ExpectationResult => {
-    // A hunt kills clients in mid-wait, and an outage of "at least 2 s" doesn't disprove a limit of 10 s.
-    const soFar = currentMeasurements(measurements, ensemble, ensemble.world.now).map(({ atLeast, ...exact }) => ({
-      ...exact,
-      value: atLeast ?? exact.value,
-    }));
+    // A hunt kills clients in mid-wait. Once nobody is waiting, an outage of "at least 2 s" doesn't disprove a limit of 10 s.
+    const isOver = ongoingOutages(measurements, ensemble).length === 0;
+    const soFar = currentMeasurements(measurements, ensemble, ensemble.world.now).map((measured) => {
+      const { atLeast, ...exact } = measured;
+      return isOver && measured.kind === 'outage' ? { ...exact, value: atLeast ?? exact.value } : measured;
+    });
     return evaluateThreshold(soFar, threshold, text, place);
   };
   return {

@@ -113,3 +113,11 @@ test('an unfinished outage violates "eventually" only beyond the limit', () => {
   expect(violationAt('10s')).toBeNull();
   expect(violationAt('1s')).toContain('app outage: ');
 });
+
+test.for([
+  ['kill: all', 'app has outage below 10min'],
+  ['{ until: no leader, within: 1s, measure: loss }', 'loss below 10min'],
+])('after %s, a wait that never ends violates "eventually"', ([line, rule]) => {
+  const script = `[workload: { clients: app, do: get /, rate: 2/s }, wait: 2s, ${line}, wait: 3s]`;
+  expect(runText(`name: x\nclients: [app]\nscript: ${script}\neventually: [${rule}]`).violation).toMatch(/at least|not within/);
+});

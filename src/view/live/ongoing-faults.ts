@@ -1,6 +1,6 @@
 /** An ensemble gets over a crash once, but an ongoing fault, such as packet loss, can cost something for as long as it's active. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { openWaits } from '../../measurements/outages.ts';
+import { ongoingOutages } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -38,9 +38,8 @@ export function hasOngoingFault(snapshots: EventLog['faultSnapshots'], id: numbe
 
 /** Whether an ongoing fault is active, or some client still gets no answer. */
 export function isCostGrowing(ensemble: Ensemble, measurements: MeasurementState): boolean {
-  const waits = [...measurements.workloads.values()].flatMap((tally) => openWaits(measurements, tally, ensemble, ensemble.world.now));
   // The wait of a client that has stopped trying stays unfinished, but no longer grows.
-  const isWaiting = waits.some(({ isUnfinished, to }) => isUnfinished && to === ensemble.world.now);
+  const isWaiting = ongoingOutages(measurements, ensemble).some(({ to }) => to === ensemble.world.now);
   return isWaiting || activeFaults(ensemble).some(({ kind }) => IS_ONGOING[kind]);
 }
 
