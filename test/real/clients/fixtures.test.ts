@@ -102,7 +102,7 @@ suite('Curator', findCurator(), () => {
   test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', { timeout: 300_000 }, async () => {
     const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
     expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
-    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }")');
+    expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
     expect(report).toMatch(/never fired[^]* 2 tests failed/);
   });
 
