@@ -39,6 +39,8 @@ suite('browser', findChromium(), (chromium) => {
         );
       expect(small).toEqual([]);
     }
+    const play = await page.getByRole('button', { name: 'Play', exact: true }).boundingBox();
+    expect(play!.height, 'a larger control keeps its size').toBeGreaterThan(30);
   });
 
   test('a new size says that it is starting until its run is open', async () => {

@@ -16,7 +16,7 @@ import { computeSceneLayout, type SceneNodes, type SceneLayout } from './layout/
 import { ViolationCallouts } from './scene/Callouts.tsx';
 import { SceneCaptions } from './scene/Captions.tsx';
 import { ClientFigure } from './scene/ClientFigure.tsx';
-import { classNames, PressContext, type PressHandler, type SceneView } from './scene/context.tsx';
+import { classNames, PressContext, type PressHandler, type SceneView, scaleStyle } from './scene/context.tsx';
 import { Countdowns } from './scene/Countdowns.tsx';
 import { sceneNodes } from './scene/scene-nodes.ts';
 import { siteLinkLabels } from './scene/site-states.ts';
@@ -105,7 +105,7 @@ function Diagram(props: Props): ReactElement {
             isMeshed && 'is-meshed',
             onPress !== undefined && 'is-live',
           )}
-          style={{ ...size, scale, ...touchTargetStyle(scale) }}
+          style={{ ...size, ...scaleStyle(scale) }}
         >
           <PressContext value={onPress ?? null}>
             <SitePanels view={view} />
@@ -129,9 +129,6 @@ function Diagram(props: Props): ReactElement {
     </div>
   );
 }
-
-/** Scaling the scene down mustn't shrink its targets. */
-const touchTargetStyle = (scale: number): Record<string, string> => ({ '--touch-target': `${Math.ceil(24 / scale)}px` });
 
 function SideLetters({ letters }: { readonly letters: ReturnType<typeof placeSideLetters> }): ReactElement[] {
   return letters.map(({ node, side, ...style }) => (

@@ -8,7 +8,7 @@ import { boxStyle } from '../../../robots/geometry.ts';
 import { APPLICATION_TEXT, STATUS_TEXT } from '../../../text/application.ts';
 import { roleName } from '../../../text/ensemble.ts';
 import { isStopped } from '../lookups.ts';
-import { classNames, Pressable, PressContext, type PressHandler } from '../scene/context.tsx';
+import { classNames, Pressable, PressContext, scaleStyle, type PressHandler } from '../scene/context.tsx';
 import { RobotHead } from '../scene/ServerCard.tsx';
 import type { AnimationClock } from '../scene/Traffic.tsx';
 import { Calls } from './Calls.tsx';
@@ -43,7 +43,7 @@ export function ApplicationScene({ stage, application, time, marks, selected = N
   const placed = application.rows.flat().flatMap((card, i) => (boxes[i] === undefined ? [] : { card, box: boxes[i] }));
   return (
     <div ref={root} className="scene-frame">
-      <div className="scene app-scene" style={{ width: layout.width, height: layout.height, scale: layout.scale }}>
+      <div className="scene app-scene" style={{ width: layout.width, height: layout.height, ...scaleStyle(layout.scale) }}>
         <PressContext value={onPress ?? null}>
           <Calls calls={application.calls} placed={placed} layout={layout} hasPulses={hasPulses} />
           {placed.map(({ card, box }) => (

@@ -70,3 +70,8 @@ export function elementId(subject: MenuTarget): string | undefined {
 export function classNames(...names: readonly (string | false)[]): string {
   return names.filter((name) => name !== false).join(' ');
 }
+
+/** Scaling a scene down mustn't shrink its touch targets. */
+export function scaleStyle(scale: number): Record<string, string | number> {
+  return { scale, '--scene-touch-target': `${Math.ceil(24 / scale)}px` };
+}
