@@ -11,6 +11,7 @@ import { controlError, parseJsonBody } from './control-input.ts';
 import type { ResettableEnsemble } from './reset.ts';
 import type { ServedEnsemble } from './start-serving.ts';
 import { buildEnsembleStatus } from './status.ts';
+import { listRefusedActions } from './script-player.ts';
 import { Sweep } from './sweep/sweep.ts';
 
 export interface ControlPort {
@@ -117,11 +118,12 @@ async function handleRequest(state: ControlState, request: IncomingMessage, gone
   const body = await readBody(request);
   if (body === null) return errorResponse(413, `The body is larger than ${BODY_BYTES_MAX} bytes. ${USAGE_HINT}`);
   try {
-    if (path === '/fault') return await handleFault(serving, body, gone);
+    if (path === '/fault') return await handleFault(state, serving, body, gone);
     return { status: 200, body: { formatVersion: 1, ...handleSweep(state, serving, path, body) } };
   } catch (error) {
-    if (error instanceof InputError) return errorResponse(400, error.message);
-    throw error;
+    if (!(error instanceof InputError)) throw error;
+    state.sweep?.noteRefusals([error.message]);
+    return errorResponse(400, error.message);
   }
 }
 
@@ -149,10 +151,11 @@ async function readBody(request: IncomingMessage): Promise<string | null> {
   return Buffer.concat(chunks).toString('utf8');
 }
 
-async function handleFault(serving: ServedEnsemble, body: string, gone: AbortSignal): Promise<ControlResponse> {
+async function handleFault({ sweep }: ControlState, serving: ServedEnsemble, body: string, gone: AbortSignal): Promise<ControlResponse> {
   const text = body.trim();
   if (text === '') return errorResponse(400, `The body is empty. ${USAGE_HINT}`);
   const done = isScript(text) ? await serving.play(text, { signal: gone }) : serving.act(text);
+  sweep?.noteRefusals(listRefusedActions(done));
   return { status: 200, body: { formatVersion: 1, ...done, status: buildEnsembleStatus(serving.gateway) } };
 }
 

@@ -56,13 +56,20 @@ export async function playScript(gateway: Gateway, live: LiveScript, { lines, si
       const isReady = (): boolean => !awaitsShutdown(gateway.ensemble, actions);
       if (!isReady()) await waitForEvent(gateway, isReady, { withinMs: DURATION_DEFAULTS.untilUs / 1000, signal });
       const done = live.perform(line);
-      if (done === null) say(`${line.text}: ${describeMissingTarget(gateway, live, line)} right now`, missed);
+      if (done === null) say(`${line.text}: ${describeMissingTarget(gateway, live, line)}${NO_TARGET_SUFFIX}`, missed);
       if (line.verb !== 'pick') for (const text of done?.did ?? []) say(text);
       isApplied ||= done?.applied === true;
       isAlready &&= done?.already === true;
     }
   }
   return { did, missed, applied: isApplied, bit: isApplied, already: isAlready && missed.length === 0 };
+}
+
+const NO_TARGET_SUFFIX = ' right now';
+
+/** Says which actions couldn't be performed. Unmet conditions don't count. */
+export function listRefusedActions({ did, missed, applied, already }: Done): readonly string[] {
+  return applied || already || missed.length > 0 ? missed.filter((text) => text.endsWith(NO_TARGET_SUFFIX)) : did;
 }
 
 function describeMissingTarget({ ensemble }: Gateway, { bindings }: LiveScript, line: ScriptLine): string {

@@ -39,7 +39,7 @@ test('a report groups failures, and accounts for every case', () => {
   const errors = [['AssertionError'], ['AssertionError', 'ConnectionLoss'], ['ExecutionException', 'SessionExpiredException'], null, null];
   const reruns = errors.map((types, i): Rerun => {
     const error = types && { types, message: `run ${i}`, place: 'a.py:3', recording: 'R' };
-    return { ...plan.cases[i]!, hasFired: i < 4, isSkipped: false, error };
+    return { ...plan.cases[i]!, hasFired: i < 4, obstacle: null, error };
   });
   const report = formatSweepReport(plan, reruns, '5 reruns');
   expect(report).toContain('2 failed, 1 ended in a connection error, 1 passed, 1 untested\nFailure in 2 reruns: AssertionError at a.py:3');

@@ -15,7 +15,8 @@ export interface TestError {
 
 export interface Rerun extends SweepCase {
   readonly hasFired: boolean;
-  readonly isSkipped: boolean;
+  /** Why the test didn't run to its end, if the application isn't to blame. */
+  readonly obstacle: string | null;
   readonly error: TestError | null;
 }
 
@@ -23,8 +24,8 @@ const OUTCOMES = ['failed', 'ended in a connection error', 'passed', 'untested']
 const CONNECTION_ERROR = /Connection(Loss|Closed|Dropped)|Session(Expired|Moved)/;
 const MESSAGE_LENGTH_MAX = 200;
 
-export function outcomeOf({ error, hasFired, isSkipped }: Rerun): (typeof OUTCOMES)[number] {
-  if (error === null) return hasFired && !isSkipped ? 'passed' : 'untested';
+export function outcomeOf({ error, hasFired, obstacle }: Rerun): (typeof OUTCOMES)[number] {
+  if (error === null) return hasFired && obstacle === null ? 'passed' : 'untested';
   const isAssertion = error.types[0]?.startsWith('Assertion') === true;
   return !isAssertion && error.types.some((type) => CONNECTION_ERROR.test(type)) ? 'ended in a connection error' : 'failed';
 }
@@ -44,8 +45,7 @@ export function formatSweepReport({ requests, cases, omissions }: SweepPlan, rer
     ...describeGroups('Failure', having('failed')),
     ...describeGroups('Connection error', having('ended in a connection error')),
     ...having('untested').map(
-      ({ fault, request, isSkipped }) =>
-        `Untested: ${fault} at ${request}, because ${isSkipped ? 'the test was skipped' : 'it never fired'}`,
+      ({ fault, request, obstacle }) => `Untested: ${fault} at ${request}, because ${obstacle ?? 'it never fired'}`,
     ),
     ...(left.length === 0 ? [] : [`Skipped: ${pluralize(left.length, 'rerun')} beyond the budget of ${budget} (${countFaults(left)})`]),
     ...omissions.map((text) => `Skipped: ${text}`),

@@ -44,6 +44,7 @@ export class Sweep {
   readonly #reruns: Rerun[] = [];
   #plan: SweepPlan | null = null;
   #timeoutMs = 0;
+  #refusals: string[] = [];
   #hasFired = (): boolean => false;
   #unwatch = (): void => undefined;
 
@@ -55,6 +56,7 @@ export class Sweep {
   /** Arms the run's fault. The first run has none, and its timeout is 0 for no limit. */
   begin({ gateway, armed, act }: ServedEnsemble): { timeoutMs: number } {
     this.end();
+    this.#refusals = [];
     if (this.#plan === null) this.#unwatch = watchRequests(gateway, 'sent', (request) => this.#requests.push(request));
     const next = this.#plan?.cases[this.#reruns.length];
     if (next !== undefined) {
@@ -64,6 +66,11 @@ export class Sweep {
       this.#hasFired = () => !armed.unfired().has(own);
     }
     return { timeoutMs: this.#timeoutMs };
+  }
+
+  /** The sweep's fault may remove the target of the test's own. The fixture then throws, which says nothing about the application. */
+  noteRefusals(texts: readonly string[]): void {
+    this.#refusals.push(...texts);
   }
 
   end(): { requestCount: number } {
@@ -79,8 +86,12 @@ export class Sweep {
     }
     const current = this.#plan.cases[this.#reruns.length];
     if (current === undefined) throw controlError('the sweep is over. Start another with POST /sweep.');
-    const rerun = { ...current, error, isSkipped: skipped, hasFired: this.#hasFired() };
-    const keep = error !== null && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
+    const refusal = this.#refusals.find((text) => error?.message.startsWith(text) === true);
+    const rerun: Rerun =
+      refusal === undefined
+        ? { ...current, error, hasFired: this.#hasFired(), obstacle: skipped ? 'the test was skipped' : null }
+        : { ...current, error: null, hasFired: this.#hasFired(), obstacle: `the test's own fault was refused (${refusal})` };
+    const keep = rerun.error !== null && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
     this.#reruns.push(rerun);
     this.#hasFired = () => false;
     const budget = this.#spentBudget();

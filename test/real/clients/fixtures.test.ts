@@ -74,7 +74,8 @@ suite('kazoo', findKazoo(), (python) => {
     copyFileSync('fixtures/pytest_zablab.py', join(folder, 'pytest_zablab.py'));
     copyFileSync('test/real/clients/python/sweep_cases.py', join(folder, 'test_cases.py'));
     const report = await shell(project, `${python} -m pytest -q --strict-markers -p no:cacheprovider`);
-    expect(report).toContain('5 failed, 5 passed');
+    expect(report).toContain('5 failed, 7 passed');
+    expect(report.match(/^Untested: expire .* the test's own fault was refused .*session/gm)).toHaveLength(2);
     expect(report.match(/^FAILED \S+::test_fails_/gm)).toHaveLength(5);
     expect(report).toContain("ValueError: A sweep's options need their names");
     expect(report).toMatch(

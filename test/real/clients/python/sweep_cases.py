@@ -59,6 +59,18 @@ def test_fails_strictly(client):
     client.create("/a")
 
 
+@pytest.mark.parametrize("lines", [["expire: w"], ["wait: 1ms", "expire: w"]])
+@pytest.mark.zablab_sweep(without=["lose-request", "restart-leader"])
+def test_may_lose_the_target_of_its_own_fault(zablab, client, lines):
+    may_reconnect = threading.Event()
+    client.add_listener(lambda state: state == "LOST" and may_reconnect.wait())
+    try:
+        client.retry(client.exists, "/")
+        zablab.fault(*lines)
+    finally:
+        may_reconnect.set()
+
+
 def test_serve_ends_with_its_parent(zablab, tmp_path, request):
     process = type(zablab)((), tmp_path, request.config.rootpath)._process
     process.stdin.close()
