@@ -133,6 +133,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('the first lock waits until its parent znode exists', LONG, async () => {
+    const page = await open(LIVE, WIDE);
+    await button(page, 'Pause').click();
+    await button(page, /^Traffic/).click();
+    await page.getByRole('radio', { name: 'Take a lock' }).click();
+    await page.getByRole('radio', { name: 'Take a lock', checked: true }).waitFor();
+    await page.keyboard.press('Escape');
+    await play(page);
+    const before = await confirmedWrites(page);
+    await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(before + 2);
+    expect(await page.locator('[data-score=failed] b').textContent()).toBe('0');
+  });
+
   test('a fault plays out after the script has ended, but not while the user has paused', LONG, async () => {
     const page = await openAt(650);
     await chooseAction(page, 's1', /^Kill/);

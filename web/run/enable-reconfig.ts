@@ -1,10 +1,9 @@
 /** Runs the open scenario again with `reconfigEnabled`, and repeats the user's actions. A reconfiguration that was rejected can now succeed. */
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { getState } from '../store/store.ts';
-import { pause, sendRequest, waitUntilIdle } from './controller.ts';
+import { advanceTo } from './advance.ts';
 import { replaceOpenRun } from './open-run.ts';
 import { play } from './play.ts';
-import { buildFrameRequest } from './frame-request.ts';
 import { notify } from './notify.ts';
 import { RECONFIG_ENABLED_NOTICE } from '../text/notices.ts';
 
@@ -32,13 +31,4 @@ export async function ensureReconfigEnabled(): Promise<void> {
   if (run?.recorded !== null || guide !== null || (enableReconfig(scenario.text) ?? scenario.text) === scenario.text) return;
   await rerunWithReconfig();
   notify({ id: 'reconfig-enabled', of: 'run', kind: 'info', ...RECONFIG_ENABLED_NOTICE, offers: [] });
-}
-
-/** One request runs a limited number of events, so this may take several. */
-export async function advanceTo(time: number): Promise<void> {
-  pause();
-  for (let event = -1; (await waitUntilIdle()) && getState().cursor.time < time && getState().cursor.event > event;) {
-    ({ event } = getState().cursor);
-    await sendRequest({ type: 'frame', to: { jumpTo: time }, frameRequest: buildFrameRequest(getState()) });
-  }
 }

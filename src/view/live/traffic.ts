@@ -26,9 +26,9 @@ export interface ClientTraffic {
   readonly totalRate: number | null;
 }
 
-/** Returns the client's latest workload that hasn't ended, preferring one that isn't stopped; null for none. */
+/** Returns the client's latest workload that has requests left, preferring one that isn't stopped; null for none. */
 export function clientTraffic({ workloads }: Readonly<ClientState>, time: number): ClientTraffic | null {
-  const current = workloads.filter(({ endsAt }) => endsAt > time);
+  const current = workloads.filter(({ nextAt, endsAt }) => endsAt > Math.max(time, nextAt));
   const workload = current.findLast(({ rate }) => rate !== 0) ?? current.at(-1);
   if (workload === undefined) return null;
   const { name, rate, commands } = workload;

@@ -2,6 +2,7 @@
 import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
 import { actOrNotify } from '../../run/perform-action.ts';
+import { advanceTo } from '../../run/advance.ts';
 import { setSelection } from '../../run/select.ts';
 import { pause, sendRequest } from '../../run/controller.ts';
 import { showPane, showPopup } from '../../run/navigate.ts';
@@ -14,7 +15,7 @@ import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
 import { MEMBERSHIP_UNCHANGED_TITLE, NO_CLIENT_ERROR, RECONFIG_NEEDS_CLIENT } from '../../text/notices.ts';
 import { buildReconfigRequest, findSender, type ReconfigRequest } from './members.ts';
-import { addClientLines, isOnStage, isSending, trafficLines, type TrafficSetting } from './traffic.ts';
+import { addClientLines, isOnStage, isSending, planTraffic, trafficLines, type TrafficSetting } from './traffic.ts';
 
 /** A zkCli command for a client to run. Without a command, the console opens for the user to type one. */
 export interface ClientRequest {
@@ -37,8 +38,19 @@ async function request({ by, request: command }: ClientRequest): Promise<void> {
   if (!getState().isPlaying && !isInChallenge(getState())) play();
 }
 
-export function setTraffic(setting: TrafficSetting): Promise<void> {
-  return performEnsembleActions(trafficLines(getState().live.clients.filter(isOnStage), setting));
+/** Time for the setup's znodes to be committed. Only a client's first workload is sure to follow its own setup. */
+const SETUP_US = 100_000;
+
+export async function setTraffic(setting: TrafficSetting): Promise<void> {
+  const clients = getState().live.clients.filter(isOnStage);
+  const { setup, workloads } = planTraffic(clients, setting);
+  await performEnsembleActions(setup);
+  if (setup.length > 0 && (setting.kind === 'lock' || clients.some(({ traffic }) => traffic !== null))) {
+    const { isPlaying, cursor } = getState();
+    await advanceTo(cursor.time + SETUP_US);
+    if (isPlaying) play();
+  }
+  await performEnsembleActions(workloads);
 }
 
 /** A running world can't get new clients, so a scenario without a spare one gets some and starts again. */
@@ -88,7 +100,7 @@ async function reconfigure({ client: sender, command }: ReconfigRequest): Promis
 const CATCH_UP_US = 1_000_000;
 
 export async function addVoter(): Promise<void> {
-  const { advanceTo, ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
+  const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
   await ensureReconfigEnabled();
   const { freeName } = getState().stage;
   await actOrNotify('add', freeName);

@@ -19,8 +19,19 @@ export function currentTraffic({ clients }: LiveViewModel): { readonly rate: num
   return (shown.find(isSending) ?? shown.find(({ traffic }) => traffic !== null))?.traffic ?? { rate: 0, kind: 'write' };
 }
 
-/** Returns the lines that give the clients this traffic. Those that share a workload share a line, which spreads their requests evenly. */
-export function trafficLines(clients: readonly ClientActivity[], { rate, kind }: TrafficSetting): FaultEndingLine[] {
+interface TrafficPlan {
+  /** Creates the znodes that the workloads need. */
+  readonly setup: readonly FaultEndingLine[];
+  readonly workloads: readonly FaultEndingLine[];
+}
+
+export function trafficLines(clients: readonly ClientActivity[], setting: TrafficSetting): FaultEndingLine[] {
+  const { setup, workloads } = planTraffic(clients, setting);
+  return [...setup, ...workloads];
+}
+
+/** Clients that share a workload share a line, which spreads their requests evenly. */
+export function planTraffic(clients: readonly ClientActivity[], { rate, kind }: TrafficSetting): TrafficPlan {
   const changed = clients.filter(({ traffic }) => traffic !== null || rate > 0 || kind !== null);
   const kindOf = ({ traffic }: ClientActivity): TrafficKind | null =>
     traffic === null ? (kind ?? 'write') : traffic.kind === kind ? null : kind;
@@ -31,13 +42,13 @@ export function trafficLines(clients: readonly ClientActivity[], { rate, kind }:
     return wanted === null || client.hasZnode ? [] : [runOnce(client, 'create /$client 0')];
   });
   const firsts = changed.filter((client, i) => changed.findIndex((other) => groupOf(other) === groupOf(client)) === i);
-  const lines = firsts.map((first): FaultEndingLine => {
+  const workloads = firsts.map((first): FaultEndingLine => {
     const commands = kindOf(first);
     const names = changed.filter((other) => groupOf(other) === groupOf(first)).map(({ name }) => name);
     const as = first.traffic?.name ?? TRAFFIC_NAME;
     return ['workload', { clients: names, as, ...(commands !== null && { do: TRAFFIC_COMMANDS[commands] }), rate: `${rate}/s` }];
   });
-  return [...setup, ...lines];
+  return { setup, workloads };
 }
 
 /** Unlike a request, a workload runs in the background, and waits for a client that's still starting. */
