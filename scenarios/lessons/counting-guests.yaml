@@ -176,8 +176,8 @@ beats:
     lost:
       That counts someone twice. A guest with a receipt has already been counted.: /guests = 10 on leader
       That's a receipt for someone who isn't a guest. The names are frank, gina, and hugo, in lowercase.:
-        - alice got ok from multi*create*/receipts/ && /receipts/gina missing on all
-        - alice got ok from multi*create*/receipts/*create*/receipts/
+        - alice got ok from any create* /receipts/* !/receipts/gina
+        - alice got ok from any create* -s /receipts/*
       You deleted a receipt, so a retry would count that guest again.:
         - /receipts/erin missing on leader
         - /receipts/frank missing on leader
@@ -194,7 +194,7 @@ beats:
       Bob can add a guest at any time:
         before: alice multi
         do: [{ bob: 'multi { create /receipts/ivan; set /guests 9 }' }, { wait: 100ms }]
-        lost: alice got ok from multi*/guests 9
+        lost: alice got ok from any set|delete /guests
         why: We let Bob count Ivan just before Alice's write, and she overwrote his count. Make the write depend on the version that she read.
     do:
       - alice: sync /

@@ -227,7 +227,7 @@ beats:
       mixed menu must never look ready.
     show: carol
     panes: [znodes, console]
-    allow: [carol create, carol delete, carol set, carol get, carol ls, carol stat]
+    allow: [carol create, carol delete, carol set, carol get, carol ls, carol stat, carol sync]
     goal:
       The soup is "leek": /menu/soup = leek on leader
       The allergens are "milk": /menu/allergens = milk on leader

@@ -189,21 +189,22 @@ beats:
       - bob: create -e /claim bob
       - until: /claim exists on all && bob is idle
       - kill: bob
-    allow: [alice create, alice stat, alice get, alice ls, alice multi]
+    allow: [alice create, alice stat, alice sync, alice get, alice ls, alice multi]
     goal:
       Get an event when Bob's claim goes: alice got NodeDeleted from /claim && once session of bob unknown on leader
-      Create your own /claim: alice got ok from *create* /claim
+      Create your own /claim: alice got ok from any create* /claim
       Remove the order and the claim: /orders/o-0000000002 missing on leader && /claim missing on leader && alice is idle
     lost:
       You removed an order that you hadn't claimed, so another cook could be baking it too.:
-        - /orders/o-0000000002 missing on leader && alice never got ok from *create* /claim
+        - /orders/o-0000000002 missing on leader && alice never got ok from any create* /claim
         - /orders/o-0000000002 missing on leader && session of bob known on leader
       You removed Bob's claim while his session was alive. For all you know, he's still baking.: /claim missing on leader && session of bob known on leader
+      With -s, every cook gets a different znode, so nobody is kept out. Create /claim itself.: alice got ok from any create* -s /claim*
       You deleted the whole queue, so nobody can order again.: /orders missing on leader
-      That's still Bob's claim, and changing it doesn't make it yours.: alice got ok from multi*set* /claim && session of bob known on leader
-      The order is still there and you don't hold /claim, so another cook could bake it too.: alice got ok from *create* /claim && /claim missing on all && /orders/o-0000000002 exists on all
-      That watch is for any change to a list of children. Watch /claim itself.: alice got ok from ls*-w && /claim missing on all && alice never got ok from *-w* /claim
-      Bob's claim went while you weren't watching it, so no event will come.: /claim missing on all && alice never got ok from *-w* /claim
+      That's still Bob's claim, and changing it doesn't make it yours.: alice got ok from any set /claim && session of bob known on leader
+      The order is still there and you don't hold /claim, so another cook could bake it too.: alice got ok from any create* /claim && /claim missing on all && /orders/o-0000000002 exists on all
+      That watch is for any change to a list of children. Watch /claim itself.: alice got ok from any ls -w && /claim missing on all && alice never got ok from any -w /claim
+      Bob's claim went while you weren't watching it, so no event will come.: /claim missing on all && alice never got ok from any -w /claim
     hint: Start with "stat -w /claim", and wait for the event. The last command looks like "multi { delete ORDER; delete /claim }".
     survive:
       Your claim goes away if you crash:
@@ -214,12 +215,12 @@ beats:
       The order stays if you've lost your claim:
         before: alice multi
         do: [{ expire: alice }, { until: alice is closed }, { open: alice }, { until: alice is connected }]
-        lost: alice got ok from multi*delete*/orders/o-0000000002
+        lost: alice got ok from any delete /orders/o-0000000002
         why: We expired Alice's session, and she still removed an order that was no longer hers. Delete the order and the claim in one multi.
       It stays if someone removes your claim:
         before: alice multi
         do: [{ carol: delete /claim }, { wait: 100ms }]
-        lost: alice got ok from multi*delete*/orders/o-0000000002
+        lost: alice got ok from any delete /orders/o-0000000002
         why: We deleted Alice's claim, and she still removed the order. Delete the order and the claim in one multi.
     do:
       - alice: stat -w /claim

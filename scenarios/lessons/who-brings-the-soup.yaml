@@ -163,13 +163,13 @@ beats:
     hint: Start with "ls /party/dishes". A dish's cook is in a znode such as /party/dishes/bread/cook.
     lost:
       That was a lucky guess, and the dish could have been Carol's. Read the cooks with get first.:
-        - /party/dishes/pie/cook = alice on leader && alice never got ok from *get */pie/cook && alice never got ok from *get */bread/cook
-        - /party/dishes/pie/cook = alice on leader && alice never got ok from *get */pie/cook && alice never got ok from *get */salad/cook
+        - /party/dishes/pie/cook = alice on leader && alice never got ok from any get /party/dishes/pie/cook && alice never got ok from any get /party/dishes/bread/cook
+        - /party/dishes/pie/cook = alice on leader && alice never got ok from any get /party/dishes/pie/cook && alice never got ok from any get /party/dishes/salad/cook
       That dish was Carol's. Read a cook with get before you change it.:
         - not /party/dishes/bread/cook = carol on leader
         - not /party/dishes/salad/cook = carol on leader
-        - alice got ok from set*/dishes/bread
-        - alice got ok from set*/dishes/salad
+        - alice got ok from any set|setAcl|delete /party/dishes/bread*
+        - alice got ok from any set|setAcl|delete /party/dishes/salad*
     do:
       - alice: ls /party/dishes
       - alice: get /party/dishes/pie/cook

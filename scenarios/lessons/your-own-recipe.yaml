@@ -239,22 +239,24 @@ beats:
       - until: carol got CONNECTIONLOSS && carol is connected
     allow: [carol sync, carol ls, carol stat, carol get, carol create, carol set, carol multi, kill]
     goal:
-      Sync, and look for your znode: carol got ok from sync && carol got ok from ls*/dj
+      Sync, and then look for your znode: carol got ok from sync && then carol got ok from any ls /dj
       Get an event when the znode ahead goes: carol got NodeDeleted from /dj/
-      See a list in which you're first: carol got carol-0000000002 from ls*/dj
+      See a list in which you're first: carol got carol-0000000002 from any ls /dj
       Set /music to "jazz": /music = jazz on leader && carol is idle
     lost:
-      Your first create had worked, so now you're in line twice. Sync and list before you retry.: [carol got ok from create*/dj/, /dj/*0000000003 exists on leader]
+      Your first create had worked, so now you're in line twice. Sync and list before you retry.: [carol got ok from any create* /dj/*, /dj/*0000000003 exists on leader]
       You changed the music before a list showed that you're first.:
-        - leader elected && not /music = polka on leader && carol never got carol-0000000002 from ls*/dj
+        - leader elected && not /music = polka on leader && carol never got carol-0000000002 from any ls /dj
         - not /music = polka on leader && /dj/alice-0000000000 exists on leader
         - not /music = polka on leader && /dj/bob-0000000001 exists on leader
-      After a CONNECTIONLOSS, a list can miss your own create. Sync before you list.: carol got carol-0000000002 from ls*/dj && carol never got ok from sync
-      Bob is just ahead of you. If everyone watched the DJ, each change would wake a herd.: carol got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader
-      If everyone watched the whole line, each change would wake a herd. Watch only the znode ahead.: carol got ok from ls*-w* /dj && /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
-      You weren't watching the znode ahead, so nothing tells you that it's your turn.: /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from *-w* /dj/alice-0000000000 && carol never got ok from *-w* /dj/bob-0000000001
-      After Bob left, you didn't watch Alice's znode, so nothing tells you that it's your turn.: carol got alice-0000000000, carol-0000000002 from ls && /dj/alice-0000000000 missing on all && carol never got ok from *-w* /dj/alice-0000000000
-      You can't push in by deleting someone else's znode.: [carol got ok from multi*delete*/dj/alice, carol got ok from multi*delete*/dj/bob]
+      After a CONNECTIONLOSS, a list can miss your own create. Sync before you list.: carol got carol-0000000002 from any ls /dj && carol never got ok from sync
+      Bob is just ahead of you. If everyone watched the DJ, each change would wake a herd.:
+        - carol got ok from any -w /dj/alice-0000000000 && carol never got ok from any -w /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader && alice is down
+        - carol got ok from any -w /dj/alice-0000000000 && carol never got ok from any -w /dj/bob-0000000001 && /dj/bob-0000000001 exists on leader && bob is down
+      If everyone watched the whole line, each change would wake a herd. Watch only the znode ahead.: carol got ok from any ls -w /dj && /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from any -w /dj/alice-0000000000 && carol never got ok from any -w /dj/bob-0000000001
+      You weren't watching the znode ahead, so nothing tells you that it's your turn.: /dj/alice-0000000000 missing on all && /dj/bob-0000000001 missing on all && carol never got ok from any -w /dj/alice-0000000000 && carol never got ok from any -w /dj/bob-0000000001
+      After Bob left, you didn't watch Alice's znode, so nothing tells you that it's your turn.: carol got alice-0000000000, carol-0000000002 from ls && /dj/alice-0000000000 missing on all && carol never got ok from any -w /dj/alice-0000000000
+      You can't push in by deleting someone else's znode.: carol got ok from any delete /dj/alice*|/dj/bob*
       You gave up your place in line.: /dj/carol-0000000002 missing on leader && not /music = jazz on leader
       Only Alice and Bob are in your way. Carol and the servers have to keep running.: [carol is down, 1 of all are down]
     hint: Run "sync /dj" and "ls /dj". Watch the znode just ahead with "stat -w", kill its owner, wait, and list again. Fence the write with a multi.
@@ -262,12 +264,12 @@ beats:
       The write fails if you've lost your place:
         before: [carol create, carol set, carol multi]
         do: [{ expire: carol }, { until: carol is closed }, { open: carol }, { until: carol is connected }]
-        lost: [carol got ok from *set* /music, carol got ok from *create* /music]
+        lost: carol got ok from any set|create*|delete /music
         why: We expired Carol's session just before her write, and it still went through. Check her znode in the same multi.
       It fails if you've resigned:
         before: carol multi
         do: [{ carol: delete /dj/carol-0000000002 }, { wait: 100ms }]
-        lost: [carol got ok from *set* /music, carol got ok from *create* /music]
+        lost: carol got ok from any set|create*|delete /music
         why: We deleted Carol's place in line, and her write still went through. That's the znode to check.
     do:
       - carol: sync /dj

@@ -45,3 +45,76 @@ test.for([
 ] as const)('a reader who is stuck in %s is told: %s', ([name, reason, lines]) => {
   expect(checkAnswers(...openChallenge(name), [[...lines]])[0]!.why).toContain(reason);
 });
+
+const alice = (...commands: string[]): { alice: string }[] => commands.map((command) => ({ alice: command }));
+const TWO_LEADERS = [{ clock: { server: 's3', speed: '10%' } }, { partition: [['s3', 'bob']] }];
+const STALE_LEADER = [...TWO_LEADERS, { wait: '15s' }];
+const [SYNC, READ, WRITE] = [{ bob: 'sync /' }, { bob: 'get /note' }, { alice: 'set /note x' }];
+const SLOW_DISK = { disk: { server: 's2', slow: '100' } };
+const BLACKOUT = [{ 'power-loss': 'all' }, { start: 's1, s2' }];
+const HANDOVER = [{ alice: 'stat -w /booth/x-0000000000' }, { carol: 'delete /booth/x-0000000000' }];
+const WATCH_DJ = [{ carol: 'sync /' }, { carol: 'stat -w /dj/alice-0000000000' }];
+const BECOME_DJ = [
+  { kill: 'alice, bob' },
+  { wait: '6s' },
+  { carol: 'ls /dj' },
+  { carol: 'multi { check /dj/carol-0000000002; set /music jazz }' },
+];
+
+const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]][]> = {
+  '07-': [
+    ['accepted', [{ kill: 's2' }, { carol: 'multi { set /kitchen x }' }, ...BLACKOUT]],
+    ["missing: Carol's write", [{ kill: 's2' }, { carol: 'setAcl /kitchen world:anyone:r' }, ...BLACKOUT]],
+  ],
+  '08-': [
+    ['accepted', [...STALE_LEADER, ...alice('multi { set /note x }'), SYNC, { bob: 'multiread { get /nope; get /note }' }]],
+    ['already said', [...STALE_LEADER, ...alice('set /note "Meet Bob at 9"'), SYNC, READ]],
+    ['missing: Alice changes', [WRITE, ...STALE_LEADER, SYNC, READ]],
+    ['missing: After that', [...STALE_LEADER, SYNC, WRITE, READ]],
+    ['missing: Then he reads', [READ, ...STALE_LEADER, WRITE, SYNC, { bob: 'get /' }]],
+    ["alice's last command ended in CONNECTIONLOSS", [...TWO_LEADERS, WRITE, SYNC]],
+  ],
+  '09-': [['An ACL', alice('create /gift x world:anyone:c', 'delete /gift')]],
+  '11-': [
+    [
+      'accepted',
+      [
+        ...alice('sync /', 'create -e -s /booth/x-', 'create /tables'),
+        ...HANDOVER,
+        ...alice('multi { check /booth/x-0000000001; set /table Alice }'),
+      ],
+    ],
+    ["isn't in line", [...HANDOVER, ...alice('create -e -s /booth/x-')]],
+    ['beside /booth', alice('create -e -s /booth')],
+    ['missing: Alice takes a number', alice('create /a "-s /booth/x"')],
+    [
+      'Make it ephemeral',
+      [
+        ...alice('create -s /booth/x-', 'create -e /me'),
+        ...HANDOVER,
+        ...alice('multi { check /me; delete /booth/x-0000000001; set /table Alice }'),
+      ],
+    ],
+  ],
+  '12-': [
+    ['accepted', [SLOW_DISK, ...alice('multi { set /note x; create /other }'), ...BLACKOUT]],
+    ['without the bug', [{ disk: { server: 's2', lying: 'true' } }, WRITE, ...BLACKOUT]],
+    ['page cache', [SLOW_DISK, WRITE, { kill: 's2, s3' }, { start: 's1, s2' }]],
+    ['The new leader has her write', [...alice('create /a'), WRITE, ...BLACKOUT]],
+    ['lost another write', [...alice('create /a'), WRITE, { wait: '1s' }, SLOW_DISK, ...alice('create /b'), ...BLACKOUT]],
+  ],
+  counting: [['overwrote his count', alice('multi { set /guests 8 }', 'multi { create /receipts/gina; set -v 9 /guests 9 }')]],
+  'three-more': [['Create /claim itself', alice('create -e -s /claim')]],
+  'your-own': [
+    ['accepted', [...WATCH_DJ, { carol: 'stat -w /dj/bob-0000000001' }, ...BECOME_DJ]],
+    ['Bob is just ahead', [...WATCH_DJ, ...BECOME_DJ]],
+  ],
+};
+
+test.for(Object.entries(ANSWERS))('%s checks what the commands do and their order, however they are spelled', ([name, answers]) => {
+  const results = checkAnswers(
+    ...openChallenge(name),
+    answers.map(([, lines]) => lines),
+  );
+  expect(results.map(({ outcome, why }) => `${outcome}: ${why}`)).toEqual(answers.map(([verdict]) => expect.stringContaining(verdict)));
+});

@@ -1,7 +1,7 @@
 /** The conditions of a lesson's step. Besides the present state, they can ask what has happened since the step began. */
-import { parseConditions, parseRunCondition, isMomentary, type RunCondition } from '../run-condition.ts';
+import { parseConditions, parseRunCondition, isMomentary, splitConditions, type RunCondition } from '../run-condition.ts';
 
-/** A client receives a reply or a watch event. `from` is the start of the command or of the event's path, and may be empty. */
+/** A client receives a reply or a watch event. `from` is the start of the command or of the event's path (maybe empty), or `any` and words. */
 export interface Receipt {
   readonly is: 'got';
   readonly client: string;
@@ -9,12 +9,14 @@ export interface Receipt {
   readonly from: string;
 }
 
-/** Something has happened since the step began; with `not`, it hasn't. `key` is the text of `what`. */
+/** Something has happened since the step began; with `not`, it hasn't. `key` is the text of `what`, and of `after`. */
 export interface PastCondition {
   readonly is: 'past';
   readonly key: string;
   readonly what: RunCondition | Receipt;
   readonly not: boolean;
+  /** With `then`, the conditions to its left. `what` only counts while they hold. */
+  readonly after?: readonly StepCondition[];
 }
 
 /** `what` is false now. `key` is its text. */
@@ -29,15 +31,30 @@ export type StepCondition = RunCondition | PastCondition | NegatedCondition;
 /** Parses conditions joined by `&&`; null if one is invalid, or holds only during a single event. */
 export function parseStepConditions(text: string): readonly StepCondition[] | null {
   const parts = parseConditions(text, parseLessonForm);
-  return parts?.some((part) => part.is !== 'past' && isMomentary(part.is === 'not' ? part.what : part)) === true ? null : parts;
+  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary(part.is === 'not' ? part.what : part))) return null;
+  const texts = splitConditions(text);
+  const linked: StepCondition[] = [];
+  for (const [i, part] of parts.entries()) {
+    const isOrdered = part.is === 'past' && part.after !== undefined;
+    linked.push(isOrdered ? { ...part, key: texts.slice(0, i + 1).join(' && '), after: [...linked] } : part);
+  }
+  return linked;
 }
 
 /** Parses the forms that only lessons have. */
 export function parseLessonForm(text: string): PastCondition | NegatedCondition | null {
+  // A client may be named "then".
+  const plain = parseUnordered(text);
+  if (plain !== null) return plain;
+  const ordered = parseUnordered(text.trim().replace(/^then /, ''));
+  return ordered?.is === 'past' ? { ...ordered, after: [] } : null;
+}
+
+function parseUnordered(text: string): PastCondition | NegatedCondition | null {
   const [, word, key = ''] = /^(once|never|not) (.+)$/.exec(text.trim()) ?? [];
   const what = parseRunCondition(key);
   if (what !== null) return word === 'not' ? { is: 'not', key, what } : { is: 'past', key, what, not: word === 'never' };
-  const [, client, never, result = '', from = ''] = /^(\S+) (never )?got (.+?)(?: from ([a-z/*].*))?$/.exec(text.trim()) ?? [];
+  const [, client, never, result = '', from = ''] = /^(\S+) (never )?got (.+?)(?: from ([a-z/].*))?$/.exec(text.trim()) ?? [];
   if (client === undefined) return null;
   return { is: 'past', key: `${client} got ${result} from ${from}`, what: { is: 'got', client, result, from }, not: never !== undefined };
 }

@@ -1,5 +1,5 @@
 /** Tells the reader of a challenge what the run has instead of a goal, and what's in the way. */
-import { establishedLeader, isUp } from '../../actions/server-ref.ts';
+import { establishedLeader, isUp, resolveNodes } from '../../actions/server-ref.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
@@ -14,14 +14,14 @@ import { describeActualState } from '../conditions/actual-state.ts';
 import { clientFacts } from '../conditions/client-state.ts';
 import { dataAt, existingPaths, serversOf } from '../conditions/evaluate-condition.ts';
 import type { RunContext } from '../conditions/run-conditions.ts';
-import type { StepHistory } from './step-history.ts';
+import type { LastCommand, StepHistory } from './step-history.ts';
 
 const ROLES = { LOOKING: 'looking for a leader', FOLLOWING: 'following', LEADING: 'leading', OBSERVING: 'observing' } as const;
 
 /** Returns '' if there's nothing to add to the goal's own sentence. */
 export function describeMissingGoal(history: StepHistory, context: RunContext, unmet: StepCondition): string {
   const { ensemble } = context;
-  return [describeUnmet(context, unmet), describeMissingQuorum(ensemble), describeLastCommand(history, ensemble, unmet)]
+  return [describeUnmet(context, unmet), describeMissingQuorum(ensemble), describeClientProblem(history, context, unmet)]
     .filter((text) => text !== '')
     .join('; ');
 }
@@ -56,9 +56,16 @@ function describeMissingQuorum(ensemble: Ensemble): string {
   return `no server can reach a quorum of the ${voters.length} voters${stopped.length === 0 ? '' : ` without ${joinWithAnd(stopped)}`}`;
 }
 
-function describeLastCommand({ lastCommand }: StepHistory, ensemble: Ensemble, unmet: StepCondition): string {
-  const client = ensemble.clients.find(({ node }) => node === lastCommand?.node);
-  if (lastCommand === null || client === undefined) return '';
+/** The client that the goal is waiting for comes first, even if the reader has typed for another since. */
+function describeClientProblem({ lastCommands }: StepHistory, { ensemble, bound }: RunContext, unmet: StepCondition): string {
+  const awaited = unmet.is === 'past' && unmet.what.is === 'got' ? resolveNodes(ensemble, unmet.what.client, bound, 'all') : [];
+  const commands = [...lastCommands.filter(({ node }) => awaited.includes(node)), ...lastCommands.slice(0, 1)];
+  return commands.map((command) => describeLastCommand(command, ensemble, unmet)).find((text) => text !== '') ?? '';
+}
+
+function describeLastCommand(lastCommand: LastCommand, ensemble: Ensemble, unmet: StepCondition): string {
+  const client = ensemble.clients.find(({ node }) => node === lastCommand.node);
+  if (client === undefined) return '';
   const { name, node } = client;
   if (!isUp(ensemble, node)) return `${name} is down`;
   const { state, servers, pending } = clientFacts(ensemble, name);

@@ -1,20 +1,18 @@
 /** What has happened since a lesson's step began, as far as the step's conditions ask about it. */
-import { notesOf, type EventNote } from '../../actions/note.ts';
+import { notesOf } from '../../actions/note.ts';
 import { parseDuration } from '../../base/duration.ts';
 import { listLessonAnswers, toScriptLineList } from '../../scenario/lesson/beats.ts';
 import { listGoals, listLosses, type DescribedCondition } from '../../scenario/lesson/challenge.ts';
 import type { ManualAction } from '../../scenario/click.ts';
 import type { LessonBeat } from '../../scenario/document.ts';
-import { matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseStepConditions, type PastCondition, type Receipt, type StepCondition } from '../../scenario/lesson/step-condition.ts';
-import { operationText } from '../../text/narration/operations.ts';
 import { isMomentary } from '../../scenario/run-condition.ts';
 import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
-import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { resolveNodes } from '../../actions/server-ref.ts';
 import { pluralize } from '../../base/english.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { isReceipt } from './receipts.ts';
 
 /** Why a challenge can no longer be solved. */
 export interface Loss {
@@ -23,6 +21,12 @@ export interface Loss {
   readonly event: number;
   /** The run in which the answer fails the test `name`. It leaves the reader's run after `event`. */
   readonly replay?: { readonly name: string; readonly event: number; readonly clicks: readonly ManualAction[]; readonly until: number };
+}
+
+/** A client, and its latest result since it was last given a command. */
+export interface LastCommand {
+  readonly node: number;
+  readonly error: ErrorCode;
 }
 
 export interface StepHistory {
@@ -43,8 +47,8 @@ export interface StepHistory {
   loss: Loss | null;
   /** How many actions have changed something, apart from clients' commands. */
   moves: number;
-  /** The client that was last given a command, and its latest result since then. */
-  lastCommand: { readonly node: number; readonly error: ErrorCode } | null;
+  /** One for each client that has been given a command, most recent first. */
+  lastCommands: readonly LastCommand[];
 }
 
 export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHistory {
@@ -63,17 +67,19 @@ export function beginStepHistory(beat: LessonBeat, context: RunContext): StepHis
   const watched = [...conditions.values()].flat().filter((each) => each.is === 'past');
   const { now, events } = context.ensemble.world;
   const history = { beat, goals, losses, conditions, watched, from: events, startedAt: now, seen: new Set<string>() };
-  return observeState({ ...history, heldSince: null, loss: null, moves: 0, lastCommand: null }, context, false);
+  return observeState({ ...history, heldSince: null, loss: null, moves: 0, lastCommands: [] }, context, false);
 }
 
 /** Call this after each event of the step. */
 export function observeStepEvent(history: StepHistory, context: RunContext): void {
   const { record } = context.ensemble.world;
   for (const note of notesOf(record)) {
-    if (note.type === 'client-returned' && record.node === history.lastCommand?.node)
-      history.lastCommand = { node: record.node, error: errorOf(note) };
+    if (note.type === 'client-returned')
+      history.lastCommands = history.lastCommands.map((last) => (last.node === record.node ? { ...last, error: errorOf(note) } : last));
     if (note.type !== 'acted') continue;
-    if (note.action.type === 'invoke') history.lastCommand = { node: note.action.node, error: 'OK' };
+    const { action } = note;
+    if (action.type === 'invoke')
+      history.lastCommands = [{ node: action.node, error: 'OK' }, ...history.lastCommands.filter(({ node }) => node !== action.node)];
     else if (note.applied) history.moves++;
   }
   observeState(history, context, true);
@@ -87,8 +93,9 @@ export function observeStepEvent(history: StepHistory, context: RunContext): voi
 /** The event before the step's start isn't part of it, so only the state that it left counts. */
 function observeState(history: StepHistory, context: RunContext, isOwnEvent: boolean): StepHistory {
   const { goals, losses, watched, seen } = history;
-  for (const { key, what } of watched) {
+  for (const { key, what, after = [] } of watched) {
     if (seen.has(key) || (!isOwnEvent && (what.is === 'got' || isMomentary(what)))) continue;
+    if (!after.every((part) => partHolds(history, context, part))) continue;
     if (what.is === 'got' ? hasReceived(context, what) : runConditionHolds(context, what)) seen.add(key);
   }
   const holds = ({ when }: DescribedCondition): boolean => stepConditionHolds(history, context, when);
@@ -114,18 +121,4 @@ function hasReceived({ ensemble, bound }: RunContext, receipt: Receipt): boolean
   return (
     notesOf(record).some((note) => isReceipt(note, receipt)) && resolveNodes(ensemble, receipt.client, bound, 'all').includes(record.node)
   );
-}
-
-function isReceipt(note: EventNote, { result, from }: Receipt): boolean {
-  const isFrom = (text: string): boolean => matchesPath(`${from}*`, text);
-  switch (note.type) {
-    case 'client-event':
-      return (result === 'event' || result === note.event) && isFrom(note.path);
-    case 'client-returned':
-      return isFrom(operationText(note.operation)) && matchesResult(result, note);
-    case 'client-sequence-done':
-      return isFrom(operationText(note.command)) && matchesSequenceResult(result, note);
-    default:
-      return false;
-  }
 }
