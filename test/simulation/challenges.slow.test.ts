@@ -68,6 +68,7 @@ const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]
   ],
   '08-': [
     ['accepted', [...STALE_LEADER, ...alice('multi { set /note x }'), SYNC, { bob: 'multiread { get /nope; get /note }' }]],
+    ['Bob has moved', [{ clock: { server: 's3', speed: '10%' } }, { partition: [['s3']] }]],
     ['already said', [...STALE_LEADER, ...alice('set /note "Meet Bob at 9"'), SYNC, READ]],
     ['missing: Alice changes', [WRITE, ...STALE_LEADER, SYNC, READ]],
     ['missing: After that', [...STALE_LEADER, SYNC, WRITE, READ]],
