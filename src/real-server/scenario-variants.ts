@@ -3,7 +3,7 @@ import { formatDuration } from '../base/duration.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
-import { type YamlPath } from '../scenario/yaml-text.ts';
+import { isRecord, type YamlPath } from '../scenario/yaml-text.ts';
 
 type ScenarioJson = Readonly<Record<string, unknown>>;
 
@@ -20,6 +20,17 @@ export function scenarioWithoutPaths(scenario: Scenario, paths: readonly YamlPat
     return Array.isArray(value) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
   };
   return formatScenarioYaml(prune(parseScenarioJson(scenario), []) as ScenarioJson);
+}
+
+/** Returns the scenario with `kill` instead of `stop` in the script's entries at these paths, including the lines that they repeat. */
+export function withStopsAsKills(scenario: Scenario, paths: readonly YamlPath[]): string {
+  const rename = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(rename);
+    if (!isRecord(value)) return value;
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key === 'stop' ? 'kill' : key, rename(each)]));
+  };
+  const { script = [], ...head } = parseScenarioJson(scenario);
+  return formatScenarioYaml({ ...head, script: script.map((line, i) => (paths.some((path) => path[1] === i) ? rename(line) : line)) });
 }
 
 const PAUSE_US = 1_000_000;

@@ -6,7 +6,7 @@ import { latestQuorumMessage, type QuorumPortMessage } from '../simulation/quoru
 import type { RunResult } from '../simulation/result.ts';
 import { openRun, runToEnd, type Run, type RunOptions } from '../simulation/run-scenario.ts';
 import { unsupportedEnsembleSettings, isUnobservableViolation, findUnsupportedStep, type UnsupportedStep } from './unsupported.ts';
-import { scenarioWithoutPaths } from './scenario-variants.ts';
+import { scenarioWithoutPaths, withStopsAsKills } from './scenario-variants.ts';
 import { firstViolationOf, isSameViolation, violatedInvariants, violationsInOrder } from './verdict.ts';
 
 export interface SimulatedRun {
@@ -25,6 +25,24 @@ export function simulateBaseline(scenario: Scenario, options: RunOptions, real: 
   const whole = runInModel(scenario, options, real);
   refuseOtherInputs(whole.run);
   checkViolationIsReproducible(whole, options, real, log);
+  return dropObstacles(replaceStops(whole, options, real, log), options, real, log);
+}
+
+/** Kills the server `real` wherever the script stops it, as zkServer.sh stop does, unless that changes the outcome. */
+function replaceStops(whole: SimulatedRun, options: RunOptions, real: string, log: (line: string) => void): SimulatedRun {
+  const { scenario } = whole.run;
+  const stops = whole.obstacles.filter(({ isStop }) => isStop === true);
+  if (stops.length === 0) return whole;
+  const paths = stops.map(({ path }) => path);
+  const killed = runInModel(parseScenario(withStopsAsKills(scenario, paths), scenario.file), options, real);
+  const [before, after] = [firstViolationOf(whole.result), firstViolationOf(killed.result)];
+  if (before === null ? whole.result.ok && !killed.result.ok : !isSameViolation(before, after)) return whole;
+  for (const { error } of stops) log(`${error.message} The line runs as "kill", which is what zkServer.sh stop amounts to.`);
+  return killed;
+}
+
+function dropObstacles(whole: SimulatedRun, options: RunOptions, real: string, log: (line: string) => void): SimulatedRun {
+  const { scenario } = whole.run;
   const [obstacle] = whole.obstacles;
   if (obstacle === undefined) return whole;
   const showsIt = ({ result }: SimulatedRun): boolean => isSameViolation(firstViolationOf(result), firstViolationOf(whole.result));

@@ -17,6 +17,8 @@ export interface UnsupportedStep {
   /** The line or setting in the scenario's document. */
   readonly path: YamlPath;
   readonly error: InputError;
+  /** Set for a `stop`, which a `kill` can stand in for. */
+  readonly isStop?: true;
 }
 
 /** Why a line can't be applied to a real server, by verb. */
@@ -91,7 +93,7 @@ export function findUnsupportedStep(ensemble: Ensemble, { lines }: Scenario, nod
   if (acted === undefined) return null;
   const { action } = acted;
   if (action.type === 'stop' && action.node === node && acted.upshot === 'done')
-    return unsupportedLine(line, 'its process has no clean shutdown. Use "kill", which is what zkServer.sh stop amounts to');
+    return { ...unsupportedLine(line, 'its process has no clean shutdown'), isStop: true };
   const target = action.type === 'expire' ? establishedLeader(ensemble)?.node : 'node' in action ? action.node : undefined;
   const reason = target === node ? unsupportedReason(line, action.type === 'stall' ? threadNameOf(action.kind) : undefined) : undefined;
   return reason === undefined ? null : unsupportedLine(line, reason);

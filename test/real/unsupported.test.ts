@@ -23,9 +23,15 @@ test('a real server allows full, slow, and lying disks and torn writes, but not 
   expect(() => refuse('wait: 1s', 'ensemble: { reconfigEnabled: true }\n')).toThrow('members are fixed');
 });
 
-test('confirm refuses to stop the real server, under any name', () => {
-  const stop = (who: string) => () =>
-    simulateBaseline(parseScenario(`name: x\nscript: [until: all serving, stop: ${who}]`, 'x'), {}, 's3', () => {});
-  for (const who of ['s3', 'leader', 'all']) expect(stop(who)).toThrow('Use "kill"');
-  expect(stop('all except s3')).not.toThrow();
+test.for([
+  ['stop: s3', 'kill'],
+  ['stop: leader', 'kill'],
+  ['stop: all', 'kill'],
+  ['{ repeat: [s3], do: [stop: $it] }', 'kill'],
+  ['stop: all except s3', 'stop'],
+] as const)('with a real s3, confirm runs "%s" as %s, and reports a change', ([line, verb]) => {
+  const said: string[] = [];
+  const scenario = parseScenario(`name: x\nscript: [until: all serving, ${line}]`, 'x');
+  const { run } = simulateBaseline(scenario, {}, 's3', (text) => said.push(text));
+  expect([run.scenario.lines[1]?.verb, said.length]).toEqual([verb, verb === 'kill' ? 1 : 0]);
 });
