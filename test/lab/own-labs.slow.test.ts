@@ -2,7 +2,7 @@
 
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { adaptHandout } from '../../src/lab/directory/handout.ts';
 import { loadLab, taskForLab } from '../../src/lab/directory/load.ts';
@@ -58,6 +58,14 @@ test("a hunt takes a bug in a lab's format", async () => {
     code: 1,
     out: expect.stringContaining('eager@'),
   });
+});
+
+test("an instructor's directory keeps a name that lab 5 took later", () => {
+  const names = ['repair', '5', 'lock'];
+  const before = process.cwd();
+  process.chdir(examples(Object.fromEntries(names.map((name) => [`${name}/lab.yaml`, 'extends: vote']))));
+  onTestFinished(() => process.chdir(before));
+  expect(names.map((name) => requireLab(name, 'test').id)).toEqual(['vote', 'vote', 'lock']);
 });
 
 test('a variant leaves out the hints, and inherits the rest', () => {

@@ -28,7 +28,8 @@ export const builtInLabs = (): LoadedLab[] => LABS.map(loadBuiltInLab);
 /** Throws an InputError located at `where` if `name` is neither a built-in lab nor a lab's directory. */
 export function requireLab(name: string, where: string): LoadedLab {
   const lab = findLab(name);
-  if (lab !== null) return loadBuiltInLab(lab);
+  // Instructors' directories had lab 5's names before it did.
+  if (lab !== null && !(lab.number === 5 && existsSync(join(name, MANIFEST)))) return loadBuiltInLab(lab);
   if (existsSync(name)) return readLabDirectory(name);
   const known = LABS.map(({ id }) => id);
   const message = /[/\\]/.test(name)
