@@ -1,12 +1,13 @@
 // Links to a lesson's steps, including those from before its steps were merged.
 
+import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { hashString } from '../../src/base/hash.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readPackedLink } from '../../src/scenario/link.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { formatLessonProgress, hasBeatStart, parseLessonProgress, parseStepAddress } from '../../web/run/lesson-progress.ts';
-import { readProgress, saveStep } from '../../web/store/course.ts';
+import { readProgress, saveStep, solvedChallenges } from '../../web/store/course.ts';
 import { releasedSteps } from '../../web/store/released-steps.ts';
 import { findLessonObjection } from '../../web/store/current-step.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
@@ -55,6 +56,14 @@ test.for([
   expect(bookmark).toEqual(place && { id: stored.split(' ')[0], ...place });
   if (bookmark !== null) saveStep(bookmark, [bookmark.steps]);
   expect(readProgress().bookmark).toEqual(bookmark);
+});
+
+test('the progress that version 0.4.0 stored in the browser still counts', () => {
+  const stored: Record<string, string> = JSON.parse(readFileSync('test/kept/lesson-progress-0.4.0.json', 'utf8'));
+  vi.stubGlobal('localStorage', { getItem: (key: string) => stored[key] ?? null });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(readProgress()).toMatchObject({ finished: ['lessons/07-lightning'], bookmark: { id: THIRD, step: 4, steps: 8 } });
+  expect(solvedChallenges('lessons/07-lightning')).toEqual([6]);
 });
 
 test('after a reload, the run lacks the steps that a rewind or a change of bugs left behind', () => {
