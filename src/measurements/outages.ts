@@ -76,7 +76,8 @@ export function openWaits(state: MeasurementState, tally: WorkloadTally, ensembl
     const overdueUs = overdueWhilePaused(world, tally, client, now);
     const isActive = client.waiting > 0 || now < client.to || overdueUs > 0;
     const isRepeating = processStatus(world, client.node) === 'up' && workloadAt(world, client.node, tally.name) !== undefined;
-    const isBlocked = isActive && isRepeating && !canBeServed(ensemble, quorum, client);
+    const isStarting = quorum !== null && isAboutToConnect(state, client, now);
+    const isBlocked = isActive && isRepeating && !isStarting && !canBeServed(ensemble, quorum, client);
     if (client.waitingSince === null && !isBlocked) return [];
     const wait = waitSoFar(state, tally, client, now);
     if (client.waitingSince === null) return { ...wait, from: Math.max(client.answeredAt, now - overdueUs), to: now, isUnfinished: true };
@@ -88,6 +89,15 @@ export function openWaits(state: MeasurementState, tally: WorkloadTally, ensembl
 export function ongoingOutages(state: MeasurementState, ensemble: Ensemble): Wait[] {
   const waits = [...state.workloads.values()].flatMap((tally) => openWaits(state, tally, ensemble, ensemble.world.now));
   return waits.filter(({ isUnfinished }) => isUnfinished);
+}
+
+/** Whether nothing but the client's own pause between attempts delays its first connection. */
+function isAboutToConnect(
+  { connected, hasFaults, connectionLimit }: MeasurementState,
+  { node, waitingSince }: ClientTally,
+  now: number,
+): boolean {
+  return !connected.has(node) && !hasFaults && connectionLimit === null && now - (waitingSince ?? now) <= CONNECTING_MAX_US;
 }
 
 function waitSoFar(state: MeasurementState, { name }: WorkloadTally, client: ClientTally, now: number): Wait {
