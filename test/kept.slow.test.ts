@@ -77,7 +77,7 @@ describe.for(filesWith('.ndjson'))('%s', (name) => {
   test('the session replays whole, as the same run or with what made it another one', async () => {
     const { code, out } = await zablab(['replay', `${FOLDER}/${name}`]);
     expect(out).toContain(`${inputs.length} inputs, `);
-    if (code === 0) expect(out).toContain('The replay matches the recording.');
+    if (code === 0 || !/^0\.[0-3]\./.test(head.version)) expect(out).toContain('The replay matches the recording.');
     else expect(out).toMatch(new RegExp(`had diverged .* event \\d+\\..* version ${head.version}, `));
   });
 });

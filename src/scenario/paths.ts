@@ -5,10 +5,19 @@ import type { Operation } from '../zookeeper/server/protocol.ts';
 import type { ScriptLine } from './parse-scenario.ts';
 import { isPathPattern } from '../actions/path-pattern.ts';
 
+interface Creation {
+  readonly path: string;
+  readonly isSequential: boolean;
+}
+
 /** Lists the created paths. A sequential znode's path ends in `*`, because the server chooses its number. */
 export function createdPaths(lines: readonly ScriptLine[]): string[] {
-  const paths = lines.flatMap((line) => (line.verb === 'operation' ? createdBy(line.operation) : []));
-  return [...new Set(paths)];
+  return [...new Set(listCreations(lines).map(({ path, isSequential }) => (isSequential ? `${path}*` : path)))];
+}
+
+/** Lists the created paths that only look like patterns, such as Kafka's /kafka-acl/Topic/*. */
+export function literalPaths(lines: readonly ScriptLine[]): string[] {
+  return listCreations(lines).flatMap(({ path, isSequential }) => (!isSequential && isPathPattern(path) ? path : []));
 }
 
 /** A workload's paths can depend on its clients and its counter, so they aren't listed. */
@@ -16,11 +25,15 @@ export function mayCreateAnyPath(line: ScriptLine): boolean {
   return line.verb === 'workload' && (line.value.do ?? []).some((command) => command.includes('create'));
 }
 
-function createdBy(operation: Operation | Submission): string[] {
+function listCreations(lines: readonly ScriptLine[]): Creation[] {
+  return lines.flatMap((line) => (line.verb === 'operation' ? createdBy(line.operation) : []));
+}
+
+function createdBy(operation: Operation | Submission): Creation[] {
   if (isSequence(operation)) return [];
   if (operation.op === 'multi') return operation.ops.flatMap((each) => createdBy(each));
   if (!('mode' in operation) || !('acl' in operation)) return [];
-  return [operation.mode.includes('SEQUENTIAL') ? `${operation.path}*` : operation.path];
+  return [{ path: operation.path, isSequential: operation.mode.includes('SEQUENTIAL') }];
 }
 
 /** Whether the script creates the path, or it exists from the start as a system node. A pattern may match a recipe's znodes. */

@@ -41,7 +41,7 @@ export interface ServingOptions {
   readonly runsApps?: boolean;
 }
 
-export interface RunSettings {
+export interface RunSettings extends Pick<EnsembleSpec, 'client' | 'literalPaths'> {
   readonly seed: string;
   readonly mode: 'fine' | 'coarse';
   readonly decisions: Decisions;

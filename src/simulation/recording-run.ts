@@ -12,13 +12,23 @@ import type { RunMonitor, Simulation } from './simulation.ts';
 import { isRecordingFile } from './recording-format.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
-import { predatesShutdownWait } from './conditions/shutdown.ts';
 
 /** Arguments for `openRun`. */
 export interface RunArguments {
   readonly scenario: Scenario;
   readonly options: RunOptions;
 }
+
+/** A recording's inputs answer what happened at the time, so its replay leaves out later corrections of the model. */
+const MODEL_THROUGH_0_4: RunOptions = {
+  skipsShutdownWait: true,
+  spec: { client: { packetBytesMax: Infinity, keepsRateAfterFailure: false } },
+  restoreDecisions: (table) => ({
+    ...table,
+    zab: { ...table.zab, leaderResolvesOwnName: true },
+    server: { ...table.server, readOnlyHidesUncommitted: false },
+  }),
+};
 
 /** Reads a file that is either a scenario or a recorded session. Throws InputError. */
 export function parseScenarioOrRecording(text: string, file: string): RunArguments & { readonly session: RecordedRun | null } {
@@ -36,7 +46,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
     ...(seed === null ? {} : { seed }),
     ...(preset === null ? {} : { preset }),
     ...(mutations === null ? {} : { mutations }),
-    skipsShutdownWait: predatesShutdownWait(head.version),
+    ...(/^0\.[0-4]\./.test(head.version) && MODEL_THROUGH_0_4),
     serving: {
       startUs,
       // Before 0.4, only the gateway knew jute.maxbuffer, so those recordings may have requests of any length.

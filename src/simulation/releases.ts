@@ -13,11 +13,14 @@ import { refsInLine } from '../actions/line.ts';
 type DecisionsOf = EnsembleSpec['decisionsOf'];
 
 /** Returns a function from a preset to its decisions; null if the preset is unknown or conflicts with the mutations. Results are cached. */
-export function decisionsByRelease(mutations: readonly Mutation[]): DecisionsOf {
+export function decisionsByRelease(mutations: readonly Mutation[], adapt = (table: DecisionTable) => table): DecisionsOf {
   const known = new Map<string, DecisionTable | null>();
   return (preset) => {
     // null is a valid cached result.
-    if (!known.has(preset)) known.set(preset, release(preset, mutations));
+    if (!known.has(preset)) {
+      const table = release(preset, mutations);
+      known.set(preset, table && adapt(table));
+    }
     return known.get(preset) ?? null;
   };
 }

@@ -251,10 +251,10 @@ function znodesMatch(
   return isFound === exists;
 }
 
-/** A znode that has `*` in its own path takes precedence over the pattern. */
-export function existingPaths({ world: { parts } }: Ensemble, { refs }: ServerHandle, path: string): Iterable<string> {
+/** A znode that has `*` in its own path takes precedence over the pattern, if it exists or the script creates it. */
+export function existingPaths({ world: { parts }, spec }: Ensemble, { refs }: ServerHandle, path: string): Iterable<string> {
   if (nodeAt(parts, refs, path) !== null) return [path];
-  return isPathPattern(path) ? matchingPaths(parts, refs, path) : [];
+  return isPathPattern(path) && spec.literalPaths?.includes(path) !== true ? matchingPaths(parts, refs, path) : [];
 }
 
 export function dataAt({ world }: Ensemble, { refs }: ServerHandle, path: string): string {

@@ -14,7 +14,7 @@ function needsDown(action: Action, node: number): boolean {
 }
 
 /** Whether scripts ran without this wait in the version of Zablab that wrote a file. */
-export function predatesShutdownWait(version: string): boolean {
+function predatesShutdownWait(version: string): boolean {
   return /^0\.[0-4]\./.test(version);
 }
 

@@ -20,6 +20,8 @@ export interface ClientConfig {
   readonly cleanupPauseMs: number;
   /** A longer reply breaks the connection (ClientCnxnSocket.readLength). */
   readonly packetBytesMax: number;
+  /** Whether a workload's failed recipe is followed by the next one at its rate, instead of after a short pause. */
+  readonly keepsRateAfterFailure: boolean;
   /** Whether the client accepts a read-only server while no other one is available (CLI-15). */
   readonly canBeReadOnly: boolean;
   /** The client's IP address, which other clients may share; null gives it a unique one. */
@@ -35,6 +37,7 @@ export function makeClientConfig(name: string, servers: readonly number[], optio
     connectDelayMs: 1000,
     cleanupPauseMs: 0,
     packetBytesMax: Infinity,
+    keepsRateAfterFailure: true,
     canBeReadOnly: false,
     address: null,
     ...options,
