@@ -12,6 +12,7 @@ import type { RunMonitor, Simulation } from './simulation.ts';
 import { isRecordingFile } from './recording-format.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
+import { predatesCorrections } from '../base/version.ts';
 
 /** Arguments for `openRun`. */
 export interface RunArguments {
@@ -46,7 +47,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
     ...(seed === null ? {} : { seed }),
     ...(preset === null ? {} : { preset }),
     ...(mutations === null ? {} : { mutations }),
-    ...(/^0\.[0-4]\./.test(head.version) && MODEL_THROUGH_0_4),
+    ...(predatesCorrections(head.version) && MODEL_THROUGH_0_4),
     serving: {
       startUs,
       // Before 0.4, only the gateway knew jute.maxbuffer, so those recordings may have requests of any length.

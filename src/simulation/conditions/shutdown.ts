@@ -4,6 +4,7 @@ import { isShuttingDown } from '../../actions/verbs/stop.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { endsAllFaults } from '../../actions/note.ts';
+import { predatesCorrections } from '../../base/version.ts';
 
 export function awaitsShutdown({ world, servers }: Ensemble, actions: readonly Action[]): boolean {
   return actions.some((action) => servers.some(({ node }) => needsDown(action, node) && isShuttingDown(world, node)));
@@ -13,14 +14,9 @@ function needsDown(action: Action, node: number): boolean {
   return endsAllFaults(action) || ((action.type === 'start' || action.type === 'wipe') && action.node === node);
 }
 
-/** Whether scripts ran without this wait in the version of Zablab that wrote a file. */
-function predatesShutdownWait(version: string): boolean {
-  return /^0\.[0-4]\./.test(version);
-}
-
 /** A counterexample repeats each action at the moment that a search chose, so its lines don't wait. */
 export function isReplayedLine({ document }: Scenario, { at }: ScriptLine): boolean {
   const { traceHash, traceVersion, expect = [] } = document;
-  if (traceHash !== undefined && (traceVersion === undefined || predatesShutdownWait(traceVersion))) return true;
+  if (traceHash !== undefined && (traceVersion === undefined || predatesCorrections(traceVersion))) return true;
   return at !== undefined && expect.some((each) => 'violates' in each);
 }
