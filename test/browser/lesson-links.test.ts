@@ -33,6 +33,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('a link to the longest checklist shows the whole clock on a short screen', async () => {
+    const page = await open('#s=lessons/06-a-fourth-for-free&seed=1&lesson=7', {
+      reducedMotion: 'reduce',
+      viewport: { width: 1366, height: 650 },
+    });
+    await page.locator('.lesson-checklist').waitFor({ timeout: 60_000 });
+    await page.evaluate(() => document.fonts.ready);
+    const clock = (await page.locator('.lesson-clock').boundingBox())!;
+    expect(clock.y + clock.height).toBeLessThanOrEqual((await page.locator('.lesson-actions').boundingBox())!.y);
+  });
+
   test.for([
     ['07-lightning', 'The storm isn’t over.'],
     ['12-the-day-they-forgot', 'The fix: save the log first.'],

@@ -62,7 +62,7 @@ export function Lesson({
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
   }, [guide.beat]);
   return (
-    <section className="lesson" aria-label={GUIDE_TEXT.title} ref={box}>
+    <section className={beat.isGoal ? 'lesson is-challenge' : 'lesson'} aria-label={GUIDE_TEXT.title} ref={box}>
       <LessonHead guide={guide} run={run} number={number} share={share} />
       <div className="lesson-step" aria-live="polite">
         <div className={guide.phase === 'over' && (beat.ask !== null || beat.conclusion !== null) ? 'is-past' : ''}>
