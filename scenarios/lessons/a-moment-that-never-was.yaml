@@ -204,7 +204,7 @@ beats:
     lost:
       The snapshot ended before /dave was created. The bug only skips writes made during a snapshot.: once s1 noted snapshot-done && never /dave exists on s1
       s1 crashed before it finished the snapshot, so it will load an older one and replay everything.: s1 is down && never s1 noted snapshot-done
-      Later writes triggered another snapshot, which has /dave.: once s1 noted recovered && s1 serving && /dave exists on s1
+      s1 recovered /dave from its log or a later snapshot. Create it during this snapshot, and write nothing else.: once s1 noted recovered && s1 serving && /dave exists on s1
     figure: servers
     do: [{ alice: create /dave 7 }, { until: once s1 noted snapshot-done }, { kill: s1 }, { start: s1 }]
     solution: Create /dave during the snapshot, wait for the snapshot to finish, and restart s1.

@@ -151,8 +151,8 @@ beats:
     moves: 6
     allow: [start, kill]
     goal:
-      s1 has discarded the 9: once s1 serving && /note = Meet Bob at 8 on s1
-      s3 has discarded the 9: once s3 serving && /note = Meet Bob at 8 on s3
+      s1 has discarded the 9: once /note = Meet Bob at 8 on s1
+      s3 has discarded the 9: once /note = Meet Bob at 8 on s3
       s1 and s3 serve "Meet Bob at 8": s1, s3 serving && /note = Meet Bob at 8 on s1, s3
     lost:
       All three servers were running at once. Choose which two form each quorum.: all is not down

@@ -39,6 +39,13 @@ test.for([
   ['three-more', 'Watch /claim itself', [{ alice: 'ls -w /' }]],
   ['three-more', "still Bob's claim", [{ alice: 'multi { set /claim alice }' }]],
   ['counting', 'in lowercase', [{ alice: 'multi { create /receipts/Gina }' }]],
+  ['02-', 'expired session', [{ cut: 'alice <> all' }]],
+  ['07-', 'already said', [{ carol: 'set /kitchen "Soup for two"' }]],
+  ['07-', 'Only a power loss', [{ kill: 's2' }, { carol: 'set /kitchen x' }, { kill: 's1, s3' }, { start: 's1, s2' }]],
+  ['12-', 'already said', [{ alice: 'set /note "Meet Bob at 7"' }]],
+  ['why-not', 'without -e', [{ alice: 'create -e /table' }]],
+  ['on-two', 'missing: s1 has discarded', [{ start: 's1' }]],
+  ['on-two', 'missing: s3 has discarded', [{ start: 's1, s2' }, { wait: '3s' }, { kill: 's1, s2' }, { start: 's3' }]],
   ['a-moment', '(s1 has /dave)', [{ alice: 'create /dave' }]],
   ['soup', 'has "Alice", but capital letters matter', [{ alice: 'set /party/dishes/pie/cook Alice' }]],
   ['soup', "alice's last command ended in NONODE", [{ alice: 'set /pie alice' }]],
@@ -53,6 +60,8 @@ const [SYNC, READ, WRITE] = [{ bob: 'sync /' }, { bob: 'get /note' }, { alice: '
 const SLOW_DISK = { disk: { server: 's2', slow: '100' } };
 const BLACKOUT = [{ 'power-loss': 'all' }, { start: 's1, s2' }];
 const HANDOVER = [{ alice: 'stat -w /booth/x-0000000000' }, { carol: 'delete /booth/x-0000000000' }];
+const TAKE_NUMBER = { alice: 'create -e -s /booth/x-' };
+const REJOIN = [TAKE_NUMBER, { alice: 'multi { delete /booth/x-0000000001 }' }, TAKE_NUMBER];
 const WATCH_DJ = [{ carol: 'sync /' }, { carol: 'stat -w /dj/alice-0000000000' }];
 const BECOME_DJ = [
   { kill: 'alice, bob' },
@@ -70,6 +79,9 @@ const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]
     ['accepted', [...STALE_LEADER, ...alice('multi { set /note x }'), SYNC, { bob: 'multiread { get /nope; get /note }' }]],
     ['Bob has moved', [{ clock: { server: 's3', speed: '10%' } }, { partition: [['s3']] }]],
     ['already said', [...STALE_LEADER, ...alice('set /note "Meet Bob at 9"'), SYNC, READ]],
+    ['already said', [WRITE, ...STALE_LEADER, WRITE, SYNC, READ]],
+    ['accepted', [WRITE, ...STALE_LEADER, ...alice('set /note "Meet Bob at 9"'), SYNC, READ]],
+    ['accepted', [...STALE_LEADER, ...alice('delete /note'), SYNC, READ]],
     ['missing: Alice changes', [WRITE, ...STALE_LEADER, SYNC, READ]],
     ['missing: After that', [...STALE_LEADER, SYNC, WRITE, READ]],
     ['missing: Then he reads', [READ, ...STALE_LEADER, WRITE, SYNC, { bob: 'get /' }]],
@@ -86,6 +98,9 @@ const ANSWERS: Record<string, [verdict: string, lines: Record<string, unknown>[]
       ],
     ],
     ["isn't in line", [...HANDOVER, ...alice('create -e -s /booth/x-')]],
+    ['in line twice', [...REJOIN, TAKE_NUMBER]],
+    ['in line twice', [...REJOIN, ...HANDOVER, TAKE_NUMBER]],
+    ['accepted', [...REJOIN, ...HANDOVER, ...alice('multi { check /booth/x-0000000002; set /table Alice }')]],
     ['beside /booth', alice('create -e -s /booth')],
     ['missing: Alice takes a number', alice('create /a "-s /booth/x"')],
     [

@@ -141,7 +141,10 @@ test("an answer's position and length don't give it away", () => {
 
 test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchronization says", () => {
   const [file, text] = lessons.find(([name]) => name.includes('on-two-disks'))!;
-  const swapped = text.replace(/Begin with s3: .*/, "Swap: [{ start: 's1, s2' }, { wait: 5s }, { kill: s2 }, { start: s3 }]");
+  // Without "once", the verdict quotes what s3 has now.
+  const swapped = text
+    .replaceAll('once /note', '/note')
+    .replace(/Begin with s3: .*/, "Swap: [{ start: 's1, s2' }, { wait: 5s }, { kill: s2 }, { start: s3 }]");
   const problemWith = (header: string): unknown => [...checkLesson(parseScenario(header + swapped, file), {})].at(-1)!.problem;
   expect(problemWith('')).toBeNull();
   expect(problemWith('mutations: ZOOKEEPER-1549\n')).toContain('s3 has "Meet Bob at 9"');

@@ -26,12 +26,23 @@ interface NegatedCondition {
   readonly what: RunCondition;
 }
 
-export type StepCondition = RunCondition | PastCondition | NegatedCondition;
+/** Each server has at least `count` of the znodes that `what` asks for. `key` is the text of `what`. */
+export interface ZnodesCondition {
+  readonly is: 'znodes';
+  readonly key: string;
+  readonly what: Extract<RunCondition, { readonly is: 'node' }>;
+  readonly count: number;
+  readonly needsSameData: boolean;
+}
+
+type LessonForm = PastCondition | NegatedCondition | ZnodesCondition;
+
+export type StepCondition = RunCondition | LessonForm;
 
 /** Parses conditions joined by `&&`; null if one is invalid, or holds only during a single event. */
 export function parseStepConditions(text: string): readonly StepCondition[] | null {
   const parts = parseConditions(text, parseLessonForm);
-  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary(part.is === 'not' ? part.what : part))) return null;
+  if (parts === null || parts.some((part) => part.is !== 'past' && isMomentary('what' in part ? part.what : part))) return null;
   const texts = splitConditions(text);
   const linked: StepCondition[] = [];
   for (const [i, part] of parts.entries()) {
@@ -42,12 +53,22 @@ export function parseStepConditions(text: string): readonly StepCondition[] | nu
 }
 
 /** Parses the forms that only lessons have. */
-export function parseLessonForm(text: string): PastCondition | NegatedCondition | null {
+export function parseLessonForm(text: string): LessonForm | null {
   // A client may be named "then".
-  const plain = parseUnordered(text);
+  const plain = parseUnordered(text) ?? parseZnodes(text.trim());
   if (plain !== null) return plain;
   const ordered = parseUnordered(text.trim().replace(/^then /, ''));
   return ordered?.is === 'past' ? { ...ordered, after: [] } : null;
+}
+
+function parseZnodes(text: string): ZnodesCondition | null {
+  const match = /^(same) (\S+) on (.+)$/.exec(text) ?? /^([1-9]\d*) of (\S+) exists? on (.+)$/.exec(text);
+  if (match === null) return null;
+  const [, amount, path, servers] = match;
+  const key = `${path} exists on ${servers}`;
+  const what = parseRunCondition(key);
+  const needsSameData = amount === 'same';
+  return what?.is === 'node' ? { is: 'znodes', key, what, count: needsSameData ? 1 : Number(amount), needsSameData } : null;
 }
 
 function parseUnordered(text: string): PastCondition | NegatedCondition | null {

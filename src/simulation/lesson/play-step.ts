@@ -158,7 +158,7 @@ export function describeWait({ history, context }: StepHost, { todo }: StepPosit
     const actual =
       part.is === 'past' || part.is === 'not' || part.is === 'violated'
         ? ''
-        : ` (${describeActualState(state.ensemble, part, state.bound)})`;
+        : ` (${describeActualState(state.ensemble, part.is === 'znodes' ? part.what : part, state.bound)})`;
     return [`"${texts[i]}" is false${actual}`];
   });
   return unmet.length === 0 ? `"${texts.join(' && ')}" didn't last long enough` : unmet.join(', and ');

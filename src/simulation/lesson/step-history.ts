@@ -12,6 +12,7 @@ import { resolveNodes } from '../../actions/server-ref.ts';
 import { pluralize } from '../../base/english.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { znodesConditionHolds } from './compare-znodes.ts';
 import { isReceipt } from './receipts.ts';
 
 /** Why a challenge can no longer be solved. */
@@ -112,6 +113,7 @@ export function stepConditionHolds(history: StepHistory, context: RunContext, te
 }
 
 export function partHolds({ seen }: StepHistory, context: RunContext, part: StepCondition): boolean {
+  if (part.is === 'znodes') return znodesConditionHolds(context, part);
   if (part.is === 'not') return !runConditionHolds(context, part.what);
   return part.is === 'past' ? seen.has(part.key) !== part.not : runConditionHolds(context, part);
 }

@@ -23,6 +23,10 @@ function run(steps: string, ...flags: string[]): ReturnType<typeof zablab> {
   return zablab(['run', file, ...flags]);
 }
 
+test.for(['same /note on s9', '2 of /* exist on s9'])('it checks the names in "%s"', async (condition) => {
+  expect((await run(`  - { say: Wait., until: ${condition} }\n`)).err).toContain('unknown server "s9"');
+});
+
 test('it prints the right answers, after setups, waits, and rewinds', async () => {
   const { code, out } = await run(`
   - say: Bob watches. More text.
