@@ -208,9 +208,16 @@ suite('browser', findChromium(), (chromium) => {
 
   test("a dropped file doesn't switch the panel if another run opens first", async () => {
     const page = await openAt(600);
-    await page.workers()[0]!.evaluate(() => {
-      setTimeout(() => {
-        for (const end = performance.now() + 1000; performance.now() < end;);
+    // Holds the worker's requests until a second run is being opened.
+    await page.evaluate(() => {
+      const held: unknown[][] = [];
+      let opens = 0;
+      Worker.prototype.postMessage = new Proxy(Reflect.get(Worker.prototype, 'postMessage'), {
+        apply: (send, worker, args: unknown[]) => {
+          held.push(args);
+          if (JSON.stringify(args).includes('"type":"open"')) opens += 1;
+          if (opens !== 1) for (const each of held.splice(0)) Reflect.apply(send, worker, each);
+        },
       });
     });
     await dropText(page, 'name: Overtaken');
