@@ -10,6 +10,8 @@ export interface ClientPort {
   readonly host: string;
   /** Bound port. Before binding it may be 0, for any free port. */
   port: number;
+  /** Who chose the number. A `guess` follows a port that the system chose, and hasn't been bound yet. */
+  origin: 'user' | 'system' | 'guess';
   /** Port in the server's configuration; null for an added server until the configuration names one. */
   named: number | null;
   /** Whether clients must, may, or can't use TLS here. */
@@ -44,7 +46,13 @@ export async function bindPorts(addresses: readonly { readonly host: string; rea
 
 /** Creates the record of a port, which is still closed. */
 export function makeClientPort(server: number, { host, port }: { readonly host: string; readonly port: number }): ClientPort {
-  return { server, app: '', host, port, named: null, tls: 'off', lines: '', listener: null, onSocket: reset, retryAt: 0 };
+  const origin = port === 0 ? 'system' : 'user';
+  return { server, app: '', host, port, origin, named: null, tls: 'off', lines: '', listener: null, onSocket: reset, retryAt: 0 };
+}
+
+/** Creates an added server's port, numbered one above the last. If any free port was wanted and that one is taken, it gets another. */
+export function makeNextPort(server: number, { host, port, tls, origin }: ClientPort): ClientPort {
+  return { ...makeClientPort(server, { host, port: port + 1 }), tls, origin: origin === 'user' ? 'user' : 'guess' };
 }
 
 function reset(socket: Socket): void {
@@ -57,14 +65,18 @@ function open(port: ClientPort): Promise<void> {
   port.listener = listener;
   return new Promise((resolve, reject) => {
     listener.once('error', (error) => {
-      if (port.listener === listener) port.listener = null;
-      reject(error);
+      if (port.listener !== listener) return reject(error);
+      port.listener = null;
+      if (port.origin !== 'guess' || port.port === 0) return reject(error);
+      port.port = 0;
+      resolve(open(port));
     });
     listener.listen({ host: port.host, port: port.port, backlog: BACKLOG }, () => {
       listener.removeAllListeners('error');
       listener.on('error', () => undefined); // an error here means that accept() failed, for example because too many files are open
       const address = listener.address();
       if (address !== null && typeof address === 'object') port.port = address.port;
+      if (port.origin === 'guess') port.origin = 'system';
       resolve();
     });
   });
@@ -82,6 +94,7 @@ export function closePort(port: ClientPort): void {
 export function changePortNumber(port: ClientPort, to: number): void {
   closePort(port);
   port.port = to;
+  port.origin = 'user';
   port.retryAt = 0;
 }
 

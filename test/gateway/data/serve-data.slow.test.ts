@@ -2,6 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { closeSync, cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -135,6 +136,17 @@ test('an ensemble that has moved to added servers comes back on them', async () 
   expect(await second.list(4)).toContain('after-the-move');
   await second.stop();
   expect(await refusal(dir)).toContain('reconfigEnabled');
+});
+
+test('with --port 0, an added server gets another port if the next one is taken', async () => {
+  const { ports, fault, list } = await serve(newFolder(), RECONFIG);
+  const next = (await ports())[2]! + 1;
+  const other = createServer();
+  onTestFinished(() => void other.close());
+  await new Promise((resolve) => other.on('listening', resolve).on('error', resolve).listen(next, '127.0.0.1'));
+  await fault('[add: s4, until: all serving]');
+  expect(other.listening && (await ports())[3] === next).toBe(false);
+  expect(await list(4)).toContain('zookeeper');
 });
 
 test('directories of servers outside the ensemble are refused if they hold newer writes', async () => {
