@@ -303,3 +303,11 @@ test('an archive of 5 GB in the ZIP64 format is read without loading it', () => 
   appendFileSync(file, Buffer.concat([directory, records, small.subarray(-22)]));
   expect(collect(file).submitted.map(({ source }) => source)).toEqual(['a', 'b']);
 });
+
+test.for(['vote.ts', 'src/vote.ts'])("a student's %s passes beside copies with odd names, with a warning", async (own) => {
+  const at = put(newFolder(), { [`ann/${own}`]: solutionOf('vote'), 'ann/monday/x/vote.ts': '', 'ann/friday/x/vote.ts': '' });
+  const junit = join(newFolder(), 'grades.xml');
+  const { code, err } = await zablab(['lab', 'grade', at, '--runs', '1', '--jobs', '1', '--junit', junit]);
+  expect([code, err]).toEqual([0, expect.stringContaining('may hold several students')]);
+  expect(readFileSync(junit, 'utf8')).not.toContain('<failure');
+});

@@ -24,6 +24,7 @@ import {
   formatGradesCsv,
   formatGrade,
   describeUnclearEntry,
+  listGuessedEntries,
   formatUngradedSubmission,
   formatGradesJunit,
   formatGradingSummary,
@@ -188,7 +189,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
-  return missing.length + notGraded.length + unclear.length === 0 && submissions.every(({ points, of }) => points === of)
+  return missing.length + notGraded.length + listGuessedEntries(json).length === 0 && submissions.every(({ points, of }) => points === of)
     ? EXIT_CODE.ok
     : EXIT_CODE.failed;
 }

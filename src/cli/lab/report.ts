@@ -1,4 +1,5 @@
 /** Formats grades as text, as CSV, and as JUnit test results. */
+import { join, sep } from 'node:path';
 import { compareText, escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
@@ -84,6 +85,13 @@ export function formatGradingSummary(report: GradingReportJson): string {
   return `${complete ? '' : 'Interrupted: '}${submissions.length} graded, ${whole} with full points\n${others.join('')}${absent.join('')}${groups.join('')}${formatPublishedCopies(report)}`;
 }
 
+/** The unclear entries whose grade is that of one of the possible students. A file beside those, or in `src`, is the entry's own. */
+export function listGuessedEntries({ unclear, submissions }: GradingReportJson): GradingReportJson['unclear'] {
+  return unclear.filter(({ directory, found }) =>
+    submissions.some(({ file }) => found.some((name) => [sep, '_', '-'].some((end) => file.startsWith(join(directory, name) + end)))),
+  );
+}
+
 export function describeUnclearEntry({ student, directory, found }: GradingReportJson['unclear'][number]): string {
   const lines = [
     `${directory} may hold several students (${describeFoundFiles(found)}), but it counted as one, "${student}".`,
@@ -146,11 +154,12 @@ export function formatGradeRows(rows: readonly (readonly string[])[]): string {
   return formatCsvRows(visible, '\r\n');
 }
 
-export function formatGradesJunit({ submissions, notJudged: notGraded, missing, unclear }: GradingReportJson): string {
+export function formatGradesJunit(report: GradingReportJson): string {
+  const { submissions, notJudged: notGraded, missing } = report;
   const failed = (name: string, property: string, message: string): JUnitTestCase => ({ name, property, message, seconds: 0, repro: '' });
   const absent = [
     ...missing.map(({ student, found }) => failed('file submitted', student, describeFoundFiles(found))),
-    ...unclear.map((entry) => failed('one student', entry.student, describeUnclearEntry(entry))),
+    ...listGuessedEntries(report).map((entry) => failed('one student', entry.student, describeUnclearEntry(entry))),
     ...notGraded.map(({ student, lab, why }) => failed('grading finished', `${lab}.${student}`, why)),
   ];
   return formatJUnitXml([
