@@ -55,3 +55,9 @@ test.each([{ reruns: 0 }, { without: ['expiry'] }, { budget: 3 }])('the options 
 test('a wrong option is quoted', () => {
   expect(() => new Sweep({ without: ['expiry'] })).toThrow('"without" has the invalid value "expiry"');
 });
+
+test("a rerun isn't repeated once its fault is left out", () => {
+  const only = { fault: 'long-expire', request: "w's delete /a", line: 'expire: w', timeoutMs: 1000 };
+  expect(() => new Sweep({ only, without: ['lose-reply'] })).not.toThrow();
+  expect(() => new Sweep({ only, without: ['expire'] })).toThrow('"without" now leaves out');
+});

@@ -43,8 +43,7 @@ export function planSweep(requests: readonly ClientRequest[], settings: PlanSett
   const omissions = without.map((fault) => `${fault}, as requested`);
   const others = requests.length - targets.length;
   if (others > 0) omissions.push(`${pluralize(others, 'request')} for session management or from clients without --app`);
-  const needsLongExpiry =
-    requests.some(({ operation }) => operation.op === 'createContainer') && !without.some((fault) => fault.endsWith('expire'));
+  const needsLongExpiry = requests.some(({ operation }) => operation.op === 'createContainer') && !isLeftOut('long-expire', without);
   const canWait = containerCheckMs <= CONTAINER_CHECK_MAX_MS;
   if (needsLongExpiry && !canWait)
     omissions.push('long-expire, because empty containers last too long. Add the option -Dznode.container.checkIntervalMs=500');
@@ -57,6 +56,10 @@ export function planSweep(requests: readonly ClientRequest[], settings: PlanSett
     .sort((a, b) => a.round - b.round)
     .map(({ target, fault }) => ({ fault, request: target.text, line: faultLine(fault, target, settings) }));
   return { requests: targets.map(({ text }) => text), cases, omissions };
+}
+
+export function isLeftOut(fault: SweepFault, without: readonly SweepFault[]): boolean {
+  return without.includes(fault) || (fault === 'long-expire' && without.includes('expire'));
 }
 
 /** Selects requests by operation and count, because paths often have random parts. */

@@ -7,7 +7,7 @@ import { pluralize } from '../../base/english.ts';
 import { watchRequests, type ClientRequest } from '../client-requests.ts';
 import { controlError, parseControlInput } from '../control-input.ts';
 import type { ServedEnsemble } from '../start-serving.ts';
-import { planSweep, SWEEP_FAULTS, type SweepPlan } from './plan.ts';
+import { isLeftOut, planSweep, SWEEP_FAULTS, type SweepPlan } from './plan.ts';
 import { formatSweepReport, groupOf, outcomeOf, type Rerun } from './report.ts';
 
 interface SweepProgress {
@@ -17,6 +17,8 @@ interface SweepProgress {
   readonly report: string;
   /** Why a sweep that passed proves little. */
   readonly warning?: string;
+  /** For each rerun of a sweep that failed, the JSON of the `only` option that repeats it. */
+  readonly repeats?: readonly string[];
 }
 
 const OPTIONS = z.strictObject({
@@ -25,6 +27,9 @@ const OPTIONS = z.strictObject({
   timeout: z.optional(z.number().check(z.positive(), z.lte(86_400))),
   without: z._default(z.array(z.enum(SWEEP_FAULTS)), []),
   strict: z._default(z.boolean(), false),
+  only: z.optional(
+    z.strictObject({ fault: z.enum(SWEEP_FAULTS), request: z.string(), line: z.string(), timeoutMs: z.int().check(z.positive()) }),
+  ),
 });
 const OPTIONS_USAGE = `A sweep takes reruns, seconds, and timeout (positive numbers), strict (a boolean), and without (a list from ${SWEEP_FAULTS.join(', ')}).`;
 const RESULT = z.strictObject({
@@ -55,6 +60,14 @@ export class Sweep {
   /** Throws InputError. */
   constructor(options: unknown) {
     this.#options = parseControlInput(OPTIONS, options, OPTIONS_USAGE, "the sweep's options");
+    const { only, without, timeout } = this.#options;
+    if (only === undefined) return;
+    const { fault, request, line, timeoutMs } = only;
+    if (isLeftOut(fault, without))
+      throw controlError(`this rerun's fault was ${fault}, which "without" now leaves out. Run the whole sweep.`);
+    this.#timeoutMs = timeout === undefined ? timeoutMs : Math.ceil(timeout * 1000);
+    const omissions = [`every fault but ${fault} at ${request}. Run the whole sweep to try the others`];
+    this.#plan = { requests: [request], cases: [{ fault, request, line }], omissions };
   }
 
   /** Arms the run's fault. The first run has none, and its timeout is 0 for no limit. */
@@ -95,15 +108,13 @@ export class Sweep {
       refusal === undefined
         ? { ...current, error, hasFired: this.#hasFired(), obstacle: skipped ? 'the test was skipped' : null }
         : { ...current, error: null, hasFired: this.#hasFired(), obstacle: `the test's own fault was refused (${refusal})` };
-    const { strict } = this.#options;
-    const keep =
-      rerun.error !== null && (strict || outcomeOf(rerun) === 'failed') && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
+    const keep = this.#isFailure(rerun) && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
     this.#reruns.push(rerun);
     this.#hasFired = () => false;
     const budget = this.#spentBudget();
     if (budget === '' && this.#reruns.length < this.#plan.cases.length) return { verdict: 'continue', keep, report: '' };
-    const report = formatSweepReport(this.#plan, this.#reruns, budget, strict);
-    if (this.#hasFailed()) return { verdict: 'failed', keep, report };
+    const report = formatSweepReport(this.#plan, this.#reruns, budget, this.#options.strict);
+    if (this.#hasFailed()) return { verdict: 'failed', keep, report, repeats: this.#listRepeats() };
     if (this.#reruns.some((each) => outcomeOf(each) === 'passed')) return { verdict: 'passed', keep, report };
     return { verdict: 'passed', keep, report: `${report}\n${NO_RERUN_FINISHED}`, warning: NO_RERUN_FINISHED };
   }
@@ -127,8 +138,17 @@ export class Sweep {
   }
 
   #hasFailed(): boolean {
-    const outcomes = this.#reruns.map(outcomeOf);
-    if (this.#options.strict && outcomes.includes('ended in a connection error')) return true;
-    return outcomes.includes('failed') || outcomes.every((outcome) => outcome === 'untested');
+    return this.#reruns.some((each) => this.#isFailure(each)) || this.#reruns.every((each) => outcomeOf(each) === 'untested');
+  }
+
+  #isFailure(rerun: Rerun): boolean {
+    return rerun.error !== null && (this.#options.strict || outcomeOf(rerun) === 'failed');
+  }
+
+  /** The last rerun carries the verdict although its own fault may be harmless, so it repeats the first failure instead. */
+  #listRepeats(): string[] {
+    const failure = this.#reruns.find((each) => this.#isFailure(each));
+    const repeated = failure === undefined ? this.#reruns : [...this.#reruns.slice(0, -1), failure];
+    return repeated.map(({ fault, request, line }) => JSON.stringify({ fault, request, line, timeoutMs: this.#timeoutMs }));
   }
 }

@@ -110,11 +110,18 @@ suite('Curator', findCurator(), () => {
     expect(report).toMatch(/never fired[^]* 2 tests failed/);
   });
 
-  test("a sweep's rerun fails when it's selected alone", { timeout: 300_000 }, async () => {
+  test("a sweep's failed rerun fails alone too, until the bug is fixed", { timeout: 300_000 }, async () => {
+    const project = createProject('.none');
     const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map((file) => `'${resolve(file)}'`);
-    const alone = run.replace(/--scan-class-?path.*/, "--select-iteration 'method:SweepTest#creates[2]'");
-    const report = await shell(createProject('.none'), `mkdir -p src/test/java\ncp ${files.join(' ')} src/test/java\n${alone}`);
-    expect(report).toMatch(/Rerun 2 can't run alone[^]* 1 tests failed/);
+    const select = (reruns: string): Promise<string> =>
+      shell(project, run.replace(/--scan-class-?path.*/, `--select-iteration 'method:SweepTest#creates[${reruns}]'`));
+    await shell(project, `mkdir -p src/test/java\ncp ${files.join(' ')} src/test/java`);
+    expect(await select('2')).toMatch(/Rerun 2 can't run alone[^]* 1 tests failed/);
+    expect(await select('0..2')).toMatch(/1 failed, 1 passed[^]* 1 tests failed/);
+    // Rerun 2 carries the verdict, but it's rerun 1's fault that breaks the test.
+    expect(await select('2')).toMatch(/NodeExistsException[^]*lose-reply[^]* 1 tests failed/);
+    await shell(project, "sed -i 's/create()/create().orSetData()/' src/test/java/SweepTest.java");
+    expect(await select('1,2')).toMatch(/every fault but lose-reply[^]* 2 tests successful[^]* 0 tests failed/);
   });
 
   test("0.4.0's JUnit extension still works", { timeout: 300_000 }, async () => {
