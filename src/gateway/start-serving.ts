@@ -195,7 +195,12 @@ function serveOn(
   { head, logins = null, recordTo, startsSlowly = false, store = null, log, onBroken, onChaos }: ServingOptions,
 ): ServedEnsemble {
   const { scenario, options } = runArgumentsFromHeader(head);
-  const run = openRun(scenario, store === null ? options : { ...options, data: store.initial });
+  const recovery = store?.guardRecovery();
+  const run = openRun(scenario, {
+    ...options,
+    ...(store && { data: store.initial }),
+    ...(recovery && { wrapDecisions: recovery.wrapDecisions }),
+  });
   const { ensemble } = run;
   store?.restore(ensemble, portNumbers(ports));
   // Converts server indexes to node indexes. They differ because added servers are numbered after the clients.
@@ -230,7 +235,8 @@ function serveOn(
   });
   // With a real server the election cannot be skipped, because that server runs in real time.
   if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none' && head.real === undefined)
-    skipElection(simulation, store?.guardRecovery());
+    skipElection(simulation, recovery?.afterEvent);
+  recovery?.stop();
   gateway.start();
   let isClosed = false;
   const ending = new AbortController();

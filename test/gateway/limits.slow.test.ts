@@ -86,6 +86,23 @@ test('serve --data reopens a directory that it filled up to its limit, and refus
   expect(smaller.status).toBe(2);
 });
 
+test('serve --data refuses a directory whose logs fit in memory until the servers replay them', { timeout: 300_000 }, async () => {
+  const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
+  const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'ignore'] });
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const client = await tcpClient(await portOf(child));
+  await client.handshake();
+  const create = { op: 'create', path: '/n', data: null, acl: OPEN_ACL_UNSAFE, mode: 'PERSISTENT_SEQUENTIAL' } as const;
+  for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], {
+    encoding: 'utf8',
+    timeout: 120_000,
+  });
+  expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
+});
+
 test('a library ensemble stops at the memory limit and says why, without killing its process', async () => {
   const program = `
     import { startEnsemble } from './dist/cli/gateway.js';

@@ -5,10 +5,19 @@
 import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type { RecordPool } from '../../datadir/record-pool.ts';
+import { observeDecisionReads, type DecisionTableWrapper } from '../../mutations/observe-decisions.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { describeHeapLimit, heapLimitBytes, isHeapFull } from '../heap-usage.ts';
 import { dataDirectoryError } from './errors.ts';
+
+export interface RecoveryGuard {
+  readonly afterEvent: () => void;
+  /** A server replays its whole log in one event, so the guard also runs at the decisions that each write consults. */
+  readonly wrapDecisions: DecisionTableWrapper;
+  /** Restores the plain decisions, so that serving isn't slowed down. */
+  readonly stop: () => void;
+}
 
 /** Roughly how many bytes are loaded between two measurements of the heap. */
 const CHECK_EVERY_BYTES = 500_000;
@@ -28,6 +37,20 @@ export function guardHeap(dir: string): (bytes?: number) => void {
     if (!isHeapFull(limitBytes)) return;
     const { mb, remedy } = describeHeapLimit(limitBytes);
     throw dataDirectoryError(`${dir} doesn't fit into this process's ${mb} MB of memory. ${remedy}`);
+  };
+}
+
+export function guardRecovery(dir: string): RecoveryGuard {
+  const check = guardHeap(dir);
+  let restore = (): void => undefined;
+  return {
+    afterEvent: check,
+    wrapDecisions: (table) => {
+      const guarded = { ...table, server: observeDecisionReads(table, () => check()).server };
+      restore = () => void (guarded.server = table.server);
+      return guarded;
+    },
+    stop: () => restore(),
   };
 }
 

@@ -16,7 +16,7 @@ import { readConfigText } from '../../zookeeper/server/config/config-text.ts';
 import { readStoredEnsemble, VERSION_2_DIRECTORY, type StoredEnsemble } from './contents.ts';
 import { explainFailedStarts } from './damage.ts';
 import { dataDirectoryError, wrapFsErrors } from './errors.ts';
-import { guardHeap } from './loading.ts';
+import { guardRecovery, type RecoveryGuard } from './loading.ts';
 import { lockDirectory } from './lock.ts';
 import { describeServers, makePortUpdater, restoreServers, SERVERS_FILE, formatServersFile } from './members.ts';
 import { openDiskMirror, saveServerDisk, type DiskMirror, temporaryFilePath } from './server-directory.ts';
@@ -86,9 +86,9 @@ export class DataStore {
     this.save(ensemble, ports);
   }
 
-  /** Returns a function to call after each event while the servers load their data. It throws InputError once the heap is full. */
-  guardRecovery(): () => void {
-    return guardHeap(this.#dir);
+  /** The guard throws InputError if the heap fills up while the servers load their data. */
+  guardRecovery(): RecoveryGuard {
+    return guardRecovery(this.#dir);
   }
 
   /** Explains, for each server that couldn't start from its files, what's damaged and what to do. */
