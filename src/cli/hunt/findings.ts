@@ -40,34 +40,56 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
     ...(request.quiet === true ? [] : ['', ...nextStepLines(json, found, request, `${sizeText(found)} To`, 'it')]),
   ];
   if (sorted.length === 1 && !isReleaseHunt(json)) return inFull(worst);
-  const list = listFindings(json, terminal);
+  const { listed = null } = request;
+  const list = listed === null ? listFindings(json, terminal) : listChanges(json, listed, terminal);
   if (request.quiet === true) return list;
   const shown = sorted.filter(({ mutations }) => isDetailed(request) || mutations.length === 0);
   return [
     ...list,
     ...shown.flatMap((found) => ['', ...inFull(found)]),
-    ...(shown.includes(worst) ? [] : ['', ...nextStepLines(json, worst, request, 'To', 'the first one')]),
+    ...(shown.includes(worst) ? [] : ['', ...linesAfterList(json, worst, request)]),
   ];
 }
 
+function linesAfterList(json: HuntJson, worst: CounterexampleJson, request: HuntRequest): string[] {
+  const example = request.out === undefined ? exampleLines(json) : [];
+  if (example.length === 0) return nextStepLines(json, worst, request, 'To', 'the worst one');
+  return [...example, "To save each bug's run as a scenario, add `--out found`."];
+}
+
 /** Returns the count, and then each bug under the worst harm that a run has shown. */
-export function listFindings(json: HuntJson, { colors }: Terminal): string[] {
-  const bugs = worstFirst(json.found).filter((found, i, all) => all.findIndex((each) => bugText(each) === bugText(found)) === i);
-  return [
-    countText(json, bugs.length),
-    ...HARM_LEVELS.flatMap((level) => {
-      const lines = bugs.filter((found) => harmLevelOf(found) === level).map((found) => `  ${bugText(found)}`);
-      const isOwnRule = level === 'client' && json.found.some(({ property }) => property === 'I-APP');
-      return lines.length === 0 ? [] : [colors.red(`${isOwnRule ? 'The application was affected' : HARM_HEADINGS[level]}:`), ...lines];
-    }),
-  ];
+export function listFindings(json: HuntJson, terminal: Terminal): string[] {
+  const bugs = distinctBugs(json);
+  return [countText(json, bugs.length), ...groupByHarm(bugs, terminal)];
+}
+
+/** Lists only the bugs whose harm got worse, unless the earlier list is outdated in another way. */
+function listChanges(json: HuntJson, listed: HuntJson, terminal: Terminal): string[] {
+  const earlier = new Map(distinctBugs(listed).map((found) => [bugText(found), harmLevelOf(found)]));
+  const bugs = distinctBugs(json);
+  if (bugs.length !== earlier.size || bugs.some((found) => !earlier.has(bugText(found)))) return listFindings(json, terminal);
+  const worse = bugs.filter((found) => earlier.get(bugText(found)) !== harmLevelOf(found));
+  if (worse.length === 0) return ["The list above hasn't changed."];
+  return [`More runs showed worse harm from ${pluralize(worse.length, 'bug')}.`, ...groupByHarm(worse, terminal)];
+}
+
+function distinctBugs({ found }: HuntJson): CounterexampleJson[] {
+  return worstFirst(found).filter((bug, i, all) => all.findIndex((each) => bugText(each) === bugText(bug)) === i);
+}
+
+function groupByHarm(bugs: readonly CounterexampleJson[], { colors }: Terminal): string[] {
+  return HARM_LEVELS.flatMap((level) => {
+    const group = bugs.filter((found) => harmLevelOf(found) === level);
+    const heading = group.some(({ property }) => property === 'I-APP') ? 'The application was affected' : HARM_HEADINGS[level];
+    return group.length === 0 ? [] : [colors.red(`${heading}:`), ...group.map((found) => `  ${bugText(found)}`)];
+  });
 }
 
 /** A release's bugs have built-in scenarios, so this command needs nothing from the hunt. */
 export function exampleLines(json: HuntJson): string[] {
   const id = worstFirst(json.found)[0]?.mutations[0];
   const isKnown = presetMutations(json.preset)?.some((each) => each.id === id) === true;
-  return isKnown ? ['To see an example of the first one:', `  zablab explain ${id}`] : [];
+  return isKnown ? ['To see an example of the worst one:', `  zablab explain ${id}`] : [];
 }
 
 function worstFirst(found: readonly CounterexampleJson[]): CounterexampleJson[] {

@@ -14,14 +14,12 @@ import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts
 import { openHuntFolder, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
 import { mergeHunts } from './merge.ts';
-import { describeCounterexamples, minimizeCounterexamples } from './minimize.ts';
+import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
 import { resumeHunt } from './resume.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
 import { assertWritableFile } from '../io/output.ts';
 import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { pluralize } from '../../base/english.ts';
-import { isBrokenRule } from '../../search/hunt/harm.ts';
 import { exampleLines, listFindings } from './findings.ts';
 import type { HuntRequest } from './request.ts';
 import { sweepCommand } from './sweep.ts';
@@ -46,7 +44,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const skipsFirstStart = folder?.earlier?.disturbsFirstStart === false;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
-  const { json, isInterrupted, unwritten } = await runWholeHunt(
+  const { json, announced, isInterrupted, unwritten } = await runWholeHunt(
     {
       ...options,
       settings: { ...options.settings, strategy: saved ?? options.settings.strategy, skipsSpecification, skipsTimeouts, skipsFirstStart },
@@ -55,7 +53,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
     folder,
     terminal,
   );
-  const request = { ...flags, named, hasScript: target.hasScript };
+  const request = { ...flags, named, hasScript: target.hasScript, listed: terminal.isOneStream ? announced : null };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
   const code = reportHunt(json, request, terminal);
   return isInterrupted && json.found.length + json.aborted.length === 0 ? EXIT_CODE.interrupted : code;
@@ -70,6 +68,8 @@ function reportAfterWriteError(json: HuntJson, { out: _out, ...flags }: HuntRequ
 
 interface HuntOutcome {
   readonly json: HuntJson;
+  /** The results that were listed when the search ended; null if none were. */
+  readonly announced: HuntJson | null;
   readonly isInterrupted: boolean;
   /** Error that prevented the final write to the folder, such as a full disk; null on success. */
   readonly unwritten: InputError | null;
@@ -100,23 +100,21 @@ async function runWholeHunt(
     const jsonOf = (isOver: boolean): HuntJson => buildHuntJson(hunt, canary, options.seeds, isOver);
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
     let isInterrupted = await runChunks(work, terminal);
-    if (options.announces && !isInterrupted) announceFindings(jsonOf(false), terminal);
-    if (options.shrinks) isInterrupted = (await minimizeCounterexamples(work, terminal)) || isInterrupted;
+    const orders = planRefinements(work);
+    const announced = options.announces && orders.length > 0 && !isInterrupted ? jsonOf(false) : null;
+    if (announced !== null) announceFindings(announced, describeRefinements(orders), terminal);
+    isInterrupted = (await refineCounterexamples(orders, work, terminal)) || isInterrupted;
     describeCounterexamples(hunt);
     const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
-    return { json, isInterrupted, unwritten: save(json) };
+    return { json, announced, isInterrupted, unwritten: save(json) };
   } finally {
     await runner.close();
   }
 }
 
 /** Minimizing can take longer than the search, and may show worse harm, so this list comes first and the report follows. */
-function announceFindings(json: HuntJson, terminal: Terminal): void {
-  const left = json.found.filter(({ shrunk }) => !shrunk);
-  if (left.length === 0) return;
-  const harm =
-    json.properties.length === 0 && left.some(({ property }) => isBrokenRule(property)) ? ' and looking for harm to clients' : '';
-  const next = `Minimizing ${pluralize(left.length, 'failing run')}${harm}. Ctrl-C skips this and prints the report.`;
+function announceFindings(json: HuntJson, workLeft: string, terminal: Terminal): void {
+  const next = `${workLeft}. Ctrl-C skips this and keeps the results.`;
   terminal.err(`${[...listFindings(json, terminal), ...exampleLines(json), next].join('\n')}\n\n`);
 }
 

@@ -1,16 +1,16 @@
 /** The last stage of a hunt: extends each broken rule into harm, minimizes each counterexample, and describes its violation. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { formatCount } from '../../base/english.ts';
+import { formatCount, pluralize } from '../../base/english.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeViolation } from '../../properties/catalog.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
-import type { RefinementProgress } from '../../search/hunt/refine.ts';
+import { needsHarmSearch, type RefinementProgress } from '../../search/hunt/refine.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { openThreadPool } from '../workers/pool.ts';
-import { attempt, refineUntil, type RefineTask } from '../workers/refine-task.ts';
+import { attempt, refineUntil, type RefineOrder, type RefineTask } from '../workers/refine-task.ts';
 import { HAS_WORKER_SCRIPT, INTERRUPT_POLL_MS, startHuntWorker, type HuntContext } from './chunks.ts';
 import { violationLabels } from '../../explain/steps/headlines.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
@@ -18,26 +18,41 @@ import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { shortTimeText } from '../../text/time.ts';
 
-/** Minimizes each counterexample. One that then duplicates another is dropped. Returns true after Ctrl-C. */
-export async function minimizeCounterexamples(context: HuntContext, terminal: Terminal): Promise<boolean> {
-  const { hunt, options } = context;
-  const unshrunk = hunt.found.filter((each) => !each.shrunk);
-  if (unshrunk.length === 0) return false;
+/** Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change which bugs it needs. */
+export function planRefinements({ hunt, options }: HuntContext): RefineOrder[] {
+  const { settings } = hunt.order;
+  return hunt.found
+    .filter(({ shrunk }) => options.shrinks && !shrunk)
+    .map((found) => ({ found, settings, minimizes: !options.listsOnly || found.mutations.length !== 1 }))
+    .filter(({ found, minimizes }) => minimizes || needsHarmSearch(found, settings));
+}
+
+export function describeRefinements(orders: readonly RefineOrder[]): string {
+  const runs = orders.filter(({ minimizes }) => minimizes).length;
+  const rules = orders.filter(({ found, settings }) => needsHarmSearch(found, settings)).length;
+  if (runs === 0) return `Checking whether ${pluralize(rules, 'broken rule')} can harm a client`;
+  return `Minimizing ${pluralize(runs, 'failing run')}${rules === 0 ? '' : ' and looking for harm to clients'}`;
+}
+
+/** A counterexample that ends up as a duplicate of another is dropped. Returns true after Ctrl-C. */
+export async function refineCounterexamples(orders: readonly RefineOrder[], context: HuntContext, terminal: Terminal): Promise<boolean> {
+  if (orders.length === 0) return false;
   const progress = makeProgressLine(terminal);
-  const minimize = HAS_WORKER_SCRIPT && options.jobs > 1 && unshrunk.length > 1 ? minimizeOnThreads : minimizeInTurn;
-  await minimize(unshrunk, context, progress, terminal);
+  const refine = HAS_WORKER_SCRIPT && context.options.jobs > 1 && orders.length > 1 ? refineOnThreads : refineInTurn;
+  await refine(orders, context, progress, terminal);
   progress.clear();
   return terminal.breathe();
 }
 
-async function minimizeInTurn(
-  unshrunk: readonly HuntCounterexample[],
+async function refineInTurn(
+  orders: readonly RefineOrder[],
   context: HuntContext,
   progress: ProgressLine,
   terminal: Terminal,
 ): Promise<void> {
-  for (const found of unshrunk) {
-    const shrunk = await refineUntil(found, context.hunt.order.settings, (state) => {
+  for (const order of orders) {
+    const { found } = order;
+    const shrunk = await refineUntil(order, (state) => {
       progress.show(() => progressText(found, state));
       return terminal.breathe();
     });
@@ -47,25 +62,25 @@ async function minimizeInTurn(
 }
 
 /** Takes the results in the order of the search, so that they don't depend on the number of threads. */
-async function minimizeOnThreads(
-  unshrunk: readonly HuntCounterexample[],
+async function refineOnThreads(
+  orders: readonly RefineOrder[],
   context: HuntContext,
   progress: ProgressLine,
   terminal: Terminal,
 ): Promise<void> {
-  const { hunt, options, code } = context;
+  const { options, code } = context;
   const shared = { isStopped: new Int32Array(new SharedArrayBuffer(4)), runs: new Int32Array(new SharedArrayBuffer(4)) };
-  const pool = openThreadPool<RefineTask, HuntCounterexample>(Math.min(options.jobs, unshrunk.length), startHuntWorker);
+  const pool = openThreadPool<RefineTask, HuntCounterexample>(Math.min(options.jobs, orders.length), startHuntWorker);
   // A counterexample that kills its threads is still reported, as not minimized.
-  const tasks = unshrunk.map((found) => ({
-    found,
-    running: pool.run({ found, settings: hunt.order.settings, code, shared }).catch(() => found),
+  const tasks = orders.map((order) => ({
+    found: order.found,
+    running: pool.run({ ...order, code, shared }).catch(() => order.found),
   }));
   try {
     for (const [done, { found, running }] of tasks.entries()) {
       do {
         if (await terminal.breathe()) Atomics.store(shared.isStopped, 0, 1);
-        progress.show(() => `minimized ${done} of ${tasks.length} after ${formatCount(Atomics.load(shared.runs, 0))} runs`);
+        progress.show(() => `finished ${done} of ${tasks.length} after ${formatCount(Atomics.load(shared.runs, 0))} runs`);
       } while ((await Promise.race([running, pause(INTERRUPT_POLL_MS, null, { ref: false })])) === null);
       replaceCounterexample(context, found, await running);
     }

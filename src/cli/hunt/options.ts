@@ -8,7 +8,7 @@ import { isAnyMutationDetectable } from '../../mutations/catalog.ts';
 import { RELEASE_PRESETS } from '../../mutations/presets.ts';
 import { DURATION_FORM, parseDuration } from '../../base/duration.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import type { OutputFlags } from '../io/printer.ts';
+import { isDetailed, type OutputFlags } from '../io/printer.ts';
 import { parseMutations, parseChoice } from '../io/run-options.ts';
 
 export interface HuntFlags extends OutputFlags {
@@ -41,6 +41,8 @@ export interface HuntOptions extends HuntParameters {
   /** Address of the Redis server whose workers run the seeds; null to run them in this process. */
   readonly queue: string | null;
   readonly shrinks: boolean;
+  /** Whether the user gets only the names of the known bugs, and none of their runs. */
+  readonly listsOnly: boolean;
   /** Whether to list the violations when the search ends, because the report has to wait for their minimization. */
   readonly announces: boolean;
   /** Requested seeds; null when only the time budget ends the hunt. */
@@ -83,9 +85,14 @@ export function parseHuntOptions(flags: HuntFlags, base: HuntBaseScenario | null
     goesOn: flags.all === true || (preset !== 'fixed' && mutations.length === 0),
     inSeedOrder: requested !== null || flags.queue !== undefined,
     shrinks: flags.shrink !== false,
-    announces: flags.shrink !== false && flags.quiet !== true && flags.json !== true,
+    listsOnly: preset !== 'fixed' && base?.script === undefined && !wantsRuns(flags),
+    announces: flags.quiet !== true && flags.json !== true,
     seeds: requested === null ? null : { first, last },
   };
+}
+
+function wantsRuns(flags: HuntFlags): boolean {
+  return flags.out !== undefined || flags.junit !== undefined || flags.json === true || isDetailed(flags);
 }
 
 export function requestedSeeds(flags: HuntFlags): [number, number] | null {

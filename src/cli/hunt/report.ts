@@ -212,6 +212,7 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
     ...aborted.flatMap((each) => abortedLines(each, terminal)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
+    ...scriptGapLines(json, request),
     ...programLines(json),
     ...(json.complete ? [] : [terminal.colors.yellow(partialResultsText(json))]),
   ];
@@ -240,13 +241,20 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
   return `${lines.join('\n')}\n`;
 }
 
-/** Says what this kind of hunt can't find, and which one can. */
-function nextHuntLines({ preset, mutations, strategy, script, found, aborted }: HuntJson, request: HuntRequest): string[] {
-  if (request.merge !== undefined || strategy === APPLICATION_STRATEGY) return [];
-  if (request.hasScript === true) {
-    const gap = script === undefined ? "This hunt didn't run your script." : 'This hunt tried no fault during your script, only after it.';
-    return [`${gap} To test the script and its expectations:`, `  ${huntCommandText(request)} --sweep`];
-  }
+/** Says what a random hunt leaves out of a scenario's script. */
+function scriptGapLines({ strategy, script }: HuntJson, { hasScript }: HuntRequest): string[] {
+  if (hasScript !== true || strategy === APPLICATION_STRATEGY) return [];
+  return [
+    script === undefined
+      ? "This hunt used your ensemble, but didn't run your script."
+      : 'This hunt tried no fault during your script, only after it.',
+  ];
+}
+
+/** Names a hunt that can find what this one can't. */
+function nextHuntLines({ preset, mutations, strategy, found, aborted }: HuntJson, request: HuntRequest): string[] {
+  if (request.merge !== undefined || (strategy === APPLICATION_STRATEGY && found.length > 0)) return [];
+  if (request.hasScript === true) return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
   if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) return [];
   return ['The simulated servers have no known bugs by default. To find a real one:', '  zablab hunt --bug ZOOKEEPER-4643 --out found'];
 }

@@ -1,12 +1,15 @@
 /** What the user typed, so that a report can print commands that run where the hunt ran. */
 import { findMutation } from '../../mutations/catalog.ts';
 import { shellQuote } from '../io/run-options.ts';
+import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 
 export interface HuntRequest extends HuntFlags {
   /** The scenario, as typed. */
   readonly named?: string | undefined;
   readonly hasScript?: boolean;
+  /** The results that the reader has already seen as a list. */
+  readonly listed?: HuntJson | null;
 }
 
 /** Returns the command with its scenario and bugs, but without the options that say how to search. */

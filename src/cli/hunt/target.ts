@@ -11,6 +11,7 @@ import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-inpu
 import type { Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
 import type { HuntFlags } from './options.ts';
+import { huntCommandText } from './request.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 
 export interface HuntTarget {
@@ -21,8 +22,6 @@ export interface HuntTarget {
   /** Says what the hunt leaves out of the scenario. */
   readonly warning?: string;
 }
-
-const IGNORED_SCRIPT = 'this hunt ignores "script" and "expect". To test them, add --sweep.';
 
 export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
   const { fromScript = false, set = [] } = flags;
@@ -36,8 +35,10 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   const { document } = scenario;
   const code = document.code === undefined ? null : text;
   const hasScript = scenario.lines.length > 0;
-  if (!fromScript && !isApplication(document))
-    return { base: extractHuntBase(scenario), code, hasScript, ...(hasScript ? { warning: IGNORED_SCRIPT } : {}) };
+  if (!fromScript && !isApplication(document)) {
+    const warning = `this hunt ignores "script" and "expect". To test them:\n  ${huntCommandText({ ...flags, named })} --sweep`;
+    return { base: extractHuntBase(scenario), code, hasScript, ...(hasScript ? { warning } : {}) };
+  }
   if (isApplication(document) && flags.strategy !== undefined)
     throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
   if (flags.coverage === true)

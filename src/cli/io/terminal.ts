@@ -2,6 +2,7 @@
  * Terminal interface of the commands: output streams, colors, progress, and Ctrl-C. Commands receive it as an argument, so that tests can
  * capture the output.
  */
+import { fstatSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
 import pc from 'picocolors';
 import { escapeControlChars } from '../../base/text.ts';
@@ -20,6 +21,8 @@ export interface Terminal {
   readonly colors: Colors;
   readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
+  /** Whether stdout and stderr go to the same place, so that whoever reads one has seen the other. */
+  readonly isOneStream: boolean;
   /** Maximum line length for prose. */
   readonly columns: number;
   /** Reads stdin, but stops once it has more bytes than `limitOf` allows for an input that starts that way. */
@@ -76,6 +79,7 @@ export function processTerminal(): Terminal {
     colors: pc.createColors(outIsTerminal && pc.isColorSupported),
     outIsTerminal,
     errIsTerminal,
+    isOneStream: (outIsTerminal && errIsTerminal) || isSameFile(stdout.fd, stderr.fd),
     columns: Math.min(COLUMNS_MAX, widthOf(stdout)),
     readStdin: (limitOf) => atOnce(() => readUpTo(limitOf)),
     stdin: () => process.stdin,
@@ -90,6 +94,13 @@ export function processTerminal(): Terminal {
         for (const signal of STOP_SIGNALS) process.once(signal, () => resolve());
       }),
   };
+}
+
+/** Windows gives a pipe no inode, and may refuse to describe it. */
+function isSameFile(one: number, other: number): boolean {
+  if (process.platform === 'win32') return false;
+  const [a, b] = [fstatSync(one, { bigint: true }), fstatSync(other, { bigint: true })];
+  return a.ino !== 0n && a.ino === b.ino && a.dev === b.dev;
 }
 
 /** Output to a pipe or a file keeps its lines whole, so that it can be searched, unless COLUMNS asks for a width. */

@@ -6,9 +6,13 @@ import { startRefinement, type RefinementProgress } from '../../search/hunt/refi
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { runWithTimeout } from './watchdog.ts';
 
-export interface RefineTask {
+export interface RefineOrder {
   readonly found: HuntCounterexample;
   readonly settings: HuntSettings;
+  readonly minimizes: boolean;
+}
+
+export interface RefineTask extends RefineOrder {
   readonly code: string | null;
   /** Shared memory, because a busy worker reads no messages. Each array has one number. */
   readonly shared: { readonly isStopped: Int32Array; readonly runs: Int32Array };
@@ -19,19 +23,18 @@ const CANDIDATE_TIMEOUT_MS = 30_000;
 
 /** Calls `shouldStop` after each run, and returns the best counterexample so far. */
 export async function refineUntil(
-  found: HuntCounterexample,
-  settings: HuntSettings,
+  { found, settings, minimizes }: RefineOrder,
   shouldStop: (progress: RefinementProgress) => boolean | Promise<boolean>,
 ): Promise<HuntCounterexample> {
-  const { refinement, steps } = startRefinement(found, settings);
+  const { refinement, steps } = startRefinement(found, settings, minimizes);
   while (attempt(() => steps.next())?.done === false) if (await shouldStop(refinement.progress)) break;
   return attempt(refinement.result) ?? found;
 }
 
-export async function runRefineTask({ found, settings, shared }: RefineTask): Promise<HuntCounterexample> {
+export async function runRefineTask({ shared, ...order }: RefineTask): Promise<HuntCounterexample> {
   const isStopped = (): boolean => Atomics.load(shared.isStopped, 0) === 1;
-  if (isStopped()) return found;
-  return refineUntil(found, settings, () => {
+  if (isStopped()) return order.found;
+  return refineUntil(order, () => {
     Atomics.add(shared.runs, 0, 1);
     return isStopped();
   });

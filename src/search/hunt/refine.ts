@@ -22,15 +22,24 @@ export interface Refinement {
 }
 
 /** `steps` does the work, and yields after each run. */
-export function startRefinement(found: HuntCounterexample, settings: HuntSettings): { refinement: Refinement; steps: Generator<void> } {
+export function startRefinement(
+  found: HuntCounterexample,
+  settings: HuntSettings,
+  minimizes = true,
+): { refinement: Refinement; steps: Generator<void> } {
   const refinement: Refinement = { progress: { stage: 'minimizing', runs: 0, deviations: found.deviations }, result: () => found };
-  return { refinement, steps: refine(refinement, found, settings) };
+  return { refinement, steps: refine(refinement, found, settings, minimizes) };
 }
 
-function* refine(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings): Generator<void> {
-  // A hunt for particular invariants must report those.
-  const extended = isBrokenRule(found.property) && settings.properties.length === 0 ? yield* extend(refinement, found, settings) : found;
-  yield* minimize(refinement, extended, settings);
+/** A hunt for particular invariants must report those. */
+export function needsHarmSearch({ property }: HuntCounterexample, { properties }: HuntSettings): boolean {
+  return isBrokenRule(property) && properties.length === 0;
+}
+
+function* refine(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings, minimizes: boolean): Generator<void> {
+  const extended = needsHarmSearch(found, settings) ? yield* extend(refinement, found, settings) : found;
+  if (minimizes) yield* minimize(refinement, extended, settings);
+  else refinement.result = () => extended;
   // Harm that needs other bugs says nothing about this rule.
   if (extended.property !== found.property && refinement.result().mutations.join() !== found.mutations.join())
     yield* minimize(refinement, found, settings);

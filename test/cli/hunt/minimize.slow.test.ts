@@ -1,6 +1,6 @@
 // Minimizing on threads, which only the built command has.
 
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { cpSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
@@ -34,4 +34,30 @@ test("a release's hunt gives a command before it minimizes, and Ctrl-C then keep
   expect(err).toMatch(/\n {2}zablab explain \S+\nMinimizing \d failing runs/);
   expect(out).toContain(/Found \d of/.exec(err)![0]);
   expect(out).toContain("isn't minimized");
+});
+
+/** Returns the heading that each bug was last listed under. */
+function harmsIn(text: string): Record<string, string> {
+  const groups = [...text.matchAll(/^(A .*):\n((?: {2}.*\n)+)/gm)];
+  return Object.fromEntries(
+    groups.flatMap(([, harm, bugs]) =>
+      bugs!
+        .trimEnd()
+        .split('\n')
+        .map((bug) => [bug, harm!]),
+    ),
+  );
+}
+
+test("a release's bugs are listed once, and their harm is the same whether or not their runs are minimized", async () => {
+  const flags = '--preset 3.9.5 --seeds 11..12 --jobs 1'.split(' ');
+  const { stdout } = spawnSync('sh', ['-c', '"$@" 2>&1', 'sh', process.execPath, 'src/cli/zablab.mjs', 'hunt', ...flags], {
+    encoding: 'utf8',
+  });
+  expect(stdout.match(/^Found /gm)).toHaveLength(1);
+  expect(stdout).toMatch(/Checking whether \d broken rule[^]*More runs showed worse harm[^]*\n {2}zablab explain \S+\n/);
+  const saved = await hunt([...flags, '--out', newFolder()]);
+  expect(saved.err).toContain('Minimizing');
+  expect(Object.keys(harmsIn(saved.out)).length).toBeGreaterThan(1);
+  expect(harmsIn(stdout)).toEqual(harmsIn(saved.out));
 });
