@@ -53,6 +53,7 @@ export function nearestName(found: string, known: readonly string[]): string | n
 /** Message for an unknown name, such as `unknown server "s9": did you mean s1? Expected one of s1, s2, s3`. */
 export function unknownNameMessage(what: string, found: string, known: readonly string[]): string {
   const near = nearestName(found, known);
+  if (near !== null && known.length > 2 * NAMES_MAX) return `unknown ${what} "${found}": did you mean ${near}?`;
   const more = known.length > NAMES_MAX ? ` and ${known.length - NAMES_MAX} more` : '';
   const list = `one of ${known.slice(0, NAMES_MAX).join(', ')}${more}`;
   const expected = near === null ? `expected ${list}` : `did you mean ${near}? Expected ${list}`;

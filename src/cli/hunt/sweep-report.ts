@@ -57,7 +57,7 @@ export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: T
   const safe = (lines: readonly string[]): string[] => lines.map((line) => escapeControlChars(line));
   const paragraphs = [
     ...shown.map((finding) => [colors.red(escapeControlChars(titleText(finding))), ...safe(findingLines(finding, request))]),
-    safe(others.map((finding) => `${titleText(finding)} (${pluralize(finding.runs, 'run')})`)),
+    connectionErrorLines(others),
     scopeLines(json),
     nextStepLines(json, request),
   ];
@@ -100,12 +100,20 @@ function findingLines({ found, cause, added, uncheckedErrors: [error], runs, fil
   ];
 }
 
+function connectionErrorLines(findings: readonly SweepFinding[]): string[] {
+  const lines = [...new Set(findings.flatMap(({ line }) => line ?? []))].toSorted((a, b) => a - b).map(String);
+  if (lines.length === 0) return [];
+  return [
+    `${lines.length === 1 ? 'Line' : 'Lines'} ${joinWithAnd(lines)} got a connection error in some runs, as any request can. --level detail shows them.`,
+  ];
+}
+
 function scopeLines({ tried, untried, notInjected, derailed, waitsForRecovery }: SweepJson): string[] {
   const list = (counts: SweepJson['tried']): string =>
     joinWithAnd(Object.entries(counts).map(([kind, n]) => `${kind} (${formatCount(n)})`));
   const unchecked = [
     ...(notInjected === 0 ? [] : [`${pluralize(notInjected, 'run')} whose fault couldn't be injected`]),
-    ...(derailed === 0 ? [] : [`${pluralize(derailed, 'run')} in which a script line lost its target`]),
+    ...(derailed === 0 ? [] : [`${pluralize(derailed, 'run')} whose fault spoiled the setup or took away a line's target`]),
   ];
   return [
     ...(Object.keys(tried).length === 0 ? [] : [`Tried: ${list(tried)}.`]),

@@ -7,6 +7,7 @@ import { failsRun } from '../../simulation/outcome.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { watchScript } from './mishaps.ts';
 import { lineAt, offsetAt } from './script-slots.ts';
+import { spoilsSetup } from './setup.ts';
 
 export interface Insertion {
   readonly offset: number;
@@ -26,7 +27,7 @@ export interface SweepFailure {
 
 export interface VariantResult {
   readonly text: string;
-  /** `not-injected`: the fault had no target. `derailed`: it took away the target of a later line, so the run says nothing from there on. */
+  /** `not-injected`: the fault had no target. `derailed`: it spoiled the setup or took a later line's target, so the rest says nothing. */
   readonly status: 'checked' | 'not-injected' | 'derailed';
   readonly failures: readonly SweepFailure[];
   /** The requests that got a connection error, but have no `expect` to notice it. */
@@ -49,11 +50,15 @@ export function runVariant({ source, file }: Scenario, insertions: readonly Inse
   const uncheckedErrors = mishaps.flatMap(({ line, kind, error }) =>
     kind !== 'connection-error' || line.expect !== undefined ? [] : `${line.text} → ${error}`,
   );
+  const hasPrograms = run.ensemble.spec.clients.some(({ program }) => program !== undefined);
+  const ownLines = scenario.lines.filter(({ place }) => ownOffset(place) !== null);
+  const isSpoiled = added.length > 0 && mishaps.some((each) => spoilsSetup(each, ownLines, hasPrograms));
   const failures = unexpected.flatMap(({ id, violation }): SweepFailure[] => {
-    if (violation === null) return [];
+    if (violation === null || (id === 'I-APP' && isSpoiled)) return [];
     const found = describeViolation(violation, makeNameLookup(run.ensemble));
     return [{ kind: 'violation', expectation: `${propertyTitle(id)} (${id})`, line: null, found }];
   });
+  if (isSpoiled) return { text, status: 'derailed', failures, uncheckedErrors };
   for (const { text: expectation, place, found } of unmet) {
     const mishap = mishaps.find(({ line }) => line.place === place);
     const kind = mishap === undefined || mishap.kind === 'rejected' ? 'wrong-result' : mishap.kind;

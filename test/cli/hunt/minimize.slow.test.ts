@@ -50,7 +50,7 @@ function harmsIn(text: string): Record<string, string> {
 }
 
 test("a release's bugs are listed once, and their harm is the same whether or not their runs are minimized", async () => {
-  const flags = '--preset 3.9.5 --seeds 11..12 --jobs 1'.split(' ');
+  const flags = '--preset 3.9.5 --runs 11 --strategy quorums --jobs 1'.split(' ');
   const { stdout } = spawnSync('sh', ['-c', '"$@" 2>&1', 'sh', process.execPath, 'src/cli/zablab.mjs', 'hunt', ...flags], {
     encoding: 'utf8',
   });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { SweepJson } from '../../../src/cli/hunt/sweep-report.ts';
+import { scenarioWith } from '../../programs/run-program.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -46,4 +47,32 @@ test('--from-script says that it tried no fault during the script', async () => 
   const { out, err } = await zablab(['hunt', fileOf('stale-read'), '--from-script', '--runs', '1', '--jobs', '1']);
   expect(out).toMatch(/no fault during your script[^]*stale-read.yaml --sweep/);
   expect(err).toContain('ignores "expect"');
+});
+
+test("a correct application isn't blamed for a setup that the fault has spoiled", async () => {
+  const { code, out } = await zablab(['hunt', 'apps/configuration', '--sweep', '--runs', '1', '--budget', '9min']);
+  expect(out).toMatch(/broke no expectation[^]*whose fault spoiled the setup/);
+  expect(code).toBe(0);
+});
+
+test('an application is blamed for its own mistake after the setup', async () => {
+  const program = `export async function app(zk) {
+    while (!(await zk.create('/jobs/a').catch(() => zk.sleep(500))));
+    zk.report({ role: 'done' });
+  }`;
+  const text = scenarioWith(program, {
+    clients: [{ name: 'app', run: 'app', start: 'none' }, 'admin'],
+    script: [{ until: 'all serving' }, { admin: 'create /jobs' }, { start: 'app' }, { until: 'app reports role done' }],
+  });
+  const { code, findings } = await sweep(text, '--runs', '1');
+  expect(findings).toMatchObject([{ kind: 'timeout', cause: expect.stringMatching(/^app is set to lose a reply/) as string }]);
+  expect(code).toBe(1);
+});
+
+test.for([
+  ['before the first action is setup', '[{ until: all serving, within: 5s }, kill: s1]', 0],
+  ['after an action is tested', '[until: all serving, kill: leader, { until: new leader, within: 5s }]', 1],
+  ['in a script without actions is tested', '[{ until: all serving, within: 5s }]', 1],
+] as const)('a wait %s', async ([, script, code]) => {
+  expect((await sweep(`name: a\nscript: ${script}\n`, '--runs', '1')).code).toBe(code);
 });
