@@ -85,13 +85,13 @@ export function parseHuntOptions(flags: HuntFlags, base: HuntBaseScenario | null
     goesOn: flags.all === true || (preset !== 'fixed' && mutations.length === 0),
     inSeedOrder: requested !== null || flags.queue !== undefined,
     shrinks: flags.shrink !== false,
-    listsOnly: preset !== 'fixed' && base?.script === undefined && !wantsRuns(flags),
+    listsOnly: preset !== 'fixed' && base?.script === undefined && !requestsRuns(flags),
     announces: flags.quiet !== true && flags.json !== true,
     seeds: requested === null ? null : { first, last },
   };
 }
 
-function wantsRuns(flags: HuntFlags): boolean {
+function requestsRuns(flags: HuntFlags): boolean {
   return flags.out !== undefined || flags.junit !== undefined || flags.json === true || isDetailed(flags);
 }
 
