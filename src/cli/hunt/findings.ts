@@ -17,7 +17,7 @@ import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
-import { counterexampleFileName } from './output-directory.ts';
+import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
 import { bugArguments, huntCommandText, type HuntRequest } from './request.ts';
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
@@ -25,7 +25,7 @@ const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   client: 'A guarantee to clients was broken',
   outage: 'A server or the ensemble stopped working properly',
   state: "A server's data or behavior was wrong",
-  rule: 'A server broke a rule, with no harm shown',
+  rule: 'A server broke a rule, but these runs showed no harm',
 };
 
 const UNCONFIRMED_NOTE =
@@ -39,7 +39,8 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
     ...describeFinding(found, request, terminal),
     ...(request.quiet === true ? [] : ['', ...nextStepLines(json, found, request, `${sizeText(found)} To`, 'it')]),
   ];
-  if (sorted.length === 1 && !isReleaseHunt(json)) return inFull(worst);
+  const isOneBug = (isDetailed(request) ? sorted : distinctBugs(json)).length === 1;
+  if (isOneBug && !isReleaseHunt(json)) return inFull(worst);
   const { listed = null } = request;
   const list = listed === null ? listFindings(json, terminal) : listChanges(json, listed, terminal);
   if (request.quiet === true) return list;
@@ -54,7 +55,7 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
 function linesAfterList(json: HuntJson, worst: CounterexampleJson, request: HuntRequest): string[] {
   const example = request.out === undefined ? exampleLines(json) : [];
   if (example.length === 0) return nextStepLines(json, worst, request, 'To', 'the worst one');
-  return [...example, "To save each bug's run as a scenario, add `--out found`."];
+  return [...example, `To save each bug's run as a scenario, add \`${unusedOutFlag()}\`.`];
 }
 
 /** Returns the count, and then each bug under the worst harm that a run has shown. */
@@ -86,10 +87,10 @@ function groupByHarm(bugs: readonly CounterexampleJson[], { colors }: Terminal):
 }
 
 /** A release's bugs have built-in scenarios, so this command needs nothing from the hunt. */
-export function exampleLines(json: HuntJson): string[] {
+export function exampleLines(json: HuntJson, subject = 'the worst one'): string[] {
   const id = worstFirst(json.found)[0]?.mutations[0];
   const isKnown = presetMutations(json.preset)?.some((each) => each.id === id) === true;
-  return isKnown ? ['To see an example of the worst one:', `  zablab explain ${id}`] : [];
+  return isKnown ? [`To see an example of ${subject}:`, `  zablab explain ${id}`] : [];
 }
 
 function worstFirst(found: readonly CounterexampleJson[]): CounterexampleJson[] {
@@ -185,7 +186,7 @@ function sizeText({ shrunk, strategy, deviations, deviationsBefore = deviations 
 
 function nextStepLines(json: HuntJson, found: CounterexampleJson, request: HuntRequest, opening: string, subject: string): string[] {
   if (request.out === undefined)
-    return [`${opening} save ${subject} for \`zablab explain\`:`, `  ${repeatCommand(json, found, request)} --out found`];
+    return [`${opening} save ${subject} for \`zablab explain\`:`, `  ${repeatCommand(json, found, request)} ${unusedOutFlag()}`];
   const file = shellQuote(join(request.out, counterexampleFileName(json, found, json.found.indexOf(found))));
   // For `explain`, --bug replaces the scenario's bugs, so one from a file needs the others beside it.
   const bugs = customMutationFlags(found.mutations) === '' ? [] : bugArguments(found.mutations).map(shellQuote);

@@ -53,7 +53,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
     folder,
     terminal,
   );
-  const request = { ...flags, named, hasScript: target.hasScript, listed: terminal.isOneStream ? announced : null };
+  const request = { ...flags, named, suggestsSweep: target.suggestsSweep, listed: terminal.isOneStream ? announced : null };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
   const code = reportHunt(json, request, terminal);
   return isInterrupted && json.found.length + json.aborted.length === 0 ? EXIT_CODE.interrupted : code;
@@ -115,7 +115,7 @@ async function runWholeHunt(
 /** Minimizing can take longer than the search, and may show worse harm, so this list comes first and the report follows. */
 function announceFindings(json: HuntJson, workLeft: string, terminal: Terminal): void {
   const next = `${workLeft}. Ctrl-C skips this and keeps the results.`;
-  terminal.err(`${[...listFindings(json, terminal), ...exampleLines(json), next].join('\n')}\n\n`);
+  terminal.err(`${[...listFindings(json, terminal), ...exampleLines(json, 'the worst one so far'), next].join('\n')}\n\n`);
 }
 
 /** Writes the folder. Returns the error instead of throwing it: a full disk may be temporary, and a later write can succeed. */

@@ -13,12 +13,19 @@ export interface HuntFolder {
   readonly earlier: HuntJson | null;
 }
 
+/** Returns the `--out` for a command that a report suggests. A folder holds only one hunt, so it names one that doesn't exist yet. */
+export function unusedOutFlag(): string {
+  let folder = 'found';
+  for (let n = 2; existsSync(folder); n++) folder = `found-${n}`;
+  return `--out ${folder}`;
+}
+
 /** Opens the folder. Throws InputError if it holds an earlier hunt and `resumes` is false, because the two hunts would be mixed. */
 export function openHuntFolder(folder: string, resumes = false): HuntFolder {
   ensureWritableDirectory('--out', folder);
   const isThere = existsSync(join(folder, HUNT_FILE));
   if (isThere && !resumes) {
-    const expected = 'Add --resume to continue it, or choose another directory.';
+    const expected = `Add --resume to continue it, or start a new hunt with ${unusedOutFlag()}.`;
     throw new InputError({ file: '--out', line: 0, column: 0 }, `"${folder}" already contains a hunt (${HUNT_FILE}). ${expected}`);
   }
   const earlier = isThere ? readSavedHunt(folder) : null;

@@ -21,6 +21,7 @@ import { markBugId } from '../../text/bugs/model-only.ts';
 import { DISTURBED_START } from '../../search/hunt/rare-states.ts';
 import { formatWallTime } from '../io/format-numbers.ts';
 import { formatFindings } from './findings.ts';
+import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, type HuntRequest } from './request.ts';
 import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
 
@@ -232,8 +233,8 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
   const lines = [
     ...(found.length === 0 ? [] : ['']),
     colors.dim(`${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${formatWallTime(json.wallMs)}`),
-    ...[...seedRangeLines(json), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map((text) =>
-      hangingIndent(escapeControlChars(text), columns),
+    ...[...seedRangeLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
+      (text) => hangingIndent(escapeControlChars(text), columns),
     ),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
     ...nextHuntLines(json, request),
@@ -242,8 +243,8 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
 }
 
 /** Says what a random hunt leaves out of a scenario's script. */
-function scriptGapLines({ strategy, script }: HuntJson, { hasScript }: HuntRequest): string[] {
-  if (hasScript !== true || strategy === APPLICATION_STRATEGY) return [];
+function scriptGapLines({ strategy, script }: HuntJson, { suggestsSweep }: HuntRequest): string[] {
+  if (suggestsSweep !== true || strategy === APPLICATION_STRATEGY) return [];
   return [
     script === undefined
       ? "This hunt used your ensemble, but didn't run your script."
@@ -254,9 +255,12 @@ function scriptGapLines({ strategy, script }: HuntJson, { hasScript }: HuntReque
 /** Names a hunt that can find what this one can't. */
 function nextHuntLines({ preset, mutations, strategy, found, aborted }: HuntJson, request: HuntRequest): string[] {
   if (request.merge !== undefined || (strategy === APPLICATION_STRATEGY && found.length > 0)) return [];
-  if (request.hasScript === true) return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
+  if (request.suggestsSweep === true) return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
   if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) return [];
-  return ['The simulated servers have no known bugs by default. To find a real one:', '  zablab hunt --bug ZOOKEEPER-4643 --out found'];
+  return [
+    'The simulated servers have no known bugs by default. To find a real one:',
+    `  zablab hunt --bug ZOOKEEPER-4643 ${unusedOutFlag()}`,
+  ];
 }
 
 function abortedLines(aborted: AbortedRunGroup, { colors, columns }: Terminal): string[] {
@@ -275,12 +279,13 @@ function partialResultsText({ seeds, aborted, runs }: HuntJson): string {
 }
 
 /** Says which seeds a hunt ran if its user didn't choose them, because the next such hunt would run the same ones. */
-function seedRangeLines({ seeds, chunks, runs }: HuntJson): string[] {
+function seedRangeLines({ seeds, chunks, runs }: HuntJson, { out }: HuntRequest): string[] {
   const [first, last] = [chunks[0]?.first, chunks.at(-1)?.last];
   if (seeds !== null || first === undefined || last === undefined) return [];
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
   const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
-  return [`Ran ${ran}. To continue with new ones, add \`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}\`.`];
+  const folder = out === undefined ? '' : ` ${unusedOutFlag()}`;
+  return [`Ran ${ran}. To continue with new ones, add \`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}${folder}\`.`];
 }
 
 const NEXT_SEEDS_MIN = 1000;

@@ -7,7 +7,7 @@ import type { HuntFlags } from './options.ts';
 export interface HuntRequest extends HuntFlags {
   /** The scenario, as typed. */
   readonly named?: string | undefined;
-  readonly hasScript?: boolean;
+  readonly suggestsSweep?: boolean;
   /** The results that the reader has already seen as a list. */
   readonly listed?: HuntJson | null;
 }

@@ -6,6 +6,7 @@ import { countCases, sortFindings, type Sweep, type SweepFinding } from '../../s
 import { isDetailed, type CommandResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { unusedOutFlag } from './output-directory.ts';
 import { bugArguments, huntCommandText, type HuntRequest } from './request.ts';
 
 type FindingJson = SweepFinding & { readonly file: string | null };
@@ -130,5 +131,8 @@ function nextStepLines({ findings }: SweepJson, request: HuntRequest): string[] 
   const limits = (['runs', 'seed', 'seeds', 'budget'] as const).map((flag) =>
     request[flag] === undefined ? '' : ` --${flag} ${shellQuote(request[flag])}`,
   );
-  return ['To save each one as your scenario with that change:', `  ${huntCommandText(request)} --sweep${limits.join('')} --out found`];
+  return [
+    'To save each one as your scenario with that change:',
+    `  ${huntCommandText(request)} --sweep${limits.join('')} ${unusedOutFlag()}`,
+  ];
 }

@@ -12,13 +12,14 @@ import type { Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
+import { expectedViolations } from '../../simulation/outcome.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 
 export interface HuntTarget {
   readonly base: HuntBaseScenario | null;
   /** Text of the scenario, if workers must load code from it. */
   readonly code: string | null;
-  readonly hasScript: boolean;
+  readonly suggestsSweep: boolean;
   /** Says what the hunt leaves out of the scenario. */
   readonly warning?: string;
 }
@@ -26,7 +27,7 @@ export interface HuntTarget {
 export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
   const { fromScript = false, set = [] } = flags;
   if (named === undefined) {
-    if (!fromScript && set.length === 0) return { base: null, code: null, hasScript: false };
+    if (!fromScript && set.length === 0) return { base: null, code: null, suggestsSweep: false };
     const example = 'For example: zablab hunt failures/leader-crash --from-script';
     throw new InputError(wholeFileLocation(fromScript ? '--from-script' : '--set'), `needs a scenario or a link. ${example}`);
   }
@@ -34,10 +35,12 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   const scenario = parseScenario(text, file);
   const { document } = scenario;
   const code = document.code === undefined ? null : text;
-  const hasScript = scenario.lines.length > 0;
+  // A script that expects a violation already shows its bug, so a sweep has nothing to add.
+  const suggestsSweep = scenario.lines.length > 0 && expectedViolations(scenario).length === 0;
   if (!fromScript && !isApplication(document)) {
-    const warning = `this hunt ignores "script" and "expect". To test them:\n  ${huntCommandText({ ...flags, named })} --sweep`;
-    return { base: extractHuntBase(scenario), code, hasScript, ...(hasScript ? { warning } : {}) };
+    const advice = suggestsSweep ? ` To test them:\n  ${huntCommandText({ ...flags, named })} --sweep` : '';
+    const warning = `this hunt ignores "script" and "expect".${advice}`;
+    return { base: extractHuntBase(scenario), code, suggestsSweep, ...(scenario.lines.length > 0 ? { warning } : {}) };
   }
   if (isApplication(document) && flags.strategy !== undefined)
     throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
@@ -47,7 +50,7 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
   await terminal.atOnce(() => checkScript(scenario, overrides, terminal));
   const preset = overrides.preset ?? document.preset ?? 'fixed';
   const script = writeHuntedScript(scenario, overrides, link?.clicks ?? []);
-  return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code, hasScript };
+  return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code, suggestsSweep };
 }
 
 /** Plays the script, so that a mistake is reported once, with its place in the user's file, instead of once per seed. */
