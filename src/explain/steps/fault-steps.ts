@@ -10,7 +10,7 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { describeAction } from '../../text/narration/ensemble.ts';
 import { subjectAndVerb, stepPosition, STEP_WEIGHTS, zxidRangeText, type StepCandidate } from './candidate.ts';
 import { unique, type ViolationEvidence } from './evidence.ts';
-import { notesOfType, latestNote, type RecordedNote, type RecordedNoteOf } from './history.ts';
+import { notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
 
 /** Faults of one kind at one instant, such as "s1 and s2 are killed". */
 export interface FaultDescription {
@@ -216,12 +216,11 @@ export function faultSteps(
 }
 
 /** Says what a crash left on the server's disk. */
-export function crashSentences({ history, names }: ViolationEvidence, { node, event, log, note }: RecordedNoteOf<'node-down'>): string[] {
+export function crashSentences({ names }: ViolationEvidence, { node, log, epoch = null, note }: RecordedNoteOf<'node-down'>): string[] {
   if (log === undefined) return [];
   const who = names.node(node);
   if (log.lost.length > 0 && note.how === 'power-loss') return [`${who} loses ${zxidRangeText(log.lost, names)} from its log.`];
-  const epoch = latestNote(history, 'current-epoch', node, event)?.note.epoch;
   const ends = log.last <= 0 ? 'an empty log' : `a log that ends at ${names.zxid(log.last)}`;
   const unsynced = note.how === 'power-loss' ? ["Whatever it hasn't fsynced may be lost."] : [];
-  return [`${who} went down with ${epoch === undefined ? '' : `currentEpoch ${epoch} and `}${ends}.`, ...unsynced];
+  return [`${who} went down with ${epoch === null ? '' : `currentEpoch ${epoch} and `}${ends}.`, ...unsynced];
 }

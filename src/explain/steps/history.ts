@@ -3,9 +3,10 @@ import { kindOf } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isServer, serverView } from '../../ensemble/views.ts';
+import { isServer, serverContextOf, serverView } from '../../ensemble/views.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
+import { readEpochFile } from '../../zookeeper/zab/epoch-file.ts';
 import { PURGE } from '../../zookeeper/zab/thread-kinds.ts';
 
 export interface RecordedNote<N extends EventNote = EventNote> {
@@ -15,6 +16,8 @@ export interface RecordedNote<N extends EventNote = EventNote> {
   readonly note: N;
   /** The server's log after a crash or truncation: its last zxid (-1 if it's empty), and the transactions that it just lost. */
   readonly log?: { readonly last: Zxid; readonly lost: readonly Zxid[] };
+  /** What its currentEpoch file held then. A crash during the write can leave the file ahead of the server's memory. */
+  readonly epoch?: number | null;
 }
 
 export interface PurgedFile {
@@ -51,7 +54,6 @@ const RECORDED_NOTE_TYPES = [
   'client-waits',
   'committed',
   'connection-closed',
-  'current-epoch',
   'elected',
   'election-started',
   'established',
@@ -93,9 +95,11 @@ export function recordLatestEvent(history: RunHistory, ensemble: Ensemble): void
     if (kept === undefined) continue;
     if (note.type === 'logged') logOf(history, node).push(note.zxid);
     const last = lastZxidAfter(note, ensemble);
-    kept.push(
-      last === null ? { event, at, node, note } : { event, at, node, note, log: { last, lost: truncateAfter(logOf(history, node), last) } },
-    );
+    if (last === null) kept.push({ event, at, node, note });
+    else {
+      const log = { last, lost: truncateAfter(logOf(history, node), last) };
+      kept.push({ event, at, node, note, log, epoch: readEpochFile(serverContextOf(ensemble, node), 'currentEpoch') });
+    }
   }
 }
 
