@@ -3,16 +3,15 @@ import { isControlVerb } from '../../actions/catalog.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { Mishap } from './mishaps.ts';
 
-/**
- * `lines` are the user's own. Any script's setup is the waits before its first action. Programs also rely on the requests before the script's
- * first fault, and on the waits before they start.
- */
+/** `lines` are the user's own. */
 export function spoilsSetup({ line, kind }: Mishap, lines: readonly ScriptLine[], hasPrograms: boolean): boolean {
   const at = lines.indexOf(line);
-  if (kind === 'timeout' && at < lines.findIndex(({ verb }) => !isControlVerb(verb))) return true;
-  if (!hasPrograms) return false;
+  return (kind === 'timeout' || kind === 'connection-error') && at !== -1 && at < findSetupEnd(lines, hasPrograms);
+}
+
+/** The setup ends at the first action, or with programs at the last `start` before the script's own faults. Returns -1 if there is none. */
+function findSetupEnd(lines: readonly ScriptLine[], hasPrograms: boolean): number {
+  if (!hasPrograms) return lines.findIndex(({ verb }) => !isControlVerb(verb));
   const firstFault = lines.findIndex(({ verb }) => verb !== 'start' && verb !== 'operation' && !isControlVerb(verb));
-  const opening = firstFault === -1 ? lines : lines.slice(0, firstFault);
-  if (kind === 'connection-error') return at < opening.length;
-  return kind === 'timeout' && at < opening.findLastIndex(({ verb }) => verb === 'start');
+  return (firstFault === -1 ? lines : lines.slice(0, firstFault)).findLastIndex(({ verb }) => verb === 'start');
 }

@@ -69,6 +69,16 @@ test('an application is blamed for its own mistake after the setup', async () =>
   expect(code).toBe(1);
 });
 
+test("a wait for a program that's already running isn't setup", async () => {
+  const program = `export async function app(zk) {
+    while (!(await zk.create('/a').catch(() => zk.sleep(500))));
+    zk.report({ role: 'done' });
+  }`;
+  const script = [{ until: 'app reports role done' }, { admin: 'get /a' }];
+  const { findings } = await sweep(scenarioWith(program, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }), '--runs', '1');
+  expect(findings).toMatchObject([{ kind: 'timeout' }]);
+});
+
 test.for([
   ['before the first action is setup', '[{ until: all serving, within: 5s }, kill: s1]', 0],
   ['after an action is tested', '[until: all serving, kill: leader, { until: new leader, within: 5s }]', 1],
