@@ -21,7 +21,7 @@ export interface Terminal {
   readonly colors: Colors;
   readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
-  /** Whether stdout and stderr go to the same place, so that whoever reads one has seen the other. */
+  /** Whether stdout and stderr go to the same place, such as one terminal or file. */
   readonly isOneStream: boolean;
   /** Maximum line length for prose. */
   readonly columns: number;
