@@ -17,6 +17,11 @@ import { click, openAtFault, playTo } from '../web/menu-faults.ts';
 const LIVE = '#s=basics/live-ensemble';
 const WIDE = { viewport: { width: 1440, height: 900 } };
 const LONG = { timeout: 90_000 };
+/**
+ * The event at 2.23 s, just before a write is sent. A fault during playback lands at a time that depends on the machine, and so does its card:
+ * s1 can win the election if a write is in flight, and there's no outage if the failover fits between two writes.
+ */
+const BEFORE_A_WRITE = 740;
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name, exact: true });
 const caption = (page: Page, text: string | RegExp): Locator => page.locator('.timeline-caption').getByText(text);
@@ -34,11 +39,13 @@ suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
   test('isolating the leader drains a timeout, elects a leader in steps, and ends with a card', { timeout: 240_000 }, async () => {
-    const page = await open(LIVE, WIDE);
+    const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', WIDE);
     await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(4);
     const tabs = (): Promise<string[]> => page.locator('.pane-side').getByRole('tab').allTextContents();
     const before = await tabs();
     await button(page, 'Isolate the leader').click();
+    await caption(page, 'You isolated s3. The run is paused').waitFor();
+    await play(page);
     await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor(LONG);
     await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
     await page.getByText('Slow motion, step 2 of 6').waitFor(LONG);
@@ -99,7 +106,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test("on a laptop, the card's buttons are in sight, and carry the run onward", LONG, async () => {
-    const page = await open(LIVE, { viewport: { width: 1366, height: 650 } });
+    const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
     await runCommand(page, '60s');
