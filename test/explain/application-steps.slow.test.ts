@@ -128,3 +128,34 @@ test('a refused call says since when its receiver has been down', () => {
     export function store(zk) { zk.onCall(() => 1); }`;
   expect(textOf(source, { script: [{ wait: '3s' }, { kill: 'store' }, { wait: '4s' }] })).toContain('store has been down since 3.000 s');
 });
+
+/** Process i creates /p<i>, and waits for the znode of `targets[i]`. */
+function watchersText(targets: readonly (number | null)[], ephemeral = true): string {
+  const programs = targets.map(
+    (target, i) => `export async function p${i}(zk) { await zk.create('/p${i}', '', { ephemeral: ${ephemeral} }); await zk.sleep(3000);
+      ${target === null ? 'await zk.sleep(1e6);' : `await zk.measure('turns', () => new Promise((done) => zk.exists('/p${target}', done)));`} }`,
+  );
+  return textOf(programs.join('\n'), { script: [{ wait: '6s' }, { recover: 'all' }] });
+}
+
+test.for([2, 3, 5])('a circle of %i watches names its members and each owner, but not a process that waits outside it', (size) => {
+  const members = Array.from({ length: size }, (_, i) => i + 1);
+  const text = watchersText([1, ...members.map((i) => (i % size) + 1)]);
+  expect(new Set(/Now (.*) are watching each other's/.exec(text)?.[1]?.match(/\d/g)?.map(Number))).toEqual(new Set(members));
+  for (const i of members) expect(text).toMatch(new RegExp(`stat -w /p${i} .* That's p${i}'s znode`));
+});
+
+test('watches that end at an idle owner, or on znodes without an owner, are no circle', () => {
+  for (const text of [watchersText([1, 2, null]), watchersText([1, 0], false)]) {
+    expect(text).toContain('completing no requests');
+    expect(text).not.toContain('watching');
+  }
+});
+
+test.for(['create', 'getChildren'])('a process that queues twice after losing the reply to a %s is shown with both znodes', (op) => {
+  const source = `export async function app(zk) { await zk.sleep(4000);
+    for (;;) try { await zk.create('/n', '', { sequential: true, ephemeral: true }); await zk.children('/'); break; } catch {}
+    await zk.measure('turns', () => new Promise((done) => zk.exists('/n0000000000', done))); }`;
+  const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op } }, { wait: '6s' }, { recover: 'all' }];
+  expect(textOf(source, { script })).toMatch(/creates \/n0+ [^]*CONNECTIONLOSS[^]*creates \/n0+1 .*still has \/n0+ [^]*its own znode/);
+});

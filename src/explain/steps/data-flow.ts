@@ -103,7 +103,7 @@ export function affects({ changes }: Pick<Write, 'changes'>, operation: Operatio
   );
 }
 
-function isListing({ op }: Operation): boolean {
+export function isListing({ op }: Operation): boolean {
   return op === 'getChildren' || op === 'getChildren2';
 }
 

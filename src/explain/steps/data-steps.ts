@@ -10,6 +10,7 @@ import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType } from './history.ts';
 import { replyStep } from './program-steps.ts';
 import { parseCondition } from '../../scenario/condition.ts';
+import { findSecondCreation, findWatchCycle, type PendingWatch } from './watch-cycle.ts';
 
 const WEIGHT = STEP_WEIGHTS.direct + 2;
 
@@ -17,6 +18,8 @@ export function dataSteps(evidence: ViolationEvidence): StepCandidate[] {
   const { ensemble, violation } = evidence;
   const flow = traceData(evidence);
   const involved = listInvolved(evidence);
+  const cycle = violation.kind === 'stuck' && involved[0] !== undefined ? findWatchCycle(flow, involved[0].node, violation.event) : [];
+  if (cycle.length > 0) return [...cycleSteps(evidence, cycle), ...cycle.flatMap((watch) => secondCreationSteps(evidence, flow, watch))];
   const isLocal = violation.kind === 'assertion' || violation.kind === 'exception' || violation.kind === 'limit';
   const others = isLocal ? [] : ensemble.clients.map(({ node }) => ({ node, event: violation.event }));
   const links = findDataLinks(flow, involved, others);
@@ -26,6 +29,36 @@ export function dataSteps(evidence: ViolationEvidence): StepCandidate[] {
       writeStep(evidence, flow, write, links),
     ),
     ...links.map((link) => ({ ...replyStep(evidence, link.read, WEIGHT), sentences: readSentences(evidence, link) })),
+  ];
+}
+
+function cycleSteps(evidence: ViolationEvidence, cycle: readonly PendingWatch[]): StepCandidate[] {
+  const { names } = evidence;
+  const watchers = joinWithAnd(cycle.map(({ read }) => names.node(read.node)));
+  const closing = `Now ${watchers} are watching each other's znodes, and none of those changes again.`;
+  const last = Math.max(...cycle.map(({ read }) => read.event));
+  return cycle.map(({ read, owner }) => ({
+    ...replyStep(evidence, read, read.event === last ? WEIGHT + 1 : WEIGHT - 1),
+    sentences:
+      owner === read.node
+        ? [`${names.node(owner)} is watching its own znode, which doesn't change again.`]
+        : [`That's ${names.node(owner)}'s znode.`, ...(read.event === last ? [closing] : [])],
+  }));
+}
+
+/** How the owner of a watched znode came to have two, with its last request in between that got no answer. */
+function secondCreationSteps(evidence: ViolationEvidence, flow: DataFlow, watch: PendingWatch): StepCandidate[] {
+  const { creation, owner, path } = watch;
+  const second = findSecondCreation(flow, watch);
+  if (second === undefined) return [];
+  const lost = notesOfType(flow.history, 'client-returned').findLast(
+    ({ node, event, note }) => node === owner && note.zxid < 0 && event > creation.proposal.event && event < second.proposal.event,
+  );
+  const kept = `${evidence.names.node(owner)} still has ${path} from the same line.`;
+  return [
+    ...writeStep(evidence, flow, creation, []),
+    ...(lost === undefined || lost === replyTo(flow, creation) ? [] : [replyStep(evidence, lost, WEIGHT)]),
+    ...writeStep(evidence, flow, second, []).map((step) => ({ ...step, sentences: [...step.sentences, kept] })),
   ];
 }
 
