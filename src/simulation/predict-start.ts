@@ -8,7 +8,7 @@ import { parseScenario } from '../scenario/parse-scenario.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { describeNote, narratedNotes } from '../text/narration/narrate.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { openRun } from './run-scenario.ts';
+import { openRun, type RunOptions } from './run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from './simulation.ts';
 import { serverAt } from '../ensemble/views.ts';
 import { LEAVE_REASONS } from '../text/narration/zab.ts';
@@ -54,8 +54,13 @@ type DraftPrediction = { -readonly [K in keyof ServerStartPrediction]: ServerSta
 /** Longest wait for a leader, in virtual time. */
 const ELECTION_TIMEOUT = '30s';
 
-export function predictStart(servers: readonly ServerWithDirectory[], preset: string = inferRelease(servers)): StartPrediction {
+export function predictStart(
+  servers: readonly ServerWithDirectory[],
+  preset: string = inferRelease(servers),
+  options: Pick<RunOptions, 'wrapDecisions'> = {},
+): StartPrediction {
   const run = openRun(parseScenario(startScenarioText(servers), 'data directories'), {
+    ...options,
     preset,
     data: new Map(servers.map(({ name, directory }) => [name, directory])),
     isUnjudged: true,

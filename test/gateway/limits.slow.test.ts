@@ -2,6 +2,7 @@
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
@@ -96,11 +97,16 @@ test('serve --data refuses a directory whose logs fit in memory until the server
   for (let i = 0; i < 140; i++) await client.call({ op: 'multi', ops: Array.from({ length: 500 }, () => create) });
   child.kill('SIGKILL');
   await once(child, 'exit');
-  const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv], {
-    encoding: 'utf8',
-    timeout: 120_000,
-  });
-  expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
+  // Servers that are down replay their logs too, in the check for damaged files.
+  const stopped = join(newFolder(), 'stopped.yaml');
+  writeFileSync(stopped, 'name: stopped\nstart: none\n');
+  for (const scenario of [[], [stopped]]) {
+    const { status, stderr } = spawnSync(process.execPath, [`--max-old-space-size=${MEMORY_MB}`, ...argv, ...scenario], {
+      encoding: 'utf8',
+      timeout: 120_000,
+    });
+    expect([status, stderr]).toEqual([2, expect.stringContaining("doesn't fit into this process's 64 MB")]);
+  }
 });
 
 test('a library ensemble stops at the memory limit and says why, without killing its process', async () => {

@@ -4,6 +4,7 @@ import type { DataDirectory } from '../../datadir/directory.ts';
 import { predictStart } from '../../simulation/predict-start.ts';
 import { describeDirectory, describeMissingFiles } from '../../text/data-directories.ts';
 import { VERSION_2_DIRECTORY } from './contents.ts';
+import { guardRecovery } from './loading.ts';
 
 interface StoppedServer {
   readonly name: string;
@@ -13,7 +14,8 @@ interface StoppedServer {
 
 /** Returns nothing for a server whose files are fine, because a fault may have stopped it. */
 export function explainFailedStarts(dir: string, stopped: readonly StoppedServer[], preset: string, hasQuorum: boolean): string[] {
-  const predictions = stopped.length === 0 ? [] : predictStart(stopped, preset).servers;
+  const { wrapDecisions } = guardRecovery(dir);
+  const predictions = stopped.length === 0 ? [] : predictStart(stopped, preset, { wrapDecisions }).servers;
   return stopped.flatMap(({ name, directory }, i) => {
     const refusal = predictions[i]?.refusal ?? null;
     if (refusal === null) return [];
