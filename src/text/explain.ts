@@ -56,6 +56,8 @@ export const PREVENTION_TEXT = {
   noBug: "This run has no injected bug, so there's no fix to compare it with.",
   nothingToExplain:
     "there's nothing to explain, because this run has no injected bug and violates no invariant. Add a bug with --bug or --preset, for example: --bug ZOOKEEPER-4643",
+  onlyUnmet: (expectation: string): string =>
+    `"${expectation}" isn't met, but this run violates no invariant, so there's no violation to explain. To see what led to that result, use \`zablab run\` in place of \`zablab explain\`.`,
   without: (line: string): string => `Removing "${line}" from the script prevents the violation.`,
   saves: 'Delaying one message prevents the violation:',
   later: (title: string, from: string, to: string, later: string, event: number, time: string): string =>

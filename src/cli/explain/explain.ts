@@ -13,6 +13,7 @@ import { findPreventingChanges, type PreventingChanges } from '../../explain/pre
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { violationToExplain } from '../../explain/run-in-slices.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { DIFFERENCE_TEXT, PREVENTION_TEXT } from '../../text/explain.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -104,10 +105,17 @@ function analyzeAgainstBuild(against: BuildComparisonJson): Analysis {
 /** Without an injected bug, the cause is either in the protocol itself or unknown. */
 function analyzeWithoutBug(scenario: Scenario, options: RunOptions, hasNamedFaults: boolean): Analysis {
   const saving = findPreventingChanges(scenario, options);
-  if (saving === null) throw new InputError(scenario.placeOf([]), PREVENTION_TEXT.nothingToExplain);
+  if (saving === null) throw noViolationError(scenario, options);
   const { property, event, at } = saving.violation;
   const isUseful = saving.faults.length > 0 || saving.message !== null;
   return { found: { saving: { ...saving, violation: { property, event, at } } }, text: formatPrevention(saving, hasNamedFaults), isUseful };
+}
+
+function noViolationError(scenario: Scenario, options: RunOptions): InputError {
+  const unmet = runToEnd(openRun(scenario, options)).expectations.find(failsRun);
+  return unmet === undefined
+    ? new InputError(scenario.placeOf([]), PREVENTION_TEXT.nothingToExplain)
+    : new InputError(unmet.place, PREVENTION_TEXT.onlyUnmet(unmet.text));
 }
 
 /** Script lines are listed only if the replays haven't named a needed fault. */

@@ -111,8 +111,10 @@ function countText(json: HuntJson, count: number): string {
   const ids = [...new Set(found.flatMap(({ mutations }) => mutations))];
   const others = ids.filter((id) => !known.includes(id));
   const unknown = found.filter(({ mutations }) => mutations.length === 0).length;
+  const added = others.filter((id) => findMutation(id)?.shownOnlyBy === undefined);
   const more = [
-    ...others.map((id) => escapeControlChars(id) + evidenceMark(id)),
+    ...added.map((id) => escapeControlChars(id) + evidenceMark(id)),
+    ...(added.length === others.length ? [] : [`${others.length - added.length} not expected in production`]),
     ...(unknown === 0 ? [] : [`${pluralize(unknown, 'violation')} that no known bug explains`]),
   ];
   const counted = `Found ${ids.length - others.length} of the ${pluralize(known.length, 'known bug')} in ${escapeControlChars(preset)}`;
@@ -120,7 +122,8 @@ function countText(json: HuntJson, count: number): string {
 }
 
 function evidenceMark(id: string): string {
-  return findMutation(id)?.shownOnlyBy === 'testing-flag' ? ` (${RELEASE_TEXT.onlyBy['testing-flag']})` : modelOnlyMark(id);
+  const shownOnlyBy = findMutation(id)?.shownOnlyBy;
+  return shownOnlyBy === undefined ? modelOnlyMark(id) : ` (not expected in production: ${RELEASE_TEXT.onlyBy[shownOnlyBy]})`;
 }
 
 function bugText(found: CounterexampleJson): string {

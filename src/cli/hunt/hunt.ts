@@ -5,7 +5,7 @@
  * hunt can find the next one.
  */
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
-import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt } from '../../search/hunt/hunt-state.ts';
+import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { findStrategy } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -100,6 +100,7 @@ async function runWholeHunt(
     const jsonOf = (isOver: boolean): HuntJson => buildHuntJson(hunt, canary, options.seeds, isOver);
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
     let isInterrupted = await runChunks(work, terminal);
+    if (!isInterrupted && hunt.totals.runs === folder?.earlier?.runs) announceNothingNew(hunt, terminal);
     const orders = planRefinements(work);
     const announced = options.announces && orders.length > 0 && !isInterrupted ? jsonOf(false) : null;
     if (announced !== null) announceFindings(announced, describeRefinements(orders), terminal);
@@ -110,6 +111,13 @@ async function runWholeHunt(
   } finally {
     await runner.close();
   }
+}
+
+/** Otherwise the saved report would pass for a new one. */
+function announceNothingNew(hunt: Hunt, terminal: Terminal): void {
+  if (hunt.isOver) terminal.err('No new seeds ran, because the saved hunt ended with the results below.\n');
+  else if (areAllSeedsScheduled(hunt))
+    terminal.err('No new seeds ran, because the saved hunt has tried all of these. To continue, raise --runs or widen --seeds.\n');
 }
 
 /** Minimizing can take longer than the search, and may show worse harm, so this list comes first and the report follows. */

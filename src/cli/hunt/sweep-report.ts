@@ -101,11 +101,13 @@ function findingLines({ found, cause, added, uncheckedErrors: [error], runs, fil
   ];
 }
 
-function connectionErrorLines(findings: readonly SweepFinding[]): string[] {
+function connectionErrorLines(findings: readonly FindingJson[]): string[] {
   const lines = [...new Set(findings.flatMap(({ line }) => line ?? []))].toSorted((a, b) => a - b).map(String);
   if (lines.length === 0) return [];
+  const files = findings.flatMap(({ file }) => (file === null ? [] : shellQuote(file)));
   return [
     `${lines.length === 1 ? 'Line' : 'Lines'} ${joinWithAnd(lines)} got a connection error in some runs, as any request can. --level detail shows them.`,
+    ...(files.length === 0 ? [] : [`  Saved as ${joinWithAnd(files)}`]),
   ];
 }
 

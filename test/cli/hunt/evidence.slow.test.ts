@@ -64,3 +64,16 @@ test('a hunt without --seeds says which seeds it ran and how to continue', async
   expect(await report(folder)).toContain(`Ran seeds 1..${runs}. To continue with new ones, add \`--seeds ${runs + 1}..${runs + 1000}\`.`);
   expect(await report(folder, () => ({ seeds: { first: 1, last: runs } }))).not.toContain('To continue');
 });
+
+test("a release's count leaves out exactly the bugs that its list marks as not expected in production", async () => {
+  const folder = newFolder();
+  await hunt(folder, `${EARLY_ACK} --no-shrink`);
+  const ids = ['ZOOKEEPER-2003', 'trunc-snapshot-not-fsynced', 'truncation-across-epochs', 'log-kept-beyond-snapshot'];
+  const text = await report(folder, ({ found: [one] }) => ({
+    preset: '3.9.5',
+    mutations: [],
+    found: ids.map((id) => ({ ...one!, mutation: id, mutations: [id] })),
+  }));
+  expect(text).toMatch(/^Found 2 of the \d+ known bugs in 3.9.5, and also 2 not expected in production\./);
+  expect(text.split('Cause:')[0]!.match(/\(not expected in production/g)).toHaveLength(2);
+});

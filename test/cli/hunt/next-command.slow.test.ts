@@ -1,6 +1,7 @@
 // The commands that a report suggests must work in a folder where earlier ones have run.
 
 import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../../support/command-line.ts';
@@ -19,4 +20,26 @@ test("a hunt of a bug's scenario doesn't suggest a sweep", async () => {
   const { out, err } = await zablab(['hunt', 'ZOOKEEPER-2845', '--runs', '1', '--jobs', '1', '--no-shrink']);
   expect(err).toContain('ignores "script"');
   expect(out + err).not.toContain('--sweep');
+});
+
+test('a resumed hunt says when it runs nothing new, and why', async () => {
+  const resume = async (out: string, flags: string) =>
+    (await zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--no-shrink', '--out', out, '--resume'])).err;
+  const [clean, buggy] = [newFolder(), newFolder()];
+  expect(await resume(clean, '--runs 2')).toBe('');
+  expect(await resume(clean, '--runs 2')).toMatch(/^No new seeds ran.*raise --runs/);
+  expect(await resume(clean, '--runs 3')).toBe('');
+  expect(await resume(buggy, '--bug commit-with-minority')).not.toContain('No new seeds');
+  expect(await resume(buggy, '--bug commit-with-minority')).toMatch(/^No new seeds ran.*ended with/);
+});
+
+test('a sweep names every file that it saves, and `explain` sends each one to `run`', async () => {
+  const folder = newFolder();
+  const stdin = 'name: a\nclients: [a]\nscript: [until: all serving, a: create /x 1, { a: get /x, expect: "1" }]\n';
+  const { out } = await zablab(['hunt', '-', '--sweep', '--runs', '1', '--budget', '9min', '--out', folder], { stdin });
+  expect(readdirSync(folder)).toHaveLength(2);
+  for (const file of readdirSync(folder)) {
+    expect(out).toContain(file);
+    expect((await zablab(['explain', resolve(folder, file)])).err).toMatch(/get \/x.*isn't met.*zablab run/s);
+  }
 });
