@@ -7,7 +7,13 @@ import { findCoverageGaps } from '../../search/hunt/coverage-gaps.ts';
 import { RARE_STATE_NAMES } from '../../search/hunt/rare-states.ts';
 import { findUnreachedSituations } from '../../search/hunt/unreached.ts';
 import type { HuntJson } from './json.ts';
-import { markBugId } from '../../text/bugs/model-only.ts';
+import { escapeControlChars } from '../../base/text.ts';
+import { bugScenarioId } from '../../text/bugs/entry.ts';
+import { isDetailed } from '../io/printer.ts';
+import { shellQuote } from '../io/run-options.ts';
+import { listBuiltInScenarios } from '../io/scenario-input.ts';
+import { evidenceMark } from './findings.ts';
+import type { HuntRequest } from './request.ts';
 
 /** Replaces a hunt's raw coverage data with a summary of what it missed. */
 export function withCoverageSummary({ situations, ...json }: HuntJson): HuntJson {
@@ -25,7 +31,7 @@ export function withCoverageSummary({ situations, ...json }: HuntJson): HuntJson
 
 export function formatCoverageGaps(json: HuntJson, isVerbose: boolean): string[] {
   return [
-    ...(isVerbose ? missedLines(json) : missedHint(json)),
+    ...(isVerbose ? missedLines(json) : []),
     ...(isVerbose || json.unreached !== undefined ? rareStateLines(json) : []),
     ...coverageLines(json, isVerbose),
   ];
@@ -37,19 +43,28 @@ function rareStateLines({ rareStates }: HuntJson): string[] {
   return formatLabeledList('Runs that reached each rare state', Object.keys(rareStates).length === 0 ? [] : counts);
 }
 
-function missedHint({ preset, missed = [] }: HuntJson): string[] {
-  return missed.length === 0 ? [] : [`To list the known bugs in ${preset} that this hunt missed, add --level detail.`];
+/** Says where to see the bugs that the hunt didn't find. */
+export function missedBugLines({ preset, mutations, found, missed = [] }: HuntJson, request: HuntRequest): string[] {
+  const bug = found.length === 0 && mutations[0] !== undefined ? findMutation(mutations[0]) : null;
+  if (bug !== null && listBuiltInScenarios().includes(bugScenarioId(bug)))
+    return ["Random faults don't reach every bug. To see this one in a scenario written for it:", `  zablab explain ${bug.id}`];
+  if (missed.length === 0 || isDetailed(request)) return [];
+  const subject = `the known bugs in ${escapeControlChars(preset)}`;
+  return request.out === undefined
+    ? [`With --level detail, a hunt also lists ${subject} that it missed.`]
+    : [`To list ${subject} that this hunt missed:`, `  zablab hunt --merge ${shellQuote(request.out)} --level detail`];
 }
 
 function missedLines({ missed, chunks }: HuntJson): string[] {
   if (missed === undefined) return [];
+  const marked = (id: string): string => id + evidenceMark(id);
   const isDetectable = (id: string): boolean => findMutation(id)?.properties.length !== 0;
   // A hunt that an earlier version saved may have turned off a bug that no counterexample needs.
   const wasOff = (id: string): boolean => chunks.some(({ without }) => without.includes(id));
   return [
-    ...formatLabeledList('Missed by this hunt', missed.filter((id) => isDetectable(id) && !wasOff(id)).map(markBugId)),
-    ...formatLabeledList('Not found, but turned off for some seeds', missed.filter(wasOff).map(markBugId)),
-    ...formatLabeledList("Can't be found, because they violate no invariant", missed.filter((id) => !isDetectable(id)).map(markBugId)),
+    ...formatLabeledList('Missed by this hunt', missed.filter((id) => isDetectable(id) && !wasOff(id)).map(marked)),
+    ...formatLabeledList('Not found, but turned off for some seeds', missed.filter(wasOff).map(marked)),
+    ...formatLabeledList("Can't be found, because they violate no invariant", missed.filter((id) => !isDetectable(id)).map(marked)),
   ];
 }
 

@@ -8,7 +8,7 @@ import { presetMutations } from '../../mutations/presets.ts';
 import { HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY, DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
-import { modelOnlyMark } from '../../text/bugs/model-only.ts';
+import { markBugId, modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
 import { formatWallTime } from '../io/format-numbers.ts';
@@ -18,14 +18,14 @@ import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
-import { bugArguments, huntCommandText, type HuntRequest } from './request.ts';
+import { bugArguments, huntCommandText, unrequestedSeeds, type HuntRequest } from './request.ts';
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   loss: 'A write was lost',
   client: 'A guarantee to clients was broken',
   outage: 'A server or the ensemble stopped working properly',
   state: "A server's data or behavior was wrong",
-  rule: 'A server broke a rule, but these runs showed no harm',
+  rule: 'A server broke a rule, but no run has shown harm so far',
 };
 
 const UNCONFIRMED_NOTE =
@@ -55,34 +55,45 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
 function linesAfterList(json: HuntJson, worst: CounterexampleJson, request: HuntRequest): string[] {
   const example = request.out === undefined ? exampleLines(json) : [];
   if (example.length === 0) return nextStepLines(json, worst, request, 'To', 'the worst one');
-  return [...example, `To save each bug's run as a scenario, add \`${unusedOutFlag()}\`.`];
+  // A hunt that its budget ended could get through fewer seeds next time.
+  const range = request.merge === undefined ? unrequestedSeeds(json) : null;
+  const seeds = range === null ? '' : `--seeds ${range.first}..${range.last} `;
+  return [...example, `To repeat this and save each bug's run as a scenario, add \`${seeds}${unusedOutFlag()}\`.`];
 }
 
 /** Returns the count, and then each bug under the worst harm that a run has shown. */
 export function listFindings(json: HuntJson, terminal: Terminal): string[] {
   const bugs = distinctBugs(json);
-  return [countText(json, bugs.length), ...groupByHarm(bugs, terminal)];
+  return [countText(json, bugs.length), ...groupByHarm(bugs, terminal, (group) => group.map((found) => `  ${bugText(found)}`))];
 }
 
-/** Lists only the bugs whose harm got worse, unless the earlier list is outdated in another way. */
+/** Ranks the bugs again without their titles, unless the earlier list is outdated in another way. */
 function listChanges(json: HuntJson, listed: HuntJson, terminal: Terminal): string[] {
   const earlier = new Map(distinctBugs(listed).map((found) => [bugText(found), harmLevelOf(found)]));
   const bugs = distinctBugs(json);
   if (bugs.length !== earlier.size || bugs.some((found) => !earlier.has(bugText(found)))) return listFindings(json, terminal);
   const worse = bugs.filter((found) => earlier.get(bugText(found)) !== harmLevelOf(found));
   if (worse.length === 0) return ["The list above hasn't changed."];
-  return [`More runs showed worse harm from ${pluralize(worse.length, 'bug')}.`, ...groupByHarm(worse, terminal)];
+  const ids = (group: readonly CounterexampleJson[]): string[] => [
+    wrapText(group.map((found) => bugText(found, markBugId)).join(', '), terminal.columns, '  '),
+  ];
+  const heading = `More runs showed worse harm from ${worse.length} of the ${pluralize(bugs.length, 'bug')} found. The final ranking:`;
+  return [heading, ...groupByHarm(bugs, terminal, ids)];
 }
 
 function distinctBugs({ found }: HuntJson): CounterexampleJson[] {
   return worstFirst(found).filter((bug, i, all) => all.findIndex((each) => bugText(each) === bugText(bug)) === i);
 }
 
-function groupByHarm(bugs: readonly CounterexampleJson[], { colors }: Terminal): string[] {
+function groupByHarm(
+  bugs: readonly CounterexampleJson[],
+  { colors }: Terminal,
+  describe: (group: readonly CounterexampleJson[]) => string[],
+): string[] {
   return HARM_LEVELS.flatMap((level) => {
     const group = bugs.filter((found) => harmLevelOf(found) === level);
     const heading = group.some(({ property }) => property === 'I-APP') ? 'The application was affected' : HARM_HEADINGS[level];
-    return group.length === 0 ? [] : [colors.red(`${heading}:`), ...group.map((found) => `  ${bugText(found)}`)];
+    return group.length === 0 ? [] : [colors.red(`${heading}:`), ...describe(group)];
   });
 }
 
@@ -121,13 +132,13 @@ function countText(json: HuntJson, count: number): string {
   return more.length === 0 ? `${counted}.` : `${counted}, and also ${joinWithAnd(more)}.`;
 }
 
-function evidenceMark(id: string): string {
+export function evidenceMark(id: string): string {
   const shownOnlyBy = findMutation(id)?.shownOnlyBy;
   return shownOnlyBy === undefined ? modelOnlyMark(id) : ` (not expected in production: ${RELEASE_TEXT.onlyBy[shownOnlyBy]})`;
 }
 
-function bugText(found: CounterexampleJson): string {
-  const causes = found.mutations.map((id) => mutationTitle(id) + evidenceMark(id)).join(' + ');
+function bugText(found: CounterexampleJson, nameOf = (id: string): string => mutationTitle(id) + evidenceMark(id)): string {
+  const causes = found.mutations.map(nameOf).join(' + ');
   return escapeControlChars(causes || `${headlineText(found)} with seed ${found.seed}`);
 }
 

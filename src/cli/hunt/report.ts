@@ -8,7 +8,7 @@ import type { CanaryResult, FinishedChunk, HuntCounterexample, Hunt } from '../.
 import { ABORTED_SEEDS_MAX, abortedGroupTitle, hangsTooOften, type AbortedRunGroup } from '../../search/hunt/aborted-runs.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { formatCoverageGaps, withCoverageSummary } from './coverage-gaps.ts';
+import { formatCoverageGaps, missedBugLines, withCoverageSummary } from './coverage-gaps.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { writeOutputFile } from '../io/output.ts';
@@ -22,7 +22,7 @@ import { DISTURBED_START } from '../../search/hunt/rare-states.ts';
 import { formatWallTime } from '../io/format-numbers.ts';
 import { formatFindings } from './findings.ts';
 import { unusedOutFlag } from './output-directory.ts';
-import { huntCommandText, type HuntRequest } from './request.ts';
+import { huntCommandText, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
 
 /**
@@ -212,8 +212,8 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
   const lines = [
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
     ...aborted.flatMap((each) => abortedLines(each, terminal)),
+    ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
-    ...scriptGapLines(json, request),
     ...programLines(json),
     ...(json.complete ? [] : [terminal.colors.yellow(partialResultsText(json))]),
   ];
@@ -237,6 +237,7 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
+    ...missedBugLines(json, request),
     ...nextHuntLines(json, request),
   ];
   return `${lines.join('\n')}\n`;
@@ -247,7 +248,7 @@ function scriptGapLines({ strategy, script }: HuntJson, { suggestsSweep }: HuntR
   if (suggestsSweep !== true || strategy === APPLICATION_STRATEGY) return [];
   return [
     script === undefined
-      ? "This hunt used your ensemble, but didn't run your script."
+      ? "Your script wasn't tested. This hunt only ran random requests and faults on your ensemble."
       : 'This hunt tried no fault during your script, only after it.',
   ];
 }
@@ -279,9 +280,11 @@ function partialResultsText({ seeds, aborted, runs }: HuntJson): string {
 }
 
 /** Says which seeds a hunt ran if its user didn't choose them, because the next such hunt would run the same ones. */
-function seedRangeLines({ seeds, chunks, runs }: HuntJson, { out }: HuntRequest): string[] {
-  const [first, last] = [chunks[0]?.first, chunks.at(-1)?.last];
-  if (seeds !== null || first === undefined || last === undefined) return [];
+function seedRangeLines(json: HuntJson, { out }: HuntRequest): string[] {
+  const seeds = unrequestedSeeds(json);
+  if (seeds === null) return [];
+  const { first, last } = seeds;
+  const { runs } = json;
   const range = first === last ? `seed ${first}` : `seeds ${first}..${last}`;
   const ran = runs === last - first + 1 ? range : `${formatCount(runs)} of the ${range}`;
   const folder = out === undefined ? '' : ` ${unusedOutFlag()}`;

@@ -26,3 +26,9 @@ export function huntCommandText({ named, set = [], preset, mutate = [] }: HuntRe
 export function bugArguments(ids: readonly string[]): string[] {
   return ids.flatMap((id) => ['--bug', findMutation(id)?.file ?? id]);
 }
+
+/** The range of seeds that a hunt covered; null if its user chose them, or if none ran. */
+export function unrequestedSeeds({ seeds, chunks }: HuntJson): HuntJson['seeds'] {
+  const [first, last] = [chunks[0]?.first, chunks.at(-1)?.last];
+  return seeds !== null || first === undefined || last === undefined ? null : { first, last };
+}

@@ -36,14 +36,14 @@ test("a release's hunt gives a command before it minimizes, and Ctrl-C then keep
   expect(out).toContain("isn't minimized");
 });
 
-/** Returns the heading that each bug was last listed under. */
+/** Returns the heading that each bug is listed under. */
 function harmsIn(text: string): Record<string, string> {
   const groups = [...text.matchAll(/^(A .*):\n((?: {2}.*\n)+)/gm)];
   return Object.fromEntries(
     groups.flatMap(([, harm, bugs]) =>
       bugs!
-        .trimEnd()
-        .split('\n')
+        .replaceAll(/: .*|\([^)\n]*\)?|[\w ]*\)/g, '')
+        .match(/[\w-]+/g)!
         .map((bug) => [bug, harm!]),
     ),
   );
@@ -59,5 +59,5 @@ test("a release's bugs are listed once, and their harm is the same whether or no
   const saved = await hunt([...flags, '--out', newFolder()]);
   expect(saved.err).toContain('Minimizing');
   expect(Object.keys(harmsIn(saved.out)).length).toBeGreaterThan(1);
-  expect(harmsIn(stdout)).toEqual(harmsIn(saved.out));
+  expect(harmsIn(stdout.slice(stdout.indexOf('final ranking')))).toEqual(harmsIn(saved.out));
 });

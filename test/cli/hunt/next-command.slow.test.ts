@@ -43,3 +43,21 @@ test('a sweep names every file that it saves, and `explain` sends each one to `r
     expect((await zablab(['explain', resolve(folder, file)])).err).toMatch(/get \/x.*isn't met.*zablab run/s);
   }
 });
+
+test.for([
+  ['--preset 3.9.5', /Missed by this hunt: /],
+  ['--bug read-only-serves-uncommitted', /The rule that differs/],
+] as const)('the last command that hunt %s suggests shows what it missed', async ([flags, shown]) => {
+  const { out } = await zablab(['hunt', ...flags.split(' '), '--runs', '1', '--jobs', '1', '--no-shrink', '--out', newFolder()]);
+  expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);
+});
+
+test("the flags for saving a release's bugs repeat the seeds that its budget allowed", async () => {
+  const { out } = await zablab('hunt --preset 3.9.5 --budget 1ms --jobs 1 --no-shrink'.split(' '));
+  expect(out).toMatch(/add `--seeds (1\.\.\d+) --out found/);
+});
+
+test('a hunt that skips the script says so before its verdict', async () => {
+  const { out } = await zablab(['hunt', 'failures/leader-crash', '--runs', '1', '--jobs', '1']);
+  expect(out).toMatch(/^Your script wasn't tested.*\nNo violations found/);
+});
