@@ -1,5 +1,6 @@
 /** Tells when a sweep's fault has only spoiled a script's setup, which says nothing about what the script tests. */
 import { isControlVerb } from '../../actions/catalog.ts';
+import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { Mishap } from './mishaps.ts';
 
@@ -9,9 +10,31 @@ export function spoilsSetup({ line, kind }: Mishap, lines: readonly ScriptLine[]
   return (kind === 'timeout' || kind === 'connection-error') && at !== -1 && at < findSetupEnd(lines, hasPrograms);
 }
 
-/** The setup ends at the first action, or with programs at the last `start` before the script's own faults. Returns -1 if there is none. */
+/** The setup ends at the first action. With programs, it lasts until the script has started them and tests them, or until its first fault. */
 function findSetupEnd(lines: readonly ScriptLine[], hasPrograms: boolean): number {
   if (!hasPrograms) return lines.findIndex(({ verb }) => !isControlVerb(verb));
   const firstFault = lines.findIndex(({ verb }) => verb !== 'start' && verb !== 'operation' && !isControlVerb(verb));
-  return (firstFault === -1 ? lines : lines.slice(0, firstFault)).findLastIndex(({ verb }) => verb === 'start');
+  const opening = firstFault === -1 ? lines : lines.slice(0, firstFault);
+  const firstTest = opening.findIndex(testsPrograms);
+  return firstTest === -1
+    ? opening.length
+    : Math.max(
+        firstTest,
+        opening.findLastIndex(({ verb }) => verb === 'start'),
+      );
+}
+
+/** Conditions that hold once the ensemble is up, whatever the programs do. */
+const READY_CONDITIONS: readonly (Condition['is'] | undefined)[] = [
+  'serving',
+  'leader-elected',
+  'state',
+  'at-least',
+  'client',
+  'connected-to',
+];
+
+function testsPrograms(line: ScriptLine): boolean {
+  if (line.verb === 'until') return [line.value].flat().some((text) => !READY_CONDITIONS.includes(parseCondition(text)?.is));
+  return line.verb === 'check' || line.expect !== undefined;
 }

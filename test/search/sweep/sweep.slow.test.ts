@@ -86,3 +86,17 @@ test.for([
 ] as const)('a wait %s', async ([, script, code]) => {
   expect((await sweep(`name: a\nscript: ${script}\n`, '--runs', '1')).code).toBe(code);
 });
+
+test.for([[{ until: 'app reports role done' }], [{ kill: 's1' }], []])(
+  "a program that starts by itself isn't blamed for a spoiled setup: %j",
+  async (rest) => {
+    const program = `export async function app(zk) {
+    while (!(await zk.exists('/config').catch(() => null))) await zk.sleep(500);
+    zk.report({ role: 'done' });
+  }`;
+    const script = [{ until: 'all serving', within: '5s' }, { admin: 'create /config' }, ...rest];
+    const result = await sweep(scenarioWith(program, { clients: [{ name: 'app', run: 'app' }, 'admin'], script }), '--runs', '1');
+    expect(result.findings).toEqual([]);
+    expect(result.derailed).toBeGreaterThan(0);
+  },
+);
