@@ -159,3 +159,12 @@ test.for(['create', 'getChildren'])('a process that queues twice after losing th
   const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op } }, { wait: '6s' }, { recover: 'all' }];
   expect(textOf(source, { script })).toMatch(/creates \/n0+ [^]*CONNECTIONLOSS[^]*creates \/n0+1 .*still has \/n0+ [^]*its own znode/);
 });
+
+test("a watch on a process's own znode doesn't hide a change that it missed", () => {
+  const source = `export async function writer(zk) { await zk.sleep(4000); await zk.create('/go'); await zk.set('/go', 'now'); }
+    export async function app(zk) { await zk.create('/me', '', { ephemeral: true });
+      await zk.exists('/go', () => {});
+      await zk.exists('/me', () => {});
+      await zk.measure('turns', () => new Promise(() => {})); }`;
+  expect(textOf(source, { script: [{ wait: '7s' }, { recover: 'all' }] })).toContain('fires only once');
+});

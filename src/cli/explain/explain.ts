@@ -13,7 +13,7 @@ import { findPreventingChanges, type PreventingChanges } from '../../explain/pre
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { violationToExplain } from '../../explain/run-in-slices.ts';
-import { failsRun } from '../../simulation/outcome.ts';
+import { expectedViolations, failsRun } from '../../simulation/outcome.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { DIFFERENCE_TEXT, PREVENTION_TEXT } from '../../text/explain.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -113,7 +113,7 @@ function analyzeWithoutBug(scenario: Scenario, options: RunOptions, hasNamedFaul
 
 function noViolationError(scenario: Scenario, options: RunOptions): InputError {
   const unmet = runToEnd(openRun(scenario, options)).expectations.find(failsRun);
-  return unmet === undefined
+  return unmet === undefined || expectedViolations(scenario).length > 0
     ? new InputError(scenario.placeOf([]), PREVENTION_TEXT.nothingToExplain)
     : new InputError(unmet.place, PREVENTION_TEXT.onlyUnmet(unmet.text));
 }

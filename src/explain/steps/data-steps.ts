@@ -18,11 +18,13 @@ export function dataSteps(evidence: ViolationEvidence): StepCandidate[] {
   const { ensemble, violation } = evidence;
   const flow = traceData(evidence);
   const involved = listInvolved(evidence);
-  const cycle = violation.kind === 'stuck' && involved[0] !== undefined ? findWatchCycle(flow, involved[0].node, violation.event) : [];
-  if (cycle.length > 0) return [...cycleSteps(evidence, cycle), ...cycle.flatMap((watch) => secondCreationSteps(evidence, flow, watch))];
   const isLocal = violation.kind === 'assertion' || violation.kind === 'exception' || violation.kind === 'limit';
   const others = isLocal ? [] : ensemble.clients.map(({ node }) => ({ node, event: violation.event }));
   const links = findDataLinks(flow, involved, others);
+  // A process that missed a change may be waiting for that, whatever else it watches.
+  const [stuck] = violation.kind === 'stuck' && !links.some((link) => isUnnoticed(flow, link)) ? involved : [];
+  const cycle = stuck === undefined ? [] : findWatchCycle(flow, stuck.node, stuck.event);
+  if (cycle.length > 0) return [...cycleSteps(evidence, cycle), ...cycle.flatMap((watch) => secondCreationSteps(evidence, flow, watch))];
   const writes = unique([...links.map(({ write }) => write), ...writesInCondition(evidence, flow)]);
   return [
     ...unique([...writes, ...writes.flatMap((write) => findRetry(flow, write) ?? [])]).flatMap((write) =>
@@ -30,6 +32,14 @@ export function dataSteps(evidence: ViolationEvidence): StepCandidate[] {
     ),
     ...links.map((link) => ({ ...replyStep(evidence, link.read, WEIGHT), sentences: readSentences(evidence, link) })),
   ];
+}
+
+/** Whether the reader missed the write, and never came back to the line of its read. */
+function isUnnoticed(flow: DataFlow, { kind, read }: DataLink): boolean {
+  const isRepeated = notesOfType(flow.history, 'client-returned').some(
+    (each) => each.node === read.node && each.event > read.event && atLine(placeOf(flow, each)) === atLine(placeOf(flow, read)),
+  );
+  return (kind === 'watch-spent' || kind === 'watch-ended' || kind === 'hidden') && !isRepeated;
 }
 
 function cycleSteps(evidence: ViolationEvidence, cycle: readonly PendingWatch[]): StepCandidate[] {

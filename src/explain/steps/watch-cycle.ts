@@ -36,12 +36,12 @@ function findPendingWatch({ history, writes }: DataFlow, node: number, event: nu
   return isEphemeral && owner !== null ? { read, path, creation, owner } : null;
 }
 
-/** The next write in which the same session repeated the request that created the watched znode, at the same line. */
+/** The latest write in which the same session repeated the request that created the watched znode, at the same line. */
 export function findSecondCreation(flow: DataFlow, { creation }: PendingWatch): Write | undefined {
   const requestOf = (write: Write): string | undefined => {
     const reply = replyTo(flow, write);
     return reply && JSON.stringify([reply.note.session, reply.note.operation, atLine(placeOf(flow, reply))]);
   };
   const request = requestOf(creation);
-  return request === undefined ? undefined : flow.writes.find((write) => write.zxid > creation.zxid && requestOf(write) === request);
+  return request === undefined ? undefined : flow.writes.findLast((write) => write.zxid > creation.zxid && requestOf(write) === request);
 }
