@@ -58,7 +58,7 @@ export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: T
   const safe = (lines: readonly string[]): string[] => lines.map((line) => escapeControlChars(line));
   const paragraphs = [
     ...shown.map((finding) => [colors.red(escapeControlChars(titleText(finding))), ...safe(findingLines(finding, request))]),
-    connectionErrorLines(others),
+    safe(connectionErrorLines(others)),
     scopeLines(json),
     nextStepLines(json, request),
   ];
