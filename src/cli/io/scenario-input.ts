@@ -122,6 +122,8 @@ function readBuiltInOrThrow(named: string, blamed: string): { file: string; text
   if (names.includes(name)) return { file: `scenarios/${name}.yaml`, text: readBuiltInScenario(name) };
   if (blamed !== 'link' && isRelease(named))
     throw new InputError(wholeFileLocation(blamed), `this is a release, not a scenario. To simulate it, write --preset ${named}`);
+  if (blamed !== 'link' && findMutation(named) !== null)
+    throw new InputError(wholeFileLocation(blamed), `this bug has no built-in scenario. To add it to another, write --bug ${named}`);
   const near = names.find((one) => one.endsWith(`/${wanted}`)) ?? closestMatch(wanted, [...names, ...MUTATIONS.map(({ id }) => id)]);
   const what = blamed === 'link' ? `scenario "${named}"` : 'scenario or file';
   throw new InputError(

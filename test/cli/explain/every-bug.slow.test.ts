@@ -23,3 +23,10 @@ test.for(MUTATIONS.filter((bug) => SHIPPED.includes(bugScenarioId(bug))).map(({ 
     expect(text).not.toMatch(/ · |todo|logged -1|effects atomically|among other faults|Earlier,/);
   },
 );
+
+test.for(MUTATIONS.filter((bug) => !SHIPPED.includes(bugScenarioId(bug))).map(({ id }) => id))(
+  '%s says that it has no scenario',
+  async (id) => {
+    expect(await zablab(['explain', id])).toMatchObject({ code: 2, err: expect.stringContaining('has no built-in scenario') });
+  },
+);
