@@ -8,7 +8,7 @@ import { presetMutations } from '../../mutations/presets.ts';
 import { HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY, DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
-import { markBugId, modelOnlyMark } from '../../text/bugs/model-only.ts';
+import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
 import { formatWallTime } from '../io/format-numbers.ts';
@@ -75,7 +75,7 @@ function listChanges(json: HuntJson, listed: HuntJson, terminal: Terminal): stri
   const worse = bugs.filter((found) => earlier.get(bugText(found)) !== harmLevelOf(found));
   if (worse.length === 0) return ["The list above hasn't changed."];
   const ids = (group: readonly CounterexampleJson[]): string[] => [
-    wrapText(group.map((found) => bugText(found, markBugId)).join(', '), terminal.columns, '  '),
+    wrapText(group.map((found) => bugText(found, String)).join(', '), terminal.columns, '  '),
   ];
   const heading = `More runs showed worse harm from ${worse.length} of the ${pluralize(bugs.length, 'bug')} found. The final ranking:`;
   return [heading, ...groupByHarm(bugs, terminal, ids)];
@@ -137,8 +137,8 @@ export function evidenceMark(id: string): string {
   return shownOnlyBy === undefined ? modelOnlyMark(id) : ` (not expected in production: ${RELEASE_TEXT.onlyBy[shownOnlyBy]})`;
 }
 
-function bugText(found: CounterexampleJson, nameOf = (id: string): string => mutationTitle(id) + evidenceMark(id)): string {
-  const causes = found.mutations.map(nameOf).join(' + ');
+function bugText(found: CounterexampleJson, nameOf: (id: string) => string = mutationTitle): string {
+  const causes = found.mutations.map((id) => nameOf(id) + evidenceMark(id)).join(' + ');
   return escapeControlChars(causes || `${headlineText(found)} with seed ${found.seed}`);
 }
 
