@@ -5,7 +5,7 @@ import type { RunResult } from '../simulation/result.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
 import { advanceSimulation, type AdvanceLimits } from '../simulation/simulation.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
-import { expectedViolations } from '../simulation/outcome.ts';
+import { reportedInvariant } from '../simulation/outcome.ts';
 
 const SLICE_EVENTS = 5000;
 
@@ -36,8 +36,9 @@ export function earliestViolation({ properties }: Pick<RunResult, 'properties'>)
   return leadingViolation(properties.flatMap(({ violation }) => violation ?? []));
 }
 
-/** A saved counterexample has a trace hash, and lists the violation that its hunt reported first. Any other run has its earliest explained. */
 export function violationToExplain(scenario: Scenario, result: Pick<RunResult, 'properties'>): Violation | null {
-  const [reported] = scenario.document.traceHash === undefined ? [] : expectedViolations(scenario);
-  return result.properties.find(({ id }) => id === reported)?.violation ?? earliestViolation(result);
+  return leadingViolation(
+    result.properties.flatMap(({ violation }) => violation ?? []),
+    reportedInvariant(scenario),
+  );
 }

@@ -1,6 +1,6 @@
 /** Checks the results of functions that a student wrote. */
 import { InputError } from '../scenario/input-error.ts';
-import type { ModuleExports } from './sandboxed-code.ts';
+import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 import type { QuestionResult } from './lab.ts';
 
 /** Calls a function that must return a boolean. Throws an InputError for any other result. */
@@ -11,7 +11,7 @@ export function callPredicate(code: ModuleExports, name: string, requested: read
 }
 
 export function invalidAnswerError(
-  { file }: ModuleExports,
+  code: ModuleExports,
   name: string,
   requested: readonly unknown[],
   answer: unknown,
@@ -19,7 +19,7 @@ export function invalidAnswerError(
 ): InputError {
   const question = requested.map((each) => JSON.stringify(each)).join(', ');
   return new InputError(
-    { file, line: 0, column: 0 },
+    placeOfExport(code, name),
     `\`${name}(${question})\` must return ${expected}, but returned ${JSON.stringify(answer)}.`,
   );
 }

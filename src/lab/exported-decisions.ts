@@ -6,7 +6,7 @@ import { LAB_TEXT } from '../text/labs.ts';
 import type { ZabDecisions } from '../zookeeper/zab/decisions.ts';
 import { callPredicate, invalidAnswerError } from './check-answers.ts';
 import type { DifferenceListener } from './lab.ts';
-import type { ModuleExports } from './sandboxed-code.ts';
+import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 import { SYNC_LAB, syncEdits } from './sync-lab.ts';
 
 const RULES: Readonly<Record<string, (code: ModuleExports) => readonly DecisionEdit[]>> = {
@@ -90,7 +90,7 @@ function readExportedSteps<Step extends string>(
   const steps = Array.isArray(listed) ? listed.flatMap((each: unknown) => known.find((step) => step === each) ?? []) : [];
   if (Array.isArray(listed) && steps.length === listed.length && new Set(steps).size === steps.length) return steps;
   throw new InputError(
-    { file: code.file, line: 0, column: 0 },
+    placeOfExport(code, name),
     `${name} must list steps from ${known.join(', ')} without repeating any, but got ${JSON.stringify(listed)}.`,
   );
 }

@@ -7,7 +7,9 @@ import type { DecisionEdit } from '../mutations/mutation.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { callPredicate } from './check-answers.ts';
 import { exportedDecisions } from './exported-decisions.ts';
-import type { ModuleExports } from './sandboxed-code.ts';
+import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
+
+type NamedExports = Pick<ModuleExports, 'file' | 'exports' | 'lineOf'>;
 
 interface Rule {
   readonly layer: string;
@@ -37,26 +39,27 @@ export function namedRuleEdits(code: ModuleExports): DecisionEdit[] {
 }
 
 /** Returns a warning for each export that has no effect. `declaring` are the exports of the form `{ id, edits }`. */
-export function describeIgnoredExports({ file, exports }: Pick<ModuleExports, 'file' | 'exports'>, declaring: readonly string[]): string[] {
-  return exports.flatMap((name) => {
-    if (declaring.includes(name)) return [];
-    if (RULES.has(name))
-      return declaring.length === 0
-        ? []
-        : [`${file}: "${name}" is ignored, because the file also exports { id, edits }. Add it to the edits.`];
-    const near = closestMatch(name, [...RULES.keys()]);
-    const advice = near === null ? '`zablab list rules` has their names.' : `Did you mean ${near}?`;
-    return [`${file}: "${name}" is ignored, because it isn't a rule that can be exported by name. ${advice}`];
+export function describeIgnoredExports(code: NamedExports, declaring: readonly string[]): InputError[] {
+  return code.exports.flatMap((name) => {
+    const why = declaring.includes(name) ? null : whyIgnored(name, declaring.length > 0);
+    return why === null ? [] : [new InputError(placeOfExport(code, name), `"${name}" is ignored, because ${why}`)];
   });
 }
 
-export function noRuleError(code: Pick<ModuleExports, 'file' | 'exports'>): InputError {
-  const [near] = code.exports.flatMap((name) => closestMatch(name, [...RULES.keys()]) ?? []);
-  const advice = near === undefined ? '' : ` Did you mean ${near}?`;
-  return errorIn(
-    code,
-    `this module doesn't export a bug. It needs \`export default { id, edits }\`, or a rule from \`zablab list rules\`.${advice}`,
-  );
+function whyIgnored(name: string, hasDeclaration: boolean): string | null {
+  if (RULES.has(name)) return hasDeclaration ? 'the file also exports { id, edits }. Add it to the edits.' : null;
+  const near = closestMatch(name, [...RULES.keys()]);
+  const advice = near === null ? '`zablab list rules` has their names.' : `Did you mean ${near}?`;
+  return `it isn't a rule that can be exported by name. ${advice}`;
+}
+
+export function noRuleError(code: NamedExports): InputError {
+  const what = "this module doesn't export a bug. It needs `export default { id, edits }`, or a rule from `zablab list rules`.";
+  for (const name of code.exports) {
+    const near = closestMatch(name, [...RULES.keys()]);
+    if (near !== null) return new InputError(placeOfExport(code, name), `${what} Did you mean ${near}?`);
+  }
+  return errorIn(code, what);
 }
 
 const DECLARATION = z.object({ id: z.string(), edits: z.array(z.unknown()) });
@@ -71,7 +74,7 @@ const PLAN_EDIT = z.union([
 ]);
 
 /** Reads the bug `id` from untrusted code, which declares it as `{ id, edits }` or exports its rules by name. Throws an InputError. */
-export function readCarriedRules(code: ModuleExports, id: string): { edits: DecisionEdit[]; warnings: string[] } {
+export function readCarriedRules(code: ModuleExports, id: string): { edits: DecisionEdit[]; warnings: InputError[] } {
   const declared = code.exports.flatMap((name) => {
     const { data } = DECLARATION.safeParse(RULES.has(name) ? null : code.read(name));
     return data === undefined ? [] : [{ name, ...data }];
@@ -95,7 +98,7 @@ function readDeclaredEdit(code: ModuleExports, edit: unknown, path: string): Dec
   if (setting?.set === 'planSync') throw errorIn(code, 'a scenario can carry planSync only as a named export, in the form of lab 3.');
   if (setting !== undefined && RULES.get(setting.set)?.layer === setting.layer) {
     const call: ModuleExports['call'] = (name, args) => code.call(`${path}/${name}`, args);
-    return namedRuleEdits({ file: code.file, exports: [setting.set], read: () => setting.to, call });
+    return namedRuleEdits({ file: code.file, lineOf: code.lineOf, exports: [setting.set], read: () => setting.to, call });
   }
   const { data: change } = PLAN_EDIT.safeParse(edit);
   if (change !== undefined && hasKnownSteps(change)) return [change];
@@ -115,7 +118,11 @@ function assertValidValue(
   { fixed }: Rule,
 ): asserts edit is Extract<DecisionEdit, { readonly set: string }> {
   const expected = unmetExpectation(edit.set, fixed, edit.to);
-  if (expected !== null) throw errorIn(code, `${edit.set} must ${expected}, but got ${JSON.stringify(edit.to) ?? 'no plain value'}.`);
+  if (expected === null) return;
+  throw new InputError(
+    placeOfExport(code, edit.set),
+    `${edit.set} must ${expected}, but got ${JSON.stringify(edit.to) ?? 'no plain value'}.`,
+  );
 }
 
 /** Returns what the value should have been, or null if it's valid. */

@@ -1,3 +1,5 @@
+import type { SourceLocation } from '../scenario/input-error.ts';
+
 /** The exports of a user's module. They exchange only plain data with Zablab. */
 export interface ModuleExports {
   readonly file: string;
@@ -9,6 +11,12 @@ export interface ModuleExports {
    * calls cannot influence a run. Throws an InputError that gives the line of the error.
    */
   readonly call: (name: string, args: readonly unknown[]) => unknown;
+  /** Line that defines a name, for an error that has no stack; 0 if it's unknown. */
+  readonly lineOf?: ((name: string) => number) | undefined;
+}
+
+export function placeOfExport({ file, lineOf }: Pick<ModuleExports, 'file' | 'lineOf'>, name: string): SourceLocation {
+  return { file, line: lineOf?.(name) ?? 0, column: 1 };
 }
 
 /** A program by a student or another user, opened in a sandbox. */

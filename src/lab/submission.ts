@@ -71,7 +71,7 @@ function openRules(key: string, source: string, open: () => SandboxedCode): stri
   // A file that the user passes overrides the copy in the scenario.
   if (!isLab && customMutations().some(({ slug, file = null }) => slug === id && file !== null)) return [];
   const { edits, warnings } = isLab ? { edits: exportedDecisions(open()), warnings: [] } : readCarriedRules(open(), id);
-  addCustomMutation({ id, edits, carriedAs: key }, source, BUG_FREE_DECISIONS);
+  addCustomMutation({ id, edits, carriedAs: key, isChange: !isLab }, source, BUG_FREE_DECISIONS);
   // Code that a hunt has saved got its warnings then.
-  return key === id ? warnings : [];
+  return key === id ? warnings.map(({ message }) => message) : [];
 }

@@ -4,7 +4,13 @@ import { makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { DecisionEdit } from '../mutations/mutation.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
-import { makeRandomInt, SHORT_TIMEOUT_ENSEMBLE, FAST_RETRANSMIT_NETWORK, type FixedEnsemble } from '../search/strategies/plan.ts';
+import {
+  makeFixedEnsemble,
+  makeRandomInt,
+  SHORT_TIMEOUT_ENSEMBLE,
+  FAST_RETRANSMIT_NETWORK,
+  type FixedEnsemble,
+} from '../search/strategies/plan.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import type { SyncPlan, SyncInput } from '../zookeeper/zab/sync-plan.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -86,9 +92,7 @@ function isUnsafe(answer: SyncPlan, right: SyncPlan): boolean {
 }
 
 function ensembleSetting(commitLogCount: number): FixedEnsemble {
-  const clients = ['c1', 'c2'].map((name) => ({ name, timeout: '4s', connectDelay: '100ms' }));
-  const ensemble = { servers: '3', ...SHORT_TIMEOUT_ENSEMBLE, commitLogCount: String(commitLogCount), snapshotSizePermille: '-1' };
-  return { voters: 3, observers: 0, head: { ensemble, network: FAST_RETRANSMIT_NETWORK, clients } };
+  return makeFixedEnsemble(3, { commitLogCount: String(commitLogCount), snapshotSizePermille: '-1' });
 }
 
 const RANDOM_STREAM = streamOf('sync-lab');

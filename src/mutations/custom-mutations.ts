@@ -12,6 +12,8 @@ export interface CustomMutation {
   readonly edits: readonly DecisionEdit[];
   /** The key under a scenario's `code`, if the files of recorded runs include the mutation's code. */
   readonly carriedAs?: string;
+  /** Whether that code is the user's own change to some rules, and not a lab's. */
+  readonly isChange?: boolean;
 }
 
 let known = new Map<string, Mutation>();
@@ -21,7 +23,7 @@ let known = new Map<string, Mutation>();
  * `table` lacks. Identical code replaces the earlier registration.
  */
 export function addCustomMutation(
-  { id, edits, carriedAs }: CustomMutation,
+  { id, edits, carriedAs, isChange = false }: CustomMutation,
   code: string,
   table: DecisionTable,
   file: string | null = null,
@@ -45,7 +47,7 @@ export function addCustomMutation(
     difficulty: 1,
     file,
   } as const;
-  const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code } };
+  const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined };
   known.delete(named);
   known.set(named, mutation);
   return mutation;
@@ -82,6 +84,15 @@ export function customMutations(): readonly Mutation[] {
 export function findCustomMutation(name: string): Mutation | null {
   const [slug = ''] = name.split('@');
   return known.get(name) ?? customMutations().findLast((mutation) => mutation.slug === slug) ?? null;
+}
+
+/** Returns the names of the rules that a user's own mutation replaces. Empty for any other mutation. */
+export function customMutationRules(name: string): string[] {
+  return editedRules(isCustomMutation(name) ? (findCustomMutation(name)?.edits ?? []) : []);
+}
+
+export function editedRules(edits: readonly DecisionEdit[]): string[] {
+  return [...new Set(edits.map((edit) => ('set' in edit ? edit.set : edit.plan)))];
 }
 
 /** Whether a name refers to a user's own mutation. */

@@ -81,6 +81,8 @@ export interface Mutation {
   readonly file?: string | null;
   /** Code of a user's own mutation, under its key, if scenario files include it. */
   readonly code?: Readonly<Record<string, string>>;
+  /** That code, if it's the user's own change to some rules and not a lab's. */
+  readonly change?: string | undefined;
 }
 
 export class MutationConflict extends Error {

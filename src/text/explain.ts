@@ -33,6 +33,8 @@ export const DIFFERENCE_TEXT = {
   violated: (properties: readonly string[]): string =>
     properties.length === 0 ? 'no invariant is violated' : `${properties.join(', ')} ${properties.length === 1 ? 'is' : 'are'} violated`,
   differingRule: (name: string): string => `The rule that differs is ${name}:`,
+  ownChange: (name: string): string => `The change (${name}) is:`,
+  moreLines: (count: number): string => `… and ${pluralize(count, 'more line')}`,
   more: 'Add --level detail to see the rules that differ, and what the deciding event changed.',
   starts: 'starts',
   takesStep: 'takes its next step',

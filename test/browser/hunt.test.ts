@@ -9,6 +9,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { frameAt } from '../../web/worker/frame.ts';
+import { zablab } from '../support/command-line.ts';
 import { suite } from '../support/suites.ts';
 import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
@@ -30,16 +31,79 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(() => fields.count()).toBe(2);
   });
 
+  test("a scenario's first choice is the sweep, whose finding opens in the editor", async () => {
+    const page = await open();
+    await dropText(
+      page,
+      'name: One job\nclients: [a]\nscript:\n  - until: all serving\n  - a: create /j x\n  - a: get /j\n    expect: x\n',
+    );
+    await titled(page, 'One job').waitFor();
+    await page.getByRole('link', { name: 'Hunt', exact: true }).click();
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
+    await page.getByRole('button', { name: 'Start the sweep' }).click();
+    await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor({ timeout: 60_000 });
+    await page.getByText(/Not tried: combined faults/).waitFor();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Open in the editor' }).click();
+    await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
+  });
+
+  test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {
+    const page = await open('#zab');
+    await page.getByRole('link', { name: 'Change a rule yourself' }).click();
+    await page.getByRole('button', { name: 'Add a rule' }).click();
+    await page.getByRole('menuitem', { name: /^containsQuorum/ }).click();
+    const editor = page.getByRole('textbox', { name: 'Your change to Zab' });
+    await editor.getByText(/It protects committed writes: any two quorums/).waitFor();
+    const retype = async (line: string): Promise<void> => {
+      await editor.locator('.cm-line', { hasText: 'return' }).click();
+      for (const key of ['End', 'Shift+Home', 'Backspace']) await page.keyboard.press(key);
+      await page.keyboard.insertText(line);
+      await page.getByRole('button', { name: 'Start the hunt' }).click();
+    };
+    await retype('return count;');
+    await editor
+      .getByRole('alert')
+      .getByText(/must return true or false/)
+      .waitFor({ timeout: 60_000 });
+    await page.getByText(/^Line 3: .*must return true or false/).waitFor();
+    await page.reload();
+    await retype('return count > 0;');
+    await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor({ timeout: 120_000 });
+    await page.getByRole('heading', { name: /write .*was lost/ }).waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: 'Copy link' }).click();
+    const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect((await zablab(['explain', link])).out).toMatch(/write .*was lost[^]*return count > 0;/);
+
+    await page.getByRole('button', { name: 'Flexible quorums' }).click();
+    await page.getByRole('heading', { name: /Looking for harm…/ }).waitFor({ timeout: 60_000 });
+    await page.getByRole('button', { name: 'Stop', exact: true }).click();
+    await page.getByText(/on 4 servers\. That doesn't show that it's safe/).waitFor();
+    await page.getByRole('button', { name: 'Restore my code' }).click();
+    await editor.getByText('count > 0').waitFor();
+
+    const fresh = await bench.openWindow(new URL(link).hash);
+    await fresh
+      .locator('.violation-tab')
+      .getByText(/write .*was lost/)
+      .first()
+      .waitFor({ timeout: 60_000 });
+    await fresh.getByRole('link', { name: 'Edit the change' }).click();
+    await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
+    expect(problems).toEqual([]);
+  }, 240_000);
+
   test("a hunt keeps the open scenario's own rule", async () => {
     const page = await open('#s=basics/first-steps');
     const code = 'mutations: [mine]\ncode:\n  mine: "export const commits = (_, acks) => acks.length > 0;"\n';
     await dropText(page, `name: One ack\nclients: [a]\nscript: [until: all serving]\n${code}`);
     await titled(page, 'One ack').waitFor();
     await page.getByRole('link', { name: 'Hunt', exact: true }).click();
-    await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
-    await page.getByRole('combobox', { name: 'Ensemble' }).selectOption('open');
-    await page.getByText(/keeps this scenario's own code: mine@/).waitFor();
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
+    await page.getByRole('radio', { name: /^Use its ensemble/ }).click();
     await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByText(/"One ack" with mine@\w+\.$/).waitFor();
     await page.getByText(/Caused by mine@/).waitFor({ timeout: 120_000 });
     await saveScreenshot(page, 'hunt-own-rule');
     await page.getByRole('button', { name: 'Open at the violation' }).click();
@@ -52,6 +116,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('combobox', { name: 'Add bugs' }).pressSequentially('4643');
     await page.getByRole('option', { name: /^ZOOKEEPER-4643/ }).click();
     // Seed 487 finds the bug. From seed 1 on, the hunt would take most of a minute.
+    await page.getByText('Advanced', { exact: true }).click();
     await page.getByRole('textbox', { name: 'First seed' }).fill('481');
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     // The count of states rises with the first runs, and not only when the hunt ends.
@@ -90,8 +155,7 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, text);
     await titled(page, 'Master failover').waitFor();
     await page.getByRole('link', { name: 'Hunt' }).click();
-    await page.getByRole('button', { name: 'Remove ZOOKEEPER-2845' }).click();
-    await page.getByRole('combobox', { name: 'Ensemble' }).selectOption({ label: 'Continue "Master failover"' });
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
     await found.getByText(/The application broke its rule/).waitFor({ timeout: 150_000 });

@@ -123,7 +123,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
     await button(page, 'Hunt from here').click();
     await page.getByText(/expect this hunt to find nothing/).waitFor();
-    expect(await page.getByRole('combobox', { name: 'Ensemble' }).inputValue()).toBe('script');
+    expect(await page.getByRole('radio', { name: /^Continue it/ }).isChecked()).toBe(true);
     expect(await page.locator('.notice').count()).toBe(0);
     await button(page, 'Stop').click();
     await page.goBack();

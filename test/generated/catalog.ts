@@ -4,6 +4,7 @@ import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { HOME_SCENARIO_ID } from '../../web/worker/home/scenario.ts';
 import { apiPage } from './api.ts';
 import { bugEvidencePage } from './bug-evidence.ts';
+import { editableRules } from './editable-rules.ts';
 import { EXPERIMENT_NAMES, experimentResults, resultsPath } from './experiment-results.ts';
 import { factsWithStatuses } from './facts.ts';
 import { publishedFingerprints } from './fingerprints.ts';
@@ -30,6 +31,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'src/cli/list/rules.generated.json': rulesJson,
   'web/pages/home/bug.generated.json': json(historicBugFilm),
   'web/pages/home/opening.generated.json': json(homeOpening),
+  'web/pages/hunt/rules.generated.json': json(editableRules),
   'web/worker/home/alices-note.generated.json': json(() => parsedScenario(HOME_SCENARIO_ID)),
   'web/worker/live-ensemble.generated.json': json(() => parsedScenario('basics/live-ensemble')),
   'docs/api.md': marked(apiPage),

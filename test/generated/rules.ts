@@ -16,6 +16,7 @@ export const LAYERS = ['zab', 'server', 'client', 'kernel'] as const;
 /** Returns a comment as one line, without the IDs of facts, which only mean something beside the source. */
 function proseOf(comment: string): string {
   return comment
+    .replace(/@protects[^]*/, '')
     .replaceAll(/\s*\n\s*\*? ?/g, ' ')
     .replaceAll(/\b(?!ZOOKEEPER)[A-Z]{2,5}-\d\d\b( to [A-Z]+-\d\d)?[,;]? ?/g, '')
     .replaceAll(/[,;] \)/g, ')')
@@ -52,6 +53,12 @@ function planComment(source: string, type: string): string {
   const name = /\w+Step/.exec(type)?.[0] ?? '';
   const alias = new RegExp(`export type ${name} = (\\w+);`).exec(source)?.[1] ?? name;
   return new RegExp(`/\\*\\*((?:(?!\\*/)[^])*)\\*/\\nexport type ${alias} `).exec(source)?.[1] ?? '';
+}
+
+/** Returns the text of a rule's `@protects` tag. */
+export function protectionOf(layer: string, name: string): string {
+  const source = readFileSync(FILES[layer as keyof typeof FILES], 'utf8');
+  return new RegExp(`@protects (.*?)\\s*\\*/\\s*readonly ${name}:`).exec(source)![1]!;
 }
 
 export const RULES = LAYERS.flatMap(rulesOf);

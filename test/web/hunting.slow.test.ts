@@ -6,8 +6,10 @@ import { makeHuntTotals } from '../../src/search/hunt/campaign.ts';
 import type { ChunkTask } from '../../src/search/hunt/chunk.ts';
 import { CANARY_MUTATION } from '../../src/search/hunt/hunt-state.ts';
 import { RUN_GRID_CELLS_MAX, EMPTY_RUN_GRID, addRunOutcome } from '../../web/protocol/run-grid.ts';
-import { huntStore } from '../../web/pages/hunt/run-hunt.ts';
-import { submitHuntForm, huntFormStore } from '../../web/pages/hunt/form-values.ts';
+import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts';
+import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
+import { addCards } from '../../web/pages/hunt/refine-cards.ts';
+import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
 import type { Jobs } from '../../web/worker/jobs/jobs.ts';
 
 const isCanary = ({ settings }: ChunkTask): boolean => settings.mutations.includes(CANARY_MUTATION);
@@ -17,7 +19,9 @@ let loopsAt = -1;
 
 /** A worker that finds nothing. The chunk with the canary mutation takes longer than all others. */
 class FakeWorker extends EventTarget {
-  postMessage({ requested }: { readonly requested: Jobs['chunk']['requested'] }): void {
+  postMessage({ kind, requested }: { readonly kind: string; readonly requested: Jobs['chunk']['requested'] }): void {
+    // Any other job hangs.
+    if (kind !== 'chunk') return;
     if (!isCanary(requested) && requested.first <= loopsAt && loopsAt <= requested.last) return this.loop(requested);
     const data = isBroken
       ? { type: 'failed', message: 'nobody is there' }
@@ -50,6 +54,7 @@ const before = names.map((name) => [name, Object.getOwnPropertyDescriptor(global
 beforeEach(() => {
   isBroken = false;
   loopsAt = -1;
+  chooseTarget('bug');
   const values = { Worker: FakeWorker, window: globalThis, navigator: { hardwareConcurrency: 4 } };
   for (const name of names) Object.defineProperty(globalThis, name, { value: values[name], configurable: true });
 });
@@ -86,6 +91,32 @@ test("a worker's failure is reported without the exception's name", async () => 
   await submitHuntForm();
   await isOver();
   expect(huntStore.get().problem).toBe('nobody is there');
+});
+
+test("a release's hunt has nothing on from the known bug's, and a longer search gets new seeds", async () => {
+  huntFormStore.set({ strategy: 'dense', property: 'I-LOSS', first: '5' });
+  chooseTarget('release', { release: '3.9.5', last: '40' });
+  await submitHuntForm();
+  await isOver();
+  expect(huntStore.get().order).toMatchObject({ first: 1, settings: { preset: '3.9.5', mutations: [], strategy: 'full', properties: [] } });
+  await searchLonger();
+  await isOver();
+  expect(huntStore.get().order).toMatchObject({ first: 41, last: 80 });
+});
+
+test('Stop works while a worker hangs in the check of a change, or in the search for its harm', async () => {
+  vi.useFakeTimers();
+  chooseTarget('change');
+  void submitHuntForm();
+  expect(huntStore.get().phase).toBe('running');
+  stopSearching();
+  expect(huntStore.get().phase).toBe('over');
+  const settings = { preset: 'fixed', mutations: ['mine@00000000'], properties: [] };
+  huntStore.set({ order: { settings } as never });
+  addCards([{ property: 'I-DUR', kind: '', mutations: settings.mutations } as never], settings as never);
+  stopSearching();
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(huntStore.get().cards).toMatchObject([{ progress: null }]);
 });
 
 test('a long hunt groups its runs into a few boxes, each showing its best result', () => {

@@ -19,7 +19,7 @@ const RUN = {
 };
 const stateOf = (seed: string, ...clicks: readonly number[]): Parameters<typeof runKey>[0] => ({
   scenario: { id: null, text: 'name: x\n', overrides: {} },
-  run: { ...RUN, seed, beats: [], points: [], tries: [], next: [], mark: null },
+  run: { ...RUN, seed, beats: [], points: [], tries: [], next: [], mark: null, change: null },
   clicks: clicks.map((after) => ({ after, at: after, line: '{"kill":"s1"}' })),
 });
 

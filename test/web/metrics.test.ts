@@ -4,7 +4,7 @@ import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
 import { advanceSimulation } from '../../src/simulation/simulation.ts';
 import { impactText } from '../../web/text/fault-result.ts';
-import { firstViolationOf } from '../../web/worker/violation.ts';
+import { leadingViolationOf } from '../../web/worker/violation.ts';
 import { currentMeasurements } from '../../src/measurements/measure.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';
@@ -166,7 +166,7 @@ test('after every disk is wiped, the loss leads the sentence, the card, and the 
   advanceSimulation(activeBranch(session).simulation);
   const { report, kind } = await QUERIES.requestMetrics(session, EVERYTHING);
   expect(summarizeRequests(report, kind).join('')).toMatch(/^5 confirmed writes were lost\. The longest outage for a client was at least/);
-  const { eventLog, simulation } = activeBranch(session);
+  const { eventLog } = activeBranch(session);
   expect(impactText(eventLog.live.faults.results[0]!).join('')).toMatch(/^5 confirmed writes were lost/);
-  expect(firstViolationOf(simulation)?.property).toBe('I-LOSS');
+  expect(leadingViolationOf(activeBranch(session))?.property).toBe('I-LOSS');
 });

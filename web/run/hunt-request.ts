@@ -1,4 +1,11 @@
-/** Set by a result card, for the Hunt page to fill in its form from the open run and start. */
+/** What the workbench asks of the Hunt page, which handles it once it has loaded. */
 import { createStore } from '../browser/create-store.ts';
 
-export const huntRequestStore = createStore({ isPending: false });
+interface HuntRequest {
+  /** Whether to hunt from the open run right away. */
+  readonly isPending: boolean;
+  /** Code to put in the editor for a change to Zab. */
+  readonly change: string | null;
+}
+
+export const huntRequestStore = createStore<HuntRequest>({ isPending: false, change: null });

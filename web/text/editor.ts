@@ -59,7 +59,8 @@ export function lineResultText({ status, reply, problem, at, warning }: LineResu
 export function splitFirstSentence(message: string): readonly [first: string, rest: string] {
   const end = message.search(/(?<=[.?]) [A-Z]|(?<="): (?=did|exp)/);
   const [first, rest] = end === -1 ? [message, ''] : [message.slice(0, end), message.slice(end)];
-  return [first.charAt(0).toUpperCase() + first.slice(1), rest];
+  const startsWithName = /^[a-z]+[A-Z]/.test(first);
+  return [startsWithName ? first : first.charAt(0).toUpperCase() + first.slice(1), rest];
 }
 
 const template = (name: string, servers: number, ...lines: readonly string[]): string =>

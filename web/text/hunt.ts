@@ -1,6 +1,8 @@
 /** Text of the Hunt page. */
-import { formatCount, pluralize } from '../../src/base/english.ts';
-import { abortedGroupTitle, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
+import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
+import { isCustomMutation } from '../../src/mutations/custom-mutations.ts';
+import { abortedGroupTitle, describeCrashes, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
+import { isBrokenRule, type HarmLevel } from '../../src/search/hunt/harm-level.ts';
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
@@ -22,34 +24,91 @@ export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   messages: 'Messages: faults between two messages to a client',
 };
 
+export const TARGET_TEXT = { bug: 'A known bug', release: 'A release', scenario: 'Your scenario', change: 'Your change to Zab' } as const;
+
+const SEARCH_STEP = [
+  'Search',
+  'Each seed gives a different mix of crashes, partitions, and client requests. The invariants are checked after every event.',
+] as const;
+const READ_STEP = [
+  'Read the counterexample',
+  'A failing run is minimized and explained step by step. Open it in the workbench, or share it as a link.',
+] as const;
+
+export const HOW_TEXT = {
+  bug: [['Pick a bug', 'The hunt adds it to servers that have every other fix, and is never told where it is.'], SEARCH_STEP, READ_STEP],
+  release: [
+    ['Pick a release', "The servers get that release's known bugs. The hunt turns off each one that it finds, and continues."],
+    SEARCH_STEP,
+    ['Read the counterexamples', 'The worst harm comes first. Each failing run is minimized and explained step by step.'],
+  ],
+  scenario: [
+    ['Open a scenario', "The hunt tests the one that's open in the workbench, with its release, its bugs, and your actions so far."],
+    [
+      'Add faults',
+      "A sweep finds the mildest fault that breaks one of your expectations. Random runs check ZooKeeper's invariants instead.",
+    ],
+    ['Open what broke', 'Each failing run is a scenario that you can replay, edit, or share as a link.'],
+  ],
+  change: [
+    [
+      'Change a rule',
+      "Click an idea, or add a rule and edit ZooKeeper's version of it. Your code runs in a sandbox, and stays in this browser.",
+    ],
+    ['See what breaks', 'The hunt crashes and partitions servers that follow your rule, and looks for a run that harms a client.'],
+    ['Share it', 'The failing run is explained step by step, and its link includes your code.'],
+  ],
+} as const;
+
+export const METHOD_TEXT = {
+  sweep: { title: 'Sweep it', about: 'Tries one fault before each line, and checks your expectations.' },
+  script: { title: 'Continue it', about: 'Adds random faults after the script, and checks only the invariants.' },
+  ensemble: { title: 'Use its ensemble', about: 'Replaces the script with random requests and faults.' },
+} as const;
+
+export const VERDICT_TEXT = {
+  searching: 'Searching…',
+  seekingHarm: 'A server broke a rule. Looking for harm…',
+  minimizing: 'Minimizing the failing run…',
+  sweeping: 'Sweeping…',
+  swept: (runs: number, size: number): string => `${formatCount(runs)} of ${pluralize(size, 'run')}`,
+  found: (count: number, isRunning: boolean): string => `Found ${pluralize(count, 'counterexample')}${isRunning ? ' so far' : ''}`,
+  harms: {
+    loss: 'Your change can lose a write',
+    client: 'Your change can break a guarantee to clients',
+    outage: 'Your change can cause an outage',
+    state: 'Your change can leave a server in a wrong state',
+    rule: 'A server broke a rule',
+  } satisfies Record<HarmLevel, string>,
+  ruleOnly: (runs: number): string =>
+    `A server broke a rule, but ${runs === 0 ? 'no run looked for harm' : `${pluralize(runs, 'more run')} showed no harm`}`,
+  nothing: (runs: number): string => `${pluralize(runs, 'run')} found nothing`,
+  noRun: 'Stopped before the first run ended',
+  aborted: "Some runs didn't finish",
+  codeFailed: 'Your code has an error',
+  failed: "The hunt couldn't finish",
+  sweepFailed: "The sweep couldn't start",
+  testing: (name: string): string => `Testing ${name}.`,
+  tested: (name: string): string => `Tested ${name}.`,
+  notSafe: "That doesn't show that it's safe, because other seeds might find harm.",
+  otherSeeds: 'Other seeds might find more.',
+} as const;
+
 export const HUNT_TEXT = {
   advanced: 'Advanced',
   title: 'Hunt for bugs',
-  lede: 'Run thousands of simulations in your browser, each with different faults, until one violates an invariant.',
-  how: [
-    [
-      '1. Choose what to test',
-      'Pick a ZooKeeper release, or add a known bug to the fixed version. The hunt is never told where the bug is.',
-    ],
-    [
-      '2. Search',
-      'Each seed gives a different mix of crashes, partitions, and client requests. The invariants are checked after every event.',
-    ],
-    [
-      '3. Read the counterexample',
-      'A failing run is minimized and explained step by step. Open it in the workbench, or save it as a scenario.',
-    ],
-  ],
+  target: 'What to test',
   settings: 'Hunt settings',
   preset: 'Release',
   mutation: 'Add bugs',
   mutationExample: 'Search by ID or title',
   remove: (id: string): string => `Remove ${id}`,
-  ensemble: 'Ensemble',
-  drawn: 'Random for each run',
-  open: (name: string): string => `Same as "${name}"`,
-  script: (name: string): string => `Continue "${name}"`,
-  ownBugs: (names: readonly string[]): string => `The hunt keeps this scenario's own code: ${names.join(', ')}.`,
+  noBug: 'Add a bug to hunt for. To test servers without any, choose the release "All fixes".',
+  badSeed: 'The seeds under Advanced must be whole numbers of up to nine digits, such as 1 and 500.',
+  noScenario: 'No scenario is open. Open or write one, and then come back here.',
+  openFile: 'Open a file',
+  openWorkbench: 'Go to the workbench',
+  openScenario: (name: string): string => `"${name}" is open.`,
   strategy: 'Strategy',
   property: 'Invariant',
   allProperties: 'Any invariant',
@@ -57,8 +116,10 @@ export const HUNT_TEXT = {
   last: 'Last seed',
   noEnd: 'No limit',
   start: 'Start the hunt',
-  allFixed: 'All fixes has none of the known bugs, so expect this hunt to find nothing.',
-  huntIn: (release: string): string => `Hunt in ${release} instead`,
+  allFixed: 'These servers have none of the known bugs, so expect this hunt to find nothing.',
+  startSweep: 'Start the sweep',
+  searchLonger: 'Search more seeds',
+  searched: 'What the hunt searched',
   stop: 'Stop',
   failed: (why: string): string => `The hunt failed: ${why}`,
   progress: 'Progress',
@@ -72,7 +133,13 @@ export const HUNT_TEXT = {
   found: 'Counterexamples',
   card: (seed: number): string => `Counterexample from seed ${seed}`,
   contrast: (bug: string, fix: string): string => `Bug: ${bug}. Fix: ${fix}.`,
-  openFound: 'Open at the violation',
+  open: { violation: 'Open at the violation', editor: 'Open in the editor' },
+  copyLink: 'Copy link',
+  link: 'Link',
+  terminal: 'Explain it in a terminal',
+  copied: 'Copied. The link contains the whole run, and nothing was uploaded.',
+  notCopied: "This browser didn't allow copying, so copy the link from here.",
+  tooLarge: 'This run is too large for a link. Save it as a file instead.',
   save: 'Save',
   enough: 'Stop minimizing',
   enoughSearching: 'Stop searching',
@@ -80,17 +147,19 @@ export const HUNT_TEXT = {
 } as const;
 
 export const emptySeedRangeError = (first: number, last: string): string =>
-  `The last seed, ${last}, must be ${first} or more. Leave it empty to hunt until you stop.`;
+  `The last seed, ${last}, must be ${first} or more. Leave it empty for the default.`;
 export const undetectableBugsError = (mutations: readonly string[]): string =>
-  `${mutations.join(' and ')} ${mutations.length === 1 ? "doesn't" : "don't"} violate any invariant, so a hunt would find nothing. Add another bug or choose a release.`;
+  `${mutations.join(' and ')} ${mutations.length === 1 ? "doesn't" : "don't"} violate any invariant, so a hunt would find nothing. Add another bug.`;
 
 export const presetName = (preset: string): string => (preset === 'fixed' ? 'All fixes' : `ZooKeeper ${preset}`);
 
-export function huntStatusText(isRunning: boolean, found: number, hasAborted: boolean): string {
-  if (found > 0) return `Found ${pluralize(found, 'counterexample')}${isRunning ? ' so far' : ''}`;
-  if (isRunning) return 'Searching…';
-  return hasAborted ? "Some runs didn't finish" : 'No violations found';
+export const changeName = (rules: readonly string[], servers: string): string =>
+  `your change to ${joinWithAnd(rules)}${servers === '' ? '' : `, on ${servers} servers`}`;
+export function scenarioName(name: string, preset: string, mutations: readonly string[]): string {
+  const bugs = [...(preset === 'fixed' ? [] : [presetName(preset)]), ...mutations];
+  return bugs.length === 0 ? `"${name}"` : `"${name}" with ${joinWithAnd(bugs)}`;
 }
+
 export const abortedText = (aborted: AbortedRunGroup): string =>
   `${abortedGroupTitle(aborted)} (${aborted.seeds.length === 1 ? 'seed' : 'seeds'} ${aborted.seeds.join(', ')})`;
 export const workersText = (workers: number): string => `on ${pluralize(workers, 'core')}`;
@@ -106,7 +175,8 @@ export const canaryText = (mutation: string, isFound: boolean, runs: number): st
     : `As a check, the hunt also looked for the known bug ${mutation} and missed it in ${pluralize(runs, 'run')}, so an empty result proves little.`;
 
 export function causeText({ mutations, property }: HuntCounterexample, preset: string): string {
-  if (mutations.length > 0) return `Caused by ${mutations.join(' and ')}.`;
+  const code = mutations.some(isCustomMutation) ? ' Your code is included in the link and the file.' : '';
+  if (mutations.length > 0) return `Caused by ${mutations.join(' and ')}.${code}`;
   if (property === 'I-SYNC') return "ZooKeeper doesn't guarantee this, as the scenario failures/stale-sync shows.";
   return `No known bug in "${presetName(preset)}" explains it.`;
 }
@@ -121,15 +191,17 @@ export function refinementText(
 ): string {
   if (progress === 'waits') return `It violates ${found.property}, and will be minimized next.`;
   if (progress?.stage === 'extending')
-    return `It breaks a rule (${found.property}). Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
+    return `It violates ${found.property}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
   if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
-  const { brokenRule, harmlessRuns, deviations } = refined;
+  const { property, brokenRule, harmlessRuns, deviations, crashes } = refined;
   const actions = pluralize(deviations, 'action');
-  if (brokenRule !== null) return `The hunt extended a broken rule (${brokenRule}) into this harm. Minimized to ${actions}.`;
-  const size = found.deviations === deviations ? `It has ${actions}.` : `Minimized from ${found.deviations} to ${actions}.`;
-  return harmlessRuns === 0
-    ? size
-    : `${size} A server broke a rule, but ${pluralize(harmlessRuns, 'more run')} showed no harm to a client. To search longer, start from a later seed.`;
+  const size = found.deviations === deviations || !refined.shrunk ? `It has ${actions}.` : `Minimized to ${actions}.`;
+  return [
+    ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
+    size,
+    ...(harmlessRuns > 0 && isBrokenRule(property) ? [`${pluralize(harmlessRuns, 'more run')} showed no harm to a client.`] : []),
+    ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
+  ].join(' ');
 }
 
 export const ONSET_TEXT = {

@@ -60,6 +60,7 @@ export const FOLDERS: Readonly<Record<string, string>> = {
 };
 
 /** The bug switch, when the bug is a student's code. */
+export const CHANGE_RUN_TEXT = { withBug: 'With the change', withFix: 'Without it', about: 'Edit the change' } as const;
 export const LAB_RUN_TEXT = { withBug: 'Your code', withFix: 'ZooKeeper’s code', back: 'Back to the lab' } as const;
 
 export const WARNINGS_TEXT = {

@@ -26,6 +26,8 @@ export const SHARE_TEXT = {
   frameTitle: 'A ZooKeeper ensemble in Zablab',
 } as const;
 
+export const linkCommand = (command: string, address: string): string => `npx zablab ${command} '${address.replaceAll("'", '%27')}'`;
+
 export const EXPORT_TEXT = {
   title: 'Download',
   hint: 'The scenario includes the seed and your actions, so it replays this run through this moment.',

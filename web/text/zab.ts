@@ -16,6 +16,7 @@ export const ZAB_TEXT = {
   hasRun: 'Has a failing run',
   markLegend: 'marks the switches that have a failing run to watch.',
   messages: 'The latest messages sent',
+  ownChange: 'Change a rule yourself',
   tryFirst: 'Try first:',
   suggested: {
     'commit-3': 'Commit without a quorum',

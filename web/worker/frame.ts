@@ -2,7 +2,7 @@
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import type { Scenario } from '../../src/scenario/parse-scenario.ts';
 import { scriptStateOf } from '../../src/simulation/driver.ts';
-import { expectedViolations } from '../../src/simulation/outcome.ts';
+import { expectedViolations, reportedInvariant } from '../../src/simulation/outcome.ts';
 import { nextEventTime, checkpointsOf } from '../../src/simulation/simulation.ts';
 import { eventsBetween, replayTo, seek, type RunObserver, type Timeline } from '../../src/simulation/timeline.ts';
 import { traceEventOf, type TraceEvent } from '../../src/actions/trace-event.ts';
@@ -44,6 +44,7 @@ function frameInputAtCursor(session: Session): FrameInput {
     ensemble,
     eventLog,
     reports: invariantReports(session),
+    reported: reportedInvariant(activeBranch(session).run.scenario),
     time: session.time,
     nextAt: next === Infinity ? null : next,
     head: head.events,
@@ -136,11 +137,12 @@ function recordedInfo({ head, inputs }: RecordedSession): RecordingInfo {
   };
 }
 
-function bugsOf({ branches }: Session): Pick<RunInfo, 'bugs' | 'release'> {
+function bugsOf({ branches }: Session): Pick<RunInfo, 'bugs' | 'release' | 'change'> {
   const run = branches[0]?.run;
-  const own = (run?.scenario.document.mutations ?? []).flatMap((name) => findMutation(name)?.id ?? []);
+  const own = (run?.scenario.document.mutations ?? []).flatMap((name) => findMutation(name) ?? []);
   const ofPreset = own.length > 0 ? [] : (presetMutations(run?.preset ?? 'fixed') ?? []);
-  return ofPreset.length === 0 ? { bugs: own, release: '' } : { bugs: ofPreset.map(({ id }) => id), release: run?.preset ?? '' };
+  const release = ofPreset.length === 0 ? '' : (run?.preset ?? '');
+  return { bugs: [...own, ...ofPreset].map(({ id }) => id), release, change: own[0]?.change ?? null };
 }
 
 function beatInfo(beat: LessonBeat, draw: readonly StageDetail[], figure: StepFigure): BeatInfo {

@@ -4,9 +4,11 @@ import { dirname, join } from 'node:path';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
-import { isCustomMutation } from '../../mutations/custom-mutations.ts';
+import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm.ts';
+import { describeCrashes } from '../../search/hunt/aborted-runs.ts';
+import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm-level.ts';
+import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY, DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { modelOnlyMark } from '../../text/bugs/model-only.ts';
@@ -34,8 +36,6 @@ const UNCONFIRMED_NOTE =
 
 const STALE_SYNC_NOTE =
   "ZooKeeper doesn't guarantee this, because a deposed leader is known to answer a sync without a quorum. `zablab run failures/stale-sync` shows how.";
-
-const MAJORITY_NOTE = "Zablab's rules assume that quorums are majorities, so other quorums can break one even if they always overlap.";
 
 export function formatFindings(json: HuntJson, request: HuntRequest, terminal: Terminal): string[] {
   const sorted = worstFirst(json.found);
@@ -92,9 +92,8 @@ function exampleLines(json: HuntJson): string[] {
 }
 
 function worstFirst(found: readonly CounterexampleJson[]): CounterexampleJson[] {
-  const rank = (each: CounterexampleJson): number => HARM_LEVELS.indexOf(harmLevelOf(each));
   const doubt = ({ mutations }: CounterexampleJson): number => Number(mutations.some((id) => evidenceMark(id) !== ''));
-  return found.toSorted((a, b) => rank(a) - rank(b) || doubt(a) - doubt(b));
+  return found.toSorted((a, b) => compareHarm(a, b) || doubt(a) - doubt(b));
 }
 
 function isReleaseHunt({ preset, strategy }: HuntJson): boolean {
@@ -154,7 +153,7 @@ function describeFinding(found: CounterexampleJson, request: HuntRequest, { colo
 
 /** Says how much a counterexample proves. */
 function evidenceLines(found: CounterexampleJson): string[] {
-  const { property, mutations, harmlessRuns, moreSeeds } = found;
+  const { property, mutations, harmlessRuns, crashes, moreSeeds } = found;
   const search =
     harmlessRuns > 0
       ? `${pluralize(harmlessRuns, 'more run')} showed no harm to a client. Other runs might`
@@ -162,7 +161,8 @@ function evidenceLines(found: CounterexampleJson): string[] {
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
     ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),
-    ...(isBrokenRule(property) && mutations.some(changesQuorums) ? [MAJORITY_NOTE] : []),
+    ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
+    ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
     ...(moreSeeds.length === 0
       ? []
@@ -186,10 +186,6 @@ function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[
     ...(brokenRule === null ? [] : [`The hunt first found a broken rule (${brokenRule}). This harm may have another cause.`]),
     `No known bug explains it. ${UNCONFIRMED_NOTE}`,
   ];
-}
-
-function changesQuorums(id: string): boolean {
-  return findMutation(id)?.edits.some((edit) => 'set' in edit && edit.set === 'containsQuorum') === true && isCustomMutation(id);
 }
 
 function searchLines({ seed, strategy, runsToFind, wallMsToFind, brokenRule }: CounterexampleJson): string[] {

@@ -1,9 +1,9 @@
 /** Says what a hunt tested and how to search longer, so that finding no harm doesn't pass for a proof. */
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { findMutation } from '../../mutations/catalog.ts';
-import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { isBrokenRule, OWN_CHANGE_SEEDS, testsOwnChange } from '../../search/hunt/harm.ts';
+import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
+import { isBrokenRule } from '../../search/hunt/harm-level.ts';
+import { OWN_CHANGE_SEEDS, testsOwnChange } from '../../search/hunt/own-change.ts';
 import type { HuntJson } from './json.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { unrequestedSeeds, type HuntRequest } from './request.ts';
@@ -21,8 +21,7 @@ export function testedLines({ preset, mutations, found, aborted, runs }: HuntJso
 }
 
 function changeText(id: string): string {
-  const edits = isCustomMutation(id) ? (findMutation(id)?.edits ?? []) : [];
-  const rules = [...new Set(edits.map((edit) => ('set' in edit ? edit.set : edit.plan)))];
+  const rules = customMutationRules(id);
   return rules.length === 0 ? id : `${id} (your ${joinWithAnd(rules)})`;
 }
 

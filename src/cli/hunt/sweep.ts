@@ -2,13 +2,12 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { formatCount } from '../../base/english.ts';
-import { replaceEntry, setEntry } from '../../scenario/edit-entry.ts';
+import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
-import { writeHuntedScript } from '../../search/from-script/hunted-script.ts';
-import { clicksOf, readRunKeys } from '../../search/shrink/document.ts';
+import { failsSweep } from '../../search/sweep/summary.ts';
 import { planSweep, runNextCase, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
-import { failsRun } from '../../simulation/outcome.ts';
+import { assertPasses, listSweepSeeds, SWEEP_SEEDS, writeSweptText } from '../../search/sweep/swept-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { explainFailedLine } from '../explain/failed-line.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
@@ -21,10 +20,9 @@ import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
 import { DEFAULT_BUDGET_MS, parseBudget, parseIntegerFlag, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
-import { buildSweepJson, failsSweep, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
+import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
 
 const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'strategy', 'shard', 'queue', 'resume', 'coverage'] as const;
-const DEFAULT_SEEDS = [1, 20] as const;
 const SEEDS_MAX = 100_000;
 
 export async function sweepCommand(request: HuntRequest, terminal: Terminal): Promise<ExitCode> {
@@ -40,7 +38,7 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   if (junit !== undefined) assertWritableFile('--junit', junit);
   const options = { data: loadInitialData(scenario, dirname(scenario.file), terminal) };
   const sweep = await terminal.atOnce(() => {
-    assertPasses(scenario, options);
+    assertPasses(scenario, options, 'start with `zablab run`');
     return planSweep(scenario, options, seeds);
   });
   const start = performance.now();
@@ -77,25 +75,17 @@ function usageError(message: string): InputError {
 }
 
 function listSeeds(request: HuntRequest): string[] {
-  const [first, last] = requestedSeeds(request) ?? DEFAULT_SEEDS;
+  const [first, last] = requestedSeeds(request) ?? SWEEP_SEEDS;
   if (last - first >= SEEDS_MAX) throw usageError(`tries at most ${formatCount(SEEDS_MAX)} seeds. For example: --seeds 1..1000`);
-  return Array.from({ length: last - first + 1 }, (_, i) => String(first + i));
+  return listSweepSeeds([first, last]);
 }
 
-/** Writes the choices of the flags and the link into the text, so that each finding fails without them. */
 async function readSweptScenario(named: string, { set = [], preset, mutate }: HuntRequest, terminal: Terminal): Promise<Scenario> {
   const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
   const own = parseScenario(text, file);
   if (own.lines.length === 0) throw usageError('needs a scenario with a script. To hunt with random faults, leave it out.');
   const chosen = parseRunOptions({ ...(preset === undefined ? {} : { preset }), ...(mutate === undefined ? {} : { mutate }) }, link);
-  let changed = text.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
-  for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const)
-    if (chosen[key] !== undefined) changed = setEntry(changed, key, JSON.stringify(chosen[key]));
-  if (link !== null && link.clicks.length > 0) {
-    const clicks = clicksOf(readRunKeys(parseScenario(writeHuntedScript(own, {}, link.clicks), file)));
-    changed = setEntry(changed, 'clicks', JSON.stringify(clicks));
-  }
-  for (const key of ['traceHash', 'traceVersion']) if (changed.includes(`\n${key}:`)) changed = replaceEntry(changed, [key], '');
+  let changed = writeSweptText(own, chosen, link?.clicks ?? []);
   // Findings are saved in another folder.
   const servers = own.document.ensemble?.servers;
   for (const [i, server] of (typeof servers === 'object' ? servers : []).entries())
@@ -105,15 +95,6 @@ async function readSweptScenario(named: string, { set = [], preset, mutate }: Hu
         changed = replaceEntry(changed, ['ensemble', 'servers', i, key], `${key}: ${JSON.stringify(resolve(dirname(file), path))}`);
     }
   return parseScenario(changed, file);
-}
-
-function assertPasses(scenario: Scenario, options: RunOptions): void {
-  const { ok, expectations, unexpected } = runToEnd(openRun(scenario, options));
-  if (ok) return;
-  const unmet = expectations.find(failsRun);
-  const problem = unmet === undefined ? `${unexpected[0]?.id} is violated` : `"${unmet.text}" fails`;
-  const advice = 'A sweep needs a scenario that passes, so start with `zablab run`.';
-  throw new InputError(unmet?.place ?? wholeFileLocation(scenario.file), `${problem} without any added fault. ${advice}`);
 }
 
 /** Runs at least one case, to know how long they take. Returns true after Ctrl-C. */

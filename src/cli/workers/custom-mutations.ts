@@ -32,7 +32,7 @@ export async function loadCustomMutations(file: string, warn: (text: string) => 
   const declaring = Object.entries(exported).flatMap(([name, value]) => (isMutation(value) ? [name] : []));
   const found = declared.length > 0 ? declared : [await mutationFromDecisions(exported, file)];
   const { describeIgnoredExports } = await import('../../lab/own-rules.ts');
-  for (const warning of describeIgnoredExports({ file, exports: Object.keys(exported) }, declaring)) warn(warning);
+  for (const warning of describeIgnoredExports({ file, exports: Object.keys(exported) }, declaring)) warn(warning.message);
   try {
     const names = found.map(
       ({ id, edits }) =>

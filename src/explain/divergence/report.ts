@@ -1,4 +1,6 @@
 /** Reports the first difference of two runs as JSON data and as text. */
+import { findMutation } from '../../mutations/catalog.ts';
+import { withoutComments } from '../../programs/files.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { serverView } from '../../ensemble/views.ts';
 import { diffEnsembleState, type StatePartChange } from '../../view/inspector/state-diff.ts';
@@ -146,11 +148,28 @@ export function differenceText(first: DifferenceReport, decisive: DifferenceRepo
 }
 
 /** Summarizes the most recently evaluated rules that differ between the buggy and fixed runs. */
-function summaryLines({ decisions }: DifferenceReport): string[] {
+function summaryLines({ decisions, mutated }: DifferenceReport): string[] {
+  const changes = mutated.mutations.flatMap(changeLines);
+  if (changes.length > 0 && mutated.mutations.length === 1) return changes;
   const latest = Math.max(...decisions.map(({ askedAt }) => askedAt ?? 0));
   return decisions
     .filter(({ askedAt }) => (askedAt ?? 0) === latest)
     .flatMap((each) => [WORDS.differingRule(each.point), `  ${WORDS.mutated}  ${each.mutated}`, `  ${WORDS.fixed}  ${each.fixed}`]);
+}
+
+const CHANGE_LINES_MAX = 12;
+
+/** The reader of a link may never have seen the code that it carries. */
+function changeLines(name: string): string[] {
+  const lines = withoutComments(findMutation(name)?.change ?? '')
+    .split(/\r?\n/)
+    .filter((line) => line.trim() !== '');
+  if (lines.length === 0) return [];
+  const more = lines.length > CHANGE_LINES_MAX ? [WORDS.moreLines(lines.length - CHANGE_LINES_MAX)] : [];
+  return [
+    WORDS.ownChange(name),
+    ...[...lines.slice(0, CHANGE_LINES_MAX), ...more].map((line) => `  ${line.replaceAll('\t', '  ').trimEnd()}`),
+  ];
 }
 
 function detailLines(first: DifferenceReport, decisive: DifferenceReport | null): string[] {

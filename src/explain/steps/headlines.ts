@@ -79,7 +79,11 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   'I-CODE': (found) =>
     found.kind === 'served-before-history'
       ? { headline: 'A follower served clients before it caught up', zxids: [found.operands.missing], record: MISSING_TXN_LABEL }
-      : { headline: 'A server hit an internal error', zxids: [found.operands.zxid, found.operands.expected], node: 'internal error' },
+      : {
+          headline: impossibleStateHeadline(found.kind, found.operands.why),
+          zxids: [found.operands.zxid, found.operands.expected],
+          node: 'internal error',
+        },
   'I-FIFO': (found) => ({
     headline: "A client's requests ran out of order",
     zxids: found.kind === 'effects' ? [found.operands.zxid] : [],
@@ -216,6 +220,13 @@ function ruleLabels(found: ViolationFor<'I-RULE'>): ViolationLabels {
     leak: { headline: 'A process leaks threads or sockets', node: 'leaking' },
   }[found.kind];
   return { ...harm, zxids: 'zxid' in found.operands ? [found.operands.zxid] : [] };
+}
+
+function impossibleStateHeadline(kind: Exclude<ViolationFor<'I-CODE'>['kind'], 'served-before-history'>, why: string): string {
+  if (kind === 'bad-proposal') return 'A follower got a proposal out of order';
+  if (kind === 'bad-ack') return "A leader got an ack that it didn't expect";
+  if (kind === 'bad-state') return 'A server hit an internal error';
+  return why === 'not-the-next' ? 'A leader committed a write out of order' : "A server got a commit that it couldn't apply";
 }
 
 function primaryOrderLabels(found: ViolationFor<'I-PO'>): ViolationLabels {

@@ -1,8 +1,10 @@
 /** Groups the runs that crashed or hung, so that a bug that affects most runs is reported once. */
+import { pluralize } from '../../base/english.ts';
+import type { Counterexample } from './campaign.ts';
 import type { AbortedRun } from './chunk.ts';
 
 /** Runs that ended the same way. `message` is that of the first one. */
-export interface AbortedRunGroup extends Omit<AbortedRun, 'seed'> {
+export interface AbortedRunGroup extends Pick<AbortedRun, 'kind' | 'message'> {
   /** The lowest seeds, in ascending order. */
   readonly seeds: readonly number[];
 }
@@ -12,6 +14,16 @@ export const ABORTED_SEEDS_MAX = 20;
 
 export function makeAbortedRunGroup({ seed, kind, message }: AbortedRun): AbortedRunGroup {
   return { kind, message, seeds: [seed] };
+}
+
+/** A violation that its own scenario doesn't reproduce is a bug in Zablab. */
+export function unreproducedRun({ seed, property }: Counterexample): AbortedRun {
+  return { seed, kind: 'crash', message: `${property} was violated, but Zablab couldn't write a scenario that reproduces it` };
+}
+
+/** Says that a search for harm skipped runs. */
+export function describeCrashes({ runs, message }: { readonly runs: number; readonly message: string }): string {
+  return `${pluralize(runs, 'run')} crashed during the search for harm, and didn't count: ${message}`;
 }
 
 /** Merges groups whose messages differ only in numbers and paths. */

@@ -24,6 +24,8 @@ export interface AbortedRun {
   readonly kind: 'crash' | 'hang';
   /** The exception of a crash. Empty for a hang. */
   readonly message: string;
+  /** Set if the error is in the user's code or scenario. 0 if its line is unknown. */
+  readonly line?: number | undefined;
 }
 
 export interface ChunkReport {
@@ -92,6 +94,7 @@ export function runCatchingCrash<T>(seed: number, run: (seed: number) => T): T |
     return run(seed);
   } catch (error) {
     if (error instanceof HeapFullError) throw error;
-    return { seed, kind: 'crash', message: error instanceof InputError ? error.message : String(error) };
+    if (error instanceof InputError) return { seed, kind: 'crash', message: error.message, line: error.place.line };
+    return { seed, kind: 'crash', message: String(error) };
   }
 }

@@ -3,9 +3,9 @@
  * chunks in threads or web workers. It takes tasks from nextChunkTask and returns their reports with addChunkReport.
  */
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { makeAbortedRunGroup, hangsTooOften, mergeAbortedRunGroups, type AbortedRunGroup } from './aborted-runs.ts';
+import { makeAbortedRunGroup, hangsTooOften, mergeAbortedRunGroups, unreproducedRun, type AbortedRunGroup } from './aborted-runs.ts';
 import { addTotals, makeHuntTotals, type Counterexample, type HuntSettings, type HuntTotals } from './campaign.ts';
-import type { ChunkReport, ChunkTask } from './chunk.ts';
+import type { AbortedRun, ChunkReport, ChunkTask } from './chunk.ts';
 import { selectedMutations } from './required-mutations.ts';
 
 export interface HuntParameters {
@@ -50,6 +50,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly brokenRule: string | null;
   /** Number of runs that looked for the harm of a broken rule and found none. */
   readonly harmlessRuns: number;
+  /** Runs of that search that crashed, and the first one's error. */
+  readonly crashes?: (Pick<AbortedRun, 'message' | 'line'> & { readonly runs: number }) | undefined;
   /** If the violation needs a bug of the user's own, whether `repro` contains its code. Added when the hunt ends. */
   readonly includesCode?: boolean | undefined;
 }
@@ -222,8 +224,7 @@ function recordCounterexample(hunt: Hunt, find: Counterexample): void {
       harmlessRuns: 0,
     });
   } else {
-    const message = `${find.property} was violated, but Zablab couldn't write a scenario that reproduces it`;
-    hunt.aborted = mergeAbortedRunGroups([...hunt.aborted, makeAbortedRunGroup({ seed: find.seed, kind: 'crash', message })]);
+    hunt.aborted = mergeAbortedRunGroups([...hunt.aborted, makeAbortedRunGroup(unreproducedRun(find))]);
     return;
   }
   excludeFoundBug(hunt, find.mutations);

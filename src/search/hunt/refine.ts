@@ -1,9 +1,11 @@
 /** Turns a hunt's find into what its user sees: it extends a broken rule into harm, and minimizes the counterexample. */
 import { countSteps } from '../shrink/document.ts';
 import { currentShrinkResult } from '../shrink/shrink.ts';
-import type { Counterexample, HuntSettings } from './campaign.ts';
+import { unreproducedRun } from './aborted-runs.ts';
+import type { HuntSettings } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
-import { isBrokenRule, searchForHarm } from './harm.ts';
+import { needsHarmSearch } from './harm-level.ts';
+import { searchForHarm, showsHarm, type HarmRunResult } from './harm.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 import { startCounterexampleShrinker } from './shrink-counterexample.ts';
 
@@ -37,11 +39,6 @@ export function startRefinement(
   return { refinement, steps: refine(refinement, found, settings, { minimizes, isLate }) };
 }
 
-/** A hunt for particular invariants must report those. */
-export function needsHarmSearch({ property }: HuntCounterexample, { properties }: HuntSettings): boolean {
-  return isBrokenRule(property) && properties.length === 0;
-}
-
 function* refine(
   refinement: Refinement,
   found: HuntCounterexample,
@@ -58,22 +55,27 @@ function* refine(
   refinement.result = () => refined;
 }
 
-function* extend(
-  refinement: Refinement,
-  found: HuntCounterexample,
-  search: Generator<Counterexample | null>,
-): Generator<void, HuntCounterexample> {
+function* extend(refinement: Refinement, found: HuntCounterexample, search: Generator<HarmRunResult>): Generator<void, HuntCounterexample> {
+  let best = found;
+  refinement.result = () => best;
   for (let runs = 0; ; runs++) {
     refinement.progress = { stage: 'extending', runs, deviations: found.deviations };
-    refinement.result = () => ({ ...found, harmlessRuns: runs });
     yield;
     const step = runCatchingCrash(found.seed, () => search.next());
-    if ('message' in step) return found;
-    if (step.done === true) return { ...found, harmlessRuns: runs };
-    if (step.value === null || step.value.repro === null) continue;
-    const { seed, repro, ...harm } = step.value;
-    return { ...found, ...harm, repro, reproSeed: seed, brokenRule: found.property, harmlessRuns: 0 };
+    if ('message' in step) return withRunResult(best, step);
+    if (step.done === true) return best;
+    best = withRunResult(best, step.value);
   }
+}
+
+function withRunResult(best: HuntCounterexample, result: HarmRunResult): HuntCounterexample {
+  if (result === null) return best.brokenRule === null ? { ...best, harmlessRuns: best.harmlessRuns + 1 } : best;
+  if (showsHarm(result)) {
+    const { seed, ...harm } = result;
+    return { ...best, ...harm, reproSeed: seed, brokenRule: best.brokenRule ?? best.property, harmlessRuns: 0 };
+  }
+  const { message, line } = 'message' in result ? result : unreproducedRun(result);
+  return { ...best, crashes: { message, line, ...best.crashes, runs: (best.crashes?.runs ?? 0) + 1 } };
 }
 
 function* minimize(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings): Generator<void> {

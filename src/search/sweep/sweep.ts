@@ -4,9 +4,10 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
-import { listCaseSeries, nextSeries, type CaseSeries } from './cases.ts';
+import { countByKind, listCaseSeries, nextSeries, type CaseSeries } from './cases.ts';
 import { listSweepFaults, RECOVERY_LINE } from './faults.ts';
 import { formatInsertion, lineAt, listScriptSlots, planLastLine, type ScriptSlot } from './script-slots.ts';
+import type { SweepSummary } from './summary.ts';
 import { FAILURE_KINDS, runVariant, type Insertion, type SweepFailure, type VariantResult } from './variant.ts';
 
 /** One way in which one expectation fails, with the mildest change that shows it. */
@@ -64,7 +65,20 @@ export function runNextCase(sweep: Sweep): void {
   record(sweep, run(recovery === null ? [insertion] : [insertion, recovery]), { cause, added: fault.lines }, severity);
 }
 
-export function sortFindings({ findings }: Sweep): SweepFinding[] {
+export function summarizeSweep(sweep: Sweep): SweepSummary {
+  const { series, done, counts, recovery } = sweep;
+  return {
+    findings: sortFindings(sweep),
+    runs: done,
+    tried: countByKind(series, (each) => each.done),
+    untried: countByKind(series, (each) => each.size - each.done),
+    notInjected: counts['not-injected'],
+    derailed: counts.derailed,
+    waitsForRecovery: recovery !== null,
+  };
+}
+
+function sortFindings({ findings }: Sweep): SweepFinding[] {
   return findings
     .map(({ finding }) => finding)
     .toSorted(

@@ -55,7 +55,8 @@ export function isEpochRecord(record: Item): record is EpochRecord {
  * error leaves the memory ahead of the file (ZOOKEEPER-2307).
  */
 export function pushEpochWrite(ctx: ZabContext, file: EpochFile, epoch: number): void {
-  if (!ctx.decide.zab.keepsEpochFiles) return assignEpoch(ctx, file, epoch);
+  const isSaved = ctx.decide.zab.keepsEpochFiles && (file === 'currentEpoch' || ctx.decide.zab.savesAcceptedEpoch);
+  if (!isSaved) return assignEpoch(ctx, file, epoch);
   const isAssignedFirst = ctx.decide.zab.assignsEpochBeforeFile;
   if (isAssignedFirst) assignEpoch(ctx, file, epoch);
   for (const effect of epochFileEffects(file, epoch)) ctx.effects.push(effect);

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { huntJson } from '../../../src/cli/hunt/json.ts';
 import { presetMutations } from '../../../src/mutations/presets.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
-import { HARM_LEVELS, harmLevelOf } from '../../../src/search/hunt/harm.ts';
+import { HARM_LEVELS, harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';

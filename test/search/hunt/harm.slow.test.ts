@@ -3,7 +3,8 @@ import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import type { Counterexample, HuntSettings } from '../../../src/search/hunt/campaign.ts';
-import { getsLongSearch, searchForHarm } from '../../../src/search/hunt/harm.ts';
+import { searchForHarm } from '../../../src/search/hunt/harm.ts';
+import { getsLongSearch } from '../../../src/search/hunt/own-change.ts';
 import { fixedEnsembleOf } from '../../../src/search/strategies/base-scenario.ts';
 import { repeats } from '../../support/sample.ts';
 
@@ -38,7 +39,7 @@ test('a harmless change gets 100 endings and 1,000 seeds, unless time is up afte
   expect(runs).toEqual(Array.from({ length: Math.min(1101, 201 + most) }, () => null));
 });
 
-test('runs that crash neither end the search nor count as harmless', () => {
+test("runs that crash are reported, and don't end the search", () => {
   const fail = (): boolean => {
     throw new Error('oh');
   };
@@ -46,5 +47,5 @@ test('runs that crash neither end the search nor count as harmless', () => {
   const ensemble = fixedEnsembleOf(parseScenario('name: Three servers\nclients: [a]\n', 'three'));
   let asked = 0;
   const runs = [...searchForHarm({ ...FIND, mutations: [id] }, { ...SETTINGS, ensemble, mutations: [id] }, () => ++asked < 0)];
-  expect([runs, asked]).toEqual([[], 900]);
+  expect([runs, asked]).toEqual([Array.from({ length: 1101 }, () => ({ seed: 1, kind: 'crash', message: 'Error: oh' })), 900]);
 });

@@ -25,7 +25,7 @@ export async function openBugInConsole(id: string): Promise<void> {
 }
 
 export async function openBugHunt(id: string): Promise<void> {
-  const { huntFormStore } = await import('../hunt/form-values.ts');
-  huntFormStore.set({ preset: 'fixed', mutations: [id] });
+  const { chooseTarget } = await import('../hunt/form-values.ts');
+  chooseTarget('bug', { mutations: [id] });
   showPage('hunt');
 }

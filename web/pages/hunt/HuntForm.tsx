@@ -1,106 +1,139 @@
-/** Settings of a hunt. */
-import { useEffect, useState, type ReactElement, type SubmitEvent } from 'react';
+/** Settings of a hunt, for the chosen target. */
+import { lazy, Suspense, useCallback, useEffect, useState, type ReactElement, type SubmitEvent } from 'react';
 import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { PROPERTY_IDS, propertyTitle } from '../../../src/properties/catalog.ts';
+import { Button } from '../../browser/ui/Button.tsx';
+import { pickFile } from '../../panes/editor/open-file.ts';
+import type { RunInfo } from '../../protocol/protocol.ts';
 import { huntRequestStore } from '../../run/hunt-request.ts';
+import { openWorkbench } from '../../run/open-run.ts';
 import { useStore } from '../../store/store.ts';
-import { HUNT_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
-import { fillFormFromRun, submitHuntForm, huntFormStore, isStrategy, ownBugsOf, HUNT_STARTS } from './form-values.ts';
-import { endHunt, huntStore } from './run-hunt.ts';
+import { HUNT_TEXT, METHOD_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
+import { chooseTarget, huntFormStore, isStrategy, methodFor, SCENARIO_METHODS, seedRangeOf, SEEDS_MAX } from './form-values.ts';
+import { huntStore, isSearching } from './hunt-store.ts';
 import { MutationPicker } from './MutationPicker.tsx';
+import { stopSearching, submitHuntForm } from './submit-hunt.ts';
 
-/** A release whose bugs a hunt finds within seconds. */
-const BUGGY_RELEASE = '3.4.14';
+const ChangeFields = lazy(async () => ({ default: (await import('./ChangeFields.tsx')).ChangeFields }));
 
 export function HuntForm(): ReactElement {
-  const { preset, mutations, start } = huntFormStore.use();
-  const isRunning = huntStore.use().phase === 'running';
-  const openName = useStore((state) => state.run?.name);
-  const hasPrograms = useStore((state) => state.run?.hasPrograms === true);
-  const own = ownBugsOf(start, useStore((state) => state.run)?.mutations);
+  const values = huntFormStore.use();
+  const { target, mutations } = values;
+  const hunt = huntStore.use();
+  const isRunning = hunt.target === target && isSearching(hunt);
+  const run = useStore((state) => state.run);
   const [problem, setProblem] = useState('');
+  const start = useCallback(() => void submitHuntForm().then(setProblem), []);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    if (isRunning) endHunt();
-    else void submitHuntForm().then(setProblem);
-  };
-  const huntInBuggyRelease = (): void => {
-    huntFormStore.set({ preset: BUGGY_RELEASE });
-    void submitHuntForm().then(setProblem);
+    if (isRunning) stopSearching();
+    else start();
   };
   useEffect(() => {
     if (!huntRequestStore.get().isPending) return;
     huntRequestStore.set({ isPending: false });
-    fillFormFromRun();
-    void submitHuntForm().then(setProblem);
-  }, []);
+    chooseTarget('scenario', { method: 'script' });
+    start();
+  }, [start]);
+  if (target === 'scenario' && run === null) return <NoScenario />;
+  const isSweep = target === 'scenario' && run !== null && methodFor(values, run) === 'sweep';
   return (
-    <form className="hunt-card hunt-form" onSubmit={submit}>
-      {preset === 'fixed' && mutations.length + own.length === 0 && (start === '' || !hasPrograms) && (
-        <p className="hunt-outlook">
-          {HUNT_TEXT.allFixed}
-          <button type="button" className="btn" onClick={huntInBuggyRelease}>
-            {HUNT_TEXT.huntIn(presetName(BUGGY_RELEASE))}
-          </button>
-        </p>
+    <form className="hunt-card hunt-form" noValidate onSubmit={submit}>
+      {target === 'change' ? (
+        <Suspense fallback={<div className="editor" />}>
+          <ChangeFields onStart={start} />
+        </Suspense>
+      ) : (
+        <fieldset disabled={isRunning} aria-label={HUNT_TEXT.settings}>
+          {target === 'bug' && <MutationPicker selected={mutations} onChange={(ids) => huntFormStore.set({ mutations: ids })} />}
+          {target === 'release' && <ReleaseField />}
+          {target === 'scenario' && run !== null && <ScenarioFields run={run} />}
+        </fieldset>
       )}
-      <fieldset disabled={isRunning} aria-label={HUNT_TEXT.settings}>
-        <SelectField
-          label={HUNT_TEXT.preset}
-          value={preset}
-          options={RELEASE_PRESETS.map((id) => [id, presetName(id)])}
-          onChange={(id) => huntFormStore.set({ preset: id })}
-        />
-        <MutationPicker selected={mutations} onChange={(ids) => huntFormStore.set({ mutations: ids })} />
-        <SelectField
-          label={HUNT_TEXT.ensemble}
-          value={start}
-          options={[
-            ['', HUNT_TEXT.drawn],
-            ...(openName === undefined
-              ? []
-              : [['open', HUNT_TEXT.open(openName)] as const, ['script', HUNT_TEXT.script(openName)] as const]),
-          ]}
-          onChange={(value) => huntFormStore.set({ start: HUNT_STARTS.find((each) => each === value) ?? '' })}
-        />
-        {own.length > 0 && <p className="muted small">{HUNT_TEXT.ownBugs(own)}</p>}
-        <div className="hunt-seeds">
-          <SeedField which="first" />
-          <SeedField which="last" />
-        </div>
-        <AdvancedFields />
-      </fieldset>
       <button type="submit" className="btn primary big">
-        {isRunning ? HUNT_TEXT.stop : HUNT_TEXT.start}
+        {isRunning ? HUNT_TEXT.stop : isSweep ? HUNT_TEXT.startSweep : HUNT_TEXT.start}
       </button>
       {problem !== '' && (
         <p className="error" role="alert">
           {problem}
         </p>
       )}
+      {!isSweep && <AdvancedFields isDisabled={isRunning} />}
     </form>
   );
 }
 
-function AdvancedFields(): ReactElement {
-  const { property, strategy } = huntFormStore.use();
-  // Another page may have preset them.
-  const [isOpenAtFirst] = useState(property !== null || strategy !== 'full');
+function ReleaseField(): ReactElement {
+  const { release } = huntFormStore.use();
   return (
-    <details className="hunt-advanced" open={isOpenAtFirst}>
+    <>
+      <SelectField
+        label={HUNT_TEXT.preset}
+        value={release}
+        options={RELEASE_PRESETS.map((id) => [id, presetName(id)])}
+        onChange={(id) => huntFormStore.set({ release: id })}
+      />
+      {release === 'fixed' && <p className="muted small">{HUNT_TEXT.allFixed}</p>}
+    </>
+  );
+}
+
+function NoScenario(): ReactElement {
+  return (
+    <div className="hunt-card">
+      <p>{HUNT_TEXT.noScenario}</p>
+      <div className="actions">
+        <Button onPress={pickFile}>{HUNT_TEXT.openFile}</Button>
+        <Button onPress={openWorkbench}>{HUNT_TEXT.openWorkbench}</Button>
+      </div>
+    </div>
+  );
+}
+
+function ScenarioFields({ run }: { readonly run: RunInfo }): ReactElement {
+  const chosen = methodFor(huntFormStore.use(), run);
+  // An application's programs are started by its script.
+  const methods = SCENARIO_METHODS.filter((method) => method !== 'ensemble' || !run.hasPrograms || method === chosen);
+  const isFixed = run.preset === 'fixed' && run.mutations.length === 0 && !run.hasPrograms;
+  return (
+    <>
+      <p>{HUNT_TEXT.openScenario(run.name)}</p>
+      {methods.map((method) => (
+        <label key={method} className="hunt-method">
+          <input type="radio" name="method" checked={method === chosen} onChange={() => huntFormStore.set({ method })} />
+          <span>
+            {METHOD_TEXT[method].title} <span className="muted small">{METHOD_TEXT[method].about}</span>
+          </span>
+        </label>
+      ))}
+      {isFixed && chosen !== 'sweep' && <p className="muted small">{HUNT_TEXT.allFixed}</p>}
+    </>
+  );
+}
+
+function AdvancedFields({ isDisabled }: { readonly isDisabled: boolean }): ReactElement {
+  const { property, strategy } = huntFormStore.use();
+  return (
+    <details className="hunt-advanced">
       <summary>{HUNT_TEXT.advanced}</summary>
-      <SelectField
-        label={HUNT_TEXT.strategy}
-        value={strategy}
-        options={Object.entries(STRATEGY_TEXT)}
-        onChange={(value) => isStrategy(value) && huntFormStore.set({ strategy: value })}
-      />
-      <SelectField
-        label={HUNT_TEXT.property}
-        value={property ?? ''}
-        options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, `${id}: ${propertyTitle(id)}`] as const)]}
-        onChange={(value) => huntFormStore.set({ property: PROPERTY_IDS.find((id) => id === value) ?? null })}
-      />
+      <fieldset disabled={isDisabled} aria-label={HUNT_TEXT.advanced}>
+        <div className="hunt-seeds">
+          <SeedField which="first" />
+          <SeedField which="last" />
+        </div>
+        <SelectField
+          label={HUNT_TEXT.strategy}
+          value={strategy}
+          options={Object.entries(STRATEGY_TEXT)}
+          onChange={(value) => isStrategy(value) && huntFormStore.set({ strategy: value })}
+        />
+        <SelectField
+          label={HUNT_TEXT.property}
+          value={property ?? ''}
+          options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, `${id}: ${propertyTitle(id)}`] as const)]}
+          onChange={(value) => huntFormStore.set({ property: PROPERTY_IDS.find((id) => id === value) ?? null })}
+        />
+      </fieldset>
     </details>
   );
 }
@@ -128,14 +161,16 @@ function SelectField({ label, value, options, onChange }: SelectFieldProps): Rea
 }
 
 function SeedField({ which }: { readonly which: 'first' | 'last' }): ReactElement {
+  const values = huntFormStore.use();
+  const seed = seedRangeOf({ ...values, [which]: '' })[which];
   return (
     <label className="hunt-field">
       <span>{HUNT_TEXT[which]}</span>
       <input
         inputMode="numeric"
         pattern="\d{1,9}"
-        value={huntFormStore.use()[which]}
-        placeholder={which === 'last' ? HUNT_TEXT.noEnd : '1'}
+        value={values[which]}
+        placeholder={seed < SEEDS_MAX ? String(seed) : HUNT_TEXT.noEnd}
         onChange={(event) => huntFormStore.set({ [which]: event.target.value })}
       />
     </label>

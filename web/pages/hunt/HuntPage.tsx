@@ -1,34 +1,42 @@
-/** The Hunt page: settings, progress, and counterexamples. Below them is the open run's failure rate. */
-import type { ReactElement } from 'react';
-import { formatCount } from '../../../src/base/english.ts';
-import { useStore } from '../../store/store.ts';
-import { abortedText, canaryText, HUNT_TEXT, secondsText, huntStatusText, workersText } from '../../text/hunt.ts';
-import { RunGrid } from './RunGrid.tsx';
-import { Counterexample } from './Counterexample.tsx';
+/** The Hunt page: what to test, its settings, and the results. Below them is the open run's failure rate. */
+import { useEffect, useRef, type ReactElement } from 'react';
+import { NARROW_SCREEN_QUERY } from '../../browser/use-media.ts';
+import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
+import { enterPage } from '../../run/address-bar.ts';
+import { addressOf } from '../../store/route.ts';
+import { update, useStore } from '../../store/store.ts';
+import { HOW_TEXT, HUNT_TEXT, TARGET_TEXT } from '../../text/hunt.ts';
+import { chooseTarget, HUNT_TARGETS, huntFormStore, type HuntTarget } from './form-values.ts';
 import './hunt.css';
 import { HuntForm } from './HuntForm.tsx';
-import { huntStore, type HuntViewState } from './run-hunt.ts';
+import { HuntResults } from './HuntResults.tsx';
+import { huntStore } from './hunt-store.ts';
 import { OnsetSection } from './OnsetSection.tsx';
+import { stopSearching } from './submit-hunt.ts';
+import { SweepResults } from './SweepResults.tsx';
+
+const TARGET_OPTIONS = HUNT_TARGETS.map((id) => ({ id, label: TARGET_TEXT[id] }));
 
 export function HuntPage(): ReactElement {
-  const hunt = huntStore.use();
+  const { target } = huntFormStore.use();
+  const id = useStore((state) => state.route.id);
   const openName = useStore((state) => (state.light.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name));
+  useEffect(() => {
+    const named = HUNT_TARGETS.find((each) => each === id);
+    if (named === undefined || named === huntFormStore.get().target) return;
+    stopSearching();
+    chooseTarget(named);
+  }, [id]);
   return (
-    <div className="site-page hunt">
+    <div className={`site-page hunt is-${target}`}>
       <h1 className="display">{HUNT_TEXT.title}</h1>
-      <p className="lede">{HUNT_TEXT.lede}</p>
+      <div className="hunt-targets">
+        <span className="lede">{HUNT_TEXT.target}</span>
+        <SegmentedControl label={HUNT_TEXT.target} options={TARGET_OPTIONS} value={target} isWide onChange={showTarget} />
+      </div>
       <div className="hunt-columns">
-        <HuntForm />
-        <div className="hunt-results">
-          {hunt.phase === 'idle' ? <Introduction /> : <Progress hunt={hunt} />}
-          {hunt.cards.length > 0 && (
-            <ul className="hunt-results" aria-label={HUNT_TEXT.found}>
-              {hunt.cards.map((card) => (
-                <Counterexample key={`${card.found.seed} ${card.found.property}`} card={card} preset={hunt.order?.settings.preset ?? ''} />
-              ))}
-            </ul>
-          )}
-        </div>
+        <HuntForm key={target} />
+        <Results target={target} />
       </div>
       {openName !== undefined && (
         <>
@@ -40,56 +48,39 @@ export function HuntPage(): ReactElement {
   );
 }
 
-function Introduction(): ReactElement {
+/** Unlike `showPage`, this keeps the scroll position and the focus. */
+function showTarget(target: HuntTarget): void {
+  enterPage(addressOf('hunt', target));
+  update((draft) => void (draft.route = { page: 'hunt', id: target }));
+}
+
+function Results({ target }: { readonly target: HuntTarget }): ReactElement {
+  const hunt = huntStore.use();
+  const element = useRef<HTMLDivElement>(null);
+  const isRunning = hunt.phase === 'running';
+  // On a phone, the results are below the form.
+  useEffect(() => {
+    if (isRunning && matchMedia(NARROW_SCREEN_QUERY).matches) element.current?.scrollIntoView({ block: 'nearest' });
+  }, [isRunning]);
+  const results = hunt.sweep === null ? <HuntResults hunt={hunt} /> : <SweepResults hunt={hunt} sweep={hunt.sweep} />;
+  return (
+    <div className="hunt-results" ref={element}>
+      {hunt.target === target && hunt.phase !== 'idle' ? results : <Introduction target={target} />}
+    </div>
+  );
+}
+
+function Introduction({ target }: { readonly target: HuntTarget }): ReactElement {
   return (
     <ol className="hunt-how">
-      {HUNT_TEXT.how.map(([title, text]) => (
+      {HOW_TEXT[target].map(([title, text], i) => (
         <li key={title}>
-          <h2>{title}</h2>
+          <h2>
+            {i + 1}. {title}
+          </h2>
           <p className="muted">{text}</p>
         </li>
       ))}
     </ol>
-  );
-}
-
-/** A hunt that finds nothing also looks for a known bug, as a check that it can find one. */
-function Progress({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
-  const { phase, cards, boxes, runs, events, coverage, ms, workers, canary, faults, aborted, problem } = hunt;
-  const pace = runs / Math.max(0.001, ms / 1000);
-  const figures = [
-    [formatCount(runs), HUNT_TEXT.runs],
-    [pace > 0 && pace < 1 ? pace.toFixed(1) : formatCount(Math.round(pace)), HUNT_TEXT.pace],
-    [formatCount(events), HUNT_TEXT.events],
-    [formatCount(coverage), HUNT_TEXT.states],
-    [secondsText(ms), workersText(workers)],
-  ] as const;
-  return (
-    <section className="hunt-card" aria-label={HUNT_TEXT.progress}>
-      <h2 aria-live="polite">{huntStatusText(phase === 'running', cards.length, aborted.length > 0)}</h2>
-      {problem !== '' && <p className="error">{HUNT_TEXT.failed(problem)}</p>}
-      {aborted.map((each) => (
-        <p key={each.seeds[0]} className="error">
-          {abortedText(each)}
-        </p>
-      ))}
-      <dl className="hunt-figures">
-        {figures.map(([figure, of]) => (
-          <div key={of}>
-            <dt className="muted small">{of}</dt>
-            <dd className="serif num">{figure}</dd>
-          </div>
-        ))}
-      </dl>
-      <RunGrid boxes={boxes} />
-      <p className="muted small">{HUNT_TEXT.legend(boxes.each)}</p>
-      {canary !== null && cards.length === 0 && (
-        <p className={canary.found ? '' : 'error'}>{canaryText(canary.mutation, canary.found, canary.runs)}</p>
-      )}
-      <details className="small">
-        <summary>{HUNT_TEXT.faults}</summary>
-        <p className="muted">{faults.map(([name, times]) => `${name} ${formatCount(times)}`).join(' · ')}</p>
-      </details>
-    </section>
   );
 }

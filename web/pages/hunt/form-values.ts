@@ -1,122 +1,95 @@
 /** Settings of a hunt. They persist while the Hunt page is closed. */
 import type { PropertyId } from '../../../src/properties/catalog.ts';
-import type { HuntSetup } from '../../../src/search/hunt/campaign.ts';
 import type { StrategyName } from '../../../src/search/strategies/strategy.ts';
 import { isAnyMutationDetectable } from '../../../src/mutations/catalog.ts';
-import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
-import { presetMutations } from '../../../src/mutations/presets.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
-import { runJobInput } from '../../run/job-input.ts';
-import { getState } from '../../store/store.ts';
-import { undetectableBugsError, emptySeedRangeError, STRATEGY_TEXT } from '../../text/hunt.ts';
-import { startHunt } from './run-hunt.ts';
+import type { RunInfo } from '../../protocol/protocol.ts';
+import { readSetting, saveSetting } from '../../store/saved-settings.ts';
+import { undetectableBugsError, emptySeedRangeError, HUNT_TEXT, STRATEGY_TEXT } from '../../text/hunt.ts';
 
-export const HUNT_STARTS = ['', 'open', 'script'] as const;
+/** What a hunt can test. Each is also the page's ID in an address. */
+export const HUNT_TARGETS = ['bug', 'release', 'scenario', 'change'] as const;
+export type HuntTarget = (typeof HUNT_TARGETS)[number];
 
-interface HuntFormValues {
-  readonly preset: string;
-  /** Ids of the mutations. */
-  readonly mutations: readonly string[];
-  /** What each run starts from: a random ensemble, the open scenario's ensemble, or the end of its script. */
-  readonly start: (typeof HUNT_STARTS)[number];
+/** A sweep of the open scenario, or random runs that start from the end of its script or from its ensemble. */
+export const SCENARIO_METHODS = ['sweep', 'script', 'ensemble'] as const;
+type ScenarioMethod = (typeof SCENARIO_METHODS)[number];
+
+/** Empty for a random ensemble in each run. */
+export const SERVER_COUNTS = ['', '3', '4', '5'] as const;
+export type ServerCount = (typeof SERVER_COUNTS)[number];
+
+interface SearchValues {
   readonly strategy: StrategyName;
   /** The invariant to find a violation of; null for any. */
   readonly property: PropertyId | null;
   /** First seed as typed. */
   readonly first: string;
-  /** Last seed as typed; empty for no end. */
+  /** Last seed as typed; empty for the default. */
   readonly last: string;
 }
 
-export const huntFormStore = createStore<HuntFormValues>({
-  preset: 'fixed',
-  mutations: ['ZOOKEEPER-2845'],
-  start: '',
-  strategy: 'full',
-  property: null,
-  first: '1',
-  last: '',
-});
-
-export function fillFormFromRun(): void {
-  const { run } = getState();
-  if (run === null) return;
-  const mutations = run.mutations.filter(
-    (id) => !isCustomMutation(id) && presetMutations(run.preset)?.some((each) => each.id === id) !== true,
-  );
-  huntFormStore.set({ preset: run.preset, mutations, start: 'script', strategy: 'full', property: null, first: '1', last: '' });
+/** Each target reads only its own field, so nothing stays on from another. */
+export interface HuntFormValues extends SearchValues {
+  readonly target: HuntTarget;
+  /** IDs of the known bugs. */
+  readonly mutations: readonly string[];
+  readonly release: string;
+  /** Null until the user chooses one. */
+  readonly method: ScenarioMethod | null;
+  /** Size of the ensemble for a change. */
+  readonly servers: ServerCount;
 }
 
-/** Returns the open scenario's own bugs, which a hunt from it keeps. The form can't offer them, because their code is in the scenario. */
-export function ownBugsOf(start: HuntFormValues['start'], mutations: readonly string[] = []): string[] {
-  return start === '' ? [] : mutations.filter(isCustomMutation);
+const DEFAULT_SEARCH: SearchValues = { strategy: 'full', property: null, first: '1', last: '' };
+const SERVERS_SETTING = 'hunt-servers';
+
+export const huntFormStore = createStore<HuntFormValues>({
+  ...DEFAULT_SEARCH,
+  target: 'bug',
+  mutations: ['ZOOKEEPER-2845'],
+  // A hunt finds this release's bugs within seconds.
+  release: '3.4.14',
+  method: null,
+  servers: SERVER_COUNTS.find((count) => count === readSetting(SERVERS_SETTING)) ?? '',
+});
+
+export function chooseTarget(target: HuntTarget, values: Partial<HuntFormValues> = {}): void {
+  huntFormStore.set({ ...DEFAULT_SEARCH, method: null, ...values, target });
+}
+
+/** The count is stored beside the code, because a change can be safe for one size and not for another. */
+export function chooseServers(servers: ServerCount): void {
+  saveSetting(SERVERS_SETTING, servers);
+  huntFormStore.set({ servers });
+}
+
+/** A sweep has nothing to add to a scenario that shows its bug already, and an application's checks are in its programs, not in its script. */
+export function methodFor({ method }: HuntFormValues, { hasPrograms, breaks }: RunInfo): ScenarioMethod {
+  return method ?? (hasPrograms || breaks.length > 0 ? 'script' : 'sweep');
 }
 
 export function isStrategy(name: string): name is StrategyName {
   return name in STRATEGY_TEXT;
 }
 
-const SEEDS_MAX = 1_000_000_000;
+/** A change often turns out harmless, so its hunt has to end by itself. */
+const CHANGE_SEEDS = 1000;
+export const SEEDS_MAX = 1_000_000_000;
+
+export function seedRangeOf(values: Pick<HuntFormValues, 'target' | 'first' | 'last'>): { first: number; last: number } {
+  const first = Math.max(1, Number(values.first));
+  if (values.last !== '') return { first, last: Number(values.last) };
+  return { first, last: values.target === 'change' ? first + CHANGE_SEEDS - 1 : SEEDS_MAX };
+}
 
 /** Returns why a hunt with these settings can't find anything, or '' if the settings are valid. */
-export function validateHuntForm({
-  preset,
-  mutations,
-  first,
-  last,
-}: Pick<HuntFormValues, 'preset' | 'mutations' | 'first' | 'last'>): string {
-  const from = firstSeed(first);
-  if (last !== '' && Number(last) < from) return emptySeedRangeError(from, last);
-  const isSeen = preset !== 'fixed' || mutations.length === 0 || isAnyMutationDetectable(mutations);
-  return isSeen ? '' : undetectableBugsError(mutations);
-}
-
-function firstSeed(written: string): number {
-  return Math.max(1, Number(written));
-}
-
-/** Starts a hunt. Resolves to an error message if its settings are invalid, or else to ''. */
-export async function submitHuntForm(): Promise<string> {
-  const { preset, mutations: known, start, strategy, property, first, last } = huntFormStore.get();
-  const { run, scenario } = getState();
-  const own = ownBugsOf(start, run?.mutations);
-  const mutations = [...known, ...own];
-  const problem = validateHuntForm({ preset, mutations: own.length > 0 ? [] : known, first, last });
-  if (problem !== '') return problem;
-  let setup: HuntSetup = { ensemble: null };
-  try {
-    if (start !== '') setup = await openScenarioSetup(start);
-  } catch (error) {
-    return jobFailureMessage(error);
-  }
-  startHunt(
-    {
-      settings: {
-        preset,
-        mutations,
-        without: [],
-        strategy,
-        properties: property === null ? [] : [property],
-        ...setup,
-      },
-      first: firstSeed(first),
-      last: last === '' ? SEEDS_MAX : Number(last),
-      shard: { index: 1, of: 1 },
-      // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more than one bug to find.
-      goesOn: preset !== 'fixed' || mutations.length > 1,
-      inSeedOrder: false,
-    },
-    own.length > 0 ? scenario.text : '',
-  );
-  return '';
-}
-
-async function openScenarioSetup(start: 'open' | 'script'): Promise<HuntSetup> {
-  const helper = startJobClient();
-  try {
-    return await helper.run('huntSetup', { ...runJobInput(getState(), getState().cursor.event), fromScript: start === 'script' });
-  } finally {
-    helper.end();
-  }
+export function validateHuntForm(values: Pick<HuntFormValues, 'target' | 'mutations' | 'first' | 'last'>): string {
+  const { target, mutations } = values;
+  if (![values.first, values.last].every((seed) => /^\d{0,9}$/.test(seed))) return HUNT_TEXT.badSeed;
+  const { first, last } = seedRangeOf(values);
+  if (last < first) return emptySeedRangeError(first, values.last);
+  if (target !== 'bug') return '';
+  if (mutations.length === 0) return HUNT_TEXT.noBug;
+  return isAnyMutationDetectable(mutations) ? '' : undetectableBugsError(mutations);
 }

@@ -1,8 +1,6 @@
 /**
- * Runs a hunt in the browser on all but one core, using the same chunks of seeds as the CLI (src/search/hunt/hunt-state.ts). Meanwhile, a
- * separate worker minimizes the counterexamples.
+ * Runs a hunt in the browser on all but one core, using the same chunks of seeds as the CLI (src/search/hunt/hunt-state.ts).
  */
-import type { AbortedRunGroup } from '../../../src/search/hunt/aborted-runs.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
 import {
   addChunkReport,
@@ -10,71 +8,19 @@ import {
   canaryTask,
   makeHunt,
   nextChunkTask,
-  type CanaryResult,
-  type HuntCounterexample,
   type Hunt,
   type HuntParameters,
 } from '../../../src/search/hunt/hunt-state.ts';
-import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
-import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
-import type { Explanation } from '../../../src/explain/steps/explanation.ts';
-import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, searchWorkerCount, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import type { Jobs } from '../../worker/jobs/jobs.ts';
 import { EMPTY_RUN_GRID, addRunOutcome, type RunGridData } from '../../protocol/run-grid.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
-
-/** Violation found by the hunt, and the progress of its shrinking. */
-export interface CounterexampleCard {
-  readonly found: HuntCounterexample;
-  /** The extended and minimized counterexample, or `found` until that's ready. */
-  readonly refined: HuntCounterexample;
-  /** Counterexamples are refined one at a time. Null when this one is done. */
-  readonly progress: RefinementProgress | 'waits' | null;
-  /** Null until the file is minimized and has been run. */
-  readonly explanation: Explanation | null;
-}
-
-export interface HuntViewState {
-  readonly phase: 'idle' | 'running' | 'over';
-  readonly order: HuntParameters | null;
-  readonly workers: number;
-  readonly ms: number;
-  readonly runs: number;
-  readonly events: number;
-  readonly boxes: RunGridData;
-  /** Number of abstract states reached. */
-  readonly coverage: number;
-  /** Number of times that each fault had an effect, the most frequent first. */
-  readonly faults: readonly (readonly [name: string, times: number])[];
-  /** Result of the canary, a search for a known bug that shows the hunt works. Null if it hasn't run or wasn't needed. */
-  readonly canary: CanaryResult | null;
-  readonly cards: readonly CounterexampleCard[];
-  /** Runs that crashed or hung. */
-  readonly aborted: readonly AbortedRunGroup[];
-  readonly problem: string;
-}
-
-const IDLE: HuntViewState = {
-  phase: 'idle',
-  order: null,
-  workers: 0,
-  ms: 0,
-  runs: 0,
-  events: 0,
-  boxes: EMPTY_RUN_GRID,
-  coverage: 0,
-  faults: [],
-  canary: null,
-  cards: [],
-  aborted: [],
-  problem: '',
-};
+import { stripPosition } from '../../worker/strip-position.ts';
+import { addCodeError, huntStore } from './hunt-store.ts';
+import { addCards } from './refine-cards.ts';
 
 /** Milliseconds between two updates of the page. A run ends every few milliseconds. */
 const UPDATE_INTERVAL_MS = 200;
-
-export const huntStore = createStore(IDLE);
 
 interface ActiveHunt {
   readonly hunt: Hunt;
@@ -91,21 +37,24 @@ interface ActiveHunt {
   readonly live: Map<ChunkTask, { runs: number; events: number }>;
 }
 
-let codeText = '';
 let activeHunt: ActiveHunt | null = null;
-/** The worker that minimizes counterexamples; null while there are none to minimize. */
-let shrinker: JobClient | null = null;
-let shrinkQueue: HuntCounterexample[] = [];
+/** The worker that checks a hunt's scenario or code before it starts. */
+let preparer: JobClient | null = null;
 
-/** `text` is the scenario with the code of the hunt's own bugs. */
-export function startHunt(order: HuntParameters, text = ''): void {
-  endHunt();
-  codeText = text;
-  shrinker?.end();
-  shrinker = null;
-  shrinkQueue = [];
+/** Resolves to null if `prepare` fails or refuses. After Stop, it never settles. */
+export async function prepareHunt<T>(prepare: (helper: JobClient) => Promise<T | null>): Promise<T | null> {
+  const helper = startJobClient();
+  preparer = helper;
+  const prepared = await prepare(helper).catch((error: unknown) => (huntStore.set({ problem: jobFailureMessage(error) }), null));
+  helper.end();
+  preparer = null;
+  if (prepared === null) huntStore.set({ phase: 'over' });
+  return prepared;
+}
+
+export function startHunt(order: HuntParameters): void {
   const workers = searchWorkerCount();
-  huntStore.set({ ...IDLE, phase: 'running', order, workers });
+  huntStore.set({ order, workers });
   const hunters = Array.from({ length: workers }, startJobClient);
   const mine: ActiveHunt = {
     hunt: makeHunt(order),
@@ -124,11 +73,11 @@ export function startHunt(order: HuntParameters, text = ''): void {
 
 /** Stops searching. Counterexamples already found are still minimized. */
 export function endHunt(): void {
-  if (activeHunt === null) return;
+  if (activeHunt === null && preparer === null) return;
   publishProgress();
-  clearInterval(activeHunt.timer);
-  for (const hunter of activeHunt.hunters) hunter.end();
-  activeHunt = null;
+  clearInterval(activeHunt?.timer);
+  for (const worker of [preparer, ...(activeHunt?.hunters ?? [])]) worker?.end();
+  activeHunt = preparer = null;
   huntStore.set({ phase: 'over' });
 }
 
@@ -137,6 +86,7 @@ async function hunt(mine: ActiveHunt, hunter: JobClient): Promise<void> {
   try {
     for (let task = nextChunkTask(mine.hunt); task !== null; task = nextChunkTask(mine.hunt)) {
       await runTask(mine, hunter, task);
+      if (activeHunt !== mine) return;
       if (mine.isCanaryOut || mine.hunt.found.length > 0) continue;
       mine.isCanaryOut = true;
       huntStore.set({ canary: canaryResult(await runChunkOn(hunter, canaryTask(mine.hunt.order))) });
@@ -155,6 +105,7 @@ async function runChunkOn(
   task: ChunkTask,
   onRun?: (run: Exclude<Jobs['chunk']['sign'], number>) => void,
 ): Promise<ChunkReport> {
+  const text = huntStore.get().subject?.codeText ?? '';
   let seed = -1;
   let counted = -1;
   const onSign = (sign: Jobs['chunk']['sign']): void => {
@@ -166,10 +117,10 @@ async function runChunkOn(
     }
   };
   try {
-    return await hunter.run('chunk', { ...task, text: codeText }, onSign);
+    return await hunter.run('chunk', { ...task, text }, onSign);
   } catch (error) {
     if (seed === -1 || jobFailureMessage(error) !== JOB_FAILURES.silent) throw error;
-    return hunter.run('chunk', { ...task, text: codeText, hangsAt: seed }, onSign);
+    return hunter.run('chunk', { ...task, text, hangsAt: seed }, onSign);
   }
 }
 
@@ -184,15 +135,15 @@ async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Pr
     mine.boxes = addRunOutcome(mine.boxes, box);
   });
   live.delete(task);
+  // Every other run would fail at the same line, and a search that skips those runs proves nothing.
+  const error = huntStore.get().target === 'change' ? report.aborted.find(({ line }) => line !== undefined) : undefined;
+  if (error?.line !== undefined) {
+    addCodeError(error.line, stripPosition(error.message));
+    return endHunt();
+  }
   const known = hunt.found.length;
   addChunkReport(hunt, report, task, performance.now() - start);
-  for (const found of hunt.found.slice(known)) {
-    huntStore.set({
-      cards: [...huntStore.get().cards, { found, refined: found, progress: 'waits', explanation: null }],
-    });
-    shrinkQueue.push(found);
-  }
-  if (shrinker === null) void shrinkAll(hunt.order.settings);
+  addCards(hunt.found.slice(known), hunt.order.settings);
 }
 
 function publishProgress(): void {
@@ -206,37 +157,9 @@ function publishProgress(): void {
     events: going.reduce((sum, { events }) => sum + events, totals.events),
     boxes,
     coverage: new Set([...totals.coverage, ...states]).size,
+    nextSeed: Math.min(hunt.nextSeed, hunt.order.last + 1),
+    programs: totals.programs,
     aborted: hunt.aborted,
     faults: [...totals.faults].toSorted((a, b) => b[1] - a[1]),
   });
-}
-
-async function shrinkAll(settings: HuntSettings): Promise<void> {
-  const mine = startJobClient();
-  shrinker = mine;
-  for (let found = shrinkQueue.shift(); found !== undefined; found = shrinkQueue.shift()) await shrink(mine, found, settings);
-  mine.end();
-  shrinker = null;
-}
-
-async function shrink(helper: JobClient, found: HuntCounterexample, settings: HuntSettings): Promise<void> {
-  const change = (changed: Partial<CounterexampleCard>): void =>
-    huntStore.set({ cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)) });
-  // The card is still useful without an explanation, because its file can be opened.
-  const explain = async ({ repro }: HuntCounterexample): Promise<Explanation | null> =>
-    (await helper.run('explain', { text: repro }).catch(() => null))?.explanation ?? null;
-  change({ progress: { stage: 'minimizing', runs: 0, deviations: found.deviations } });
-  let refined = found;
-  try {
-    refined = await helper.run('refine', { found, settings, text: codeText }, (progress) => change({ progress }));
-  } catch (error) {
-    huntStore.set({ problem: jobFailureMessage(error) });
-  }
-  change({ refined, progress: null });
-  change({ explanation: await explain(refined) });
-}
-
-/** Stops minimizing the current counterexample, and keeps the smallest file so far. */
-export function endShrinking(): void {
-  shrinker?.enough();
 }

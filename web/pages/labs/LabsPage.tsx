@@ -15,13 +15,14 @@ import { showPage } from '../../run/navigate.ts';
 import { addressOf } from '../../store/route.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
+import { loadProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
 import './labs.css';
 import { gradeText, LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
 import { gradeProgram, runBugScript, runPublicScenario, chooseStep, showFailure, runLive, stopGrading, useGrading } from './grading.ts';
 import { Handout } from './Handout.tsx';
 import { useLab } from './selected-lab.ts';
 import { SITE_LABS } from './site-labs.ts';
-import { resetProgram, mountProgramEditor, loadProgram, undoReset, useEditor } from './program.ts';
+import { mountProgramEditor, programOf } from './program.ts';
 
 export function LabsPage(): ReactElement | null {
   const lab = useLab();
@@ -96,10 +97,8 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
       <div className="actions">
         <code>{submissionFileName(lab)}</code>
         <output className="gap muted num">{runs === null ? '' : practiceRunsText(Math.min(runs, most), most)}</output>
-        <Button onPress={() => (canUndoReset ? undoReset : resetProgram)(lab)}>
-          {canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}
-        </Button>
-        <Button onPress={() => downloadBlob(new Blob([loadProgram(lab)], { type: 'text/plain' }), submissionFileName(lab))}>
+        <Button onPress={() => toggleReset(programOf(lab))}>{canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}</Button>
+        <Button onPress={() => downloadBlob(new Blob([loadProgram(programOf(lab))], { type: 'text/plain' }), submissionFileName(lab))}>
           {LABS_TEXT.save}
         </Button>
         {isProgramLab(lab) && <LogButtons lab={lab} />}

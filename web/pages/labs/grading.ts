@@ -20,7 +20,8 @@ import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
-import { loadProgram } from './program.ts';
+import { loadProgram } from '../../panes/editor/stored-program.ts';
+import { programOf } from './program.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';
 import { showPage } from '../../run/navigate.ts';
@@ -58,7 +59,7 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
   grading.set({ runs: 0, runsMax: maxGradingRuns(lab, practiceRunCount(lab)), grade: null });
   const task = {
     ...taskForLab(lab),
-    source: loadProgram(lab),
+    source: loadProgram(programOf(lab)),
     file: submissionFileName(lab),
     isPractice: true,
     seed: 0,
@@ -131,7 +132,7 @@ export async function showFailure(text: string, { event, why }: GradedItem): Pro
 }
 
 /** Runs lab 7's program live. A failing run opens with the source that was graded. */
-export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadProgram(lab)): Promise<void> {
+export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadProgram(programOf(lab))): Promise<void> {
   try {
     const live = await import('../../run/lab-trace/live.ts');
     await live.openLiveRun({ lab: lab.name, file: submissionFileName(lab), source, plan, actions: [] });
@@ -146,17 +147,17 @@ export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadPro
 /** Plays a public scenario of the lab with the student's program. */
 export function runPublicScenario(lab: LoadedLab, { file, text }: PublicScenario): void {
   play(() => {
-    if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, loadProgram(lab));
-    if (isCodeLab(lab)) return embedStudentCode(text, file, lab, loadProgram(lab));
+    if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, loadProgram(programOf(lab)));
+    if (isCodeLab(lab)) return embedStudentCode(text, file, lab, loadProgram(programOf(lab)));
     return isScriptLab(lab)
-      ? insertStudentLines(text, readStudentLines(file.replace(/\.yaml$/, ''), loadProgram(lab), submissionFileName(lab)))
+      ? insertStudentLines(text, readStudentLines(file.replace(/\.yaml$/, ''), loadProgram(programOf(lab)), submissionFileName(lab)))
       : text;
   });
 }
 
 /** Plays the student's script for a bug, with that bug applied. */
 export function runBugScript(lab: LoadedLab, bug: string): void {
-  play(() => scenarioForBugAnswer(bug, loadProgram(lab), submissionFileName(lab)));
+  play(() => scenarioForBugAnswer(bug, loadProgram(programOf(lab)), submissionFileName(lab)));
 }
 
 function play(textNow: () => string): void {

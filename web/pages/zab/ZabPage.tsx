@@ -48,6 +48,9 @@ export function ZabPage(): ReactElement {
               {ZAB_TEXT.suggested[each]}
             </Button>
           ))}
+          <a className="link" href={addressOf('hunt', 'change')}>
+            {ZAB_TEXT.ownChange}
+          </a>
           <span className="gap" />
           <SegmentedControl label={ZAB_TEXT.names} options={NAMINGS} value={naming} onChange={setNaming} />
         </div>

@@ -5,10 +5,11 @@
 import { completionStatus } from '@codemirror/autocomplete';
 import { linter, type Diagnostic } from '@codemirror/lint';
 import { StateEffect, StateField, type Extension, type Range, type Text } from '@codemirror/state';
-import { Decoration, EditorView, WidgetType, type DecorationSet } from '@codemirror/view';
+import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
 import type { ScriptStep } from '../../../src/scenario/steps.ts';
-import type { ScenarioCheckResult, ScenarioError } from '../../protocol/assist.ts';
-import { EDITOR_TEXT, lineResultText, splitFirstSentence } from '../../text/editor.ts';
+import type { ScenarioCheckResult } from '../../protocol/assist.ts';
+import { EDITOR_TEXT, lineResultText } from '../../text/editor.ts';
+import { errorBox, errorOffset, Widget, widgetBelowLine } from './error-box.ts';
 import { createLineWhy } from './line-why.ts';
 import { checkScenarioText, editedRun } from './worker-requests.ts';
 import { createDomElement } from './editor-base.ts';
@@ -23,22 +24,6 @@ export interface AnnotationEvents {
 /** Highlights the line at this offset, which a checkbox or an action changed, until the next change. */
 export const markChangedLine = StateEffect.define<number>();
 const setCheckResult = StateEffect.define<ScenarioCheckResult>();
-
-class Widget extends WidgetType {
-  readonly key: string;
-  readonly toDOM: () => HTMLElement;
-
-  /** Widgets with the same key keep their element, so that an alert isn't announced again after each keystroke. */
-  constructor(key: unknown, toDOM: () => HTMLElement) {
-    super();
-    this.key = JSON.stringify(key);
-    this.toDOM = toDOM;
-  }
-
-  override eq(other: Widget): boolean {
-    return other.key === this.key;
-  }
-}
 
 export function annotationExtension(events: AnnotationEvents): Extension {
   const field = (draw: (checked: ScenarioCheckResult, doc: Text) => DecorationSet | null) =>
@@ -92,34 +77,6 @@ async function check(view: EditorView, { onChecked }: AnnotationEvents): Promise
     const rest = doc.sliceString(from, doc.lineAt(from).to);
     const { length } = /^[\w.-]+(?=:)|^[^}\]#]*[^}\]#\s]/.exec(rest)?.[0] ?? rest;
     return { from, to: from + length, severity: 'error', message: error.message };
-  });
-}
-
-export function errorOffset({ line, column }: ScenarioError, doc: Text): number {
-  const { from, length } = doc.line(Math.min(doc.lines, Math.max(1, line)));
-  return from + Math.min(length, Math.max(0, column - 1));
-}
-
-function widgetBelowLine(offset: number, doc: Text, key: unknown, content: () => Node | string): Range<Decoration> {
-  const widget = new Widget(key, () => createDomElement('div', 'cm-notice', content()));
-  return Decoration.widget({ widget, block: true, side: 1 }).range(doc.lineAt(offset).to);
-}
-
-function errorBox(error: ScenarioError, doc: Text, onUseExample: () => void): Range<Decoration> {
-  const { message, example, choices } = error;
-  return widgetBelowLine(errorOffset(error, doc), doc, [error.line, message, example?.text], () => {
-    const [first, rest] = splitFirstSentence(message);
-    const box = createDomElement('div', 'cm-mistake', createDomElement('p', '', createDomElement('b', '', first), rest));
-    box.role = 'alert';
-    if (example !== null) {
-      const use = createDomElement('button', '', EDITOR_TEXT.useExample);
-      use.addEventListener('click', onUseExample);
-      box.append(createDomElement('div', '', createDomElement('pre', '', example.text), use));
-    }
-    const [title, ...forms] = choices;
-    if (title !== undefined)
-      box.append(createDomElement('details', '', createDomElement('summary', '', title), createDomElement('pre', '', forms.join('\n'))));
-    return box;
   });
 }
 

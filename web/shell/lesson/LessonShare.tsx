@@ -2,7 +2,7 @@
 import { useEffect, useState, type ReactElement } from 'react';
 import { writeFragment } from '../../../src/scenario/share/fragment.ts';
 import { currentLink } from '../../run/current-link.ts';
-import { CopyableText } from '../share/Share.tsx';
+import { CopyableText } from '../../browser/ui/CopyableText.tsx';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
 import { toStoredStep } from '../../store/released-steps.ts';
 import { getState } from '../../store/store.ts';

@@ -18,7 +18,7 @@ import { HELP_TEXT } from '../../text/help.ts';
 import { WORKBENCH_TEXT, SITE_TEXT, THEME_TEXT } from '../../text/page.ts';
 import { COMMAND_LABELS } from '../../text/palette.ts';
 import { RUN_BAR_TEXT } from '../../text/run-bar.ts';
-import { describeBugSwitch, firstScenarioBug } from '../run-bar/BugSwitch.tsx';
+import { describeBugSwitch, firstScenarioBug, showAboutBug } from '../run-bar/BugSwitch.tsx';
 
 const PAGES = ['learn', 'zab', 'labs', 'experiments', 'bugs', 'hunt', 'incident', 'docs'] as const;
 
@@ -89,7 +89,7 @@ export function runBarCommands(state: State): PaletteCommand[] {
       group: 'run',
       icon: 'out',
       label: describeBugSwitch(state).about,
-      run: () => showPage(describeBugSwitch(state).page, describeBugSwitch(state).id),
+      run: showAboutBug,
     }),
     ...when(isScenario, { group: 'run', icon: 'flag', label: COMMAND_LABELS.release, run: () => showPopup('release') }),
     ...when(isScenario, { group: 'run', icon: 'dice', label: COMMAND_LABELS.seed, run: () => showPopup('seed') }),

@@ -2,12 +2,13 @@
 import type { ReactElement } from 'react';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
+import { huntRequestStore } from '../../run/hunt-request.ts';
 import { showPage } from '../../run/navigate.ts';
 import { hasBugsEnabled, setBugsEnabled } from '../../run/bug-toggle.ts';
 import { addressOf } from '../../store/route.ts';
 import type { State } from '../../store/state.ts';
-import { useStore } from '../../store/store.ts';
-import { LAB_RUN_TEXT, RUN_BAR_TEXT } from '../../text/run-bar.ts';
+import { getState, useStore } from '../../store/store.ts';
+import { CHANGE_RUN_TEXT, LAB_RUN_TEXT, RUN_BAR_TEXT } from '../../text/run-bar.ts';
 
 /** The first bug that the scenario names. The bugs of a release don't count, because the Release menu switches those. */
 export function firstScenarioBug({ run }: Pick<State, 'run'>): string | undefined {
@@ -21,10 +22,22 @@ function carriedLab(state: Pick<State, 'run' | 'scenario'>): string | undefined 
 
 /** The switch's labels, and the page that explains the bug. In lab 6, the code is a hidden bug and not the student's. */
 export function describeBugSwitch(state: Pick<State, 'run' | 'scenario'>) {
+  if (typeof state.run?.change === 'string') return { ...CHANGE_RUN_TEXT, page: 'hunt', id: 'change' } as const;
   const lab = carriedLab(state);
   const { withBug, withFix } = lab === undefined || lab === 'find' ? RUN_BAR_TEXT : LAB_RUN_TEXT;
   if (lab === undefined) return { withBug, withFix, about: RUN_BAR_TEXT.aboutBug, page: 'bug', id: firstScenarioBug(state) } as const;
   return { withBug, withFix, about: LAB_RUN_TEXT.back, page: 'labs', id: lab } as const;
+}
+
+export function showAboutBug(): void {
+  const { page, id } = describeBugSwitch(getState());
+  offerChange();
+  showPage(page, id);
+}
+
+/** The Hunt page puts the run's change in its editor. */
+function offerChange(): void {
+  huntRequestStore.set({ change: getState().run?.change ?? null });
 }
 
 function useBugSwitch(): ReturnType<typeof describeBugSwitch> {
@@ -47,7 +60,7 @@ export function BugSwitch(): ReactElement | null {
         value={hasBug ? 'bug' : 'fix'}
         onChange={(id) => void setBugsEnabled(id === 'bug')}
       />
-      <a className="link" href={addressOf(page, bug)}>
+      <a className="link" href={addressOf(page, bug)} onClick={offerChange}>
         {about}
       </a>
     </>
@@ -56,7 +69,7 @@ export function BugSwitch(): ReactElement | null {
 
 /** The same controls as menu items, for phones. */
 export function BugMenuItems(): ReactElement | null {
-  const { withBug, withFix, about, page, id: bug } = useBugSwitch();
+  const { withBug, withFix, about, id: bug } = useBugSwitch();
   const hasBug = useStore(hasBugsEnabled);
   if (bug === undefined) return null;
   return (
@@ -64,7 +77,7 @@ export function BugMenuItems(): ReactElement | null {
       <MenuSeparator />
       <MenuItem label={withBug} isChecked={hasBug} onAction={() => void setBugsEnabled(true)} />
       <MenuItem label={withFix} isChecked={!hasBug} onAction={() => void setBugsEnabled(false)} />
-      <MenuItem icon="out" label={about} onAction={() => showPage(page, bug)} />
+      <MenuItem icon="out" label={about} onAction={showAboutBug} />
     </>
   );
 }

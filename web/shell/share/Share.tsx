@@ -1,18 +1,16 @@
 /** Ways to share the run: a link, a test, or a picture, with the rarer ones folded away. */
-import { useEffect, useRef, useState, type ReactElement, type ReactNode } from 'react';
-import { copyText } from '../../browser/clipboard.ts';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { CopyableText } from '../../browser/ui/CopyableText.tsx';
 import { currentUrl } from '../../run/copy-link.ts';
 import { showPopup, togglePresentation } from '../../run/navigate.ts';
 import { RUN_BAR_TEXT } from '../../text/run-bar.ts';
-import { COPIED_LABEL } from '../../text/page.ts';
-import { SHARE_TEXT } from '../../text/share.ts';
+import { linkCommand, SHARE_TEXT } from '../../text/share.ts';
 import { embedAddress, iframeSnippet } from '../../store/embed.ts';
 import { CONDITIONAL_PANES, PANE_NAMES, PANES, type PaneName } from '../../store/panes.ts';
 import { ExportOptions, PaneImage } from './Exports.tsx';
 import { saveAsTest } from '../../panes/result/actions.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
-import './share.css';
 
 const EMBEDDABLE_PANES = PANE_NAMES.filter((pane) => !CONDITIONAL_PANES.includes(pane));
 
@@ -55,7 +53,7 @@ function MoreOptions({ address }: { readonly address: string }): ReactElement {
   return (
     <div className="share-more">
       <Embed address={address} />
-      <CopyableText title={SHARE_TEXT.terminal} text={`npx zablab run '${address.replaceAll("'", '%27')}'`} hint="" />
+      <CopyableText title={SHARE_TEXT.terminal} text={linkCommand('run', address)} hint="" />
       <ExportOptions />
       <section>
         <h2>{SHARE_TEXT.present}</h2>
@@ -72,40 +70,6 @@ function MoreOptions({ address }: { readonly address: string }): ReactElement {
 function present(): void {
   showPopup(null);
   togglePresentation();
-}
-
-/** Read-only text with a button that copies it. */
-export function CopyableText({
-  title,
-  text,
-  hint,
-  children,
-}: {
-  readonly title: string;
-  readonly text: string;
-  readonly hint: string;
-  readonly children?: ReactNode;
-}): ReactElement {
-  const field = useRef<HTMLInputElement>(null);
-  const [said, setSaid] = useState('');
-  const copy = async (): Promise<void> => {
-    field.current?.focus();
-    setSaid((await copyText(text)) ? COPIED_LABEL : SHARE_TEXT.copyByHand);
-  };
-  return (
-    <section>
-      <h2>{title}</h2>
-      {children}
-      <div className="share-copy">
-        <input ref={field} readOnly value={text} aria-label={title} onFocus={(event) => event.target.select()} />
-        <button type="button" aria-label={`${SHARE_TEXT.copy}: ${title}`} onClick={() => void copy()}>
-          {said === '' ? SHARE_TEXT.copy : said}
-        </button>
-      </div>
-      {hint !== '' && <p className="muted">{hint}</p>}
-      <output className="hidden">{said}</output>
-    </section>
-  );
 }
 
 function Embed({ address }: { readonly address: string }): ReactElement {

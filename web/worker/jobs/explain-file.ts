@@ -1,4 +1,4 @@
-/** Explains a scenario's first violation exactly as the workbench will, with a view model of the ensemble at each step. */
+/** Explains a scenario's leading violation exactly as the workbench will, with a view model of the ensemble at each step. */
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import { openSession } from '../perform-action.ts';

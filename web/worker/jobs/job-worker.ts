@@ -17,7 +17,16 @@ import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
 import { readRun } from '../read-run.ts';
-import type { FaultSearchInput, RunJobInput, FromJobWorker, JobKind, Jobs, OnsetAnalysisProgress, ToJobWorker } from './jobs.ts';
+import type {
+  FaultSearchInput,
+  RunJobInput,
+  FromJobWorker,
+  JobKind,
+  Jobs,
+  OnsetAnalysisProgress,
+  SweepProgress,
+  ToJobWorker,
+} from './jobs.ts';
 
 type JobHandlers = {
   readonly [K in JobKind]: (
@@ -50,6 +59,8 @@ const JOB_HANDLERS: JobHandlers = {
         sign({ events: result.events, newStates, box: find !== null ? 'found' : isNew ? 'new' : 'old' });
       },
     }),
+  checkChange: async (requested) => (await import('./check-change.ts')).checkChange(requested),
+  sweep,
   refine,
   onset,
   faultSearch,
@@ -75,6 +86,12 @@ async function refine(
   const { refinement, steps } = startRefinement(found, settings);
   await runSteps(steps, () => sign(refinement.progress));
   return refinement.result();
+}
+
+async function sweep(requested: RunJobInput, sign: (sign: SweepProgress) => void): Promise<SweepProgress> {
+  const { steps, progress } = (await import('./sweep.ts')).startSweepJob(requested);
+  await runSteps(steps, () => sign(progress()));
+  return progress();
 }
 
 async function grade(task: LabTask, sign: (sign: Jobs['grade']['sign']) => void): Promise<Grade> {

@@ -10,6 +10,8 @@ import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
 import type { OnsetPoint } from '../../../src/explain/onset.ts';
 import type { OnsetSummary } from '../../../src/explain/report/onset-chart.ts';
 import type { FaultSearchProgress, FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
+import type { SweepSummary } from '../../../src/search/sweep/summary.ts';
+import type { ChangeInput, CheckedChange } from './check-change.ts';
 import type { ExplainedRun } from './explain-file.ts';
 import type { Grade } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
@@ -51,6 +53,11 @@ export interface OnsetAnalysisProgress {
   readonly runsMax: number;
 }
 
+export interface SweepProgress extends SweepSummary {
+  /** Number of runs in the whole sweep. */
+  readonly size: number;
+}
+
 interface OwnCode {
   /** A scenario with the code of the hunt's own bugs; empty if it has none. */
   readonly text: string;
@@ -59,6 +66,8 @@ interface OwnCode {
 export interface Jobs {
   /** What a hunt takes from the open run. An application is always hunted from its script. */
   readonly huntSetup: Job<RunJobInput & { readonly fromScript: boolean }, never, HuntSetup>;
+  readonly checkChange: Job<ChangeInput, never, CheckedChange>;
+  readonly sweep: Job<RunJobInput, SweepProgress, SweepProgress>;
   /**
    * Runs a batch of seeds. The seed `hangsAt` is reported as a hang without being run. Each progress message has a finished run or the
    * current seed.
@@ -74,7 +83,7 @@ export interface Jobs {
     RefinementProgress,
     HuntCounterexample
   >;
-  /** Explains a scenario's first violation. null: it has none. */
+  /** Explains a scenario's leading violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */
   readonly faultSearch: Job<FaultSearchInput, Omit<FaultSearchProgress, 'found'>, FaultSearchResult | null>;

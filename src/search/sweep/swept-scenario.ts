@@ -1,0 +1,39 @@
+/** Prepares a scenario for a sweep. */
+import type { ManualAction } from '../../scenario/click.ts';
+import { replaceEntry, setEntry } from '../../scenario/edit-entry.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
+import { failsRun } from '../../simulation/outcome.ts';
+import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
+import { writeHuntedScript } from '../from-script/hunted-script.ts';
+import { clicksOf, readRunKeys } from '../shrink/document.ts';
+
+/** The other seeds that a sweep tries unless the user chooses them. */
+export const SWEEP_SEEDS = [1, 20] as const;
+
+export function listSweepSeeds([first, last]: readonly [number, number] = SWEEP_SEEDS): string[] {
+  return Array.from({ length: last - first + 1 }, (_, i) => String(first + i));
+}
+
+/** Writes the choices of flags, a link, or the workbench into the text, so that each finding fails without them. */
+export function writeSweptText(own: Scenario, chosen: RunOptions, clicks: readonly ManualAction[]): string {
+  let text = own.source.replace(/^\ufeff/, '').replaceAll('\r\n', '\n');
+  for (const key of ['seed', 'preset', 'mutations', 'mode', 'check'] as const)
+    if (chosen[key] !== undefined) text = setEntry(text, key, JSON.stringify(chosen[key]));
+  if (clicks.length > 0) {
+    const all = clicksOf(readRunKeys(parseScenario(writeHuntedScript(own, {}, clicks), own.file)));
+    text = setEntry(text, 'clicks', JSON.stringify(all));
+  }
+  for (const key of ['traceHash', 'traceVersion']) if (text.includes(`\n${key}:`)) text = replaceEntry(text, [key], '');
+  return text;
+}
+
+/** Throws an InputError that ends with `advice`, unless the scenario passes as it is. */
+export function assertPasses(scenario: Scenario, options: RunOptions, advice: string): void {
+  const { ok, expectations, unexpected } = runToEnd(openRun(scenario, options));
+  if (ok) return;
+  const unmet = expectations.find(failsRun);
+  const problem = unmet === undefined ? `${unexpected[0]?.id} is violated` : `"${unmet.text}" fails`;
+  const place = unmet?.place ?? { file: scenario.file, line: 0, column: 0 };
+  throw new InputError(place, `${problem} without any added fault. A sweep needs a scenario that passes, so ${advice}.`);
+}

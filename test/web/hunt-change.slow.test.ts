@@ -1,0 +1,110 @@
+// A change to Zab, from the Hunt page's editor to an explained counterexample.
+
+import { expect, test } from 'vitest';
+import { withoutCustomMutations } from '../../src/mutations/custom-mutations.ts';
+import { prepareEmbeddedCode } from '../../src/lab/sandbox/embedded-code.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { runSeedRange, type HuntSettings } from '../../src/search/hunt/campaign.ts';
+import { runChunk } from '../../src/search/hunt/chunk.ts';
+import { addChunkReport, makeHunt, nextChunkTask, type HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
+import { startRefinement } from '../../src/search/hunt/refine.ts';
+import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { EDITABLE_RULES, IDEAS } from '../../web/pages/hunt/change-texts.ts';
+import { checkChange } from '../../web/worker/jobs/check-change.ts';
+import { explainFile } from '../../web/worker/jobs/explain-file.ts';
+import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
+import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { zablab } from '../support/command-line.ts';
+import { repeats } from '../support/sample.ts';
+
+async function settingsFor(source: string, servers: number | null = null): Promise<HuntSettings> {
+  const { notes, change } = await checkChange({ source, servers });
+  expect(notes).toEqual([]);
+  await loadSandboxIfNeeded(change!.text);
+  return { preset: 'fixed', mutations: [change!.mutation], without: [], strategy: 'full', properties: [], ensemble: change!.ensemble };
+}
+
+const HOST = { now: () => 0, supervise: <T>(run: (onProgress: () => void) => T): T => run(() => undefined) };
+
+function firstFind(settings: HuntSettings): HuntCounterexample {
+  const hunt = makeHunt({ settings, first: 1, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, HOST), task, 0);
+  return hunt.found[0]!;
+}
+
+/** Stops after `most` runs, as Stop does. */
+function refine(settings: HuntSettings, most = Infinity, minimizes = false): HuntCounterexample {
+  const { refinement, steps } = startRefinement(firstFind(settings), settings, { minimizes });
+  for (let runs = 0; runs <= most && steps.next().done !== true;) runs++;
+  return refinement.result();
+}
+
+test("ZooKeeper's version of every rule loads without a warning, and violates nothing", async () => {
+  const settings = await settingsFor(EDITABLE_RULES.map(({ code }) => code).join('\n'));
+  expect([...runSeedRange(settings, 1, repeats(300, 12))].flatMap(({ find }) => find ?? [])).toEqual([]);
+});
+
+test("apart from planSync's simpler form, those versions keep the trace", async () => {
+  const { mutations } = await settingsFor(EDITABLE_RULES.flatMap(({ name, code }) => (name === 'planSync' ? [] : code)).join('\n'));
+  const scenario = parseScenario(readBuiltInScenario('bugs/zookeeper-1156'), 'bug');
+  const hashOf = (options: RunOptions): string => runToEnd(openRun(scenario, options)).traceHash;
+  expect(hashOf({ mutations })).toBe(hashOf({ mutations: [] }));
+});
+
+test.for([
+  ['One ack commits', 'I-LOSS'],
+  ['Ack before fsync', 'I-LOSS'],
+  ['Highest ID leads', 'I-LIVE'],
+  ['Flexible quorums', 'I-DUR'],
+])('the idea "%s" shows %s', async ([title, property]) => {
+  const { code, servers } = IDEAS.find((idea) => idea.title === title)!;
+  const settings = await settingsFor(code, servers === '' ? null : Number(servers));
+  expect(refine(settings, repeats(Infinity, property === 'I-LOSS' ? 201 : 10)).property).toBe(property);
+});
+
+test("a server that forgets its promise can't restart, and Stop keeps that result", async () => {
+  expect(refine(await settingsFor('export const savesAcceptedEpoch = false;'), 5)).toMatchObject({ property: 'I-BOOT', harmlessRuns: 0 });
+});
+
+test('the page and the terminal explain the harm, and not the wrong state that comes before it', async () => {
+  const source = '// Any server is a quorum.\nexport const containsQuorum = (sids) => sids.length > 0; \r\n\t\n';
+  const { repro, property } = refine(await settingsFor(source));
+  const register = await prepareEmbeddedCode(repro, 'found');
+  const { violated, explained } = withoutCustomMutations(() => {
+    register();
+    const violations = runToEnd(openRun(parseScenario(repro, 'found'))).properties.flatMap(({ violation }) => violation ?? []);
+    return { violated: violations.toSorted((a, b) => a.event - b.event).map((each) => each.property), explained: explainFile(repro) };
+  });
+  expect([property, explained?.explanation.invariant.id]).toEqual(['I-LOSS', 'I-LOSS']);
+  expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
+  const { out } = await zablab(['explain', '-'], { stdin: repro });
+  expect(out).toMatch(/^I-LOSS: [^]*^The change \(my-change@\w+\) is:\n {2}export const containsQuorum/m);
+});
+
+test('a wrong state is extended into harm, and a rule that throws on the way is named', async () => {
+  expect(refine(await settingsFor('export const proposesToSyncing = false;'), 0)).toMatchObject({ property: 'I-CODE' });
+  const throwing = '\nexport const commits = (_, acks) => { if (acks[0] === 1) throw new Error("oh"); return true; };';
+  const { crashes } = refine(await settingsFor(throwing));
+  expect(crashes).toMatchObject({ line: 2, message: expect.stringContaining('`commits` threw an error: oh') });
+});
+
+test.for([
+  ['// a\nexport const commits = (;', 2, /^syntax error/],
+  ['\n\nexport const flushPlan = ["ack"];', 3, /^flushPlan must list steps/],
+  ['// commitsInOrder\nexport const commitsInOrder = 0;', 2, /must be true or false/],
+  ['\nexport const comits = () => true;', 2, /Did you mean commits\?/],
+  ['const commits = () => true;', 0, /exports no rule/],
+  ['for (;;);', 1, /infinite loop/],
+  [`// ${'x'.repeat(1_000_000)}`, 0, /too large.*Save it/],
+] as const)('an error is reported at its line (%#)', async ([source, line, message]) => {
+  const notes = [{ line, message: expect.stringMatching(message), isError: true }];
+  expect(await checkChange({ source, servers: null })).toEqual({ notes, change: null });
+});
+
+test.for(['throw new Error("oh")', 'return 1', 'for (;;);', 'return Array(2 ** 32 - 1).includes(1)'])(
+  'a rule that does `%s` fails at its line',
+  async (body) => {
+    const settings = await settingsFor(`// A comment\nexport function commits() { ${body} }`);
+    expect(runChunk({ settings, first: 1, last: 1 }, HOST).aborted).toMatchObject([{ line: 2 }]);
+  },
+);

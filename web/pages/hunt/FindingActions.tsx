@@ -1,0 +1,74 @@
+/** Opens, shares, or saves a failing run that a hunt or a sweep has found. */
+import { useState, type ReactElement, type ReactNode } from 'react';
+import { VERSION } from '../../../src/base/version.ts';
+import { UNPACKED_BYTES_MAX } from '../../../src/scenario/link.ts';
+import { writeFragment } from '../../../src/scenario/share/fragment.ts';
+import { copyText } from '../../browser/clipboard.ts';
+import { Button } from '../../browser/ui/Button.tsx';
+import { CopyableText } from '../../browser/ui/CopyableText.tsx';
+import { downloadBlob } from '../../panes/editor/download.ts';
+import { showPane } from '../../run/navigate.ts';
+import { replaceOpenRun } from '../../run/open-run.ts';
+import { showViolation } from '../../run/violation.ts';
+import { HUNT_TEXT } from '../../text/hunt.ts';
+import { linkCommand, SHARE_TEXT } from '../../text/share.ts';
+
+interface Props {
+  /** The run's scenario. */
+  readonly text: string;
+  readonly file: string;
+  /** What the workbench shows first. */
+  readonly opensAt: 'violation' | 'editor';
+  readonly children?: ReactNode;
+}
+
+interface Shared {
+  readonly text: string;
+  /** Null if the scenario is too large for a link. */
+  readonly address: string | null;
+  readonly isCopied: boolean;
+}
+
+export function FindingActions({ text, file, opensAt, children }: Props): ReactElement {
+  const [shared, setShared] = useState<Shared | null>(null);
+  const open = async (): Promise<void> => {
+    if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: false })) !== 'open') return;
+    if (opensAt === 'violation') await showViolation();
+    else showPane('editor');
+  };
+  const share = async (): Promise<void> => {
+    const address = await linkTo(text);
+    setShared({ text, address, isCopied: address !== null && (await copyText(address)) });
+  };
+  return (
+    <>
+      <div className="actions">
+        <Button variant="primary" onPress={() => void open()}>
+          {HUNT_TEXT.open[opensAt]}
+        </Button>
+        <Button onPress={() => void share()}>{HUNT_TEXT.copyLink}</Button>
+        <Button onPress={() => downloadBlob(new Blob([text], { type: 'application/yaml' }), file)}>{HUNT_TEXT.save}</Button>
+        {children}
+      </div>
+      {shared?.text === text && <SharedLink {...shared} />}
+    </>
+  );
+}
+
+function SharedLink({ address, isCopied }: Shared): ReactElement {
+  if (address === null) return <output className="error">{HUNT_TEXT.tooLarge}</output>;
+  return (
+    <div className="share-content">
+      <output className="small">{isCopied ? HUNT_TEXT.copied : HUNT_TEXT.notCopied}</output>
+      <CopyableText title={HUNT_TEXT.link} text={address} hint={SHARE_TEXT.length(address.length)} />
+      <CopyableText title={HUNT_TEXT.terminal} text={linkCommand('explain', address)} hint="" />
+    </div>
+  );
+}
+
+/** A link without an event opens a counterexample at its violation. */
+async function linkTo(text: string): Promise<string | null> {
+  if (new TextEncoder().encode(text).length > UNPACKED_BYTES_MAX) return null;
+  const link = { scenario: { text }, choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
+  return new URL(await writeFragment(link), location.href).href;
+}

@@ -1,0 +1,68 @@
+/** Extends, minimizes, and explains a hunt's counterexamples in a worker of their own, one at a time and the worst first. */
+import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { compareHarm, needsHarmSearch } from '../../../src/search/hunt/harm-level.ts';
+import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
+import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
+import { stripPosition } from '../../worker/strip-position.ts';
+import { addCodeError, huntStore, type CounterexampleCard } from './hunt-store.ts';
+
+/** How long a worker gets to finish its run after Stop, in milliseconds. The user's code can make one run take minutes. */
+const STOP_GRACE_MS = 2000;
+
+/** Null while there's nothing to refine. */
+let refiner: JobClient | null = null;
+let queue: HuntCounterexample[] = [];
+/** Ends the current refinement without its worker's answer; null if none is running. */
+let giveUp: (() => void) | null = null;
+
+export function addCards(counterexamples: readonly HuntCounterexample[], settings: HuntSettings): void {
+  if (counterexamples.length === 0) return;
+  const added = counterexamples.map((found): CounterexampleCard => ({ found, refined: found, progress: 'waits', explanation: null }));
+  huntStore.set({ cards: [...huntStore.get().cards, ...added] });
+  queue = [...queue, ...counterexamples].toSorted(compareHarm);
+  if (refiner === null) void refineAll(settings);
+}
+
+/** Stops refining the current counterexample, and keeps the best file so far. */
+export function stopRefining(): void {
+  const current = giveUp;
+  refiner?.enough();
+  setTimeout(() => giveUp === current && current?.(), STOP_GRACE_MS);
+}
+
+export function discardRefining(): void {
+  refiner?.end();
+  refiner = giveUp = null;
+  queue = [];
+}
+
+async function refineAll(settings: HuntSettings): Promise<void> {
+  const mine = startJobClient();
+  refiner = mine;
+  for (let found = queue.shift(); found !== undefined; found = queue.shift()) await refine(mine, found, settings);
+  mine.end();
+  refiner = null;
+}
+
+async function refine(helper: JobClient, found: HuntCounterexample, settings: HuntSettings): Promise<void> {
+  const change = (changed: Partial<CounterexampleCard>): void =>
+    huntStore.set({ cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)) });
+  const { subject, target } = huntStore.get();
+  change({ progress: { stage: needsHarmSearch(found, settings) ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
+  let refined = found;
+  try {
+    refined = await new Promise((resolve, reject) => {
+      giveUp = () => (helper.end(), resolve(found));
+      helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, (progress) => change({ progress })).then(resolve, reject);
+    });
+  } catch (error) {
+    huntStore.set({ problem: jobFailureMessage(error) });
+  }
+  giveUp = null;
+  change({ refined, progress: null });
+  if (target === 'change' && refined.crashes?.line !== undefined)
+    addCodeError(refined.crashes.line, stripPosition(refined.crashes.message));
+  // The card is still useful without an explanation, because its file can be opened.
+  const explained = await helper.run('explain', { text: refined.repro }).catch(() => null);
+  change({ explanation: explained?.explanation ?? null });
+}

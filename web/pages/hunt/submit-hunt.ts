@@ -1,0 +1,111 @@
+/** Turns the form into a hunt or a sweep. */
+import { joinWithAnd } from '../../../src/base/english.ts';
+import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
+import { presetMutations } from '../../../src/mutations/presets.ts';
+import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { OWN_CHANGE_SEEDS } from '../../../src/search/hunt/own-change.ts';
+import type { RunInfo } from '../../protocol/protocol.ts';
+import { runJobInput } from '../../run/job-input.ts';
+import { readLabProgram } from '../../store/lab-programs.ts';
+import { getState } from '../../store/store.ts';
+import { changeName, HUNT_TEXT, presetName, scenarioName } from '../../text/hunt.ts';
+import type { JobClient } from '../../worker/jobs/job-client.ts';
+import { CHANGE_PROGRAM } from './change-texts.ts';
+import { huntFormStore, methodFor, seedRangeOf, validateHuntForm, type HuntFormValues } from './form-values.ts';
+import { huntStore, IDLE_HUNT, isSearching, type HuntSubject } from './hunt-store.ts';
+import { discardRefining, stopRefining } from './refine-cards.ts';
+import { endHunt, prepareHunt, startHunt } from './run-hunt.ts';
+import { startSweep, stopSweep } from './run-sweep.ts';
+
+interface PreparedHunt {
+  readonly settings: Pick<HuntSettings, 'preset' | 'mutations' | 'ensemble' | 'script'>;
+  readonly subject: HuntSubject;
+}
+
+/** Starts a hunt or a sweep. Resolves to an error message if the settings are invalid, or else to ''. */
+export async function submitHuntForm(): Promise<string> {
+  const values = huntFormStore.get();
+  const { target, strategy, property } = values;
+  const { run } = getState();
+  const isSweep = target === 'scenario' && run !== null && methodFor(values, run) === 'sweep';
+  if (target === 'scenario' && run === null) return HUNT_TEXT.noScenario;
+  const problem = isSweep ? '' : validateHuntForm(values);
+  if (problem !== '') return problem;
+  stopSweep();
+  endHunt();
+  discardRefining();
+  huntStore.set({ ...IDLE_HUNT, target, phase: 'running' });
+  if (isSweep) {
+    startSweep(run.name, openRunInput());
+    return '';
+  }
+  const prepared = await prepareHunt(async (helper) => prepare(values, run, helper));
+  if (prepared === null) return '';
+  const { settings, subject } = prepared;
+  huntStore.set({ subject });
+  startHunt({
+    settings: { ...settings, without: [], strategy, properties: property === null ? [] : [property] },
+    ...seedRangeOf(values),
+    shard: { index: 1, of: 1 },
+    // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more than one bug to find.
+    goesOn: settings.preset !== 'fixed' || settings.mutations.length > 1,
+    // Everyone who tries the same change gets the same counterexample.
+    inSeedOrder: target === 'change',
+  });
+  return '';
+}
+
+/** Stops the search for violations, or else the one for their harm. Counterexamples already found are still minimized. */
+export function stopSearching(): void {
+  const hunt = huntStore.get();
+  stopSweep();
+  endHunt();
+  if (hunt.phase !== 'running' && isSearching(hunt)) stopRefining();
+}
+
+/** Repeats the hunt with the seeds after those that it has tried. */
+export async function searchLonger(): Promise<string> {
+  const { cards, nextSeed } = huntStore.get();
+  const { first, last } = huntFormStore.get();
+  const next = Math.max(nextSeed, ...cards.map(({ found }) => found.seed + OWN_CHANGE_SEEDS + 1));
+  huntFormStore.set({
+    first: String(next),
+    last: last === '' ? '' : String(next + Math.max(0, Number(last) - Math.max(1, Number(first)))),
+  });
+  return submitHuntForm();
+}
+
+const openRunInput = (): ReturnType<typeof runJobInput> => runJobInput(getState(), getState().cursor.event);
+
+async function prepare(values: HuntFormValues, run: RunInfo | null, helper: JobClient): Promise<PreparedHunt | null> {
+  const { target, mutations, release } = values;
+  if (target === 'change') return prepareChange(values, helper);
+  if (target === 'scenario' && run !== null) return prepareScenario(values, run, helper);
+  const [preset, bugs, name] = target === 'release' ? [release, [], presetName(release)] : ['fixed', mutations, joinWithAnd(mutations)];
+  return { settings: { preset, mutations: bugs, ensemble: null }, subject: { name, codeText: '', source: '', rules: [] } };
+}
+
+async function prepareScenario(values: HuntFormValues, run: RunInfo, helper: JobClient): Promise<PreparedHunt> {
+  const { preset } = run;
+  const input = openRunInput();
+  const mutations = run.mutations.filter((id) => presetMutations(preset)?.some((each) => each.id === id) !== true);
+  const setup = await helper.run('huntSetup', { ...input, fromScript: methodFor(values, run) === 'script' });
+  const codeText = mutations.some(isCustomMutation) ? input.text : '';
+  return {
+    settings: { preset, mutations, ...setup },
+    subject: { name: scenarioName(run.name, preset, mutations), codeText, source: '', rules: [] },
+  };
+}
+
+/** Null if the code has an error. */
+async function prepareChange({ servers }: HuntFormValues, helper: JobClient): Promise<PreparedHunt | null> {
+  const source = readLabProgram(CHANGE_PROGRAM.name) ?? CHANGE_PROGRAM.starter;
+  const { notes, change } = await helper.run('checkChange', { source, servers: servers === '' ? null : Number(servers) });
+  huntStore.set({ codeNotes: { source, notes } });
+  if (change === null) return null;
+  const { mutation, rules, ensemble, text } = change;
+  return {
+    settings: { preset: 'fixed', mutations: [mutation], ensemble },
+    subject: { name: changeName(rules, servers), codeText: text, source, rules },
+  };
+}

@@ -1,0 +1,46 @@
+/** Sums up a hunt. A hunt can show harm, but never that there's none. */
+import { harmLevelOf, isBrokenRule } from '../../../src/search/hunt/harm-level.ts';
+import { getsLongSearch, majorityNotes } from '../../../src/search/hunt/own-change.ts';
+import { describeFindings } from '../../../src/search/hunt/program-findings.ts';
+import { VERDICT_TEXT } from '../../text/hunt.ts';
+import { isSearching, rankCards, type HuntViewState } from './hunt-store.ts';
+
+export interface HuntVerdict {
+  readonly title: string;
+  readonly sentences: readonly string[];
+  /** Whether the hunt ended without showing harm, so later seeds are worth a try. */
+  readonly isOpen: boolean;
+}
+
+export function verdictOf(hunt: HuntViewState): HuntVerdict {
+  const { subject, programs, cards, aborted } = hunt;
+  const { title, isOpen } = outcomeOf(hunt);
+  if (subject === null || (hunt.phase === 'over' && hunt.runs === 0)) return { title, sentences: [], isOpen };
+  const tested = isSearching(hunt) ? VERDICT_TEXT.testing(subject.name) : VERDICT_TEXT.tested(subject.name);
+  const sentences = [
+    isOpen ? `${tested} ${hunt.target === 'change' ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
+    ...(isOpen && cards.length > 0 ? majorityNotes(subject.rules) : []),
+    ...describeFindings(programs, isOpen && cards.length + aborted.length === 0),
+  ];
+  return { title, sentences, isOpen };
+}
+
+function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
+  const { phase, target, order, runs, aborted, codeNotes, problem } = hunt;
+  const closed = (title: string): Omit<HuntVerdict, 'sentences'> => ({ title, isOpen: false });
+  const cards = rankCards(hunt.cards);
+  const [worst] = cards;
+  if (worst === undefined || order === null) {
+    if (phase === 'running') return closed(VERDICT_TEXT.searching);
+    if (codeNotes.notes.some(({ isError }) => isError)) return closed(VERDICT_TEXT.codeFailed);
+    if (problem !== '') return closed(VERDICT_TEXT.failed);
+    if (aborted.length > 0) return closed(VERDICT_TEXT.aborted);
+    return runs === 0 ? closed(VERDICT_TEXT.noRun) : { title: VERDICT_TEXT.nothing(runs), isOpen: true };
+  }
+  const { refined, progress } = worst;
+  if (cards.length > 1 || !getsLongSearch(refined, order.settings)) return closed(VERDICT_TEXT.found(cards.length, phase === 'running'));
+  if (progress === 'waits' || progress?.stage === 'extending') return closed(VERDICT_TEXT.seekingHarm);
+  if (progress !== null) return closed(VERDICT_TEXT.minimizing);
+  if (isBrokenRule(refined.property)) return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
+  return closed(target === 'change' ? VERDICT_TEXT.harms[harmLevelOf(refined)] : VERDICT_TEXT.found(1, phase === 'running'));
+}

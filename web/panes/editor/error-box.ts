@@ -1,0 +1,52 @@
+/** An error in a box below its line. */
+import type { Range, Text } from '@codemirror/state';
+import { Decoration, WidgetType } from '@codemirror/view';
+import type { ScenarioError } from '../../protocol/assist.ts';
+import { EDITOR_TEXT, splitFirstSentence } from '../../text/editor.ts';
+import { createDomElement } from './editor-base.ts';
+
+type PlacedError = Omit<ScenarioError, 'source'>;
+
+export class Widget extends WidgetType {
+  readonly key: string;
+  readonly toDOM: () => HTMLElement;
+
+  /** Widgets with the same key keep their element, so that an alert isn't announced again after each keystroke. */
+  constructor(key: unknown, toDOM: () => HTMLElement) {
+    super();
+    this.key = JSON.stringify(key);
+    this.toDOM = toDOM;
+  }
+
+  override eq(other: Widget): boolean {
+    return other.key === this.key;
+  }
+}
+
+export function errorOffset({ line, column }: PlacedError, doc: Text): number {
+  const { from, length } = doc.line(Math.min(doc.lines, Math.max(1, line)));
+  return from + Math.min(length, Math.max(0, column - 1));
+}
+
+export function widgetBelowLine(offset: number, doc: Text, key: unknown, content: () => Node | string): Range<Decoration> {
+  const widget = new Widget(key, () => createDomElement('div', 'cm-notice', content()));
+  return Decoration.widget({ widget, block: true, side: 1 }).range(doc.lineAt(offset).to);
+}
+
+export function errorBox(error: PlacedError, doc: Text, onUseExample = (): void => undefined): Range<Decoration> {
+  const { message, example, choices } = error;
+  return widgetBelowLine(errorOffset(error, doc), doc, [error.line, message, example?.text], () => {
+    const [first, rest] = splitFirstSentence(message);
+    const box = createDomElement('div', 'cm-mistake', createDomElement('p', '', createDomElement('b', '', first), rest));
+    box.role = 'alert';
+    if (example !== null) {
+      const use = createDomElement('button', '', EDITOR_TEXT.useExample);
+      use.addEventListener('click', onUseExample);
+      box.append(createDomElement('div', '', createDomElement('pre', '', example.text), use));
+    }
+    const [title, ...forms] = choices;
+    if (title !== undefined)
+      box.append(createDomElement('details', '', createDomElement('summary', '', title), createDomElement('pre', '', forms.join('\n'))));
+    return box;
+  });
+}
