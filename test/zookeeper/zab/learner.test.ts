@@ -37,8 +37,8 @@ import {
 const MS = 1000;
 
 /** Makes server 3 with history (1,2) and both epochs 1. It has just elected server 1. */
-function makeElected(role: 'follower' | 'observer' = 'follower', leader = 1): SingleServer {
-  const server = makeServer(makePeerConfig(3, [1, 2, 3]));
+function makeElected(role: 'follower' | 'observer' = 'follower', leader = 1, decisions = {}): SingleServer {
+  const server = makeServer(makePeerConfig(3, [1, 2, 3]), decisions);
   storeSnapshot(server, 'snapshot.0', []);
   storeLog(server, 'log.100000001', [z(1, 1), z(1, 2)]);
   storeEpoch(server, 'currentEpoch', 1);
@@ -130,6 +130,13 @@ describe('registering', () => {
     give(server, connected);
     receive(server, leaderInfo(0));
     expect(notesOf(server, 'left-role')[0]?.why).toBe('epoch-older');
+  });
+
+  test('without refusesOlderEpoch, the learner promises an older epoch too', () => {
+    const server = makeElected('follower', 1, { refusesOlderEpoch: false });
+    give(server, connected);
+    receive(server, leaderInfo(0));
+    expect([server.sent.at(-1)?.type, peerOf(server).acceptedEpoch]).toEqual(['ACKEPOCH', 0]);
   });
 
   test('any packet other than LEADERINFO sends the learner back to LOOKING [DISC-19]', () => {
