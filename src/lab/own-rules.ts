@@ -54,12 +54,11 @@ function whyIgnored(name: string, hasDeclaration: boolean): string | null {
 }
 
 export function noRuleError(code: NamedExports): InputError {
-  const what = "this module doesn't export a bug. It needs `export default { id, edits }`, or a rule from `zablab list rules`.";
   for (const name of code.exports) {
     const near = closestMatch(name, [...RULES.keys()]);
-    if (near !== null) return new InputError(placeOfExport(code, name), `${what} Did you mean ${near}?`);
+    if (near !== null) return new InputError(placeOfExport(code, name), `"${name}" isn't a rule. Did you mean ${near}?`);
   }
-  return errorIn(code, what);
+  return errorIn(code, "this module doesn't export a bug. It needs `export default { id, edits }`, or a rule from `zablab list rules`.");
 }
 
 const DECLARATION = z.object({ id: z.string(), edits: z.array(z.unknown()) });

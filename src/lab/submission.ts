@@ -70,8 +70,14 @@ function openRules(key: string, source: string, open: () => SandboxedCode): stri
     );
   // A file that the user passes overrides the copy in the scenario.
   if (!isLab && customMutations().some(({ slug, file = null }) => slug === id && file !== null)) return [];
-  const { edits, warnings } = isLab ? { edits: exportedDecisions(open()), warnings: [] } : readCarriedRules(open(), id);
-  addCustomMutation({ id, edits, carriedAs: key, isChange: !isLab }, source, BUG_FREE_DECISIONS);
+  // Every lab replaces one of the labs' rules, so code without any has only been taken for one.
+  const labEdits = isLab ? exportedDecisions(open()) : [];
+  if (labEdits.length > 0) {
+    addCustomMutation({ id, edits: labEdits, carriedAs: key }, source, BUG_FREE_DECISIONS);
+    return [];
+  }
+  const { edits, warnings } = readCarriedRules(open(), id);
+  addCustomMutation({ id, edits, carriedAs: customMutationName(id, source), isChange: true }, source, BUG_FREE_DECISIONS);
   // Code that a hunt has saved got its warnings then.
   return key === id ? warnings.map(({ message }) => message) : [];
 }

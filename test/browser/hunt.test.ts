@@ -16,6 +16,7 @@ import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { cursorOf, dropText, titled, eventOf, saveScreenshot, region, workbench } from './workbench.ts';
 
+const KEPT_CHANGE = readFileSync('test/kept/change-0.7.0.fragment', 'utf8').trim();
 const hashOf = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-hash');
 
 suite('browser', findChromium(), (chromium) => {
@@ -93,6 +94,33 @@ suite('browser', findChromium(), (chromium) => {
     await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
     expect(problems).toEqual([]);
   }, 240_000);
+
+  test("a kept link is explained at its harm, and its replay doesn't stop at the mistake before that", async () => {
+    const page = await bench.openFast(KEPT_CHANGE);
+    await page.locator('.violation-tab').getByText('A committed write was lost').first().waitFor({ timeout: 60_000 });
+    const event = await eventOf(page);
+    await page.getByRole('button', { name: 'Replay from step 1' }).click();
+    await expect.poll(() => eventOf(page)).toBeLessThan(event);
+    await expect.poll(() => eventOf(page), { timeout: 60_000 }).toBe(event);
+  }, 120_000);
+
+  test("kept code opens with its servers, and a link's code doesn't make the user's own unreachable", async () => {
+    const page = await open('#hunt=change');
+    const stored = JSON.parse(readFileSync('test/kept/change-storage-0.7.0.json', 'utf8')) as Record<string, string>;
+    await page.evaluate((entries) => entries.forEach(([key, value]) => localStorage.setItem(key, value)), Object.entries(stored));
+    await page.reload();
+    const editor = page.getByRole('textbox', { name: 'Your change to Zab' });
+    await editor.getByText('What if two acks').waitFor();
+    expect(await page.getByRole('combobox', { name: 'Servers' }).inputValue()).toBe('4');
+    await editor.press('Control+a');
+    await page.keyboard.insertText('// mine');
+    await page.goto(bench.address + KEPT_CHANGE);
+    await page.getByRole('link', { name: 'Edit the change' }).click();
+    await editor.getByText('Half of the voters').waitFor();
+    await page.reload();
+    await page.getByRole('button', { name: 'Restore my code' }).click();
+    await editor.getByText('// mine').waitFor();
+  });
 
   test("a hunt keeps the open scenario's own rule", async () => {
     const page = await open('#s=basics/first-steps');

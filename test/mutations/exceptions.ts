@@ -47,7 +47,10 @@ export const UNBROKEN: Readonly<Record<string, string>> = {
 /** Decision points that no mutation changes, with their purpose. */
 export const UNEDITED: Readonly<Record<string, string>> = {
   'zab.containsQuorum': 'a student of lab 1 writes it',
+  'zab.savesAcceptedEpoch': 'the Hunt page offers it',
+  'zab.refusesOlderEpoch': 'the Hunt page offers it',
   'zab.planSync': 'a student of lab 3 writes it',
+  'zab.followerFsyncsBeforeAck': 'the Hunt page offers it',
   'client.acquires': 'a student of lab 4 writes it',
   'client.releases': 'a student of lab 4 writes it',
   'client.writesGuarded': 'a student of lab 4 writes it',

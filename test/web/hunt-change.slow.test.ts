@@ -9,7 +9,8 @@ import { runChunk } from '../../src/search/hunt/chunk.ts';
 import { addChunkReport, makeHunt, nextChunkTask, type HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import { startRefinement } from '../../src/search/hunt/refine.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
-import { EDITABLE_RULES, IDEAS } from '../../web/pages/hunt/change-texts.ts';
+import { EDITABLE_RULES } from '../../web/pages/hunt/change-texts.ts';
+import { IDEAS } from '../../web/text/change.ts';
 import { checkChange } from '../../web/worker/jobs/check-change.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
@@ -53,14 +54,24 @@ test("apart from planSync's simpler form, those versions keep the trace", async 
 
 test.for([
   ['One ack commits', 'I-LOSS'],
-  // Its lost write takes hundreds of runs.
-  ['Ack before fsync', repeats(1, 0) === 1 ? 'I-LOSS' : 'I-SPEC'],
+  ['Ack before fsync', 'I-LOSS'],
   ['Highest ID leads', 'I-LIVE'],
   ['Flexible quorums', 'I-DUR'],
 ])('the idea "%s" shows %s', async ([title, property]) => {
   const { code, servers } = IDEAS.find((idea) => idea.title === title)!;
   const settings = await settingsFor(code, servers === '' ? null : Number(servers));
-  expect(refine(settings, repeats(Infinity, 10)).property).toBe(property);
+  expect(refine(settings, repeats(Infinity, property === 'I-LOSS' ? 60 : 10)).property).toBe(property);
+});
+
+test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
+  expect(refine(await settingsFor(IDEAS.at(-1)!.code), 60)).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
+});
+
+test("a resumed search doesn't count its runs twice", async () => {
+  const settings = await settingsFor(IDEAS.at(-1)!.code, 4);
+  const { refinement, steps } = startRefinement({ ...firstFind(settings), harmlessRuns: 50 }, settings);
+  for (let i = 0; i <= 2; i++) steps.next();
+  expect(refinement.result().harmlessRuns).toBe(2);
 });
 
 test("a server that forgets its promise can't restart, and Stop keeps that result", async () => {

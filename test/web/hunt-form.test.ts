@@ -1,10 +1,11 @@
 // The Hunt page's form, the code that it offers, and its verdicts.
 
 import { expect, test } from 'vitest';
-import { CHANGE_PROGRAM, EDITABLE_RULES, IDEAS, isUnchanged, withRule } from '../../web/pages/hunt/change-texts.ts';
+import { CHANGE_PROGRAM, EDITABLE_RULES, isUnchanged, withRule } from '../../web/pages/hunt/change-texts.ts';
 import { seedRangeOf, validateHuntForm } from '../../web/pages/hunt/form-values.ts';
 import { IDLE_HUNT, rankCards, type CounterexampleCard, type HuntViewState } from '../../web/pages/hunt/hunt-store.ts';
 import { verdictOf } from '../../web/pages/hunt/verdict.ts';
+import { IDEAS } from '../../web/text/change.ts';
 
 const WISH = { target: 'bug', mutations: ['ZOOKEEPER-2845'], first: '1', last: '' } as const;
 
@@ -69,11 +70,13 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   [{}, /^7 runs found nothing Tested your change\. That doesn't show that it's safe/, true],
   [{ codeNotes: { source: '', notes: [{ line: 1, message: '', isError: true }] } }, /^Your code has an error/, false],
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],
+  [{ cards: [cardOf('I-SYNC', { mutations: [] })] }, /^Found 1 counterexample/, false],
+  [{ cards: [cardOf('I-CFG', { harmlessRuns: 5 })] }, /but 5 more runs showed no harm/, true],
   [{ runs: 0 }, /^Stopped before/, false],
   [{ programs: { unreached: [], warnings: [], isProgressUnchecked: true } }, /Progress wasn't checked/, true],
 ])('the verdict on %j matches %s', ([state, text, isOpen]) => {
-  const order = { settings: { preset: 'fixed', mutations: [MINE] } } as unknown as HuntViewState['order'];
-  const subject = { name: 'your change', codeText: '', source: '', rules: ['commits'] };
+  const order = { first: 1, settings: { preset: 'fixed', mutations: [MINE] } } as unknown as HuntViewState['order'];
+  const subject = { name: 'your change', codeText: '', rules: ['commits'] };
   const verdict = verdictOf({ ...IDLE_HUNT, phase: 'over', target: 'change', runs: 7, order, subject, ...state });
   expect([[verdict.title, ...verdict.sentences].join(' '), verdict.isOpen]).toEqual([expect.stringMatching(text), isOpen]);
 });

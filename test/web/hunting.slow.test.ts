@@ -99,7 +99,7 @@ test("a release's hunt has nothing on from the known bug's, and a longer search 
   await submitHuntForm();
   await isOver();
   expect(huntStore.get().order).toMatchObject({ first: 1, settings: { preset: '3.9.5', mutations: [], strategy: 'full', properties: [] } });
-  await searchLonger();
+  searchLonger();
   await isOver();
   expect(huntStore.get().order).toMatchObject({ first: 41, last: 80 });
 });

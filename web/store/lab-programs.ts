@@ -7,8 +7,8 @@ import { readSetting, saveSetting } from './saved-settings.ts';
 /** The programs that only this page has, by their setting's name. It's replaced at every edit. */
 export const labProgramStore = createStore<{ readonly unstored: ReadonlyMap<string, string> }>({ unstored: new Map() });
 
-/** `discarded-lab` is the program that Start over has replaced. */
-type Slot = 'lab' | 'discarded-lab';
+/** `discarded-lab` is the program that Start over has replaced, and `given-lab` the last one that came from a link. */
+type Slot = 'lab' | 'discarded-lab' | 'given-lab';
 
 export function readLabProgram(lab: string, slot: Slot = 'lab'): string | null {
   return labProgramStore.get().unstored.get(`${slot}-${lab}`) ?? readSetting(`${slot}-${lab}`);

@@ -25,3 +25,42 @@ export const CHANGE_ERRORS = {
   noExport: 'This code exports no rule. Add one from the menu, or put "export" before yours.',
   tooLarge: `This code is too large for a counterexample. Save it, and run "npx zablab hunt --bug ./${CHANGE_FILE}".`,
 } as const;
+
+export interface Idea {
+  readonly title: string;
+  /** Empty for a random ensemble in each run. */
+  readonly servers: '' | '4';
+  readonly code: string;
+}
+
+export const IDEAS: readonly Idea[] = [
+  {
+    title: 'One ack commits',
+    servers: '',
+    code: `// ZooKeeper commits a write once a quorum has acked it. What if one ack were enough?
+export const commits = (isQuorum, acks) => acks.length >= 1;
+`,
+  },
+  {
+    title: 'Ack before fsync',
+    servers: '',
+    code: `// An fsync is slow. What if followers acked first, and only the leader waited for its disk?
+export const followerFsyncsBeforeAck = false;
+`,
+  },
+  {
+    title: 'Highest ID leads',
+    servers: '',
+    code: `// ZooKeeper elects the server with the newest history. What if the highest ID always won?
+export const voteBeats = (candidate, mine) => candidate.leader > mine.leader;
+`,
+  },
+  {
+    title: 'Flexible quorums',
+    servers: '4',
+    code: `// An election among four servers needs three, so it always includes one of any two.
+// What if two acks committed a write? Then try it with five servers.
+export const commits = (isQuorum, acks) => acks.length >= 2;
+`,
+  },
+];

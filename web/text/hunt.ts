@@ -2,7 +2,6 @@
 import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { isCustomMutation } from '../../src/mutations/custom-mutations.ts';
 import { abortedGroupTitle, describeCrashes, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
-import { isBrokenRule, type HarmLevel } from '../../src/search/hunt/harm-level.ts';
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
@@ -66,6 +65,8 @@ export const METHOD_TEXT = {
   ensemble: { title: 'Use its ensemble', about: 'Replaces the script with random requests and faults.' },
 } as const;
 
+const fromSeed = (first: number): string => (first === 1 ? '' : `, from seed ${first}`);
+
 export const VERDICT_TEXT = {
   searching: 'Searching…',
   seekingHarm: 'A server broke a rule. Looking for harm…',
@@ -77,9 +78,7 @@ export const VERDICT_TEXT = {
     loss: 'Your change can lose a write',
     client: 'Your change can break a guarantee to clients',
     outage: 'Your change can cause an outage',
-    state: 'Your change can leave a server in a wrong state',
-    rule: 'A server broke a rule',
-  } satisfies Record<HarmLevel, string>,
+  },
   ruleOnly: (runs: number): string =>
     `A server broke a rule, but ${runs === 0 ? 'no run looked for harm' : `${pluralize(runs, 'more run')} showed no harm`}`,
   nothing: (runs: number): string => `${pluralize(runs, 'run')} found nothing`,
@@ -88,9 +87,11 @@ export const VERDICT_TEXT = {
   codeFailed: 'Your code has an error',
   failed: "The hunt couldn't finish",
   sweepFailed: "The sweep couldn't start",
-  testing: (name: string): string => `Testing ${name}.`,
-  tested: (name: string): string => `Tested ${name}.`,
+  testing: (name: string, first = 1): string => `Testing ${name}${fromSeed(first)}.`,
+  tested: (name: string, first = 1): string => `Tested ${name}${fromSeed(first)}.`,
   notSafe: "That doesn't show that it's safe, because other seeds might find harm.",
+  stopped: 'The hunt was stopped, and later seeds might find more.',
+  outdated: 'This result is for an earlier version of your code.',
   otherSeeds: 'Other seeds might find more.',
 } as const;
 
@@ -132,6 +133,7 @@ export const HUNT_TEXT = {
   faults: 'Faults that took effect',
   found: 'Counterexamples',
   card: (seed: number): string => `Counterexample from seed ${seed}`,
+  explaining: 'Working out the steps…',
   contrast: (bug: string, fix: string): string => `Bug: ${bug}. Fix: ${fix}.`,
   open: { violation: 'Open at the violation', editor: 'Open in the editor' },
   copyLink: 'Copy link',
@@ -193,13 +195,13 @@ export function refinementText(
   if (progress?.stage === 'extending')
     return `It violates ${found.property}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
   if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
-  const { property, brokenRule, harmlessRuns, deviations, crashes } = refined;
+  const { brokenRule, harmlessRuns, deviations, crashes } = refined;
   const actions = pluralize(deviations, 'action');
   const size = found.deviations === deviations || !refined.shrunk ? `It has ${actions}.` : `Minimized to ${actions}.`;
   return [
     ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
     size,
-    ...(harmlessRuns > 0 && isBrokenRule(property) ? [`${pluralize(harmlessRuns, 'more run')} showed no harm to a client.`] : []),
+    ...(harmlessRuns > 0 ? [`${pluralize(harmlessRuns, 'more run')} showed no harm to a client.`] : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
   ].join(' ');
 }

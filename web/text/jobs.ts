@@ -3,7 +3,7 @@ export const JOB_FAILURES = {
   silent: 'its worker stopped responding',
   notLoaded: 'its worker could not be loaded',
   recording: "a hunt can't continue a recording, because its real clients are gone",
-  noScript: 'A sweep needs a scenario with a script. Choose random runs instead.',
+  noScript: 'A sweep needs a scenario with a script. Choose "Use its ensemble" instead.',
   fixFirst: 'fix that in the editor first',
 } as const;
 

@@ -59,8 +59,9 @@ export const FOLDERS: Readonly<Record<string, string>> = {
   real: 'With a real server',
 };
 
-/** The bug switch, when the bug is a student's code. */
+/** The bug switch, when the bug is somebody's change to Zab. */
 export const CHANGE_RUN_TEXT = { withBug: 'With the change', withFix: 'Without it', about: 'Edit the change' } as const;
+/** The same for a student's code. */
 export const LAB_RUN_TEXT = { withBug: 'Your code', withFix: 'ZooKeeper’s code', back: 'Back to the lab' } as const;
 
 export const WARNINGS_TEXT = {

@@ -8,10 +8,10 @@ import { parseScenario, type ScenarioClick } from '../../scenario/parse-scenario
 import { openRun } from '../../simulation/run-scenario.ts';
 import { countSteps } from '../../search/shrink/document.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
+import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
-import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { violationSentence, formatRunSettings } from '../run/run-report.ts';
 import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
@@ -26,6 +26,7 @@ export interface ShrinkFlags extends OutputFlags {
 interface ShrinkOutcome {
   readonly open: ShrinkJob;
   readonly shrunk: ShrinkResult;
+  readonly code: CarriedCode;
   readonly isComplete: boolean;
   readonly wallMs: number;
 }
@@ -42,8 +43,10 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
     return EXIT_CODE.failed;
   }
   const isComplete = await runShrinkPasses(open, terminal);
-  const shrunk = currentShrinkResult(open);
-  const worked: ShrinkOutcome = { open, shrunk, isComplete, wallMs: performance.now() - start };
+  const smallest = currentShrinkResult(open);
+  const code = await carryCode(smallest.text, smallest.result.mutations);
+  const shrunk = { ...smallest, text: code.text };
+  const worked: ShrinkOutcome = { open, shrunk, code, isComplete, wallMs: performance.now() - start };
   if (flags.out !== undefined) {
     keepOriginal(flags.out, named, terminal);
     writeOutputFile('--out', flags.out, shrunk.text);
@@ -120,7 +123,7 @@ function buildShrinkJson({ open, shrunk, isComplete, wallMs }: ShrinkOutcome): S
   };
 }
 
-function formatShrinkResult({ shrunk, isComplete }: ShrinkOutcome, json: ShrinkJson, out: string | null): CommandResult {
+function formatShrinkResult({ shrunk, code, isComplete }: ShrinkOutcome, json: ShrinkJson, out: string | null): CommandResult {
   const steps = countedStepsText(json.deviations, shrunk.scenario.document.schedule !== undefined);
   const answer =
     `${isComplete ? 'Minimized' : 'Interrupted after minimizing'} from ${json.deviationsBefore} to ${steps} in ${formatCount(json.runs)} runs, ` +
@@ -128,7 +131,7 @@ function formatShrinkResult({ shrunk, isComplete }: ShrinkOutcome, json: ShrinkJ
   const lines = [
     `${json.property} is still violated: ${json.explanation}`,
     `  ${formatRunSettings(openRun(shrunk.scenario))}`,
-    ...(out === null ? [] : [`To replay: zablab replay ${shellQuote(out)}${customMutationFlags(json.mutations)}`]),
+    ...(out === null ? carriedCodeLines(code) : replayLines(out, json.mutations, code)),
   ];
   return { json, answer, rest: `${lines.join('\n')}\n` };
 }

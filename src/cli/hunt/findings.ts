@@ -13,6 +13,7 @@ import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY, DEFAULT_STRATEGY } from '../../search/strategies/strategy.ts';
 import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
+import { carriedCodeLines } from '../io/carry-code.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
 import { formatWallTime } from '../io/format-numbers.ts';
 import { isDetailed } from '../io/printer.ts';
@@ -144,7 +145,7 @@ function describeFinding(found: CounterexampleJson, request: HuntRequest, { colo
   if (request.quiet === true) return summary;
   return [
     ...summary,
-    ...[...evidenceLines(found), ...codeLines(found)].map(indented),
+    ...[...evidenceLines(found), ...carriedCodeLines(found)].map(indented),
     ...(account === undefined || account.blame === '' ? [] : [indented(account.blame)]),
     ...(account?.steps ?? []).map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`),
     ...(isDetailed(request) ? searchLines(found).map(indented) : []),
@@ -160,22 +161,13 @@ function evidenceLines(found: CounterexampleJson): string[] {
       : "the hunt didn't search for harm to a client";
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
-    ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),
+    ...(isBrokenRule(property) || harmlessRuns > 0 ? [`A server broke a rule, but ${search}.`] : []),
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
     ...(moreSeeds.length === 0
       ? []
       : [`It also happened with ${seeds}, possibly for a different reason (use --seed ${moreSeeds[0]} to run just one).`]),
-  ];
-}
-
-function codeLines({ includesCode }: CounterexampleJson): string[] {
-  if (includesCode === undefined) return [];
-  return [
-    includesCode
-      ? 'Your code is included in the counterexample.'
-      : "Your file is needed to replay the counterexample (--bug), because its code is too large or doesn't run the same in the sandbox.",
   ];
 }
 
@@ -191,7 +183,7 @@ function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[
 function searchLines({ seed, strategy, runsToFind, wallMsToFind, brokenRule }: CounterexampleJson): string[] {
   return [
     `Found with seed ${seed} (strategy ${strategy}) after ${pluralize(runsToFind, 'run')} and ${formatWallTime(wallMsToFind)}.`,
-    ...(brokenRule === null ? [] : [`That run only broke a rule (${brokenRule}), so the hunt tried more until a client was affected.`]),
+    ...(brokenRule === null ? [] : [`That run violated ${brokenRule}, so the hunt looked for worse harm.`]),
   ];
 }
 

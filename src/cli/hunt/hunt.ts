@@ -9,7 +9,7 @@ import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../.
 import { findStrategy } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { carryCode } from './carry-code.ts';
+import { carryCode } from '../io/carry-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
 import { openHuntFolder, type HuntFolder } from './output-directory.ts';
@@ -105,11 +105,18 @@ async function runWholeHunt(
       terminal.err(`${describeRefinements(orders)}. Ctrl-C skips this and keeps the results.\n\n`);
     isInterrupted = (await refineCounterexamples(orders, work, terminal)) || isInterrupted;
     describeCounterexamples(hunt);
-    await carryCode(hunt);
+    await carryCodeOf(hunt);
     const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
     return { json, isInterrupted, unwritten: save(json) };
   } finally {
     await runner.close();
+  }
+}
+
+async function carryCodeOf({ found }: Hunt): Promise<void> {
+  for (const [i, each] of found.entries()) {
+    const { text, ...code } = await carryCode(each.repro, each.mutations);
+    found[i] = { ...each, repro: text, ...code };
   }
 }
 

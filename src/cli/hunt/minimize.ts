@@ -4,7 +4,7 @@ import { formatCount, pluralize } from '../../base/english.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeViolation } from '../../properties/catalog.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
-import { isBrokenRule, needsHarmSearch } from '../../search/hunt/harm-level.ts';
+import { needsHarmSearch } from '../../search/hunt/harm-level.ts';
 import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import type { RefinementProgress } from '../../search/hunt/refine.ts';
@@ -33,11 +33,7 @@ export function planRefinements({ hunt, options }: HuntContext, startMs: number)
 export function describeRefinements(orders: readonly RefineOrder[]): string {
   const runs = orders.filter(({ minimizes }) => minimizes).length;
   const rules = orders.filter(({ found, settings }) => needsHarmSearch(found, settings)).length;
-  if (
-    orders.some(
-      ({ found, settings }) => needsHarmSearch(found, settings) && isBrokenRule(found.property) && getsLongSearch(found, settings),
-    )
-  )
+  if (orders.some(({ found, settings }) => needsHarmSearch(found, settings) && getsLongSearch(found, settings)))
     return `A server broke a rule. Looking for harm to clients in up to ${formatCount(OWN_CHANGE_SEEDS)} more seeds`;
   if (runs === 0) return `Checking whether ${pluralize(rules, 'broken rule')} can harm a client`;
   return `Minimizing ${pluralize(runs, 'failing run')}${rules === 0 ? '' : ' and looking for harm to clients'}`;

@@ -2,8 +2,7 @@
 import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { isBrokenRule } from '../../search/hunt/harm-level.ts';
-import { OWN_CHANGE_SEEDS, testsOwnChange } from '../../search/hunt/own-change.ts';
+import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import type { HuntJson } from './json.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { unrequestedSeeds, type HuntRequest } from './request.ts';
@@ -11,10 +10,13 @@ import { unrequestedSeeds, type HuntRequest } from './request.ts';
 const NEXT_SEEDS_MIN = 1000;
 
 /** Names what was tested, unless the counterexamples already do. */
-export function testedLines({ preset, mutations, found, aborted, runs }: HuntJson): string[] {
+export function testedLines({ preset, mutations, found, aborted, runs, given, script }: HuntJson): string[] {
   const isClean = found.length + aborted.length === 0;
   const unnamed = mutations.filter((id) => (isClean || isCustomMutation(id)) && !found.some((each) => each.mutations.includes(id)));
-  const tested = [...(isClean && preset !== 'fixed' ? [`ZooKeeper ${preset}`] : []), ...unnamed.map(changeText)];
+  // Without a bug or a scenario, a hunt tests the source, which the user may have edited.
+  const isBare = mutations.length === 0 && given === null && script === undefined;
+  const servers = preset === 'fixed' ? (isBare ? ["this build's servers"] : []) : [`ZooKeeper ${preset}`];
+  const tested = [...(isClean ? servers : []), ...unnamed.map(changeText)];
   if (tested.length === 0) return [];
   const names = escapeControlChars(joinWithAnd(tested));
   return [isClean ? `Tested ${names}. ${pluralize(runs, 'run')} found nothing, but other seeds might.` : `Tested ${names}.`];
@@ -27,11 +29,11 @@ function changeText(id: string): string {
 
 /** Names the next seeds, because the same command would run the same ones again. */
 export function nextSeedLines(json: HuntJson, { out, merge }: HuntRequest): string[] {
-  const { runs, found, seeds, mutations } = json;
+  const { runs, found, seeds } = json;
   const flagsAfter = (last: number): string =>
     `\`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}${out === undefined ? '' : ` ${unusedOutFlag()}`}\``;
-  const isOwn = mutations.some(isCustomMutation) || testsOwnChange(json);
-  if (isOwn && found.length > 0 && found.every(({ property, harmlessRuns }) => isBrokenRule(property) && harmlessRuns > 0))
+  const isOwn = getsLongSearch(json, json);
+  if (isOwn && found.length > 0 && found.every(({ harmlessRuns }) => harmlessRuns > 0))
     return [`To search longer, hunt with ${flagsAfter(Math.max(...found.map(({ seed }) => seed)) + OWN_CHANGE_SEEDS)}.`];
   const unrequested = unrequestedSeeds(json);
   if (unrequested === null) {

@@ -15,13 +15,14 @@ import {
   type SweepSummary,
 } from '../../search/sweep/summary.ts';
 import { summarizeSweep, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
+import { carriedCodeLines, type CarriedCode } from '../io/carry-code.ts';
 import { isDetailed, type CommandResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { bugArguments, huntCommandText, type HuntRequest } from './request.ts';
 
-type FindingJson = SweepFinding & { readonly file: string | null };
+type FindingJson = SweepFinding & Pick<CarriedCode, 'includesCode'> & { readonly file: string | null };
 
 /** The output of `hunt --sweep --json`. Fields may be added, but are never removed or changed. */
 export interface SweepJson extends SweepSummary<FindingJson> {
@@ -86,10 +87,10 @@ export function formatSweepJUnit(
 }
 
 function faultLines(fault: FaultFindings<FindingJson>, { mutate = [] }: HuntRequest): string[] {
-  const { added, file } = fault.first;
+  const { added, file, includesCode } = fault.first;
   const { before, after } = describeFault(fault);
-  const bugs = customMutationFlags(mutate) === '' ? [] : bugArguments(mutate);
-  const command = file === null ? [] : [`zablab run ${[file, ...bugs].map(shellQuote).join(' ')}`];
+  const bugs = includesCode === true || customMutationFlags(mutate) === '' ? [] : bugArguments(mutate);
+  const command = file === null ? [] : [...carriedCodeLines(fault.first), `zablab run ${[file, ...bugs].map(shellQuote).join(' ')}`];
   return [...before, ...added.map((line) => `  - ${line}`), ...after, ...command].map((line) => `  ${line}`);
 }
 

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { formatCount } from '../../base/english.ts';
+import { findMutation } from '../../mutations/catalog.ts';
 import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
@@ -10,6 +11,7 @@ import { planSweep, runNextCase, type Sweep, type SweepFinding } from '../../sea
 import { assertPasses, listSweepSeeds, SWEEP_SEEDS, writeSweptText } from '../../search/sweep/swept-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { explainFailedLine } from '../explain/failed-line.ts';
+import { carryCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
@@ -43,7 +45,10 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   });
   const start = performance.now();
   const isInterrupted = await runCases(sweep, budgetMs, terminal);
-  const json = buildSweepJson(sweep, out === undefined ? null : makeFileNamer(out), performance.now() - start);
+  const json = await withCarriedCode(
+    buildSweepJson(sweep, out === undefined ? null : makeFileNamer(out), performance.now() - start),
+    sweep,
+  );
   printResult(terminal, request, { json, ...formatSweep(json, request, terminal) });
   for (const { file, repro } of json.findings) if (file !== null) writeOutputFile('--out', file, repro);
   if (junit !== undefined) {
@@ -52,6 +57,16 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   }
   if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
   return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
+}
+
+async function withCarriedCode(json: SweepJson, { scenario, options }: Sweep): Promise<SweepJson> {
+  const mutations = (scenario.document.mutations ?? []).flatMap((name) => findMutation(name)?.id ?? []);
+  const findings = [];
+  for (const finding of json.findings) {
+    const { text, ...code } = await carryCode(finding.repro, mutations, options);
+    findings.push({ ...finding, repro: text, ...code });
+  }
+  return { ...json, findings };
 }
 
 /** Gives each finding the Why? that `run` gives its file. */

@@ -225,7 +225,7 @@ function ruleLabels(found: ViolationFor<'I-RULE'>): ViolationLabels {
 function impossibleStateHeadline(kind: Exclude<ViolationFor<'I-CODE'>['kind'], 'served-before-history'>, why: string): string {
   if (kind === 'bad-proposal') return 'A follower got a proposal out of order';
   if (kind === 'bad-ack') return "A leader got an ack that it didn't expect";
-  if (kind === 'bad-state') return 'A server hit an internal error';
+  if (kind === 'bad-state' || why === 'not-on-toBeApplied') return 'A server hit an internal error';
   return why === 'not-the-next' ? 'A leader committed a write out of order' : "A server got a commit that it couldn't apply";
 }
 

@@ -63,11 +63,12 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
     const after = untold.filter(({ event }) => event >= candidate.event && event < (chosen[i + 1]?.event ?? 0));
+    const step = candidateToStep(candidate, i + 1, evidence);
     const sequel = [
-      ...thenSentence(notableFaults(evidence, after, concerned)),
+      ...thenSentence(notableFaults(evidence, after, concerned), step.at),
       ...(candidate.kind === 'bug' ? crashAfterBugSentences(evidence, after, buggy) : []),
     ];
-    return { ...candidateToStep(candidate, i + 1, evidence), sequel: escapeControlChars(sequel.join(' ')) };
+    return { ...step, sequel: escapeControlChars(sequel.join(' ')) };
   });
 }
 

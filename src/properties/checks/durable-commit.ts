@@ -42,7 +42,7 @@ export const durableCommitInvariant = defineInvariant({
   isOptional: true,
   isHunted: true,
   title: 'commits are durable on a quorum',
-  statement: 'a write is on disk on a quorum of servers before it is committed',
+  statement: 'a write or an epoch is on a quorum of disks before it counts, and epochs never go back',
   exercisedBy: 'a write is committed',
   memory: {
     make: (): DiskFaults => ({ broken: [], areMembersEdited: false }),

@@ -23,7 +23,7 @@ export function unreproducedRun({ seed, property }: Counterexample): AbortedRun 
 
 /** Says that a search for harm skipped runs. */
 export function describeCrashes({ runs, message }: { readonly runs: number; readonly message: string }): string {
-  return `${pluralize(runs, 'run')} crashed during the search for harm, and didn't count: ${message}`;
+  return `${pluralize(runs, 'run')} of the search for harm failed, and didn't count: ${message}`;
 }
 
 /** Merges groups whose messages differ only in numbers and paths. */

@@ -1,7 +1,7 @@
 /** Ranks violations by what they cost a client. */
-import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import type { PropertyId } from '../../properties/catalog.ts';
 import type { Counterexample, HuntSettings } from './campaign.ts';
+import { getsLongSearch } from './own-change.ts';
 
 /** Invariants that a server can violate without any effect on its clients. */
 const RULE_PROPERTIES: readonly string[] = ['I-DUR', 'I-RULE', 'I-SPEC', 'I-TIME'] satisfies PropertyId[];
@@ -49,8 +49,8 @@ export function compareHarm(a: ViolationKind, b: ViolationKind): number {
   return HARM_LEVELS.indexOf(harmLevelOf(a)) - HARM_LEVELS.indexOf(harmLevelOf(b));
 }
 
-/** A hunt for particular invariants must report those. The user's own rule also gets a search if it only left a server in a wrong state. */
-export function needsHarmSearch(found: Counterexample, { properties }: HuntSettings): boolean {
-  const isOwnWrongState = harmLevelOf(found) === 'state' && found.mutations.some(isCustomMutation);
-  return (isBrokenRule(found.property) || isOwnWrongState) && properties.length === 0;
+/** A hunt for particular invariants must report those. The user's own change also gets a search if it only left a server in a wrong state. */
+export function needsHarmSearch(found: Counterexample, settings: HuntSettings): boolean {
+  const isOwnWrongState = harmLevelOf(found) === 'state' && getsLongSearch(found, settings);
+  return (isBrokenRule(found.property) || isOwnWrongState) && settings.properties.length === 0;
 }

@@ -6,11 +6,14 @@ import type { Counterexample, HuntSettings } from './campaign.ts';
 export const OWN_CHANGE_SEEDS = 1000;
 
 /** Whether a hunt tests nothing but the user's own rules, or else the source as it is, which the user may have edited. */
-export function testsOwnChange({ preset, mutations }: Pick<HuntSettings, 'preset' | 'mutations'>): boolean {
+function testsOwnChange({ preset, mutations }: Pick<HuntSettings, 'preset' | 'mutations'>): boolean {
   return preset === 'fixed' && mutations.every(isCustomMutation);
 }
 
-export function getsLongSearch({ mutations }: Pick<Counterexample, 'mutations'>, settings: HuntSettings): boolean {
+export function getsLongSearch(
+  { mutations }: Pick<Counterexample, 'mutations'>,
+  settings: Pick<HuntSettings, 'preset' | 'mutations'>,
+): boolean {
   return mutations.some(isCustomMutation) || testsOwnChange(settings);
 }
 

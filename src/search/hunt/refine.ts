@@ -3,7 +3,7 @@ import { countSteps } from '../shrink/document.ts';
 import { currentShrinkResult } from '../shrink/shrink.ts';
 import { unreproducedRun } from './aborted-runs.ts';
 import type { HuntSettings } from './campaign.ts';
-import { runCatchingCrash } from './chunk.ts';
+import { runCatchingCrash, type AbortedRun } from './chunk.ts';
 import { needsHarmSearch } from './harm-level.ts';
 import { searchForHarm, showsHarm, type HarmRunResult } from './harm.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
@@ -19,6 +19,8 @@ export interface RefinementProgress {
 
 export interface Refinement {
   progress: RefinementProgress;
+  /** What the search for harm has found so far, before minimizing. */
+  extended: HuntCounterexample;
   /** Returns the best counterexample so far, so the caller may stop at any step. */
   result: () => HuntCounterexample;
 }
@@ -35,7 +37,11 @@ export function startRefinement(
   settings: HuntSettings,
   { minimizes = true, isLate = () => false }: Partial<RefinementOptions> = {},
 ): { refinement: Refinement; steps: Generator<void> } {
-  const refinement: Refinement = { progress: { stage: 'minimizing', runs: 0, deviations: found.deviations }, result: () => found };
+  const refinement: Refinement = {
+    progress: { stage: 'minimizing', runs: 0, deviations: found.deviations },
+    extended: found,
+    result: () => found,
+  };
   return { refinement, steps: refine(refinement, found, settings, { minimizes, isLate }) };
 }
 
@@ -56,15 +62,17 @@ function* refine(
 }
 
 function* extend(refinement: Refinement, found: HuntCounterexample, search: Generator<HarmRunResult>): Generator<void, HuntCounterexample> {
-  let best = found;
-  refinement.result = () => best;
+  // A resumed hunt repeats the same runs.
+  const { crashes: _, ...fresh } = found;
+  refinement.extended = { ...fresh, harmlessRuns: 0 };
+  refinement.result = () => refinement.extended;
   for (let runs = 0; ; runs++) {
     refinement.progress = { stage: 'extending', runs, deviations: found.deviations };
     yield;
     const step = runCatchingCrash(found.seed, () => search.next());
-    if ('message' in step) return withRunResult(best, step);
-    if (step.done === true) return best;
-    best = withRunResult(best, step.value);
+    if ('message' in step) return withRunResult(refinement.extended, step);
+    if (step.done === true) return refinement.extended;
+    refinement.extended = withRunResult(refinement.extended, step.value);
   }
 }
 
@@ -74,8 +82,11 @@ function withRunResult(best: HuntCounterexample, result: HarmRunResult): HuntCou
     const { seed, ...harm } = result;
     return { ...best, ...harm, reproSeed: seed, brokenRule: best.brokenRule ?? best.property, harmlessRuns: 0 };
   }
-  const { message, line } = 'message' in result ? result : unreproducedRun(result);
-  return { ...best, crashes: { message, line, ...best.crashes, runs: (best.crashes?.runs ?? 0) + 1 } };
+  return withCrash(best, 'message' in result ? result : unreproducedRun(result));
+}
+
+export function withCrash(found: HuntCounterexample, { message, line }: Pick<AbortedRun, 'message' | 'line'>): HuntCounterexample {
+  return { ...found, crashes: { message, line, ...found.crashes, runs: (found.crashes?.runs ?? 0) + 1 } };
 }
 
 function* minimize(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings): Generator<void> {

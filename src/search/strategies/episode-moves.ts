@@ -114,6 +114,8 @@ export type EpisodeMove =
    * left out; random if omitted.
    */
   | { readonly type: 'quorum'; readonly away?: number }
+  /** Kills the servers that are up, and starts those that are down. */
+  | { readonly type: 'swap' }
   /** Makes all links lose packets until the faults are cleared. */
   | { readonly type: 'packet-loss'; readonly perMillion: number }
   | { readonly type: 'heal' }

@@ -27,7 +27,7 @@ export function byFirstViolation(a: PropertyViewModel, b: PropertyViewModel): nu
 }
 
 export interface PropertiesViewModel extends InvariantSummary {
-  /** Actions before the first violation that a TCP network cannot cause, such as a lost message. */
+  /** Actions before the leading violation that a TCP network cannot cause, such as a lost message. */
   readonly anomalies: readonly CausalStep[];
   readonly properties: readonly PropertyViewModel[];
 }
@@ -36,7 +36,12 @@ function capitalized(text: string): string {
   return text.startsWith('zxid') ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
-export function propertiesViewModel(reports: readonly PropertyReport[], eventLog: EventLog, names: NameLookup): PropertiesViewModel {
+export function propertiesViewModel(
+  reports: readonly PropertyReport[],
+  eventLog: EventLog,
+  names: NameLookup,
+  reported?: string,
+): PropertiesViewModel {
   const properties = reports.map(({ id, status, violation, reason }): PropertyViewModel => ({
     id,
     title: capitalized(PROPERTIES_BY_ID[id].title),
@@ -46,6 +51,6 @@ export function propertiesViewModel(reports: readonly PropertyReport[], eventLog
     reason: reason === undefined ? '' : capitalized(`${reason}.`),
     violation: violation === null ? null : { event: violation.event, at: violation.at, text: describeViolation(violation, names) },
   }));
-  const light = summarizeInvariants(reports);
+  const light = summarizeInvariants(reports, reported);
   return { ...light, anomalies: light.first === null ? [] : networkAnomaliesUpTo(eventLog, light.first.event, names), properties };
 }

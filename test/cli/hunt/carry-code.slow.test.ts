@@ -1,6 +1,6 @@
 // A user's own rules are applied, and travel with their counterexamples.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
@@ -18,6 +18,7 @@ import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
 const SCRIPT = 'name: a\nclients: [a]\nscript: [until: all serving, a: create /a]\n';
+const EARLY_START = "newLeaderPlan = ['snapshot', 'start-processors', 'append-synced', 'fsync', 'write-current-epoch', 'ack']";
 const carrying = (source: string): string => `${SCRIPT}mutations: [carried]\ncode:\n  carried: ${JSON.stringify(source)}\n`;
 
 function hunt(name: string, source: string, ...flags: string[]) {
@@ -43,6 +44,19 @@ test.for([
   expect(withoutCustomMutations(replay)).toEqual([[], found!.mutations, scenario.document.traceHash]);
 });
 
+test.for([
+  ['explore', 'models/joining-follower', '--out', 'found.yaml'],
+  ['hunt', 'failures/leader-crash', '--sweep', '--runs', '1', '--out', '.'],
+])("%s saves the user's code with its counterexample", async (words) => {
+  const folder = newFolder();
+  const source = `export const ${words[0] === 'explore' ? `commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START}` : 'commits = (isQuorum) => isQuorum'};`;
+  writeFileSync(join(folder, 'mine.mjs'), source);
+  const { out } = await zablab([...words.slice(0, -1), join(folder, words.at(-1)!), '--bug', join(folder, 'mine.mjs')]);
+  expect(out).toMatch(/Your code is included.*\n.*zablab (run|replay) \S+$/m);
+  const saved = readFileSync(/zablab (?:run|replay) (\S+)$/m.exec(out)![1]!, 'utf8');
+  expect(Object.values(parseScenario(saved, 'saved').document.code ?? {})).toEqual([source]);
+});
+
 test('a hunt that finds nothing names the change, warns of other exports, and says how to search longer', async () => {
   const { code, out, err } = await hunt('same.mjs', 'export const epochNeedsQuorum = true, comits = 1;', '--runs', '1');
   expect(out).toMatch(/Tested same@\w+ \(your epochNeedsQuorum\)\. 1 run found nothing[^]*--seeds 2\.\.1001/);
@@ -61,6 +75,16 @@ test.for([true, false])("an instructor's lab applies only a lab's rules, without
   const source = 'export const commits = (isQuorum) => isQuorum, epochNeedsQuorum = false, helper = 1;';
   const register = await prepareEmbeddedCode(embedStudentCode(SCRIPT, 'a', { id: 'acks', isInstructors }, source), 'a');
   expect(withoutCustomMutations(() => [register(), customMutations()[0]?.edits])).toMatchObject([[], [{ set: 'commits' }]]);
+});
+
+test("the user's own code isn't taken for a lab's when a later file has no version", async () => {
+  const source = 'export const commits = (isQuorum) => isQuorum, proposesToSyncing = false;';
+  const rulesOf = async (text: string) => {
+    const register = await prepareEmbeddedCode(text, 'a');
+    return withoutCustomMutations(() => (register(), customMutations()[0]!));
+  };
+  const { id, code } = await rulesOf(carrying(source));
+  expect((await rulesOf(`${SCRIPT}mutations: [${id}]\ncode: ${JSON.stringify(code)}\n`)).edits).toHaveLength(2);
 });
 
 test.for([

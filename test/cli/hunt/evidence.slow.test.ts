@@ -30,7 +30,7 @@ test('a hunt extends a broken rule into harm, and says so', async () => {
   expect(replayed.out.replaceAll(/\s+/g, ' ')).toContain(`: ${found?.sentence}`);
   expect(found?.sentence).toContain('without committed transaction');
   expect(await report(folder)).toContain(`(I-LOSS) ${found?.sentence}. Cause: ack-before-fsync`);
-  expect(await report(folder)).toContain('That run only broke a rule (I-SPEC)');
+  expect(await report(folder)).toContain('That run violated I-SPEC');
 });
 
 test('a hunt says when it has only a broken rule, and that an unknown violation needs confirming', async () => {

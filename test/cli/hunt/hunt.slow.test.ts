@@ -302,8 +302,9 @@ test('Ctrl-C stops hunt with partial results and exit code 130', async () => {
 
 test('a bare number in --seeds is one seed, and the hunt says so before its verdict', async () => {
   const hunt = (...flags: string[]) => zablab(['hunt', '--jobs', '1', '--quiet', ...flags]);
+  const verdict = "No violations found.\nTested this build's servers. 1 run found nothing, but other seeds might.\n";
   const notice = 'Ran only seed 10000. For 10,000 runs, use `--seeds 1..10000` or `--runs 10000`.\n';
-  expect((await hunt('--seeds', '10000')).out).toBe(`${notice}No violations found.\n`);
-  expect((await hunt('--seed', '10000')).out).toBe('No violations found.\n');
+  expect((await hunt('--seeds', '10000')).out).toBe(notice + verdict);
+  expect((await hunt('--seed', '10000')).out).toBe(verdict);
   expect(JSON.parse((await hunt('--runs', '3', '--json')).out)).toMatchObject({ runs: 3, seeds: { first: 1, last: 3 } });
 });

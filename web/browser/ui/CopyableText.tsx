@@ -3,7 +3,7 @@ import { useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { COPIED_LABEL } from '../../text/page.ts';
 import { SHARE_TEXT } from '../../text/share.ts';
 import { copyText } from '../clipboard.ts';
-import './share.css';
+import './copyable.css';
 
 export function CopyableText({
   title,
@@ -23,10 +23,10 @@ export function CopyableText({
     setSaid((await copyText(text)) ? COPIED_LABEL : SHARE_TEXT.copyByHand);
   };
   return (
-    <section>
+    <section className="copyable">
       <h2>{title}</h2>
       {children}
-      <div className="share-copy">
+      <div className="copyable-row">
         <input ref={field} readOnly value={text} aria-label={title} onFocus={(event) => event.target.select()} />
         <button type="button" aria-label={`${SHARE_TEXT.copy}: ${title}`} onClick={() => void copy()}>
           {said === '' ? SHARE_TEXT.copy : said}

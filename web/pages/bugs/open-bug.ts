@@ -25,7 +25,7 @@ export async function openBugInConsole(id: string): Promise<void> {
 }
 
 export async function openBugHunt(id: string): Promise<void> {
-  const { chooseTarget } = await import('../hunt/form-values.ts');
-  chooseTarget('bug', { mutations: [id] });
+  const { switchTarget } = await import('../hunt/submit-hunt.ts');
+  switchTarget('bug', { mutations: [id] });
   showPage('hunt');
 }

@@ -5,13 +5,13 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSection, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
-import { loadProgram, resetProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
+import { resetProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
 import { huntRequestStore } from '../../run/hunt-request.ts';
 import { labProgramStore } from '../../store/lab-programs.ts';
 import { addressOf } from '../../store/route.ts';
-import { CHANGE_FILE, CHANGE_TEXT } from '../../text/change.ts';
+import { CHANGE_FILE, CHANGE_TEXT, IDEAS, type Idea } from '../../text/change.ts';
 import { addRule, mountChangeEditor, showCodeNotes } from './change-editor.ts';
-import { CHANGE_PROGRAM, IDEAS, isUnchanged, RULES_BY_PHASE, type Idea } from './change-texts.ts';
+import { CHANGE_PROGRAM, isUnchanged, readChange, RULES_BY_PHASE } from './change-texts.ts';
 import { chooseServers, chooseTarget, huntFormStore, SERVER_COUNTS } from './form-values.ts';
 import { huntStore } from './hunt-store.ts';
 
@@ -19,7 +19,7 @@ export function ChangeFields({ onStart }: { readonly onStart: () => void }): Rea
   const { canUndoReset } = useEditor();
   const { unstored } = labProgramStore.use();
   const { codeNotes } = huntStore.use();
-  const source = loadProgram(CHANGE_PROGRAM);
+  const source = readChange();
   const mount = useMemo(() => mountChangeEditor(onStart), [onStart]);
   useEffect(() => showCodeNotes(codeNotes), [codeNotes]);
   useEffect(() => {

@@ -15,14 +15,14 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
     <li className="hunt-card counterexample" aria-label={HUNT_TEXT.card(seed)}>
       <div>
         <h2>{explanation?.headline ?? HUNT_TEXT.card(seed)}</h2>
-        {explanation !== null && (
+        {explanation !== null && explanation !== undefined && (
           <p>
             <span className="tag bad">{explanation.invariant.id}</span> {explanation.invariant.statement}
           </p>
         )}
         <p className="muted">
           {explanation?.blame} {property !== 'I-APP' && causeText(refined, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)}{' '}
-          {refinementText(found, refined, progress)}
+          {refinementText(found, refined, progress)} {progress === null && explanation === undefined && HUNT_TEXT.explaining}
         </p>
         <FindingActions text={text} file={`${property}-${mutation ?? preset}-${seed}.yaml`} opensAt="violation">
           {progress !== null && progress !== 'waits' && (

@@ -58,11 +58,11 @@ export function FindingActions({ text, file, opensAt, children }: Props): ReactE
 function SharedLink({ address, isCopied }: Shared): ReactElement {
   if (address === null) return <output className="error">{HUNT_TEXT.tooLarge}</output>;
   return (
-    <div className="share-content">
+    <>
       <output className="small">{isCopied ? HUNT_TEXT.copied : HUNT_TEXT.notCopied}</output>
       <CopyableText title={HUNT_TEXT.link} text={address} hint={SHARE_TEXT.length(address.length)} />
       <CopyableText title={HUNT_TEXT.terminal} text={linkCommand('explain', address)} hint="" />
-    </div>
+    </>
   );
 }
 

@@ -9,7 +9,7 @@ import { huntRequestStore } from '../../run/hunt-request.ts';
 import { openWorkbench } from '../../run/open-run.ts';
 import { useStore } from '../../store/store.ts';
 import { HUNT_TEXT, METHOD_TEXT, presetName, STRATEGY_TEXT } from '../../text/hunt.ts';
-import { chooseTarget, huntFormStore, isStrategy, methodFor, SCENARIO_METHODS, seedRangeOf, SEEDS_MAX } from './form-values.ts';
+import { chooseTarget, huntFormStore, isStrategy, methodFor, methodsFor, seedRangeOf, SEEDS_MAX, wantsSweep } from './form-values.ts';
 import { huntStore, isSearching } from './hunt-store.ts';
 import { MutationPicker } from './MutationPicker.tsx';
 import { stopSearching, submitHuntForm } from './submit-hunt.ts';
@@ -36,7 +36,7 @@ export function HuntForm(): ReactElement {
     start();
   }, [start]);
   if (target === 'scenario' && run === null) return <NoScenario />;
-  const isSweep = target === 'scenario' && run !== null && methodFor(values, run) === 'sweep';
+  const isSweep = run !== null && wantsSweep(values, run);
   return (
     <form className="hunt-card hunt-form" noValidate onSubmit={submit}>
       {target === 'change' ? (
@@ -92,13 +92,11 @@ function NoScenario(): ReactElement {
 
 function ScenarioFields({ run }: { readonly run: RunInfo }): ReactElement {
   const chosen = methodFor(huntFormStore.use(), run);
-  // An application's programs are started by its script.
-  const methods = SCENARIO_METHODS.filter((method) => method !== 'ensemble' || !run.hasPrograms || method === chosen);
   const isFixed = run.preset === 'fixed' && run.mutations.length === 0 && !run.hasPrograms;
   return (
     <>
       <p>{HUNT_TEXT.openScenario(run.name)}</p>
-      {methods.map((method) => (
+      {methodsFor(run).map((method) => (
         <label key={method} className="hunt-method">
           <input type="radio" name="method" checked={method === chosen} onChange={() => huntFormStore.set({ method })} />
           <span>

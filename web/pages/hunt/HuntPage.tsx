@@ -6,13 +6,13 @@ import { enterPage } from '../../run/address-bar.ts';
 import { addressOf } from '../../store/route.ts';
 import { update, useStore } from '../../store/store.ts';
 import { HOW_TEXT, HUNT_TEXT, TARGET_TEXT } from '../../text/hunt.ts';
-import { chooseTarget, HUNT_TARGETS, huntFormStore, type HuntTarget } from './form-values.ts';
+import { HUNT_TARGETS, huntFormStore, type HuntTarget } from './form-values.ts';
 import './hunt.css';
 import { HuntForm } from './HuntForm.tsx';
 import { HuntResults } from './HuntResults.tsx';
 import { huntStore } from './hunt-store.ts';
 import { OnsetSection } from './OnsetSection.tsx';
-import { stopSearching } from './submit-hunt.ts';
+import { switchTarget } from './submit-hunt.ts';
 import { SweepResults } from './SweepResults.tsx';
 
 const TARGET_OPTIONS = HUNT_TARGETS.map((id) => ({ id, label: TARGET_TEXT[id] }));
@@ -23,9 +23,7 @@ export function HuntPage(): ReactElement {
   const openName = useStore((state) => (state.light.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name));
   useEffect(() => {
     const named = HUNT_TARGETS.find((each) => each === id);
-    if (named === undefined || named === huntFormStore.get().target) return;
-    stopSearching();
-    chooseTarget(named);
+    if (named !== undefined && named !== huntFormStore.get().target) switchTarget(named);
   }, [id]);
   return (
     <div className={`site-page hunt is-${target}`}>
@@ -60,7 +58,7 @@ function Results({ target }: { readonly target: HuntTarget }): ReactElement {
   const isRunning = hunt.phase === 'running';
   // On a phone, the results are below the form.
   useEffect(() => {
-    if (isRunning && matchMedia(NARROW_SCREEN_QUERY).matches) element.current?.scrollIntoView({ block: 'nearest' });
+    if (isRunning && matchMedia(NARROW_SCREEN_QUERY).matches) element.current?.scrollIntoView({ block: 'center' });
   }, [isRunning]);
   const results = hunt.sweep === null ? <HuntResults hunt={hunt} /> : <SweepResults hunt={hunt} sweep={hunt.sweep} />;
   return (

@@ -2,8 +2,10 @@
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { labProgramStore } from '../../store/lab-programs.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
-import { abortedText, canaryText, HUNT_TEXT, secondsText, workersText } from '../../text/hunt.ts';
+import { abortedText, canaryText, HUNT_TEXT, secondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
+import { readChange } from './change-texts.ts';
 import { Counterexample } from './Counterexample.tsx';
 import { rankCards, type HuntViewState } from './hunt-store.ts';
 import { RunGrid } from './RunGrid.tsx';
@@ -13,6 +15,8 @@ import { verdictOf } from './verdict.ts';
 export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
   const { phase, order, cards, aborted, codeNotes, problem } = hunt;
   const { title, sentences, isOpen } = verdictOf(hunt);
+  labProgramStore.use();
+  const isOutdated = hunt.target === 'change' && codeNotes.source !== '' && codeNotes.source !== readChange();
   const errors = [
     ...(problem === '' ? [] : [HUNT_TEXT.failed(problem)]),
     ...codeNotes.notes.map(({ line, message, isError }) => CHANGE_TEXT.atLine(line, isError ? message : CHANGE_TEXT.warning(message))),
@@ -24,6 +28,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
   return (
     <>
       <section className="hunt-card" aria-label={HUNT_TEXT.progress}>
+        {isOutdated && <p className="muted small">{VERDICT_TEXT.outdated}</p>}
         <h2 aria-live="polite">{title}</h2>
         {sentences.map((text) => (
           <p key={text}>{text}</p>
@@ -35,7 +40,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
         ))}
         {isOpen && (
           <div className="actions">
-            <Button onPress={() => void searchLonger()}>{HUNT_TEXT.searchLonger}</Button>
+            <Button onPress={searchLonger}>{HUNT_TEXT.searchLonger}</Button>
           </div>
         )}
         {hasFigures && !isFolded && <Figures hunt={hunt} />}

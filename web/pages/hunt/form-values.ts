@@ -12,8 +12,7 @@ export const HUNT_TARGETS = ['bug', 'release', 'scenario', 'change'] as const;
 export type HuntTarget = (typeof HUNT_TARGETS)[number];
 
 /** A sweep of the open scenario, or random runs that start from the end of its script or from its ensemble. */
-export const SCENARIO_METHODS = ['sweep', 'script', 'ensemble'] as const;
-type ScenarioMethod = (typeof SCENARIO_METHODS)[number];
+type ScenarioMethod = 'sweep' | 'script' | 'ensemble';
 
 /** Empty for a random ensemble in each run. */
 export const SERVER_COUNTS = ['', '3', '4', '5'] as const;
@@ -66,7 +65,17 @@ export function chooseServers(servers: ServerCount): void {
 
 /** A sweep has nothing to add to a scenario that shows its bug already, and an application's checks are in its programs, not in its script. */
 export function methodFor({ method }: HuntFormValues, { hasPrograms, breaks }: RunInfo): ScenarioMethod {
-  return method ?? (hasPrograms || breaks.length > 0 ? 'script' : 'sweep');
+  if (method !== null && methodsFor({ hasPrograms }).includes(method)) return method;
+  return hasPrograms || breaks.length > 0 ? 'script' : 'sweep';
+}
+
+/** An application's programs are started by its script. */
+export function methodsFor({ hasPrograms }: Pick<RunInfo, 'hasPrograms'>): readonly ScenarioMethod[] {
+  return hasPrograms ? ['sweep', 'script'] : ['sweep', 'script', 'ensemble'];
+}
+
+export function wantsSweep(values: HuntFormValues, run: RunInfo): boolean {
+  return values.target === 'scenario' && methodFor(values, run) === 'sweep';
 }
 
 export function isStrategy(name: string): name is StrategyName {

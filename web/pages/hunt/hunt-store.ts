@@ -19,8 +19,8 @@ export interface CounterexampleCard {
   readonly refined: HuntCounterexample;
   /** Counterexamples are refined one at a time. Null when this one is done. */
   readonly progress: RefinementProgress | 'waits' | null;
-  /** Null until the file is minimized and has been run. */
-  readonly explanation: Explanation | null;
+  /** Missing until the file is minimized and has been run, and null if it couldn't be explained. */
+  readonly explanation?: Explanation | null;
 }
 
 /** What a hunt tests. */
@@ -28,13 +28,14 @@ export interface HuntSubject {
   readonly name: string;
   /** A scenario with the code of the hunt's own bugs; empty if it has none. */
   readonly codeText: string;
-  /** For a change to Zab, its code and the rules that it replaces. */
-  readonly source: string;
+  /** The rules that a change to Zab replaces. */
   readonly rules: readonly string[];
 }
 
 export interface HuntViewState {
   readonly phase: 'idle' | 'running' | 'over';
+  /** Whether the user ended the search. */
+  readonly isStopped: boolean;
   /** The page shows these results only while this target is chosen. */
   readonly target: HuntTarget | null;
   /** Null until the hunt has been prepared. */
@@ -66,6 +67,7 @@ export interface HuntViewState {
 
 export const IDLE_HUNT: HuntViewState = {
   phase: 'idle',
+  isStopped: false,
   target: null,
   subject: null,
   order: null,

@@ -3,6 +3,7 @@ import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { compareHarm, needsHarmSearch } from '../../../src/search/hunt/harm-level.ts';
 import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
+import type { Jobs } from '../../worker/jobs/jobs.ts';
 import { stripPosition } from '../../worker/strip-position.ts';
 import { addCodeError, huntStore, type CounterexampleCard } from './hunt-store.ts';
 
@@ -17,7 +18,7 @@ let giveUp: (() => void) | null = null;
 
 export function addCards(counterexamples: readonly HuntCounterexample[], settings: HuntSettings): void {
   if (counterexamples.length === 0) return;
-  const added = counterexamples.map((found): CounterexampleCard => ({ found, refined: found, progress: 'waits', explanation: null }));
+  const added = counterexamples.map((found): CounterexampleCard => ({ found, refined: found, progress: 'waits' }));
   huntStore.set({ cards: [...huntStore.get().cards, ...added] });
   queue = [...queue, ...counterexamples].toSorted(compareHarm);
   if (refiner === null) void refineAll(settings);
@@ -50,10 +51,14 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
   const { subject, target } = huntStore.get();
   change({ progress: { stage: needsHarmSearch(found, settings) ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
   let refined = found;
+  const onSign = ({ progress, extended }: Jobs['refine']['sign']): void => {
+    refined = extended;
+    change({ progress });
+  };
   try {
     refined = await new Promise((resolve, reject) => {
-      giveUp = () => (helper.end(), resolve(found));
-      helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, (progress) => change({ progress })).then(resolve, reject);
+      giveUp = () => (helper.end(), resolve(refined));
+      helper.run('refine', { found, settings, text: subject?.codeText ?? '' }, onSign).then(resolve, reject);
     });
   } catch (error) {
     huntStore.set({ problem: jobFailureMessage(error) });

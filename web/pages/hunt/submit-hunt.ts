@@ -6,13 +6,21 @@ import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { OWN_CHANGE_SEEDS } from '../../../src/search/hunt/own-change.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { runJobInput } from '../../run/job-input.ts';
-import { readLabProgram } from '../../store/lab-programs.ts';
 import { getState } from '../../store/store.ts';
 import { changeName, HUNT_TEXT, presetName, scenarioName } from '../../text/hunt.ts';
 import type { JobClient } from '../../worker/jobs/job-client.ts';
-import { CHANGE_PROGRAM } from './change-texts.ts';
-import { huntFormStore, methodFor, seedRangeOf, validateHuntForm, type HuntFormValues } from './form-values.ts';
-import { huntStore, IDLE_HUNT, isSearching, type HuntSubject } from './hunt-store.ts';
+import { readChange } from './change-texts.ts';
+import {
+  chooseTarget,
+  huntFormStore,
+  methodFor,
+  seedRangeOf,
+  validateHuntForm,
+  wantsSweep,
+  type HuntFormValues,
+  type HuntTarget,
+} from './form-values.ts';
+import { huntStore, IDLE_HUNT, isSearching, type HuntSubject, type HuntViewState } from './hunt-store.ts';
 import { discardRefining, stopRefining } from './refine-cards.ts';
 import { endHunt, prepareHunt, startHunt } from './run-hunt.ts';
 import { startSweep, stopSweep } from './run-sweep.ts';
@@ -27,14 +35,11 @@ export async function submitHuntForm(): Promise<string> {
   const values = huntFormStore.get();
   const { target, strategy, property } = values;
   const { run } = getState();
-  const isSweep = target === 'scenario' && run !== null && methodFor(values, run) === 'sweep';
+  const isSweep = run !== null && wantsSweep(values, run);
   if (target === 'scenario' && run === null) return HUNT_TEXT.noScenario;
   const problem = isSweep ? '' : validateHuntForm(values);
   if (problem !== '') return problem;
-  stopSweep();
-  endHunt();
-  discardRefining();
-  huntStore.set({ ...IDLE_HUNT, target, phase: 'running' });
+  restart({ target });
   if (isSweep) {
     startSweep(run.name, openRunInput());
     return '';
@@ -55,24 +60,35 @@ export async function submitHuntForm(): Promise<string> {
   return '';
 }
 
-/** Stops the search for violations, or else the one for their harm. Counterexamples already found are still minimized. */
+/** Stops the search for violations, whose counterexamples are still minimized. After that, it stops the search for their harm. */
 export function stopSearching(): void {
   const hunt = huntStore.get();
+  if (hunt.phase === 'running') huntStore.set({ isStopped: true });
   stopSweep();
   endHunt();
   if (hunt.phase !== 'running' && isSearching(hunt)) stopRefining();
 }
 
-/** Repeats the hunt with the seeds after those that it has tried. */
-export async function searchLonger(): Promise<string> {
-  const { cards, nextSeed } = huntStore.get();
-  const { first, last } = huntFormStore.get();
-  const next = Math.max(nextSeed, ...cards.map(({ found }) => found.seed + OWN_CHANGE_SEEDS + 1));
-  huntFormStore.set({
-    first: String(next),
-    last: last === '' ? '' : String(next + Math.max(0, Number(last) - Math.max(1, Number(first)))),
-  });
-  return submitHuntForm();
+/** The page shows only the chosen target's search, so another one mustn't keep running. */
+export function switchTarget(target: HuntTarget, values: Partial<HuntFormValues> = {}): void {
+  stopSearching();
+  chooseTarget(target, values);
+}
+
+/** Repeats the last hunt with as many seeds again, whatever the form says now. */
+export function searchLonger(): void {
+  const { target, subject, order, codeNotes, cards, nextSeed } = huntStore.get();
+  if (order === null) return;
+  const first = Math.max(nextSeed, ...cards.map(({ found }) => found.seed + OWN_CHANGE_SEEDS + 1));
+  restart({ target, subject, codeNotes: { ...codeNotes, notes: codeNotes.notes.filter(({ isError }) => !isError) } });
+  startHunt({ ...order, first, last: first + order.last - order.first });
+}
+
+function restart(state: Partial<HuntViewState>): void {
+  stopSweep();
+  endHunt();
+  discardRefining();
+  huntStore.set({ ...IDLE_HUNT, ...state, phase: 'running' });
 }
 
 const openRunInput = (): ReturnType<typeof runJobInput> => runJobInput(getState(), getState().cursor.event);
@@ -82,7 +98,7 @@ async function prepare(values: HuntFormValues, run: RunInfo | null, helper: JobC
   if (target === 'change') return prepareChange(values, helper);
   if (target === 'scenario' && run !== null) return prepareScenario(values, run, helper);
   const [preset, bugs, name] = target === 'release' ? [release, [], presetName(release)] : ['fixed', mutations, joinWithAnd(mutations)];
-  return { settings: { preset, mutations: bugs, ensemble: null }, subject: { name, codeText: '', source: '', rules: [] } };
+  return { settings: { preset, mutations: bugs, ensemble: null }, subject: { name, codeText: '', rules: [] } };
 }
 
 async function prepareScenario(values: HuntFormValues, run: RunInfo, helper: JobClient): Promise<PreparedHunt> {
@@ -93,19 +109,19 @@ async function prepareScenario(values: HuntFormValues, run: RunInfo, helper: Job
   const codeText = mutations.some(isCustomMutation) ? input.text : '';
   return {
     settings: { preset, mutations, ...setup },
-    subject: { name: scenarioName(run.name, preset, mutations), codeText, source: '', rules: [] },
+    subject: { name: scenarioName(run.name, preset, mutations), codeText, rules: [] },
   };
 }
 
 /** Null if the code has an error. */
 async function prepareChange({ servers }: HuntFormValues, helper: JobClient): Promise<PreparedHunt | null> {
-  const source = readLabProgram(CHANGE_PROGRAM.name) ?? CHANGE_PROGRAM.starter;
+  const source = readChange();
   const { notes, change } = await helper.run('checkChange', { source, servers: servers === '' ? null : Number(servers) });
   huntStore.set({ codeNotes: { source, notes } });
   if (change === null) return null;
   const { mutation, rules, ensemble, text } = change;
   return {
     settings: { preset: 'fixed', mutations: [mutation], ensemble },
-    subject: { name: changeName(rules, servers), codeText: text, source, rules },
+    subject: { name: changeName(rules, servers), codeText: text, rules },
   };
 }

@@ -1,5 +1,5 @@
 /** Sums up a hunt. A hunt can show harm, but never that there's none. */
-import { harmLevelOf, isBrokenRule } from '../../../src/search/hunt/harm-level.ts';
+import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { getsLongSearch, majorityNotes } from '../../../src/search/hunt/own-change.ts';
 import { describeFindings } from '../../../src/search/hunt/program-findings.ts';
 import { VERDICT_TEXT } from '../../text/hunt.ts';
@@ -16,9 +16,12 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
   const { subject, programs, cards, aborted } = hunt;
   const { title, isOpen } = outcomeOf(hunt);
   if (subject === null || (hunt.phase === 'over' && hunt.runs === 0)) return { title, sentences: [], isOpen };
-  const tested = isSearching(hunt) ? VERDICT_TEXT.testing(subject.name) : VERDICT_TEXT.tested(subject.name);
+  const tested = isSearching(hunt)
+    ? VERDICT_TEXT.testing(subject.name, hunt.order?.first)
+    : VERDICT_TEXT.tested(subject.name, hunt.order?.first);
   const sentences = [
     isOpen ? `${tested} ${hunt.target === 'change' ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
+    ...(hunt.isStopped && !isOpen && hunt.order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
     ...(isOpen && cards.length > 0 ? majorityNotes(subject.rules) : []),
     ...describeFindings(programs, isOpen && cards.length + aborted.length === 0),
   ];
@@ -41,6 +44,9 @@ function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
   if (cards.length > 1 || !getsLongSearch(refined, order.settings)) return closed(VERDICT_TEXT.found(cards.length, phase === 'running'));
   if (progress === 'waits' || progress?.stage === 'extending') return closed(VERDICT_TEXT.seekingHarm);
   if (progress !== null) return closed(VERDICT_TEXT.minimizing);
-  if (isBrokenRule(refined.property)) return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
-  return closed(target === 'change' ? VERDICT_TEXT.harms[harmLevelOf(refined)] : VERDICT_TEXT.found(1, phase === 'running'));
+  const level = harmLevelOf(refined);
+  if (level === 'rule' || level === 'state') return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
+  return closed(
+    target === 'change' && refined.mutations.length > 0 ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'),
+  );
 }

@@ -37,8 +37,8 @@ export function resetProgram(program: StoredProgram, given = program.starter): b
   const text = view?.state.doc.toString() ?? '';
   if (isSame(text, given)) return false;
   if (!isGiven(program, text)) saveLabProgram(program.name, text, 'discarded-lab');
+  if (!isGiven(program, given)) saveLabProgram(program.name, given, 'given-lab');
   replaceProgram(given);
-  editor.set({ canUndoReset: readLabProgram(program.name, 'discarded-lab') !== null });
   return true;
 }
 
@@ -91,8 +91,8 @@ function replaceProgram(text: string): void {
 
 const isSame = (text: string, given: string): boolean => text === given.replaceAll('\r\n', '\n');
 
-function isGiven({ starter, examples = [] }: StoredProgram, text: string): boolean {
-  return [starter, ...examples].some((given) => isSame(text, given));
+function isGiven({ name, starter, examples = [] }: StoredProgram, text: string): boolean {
+  return [starter, readLabProgram(name, 'given-lab') ?? starter, ...examples].some((given) => isSame(text, given));
 }
 
 function updateEditorState(program: StoredProgram, text: string): void {

@@ -1,4 +1,4 @@
-/** The Violation tab: the numbered steps that lead to the run's first violation. */
+/** The Violation tab: the numbered steps that lead to the run's leading violation. */
 import type { ReactElement } from 'react';
 import type { ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { Button } from '../../browser/ui/Button.tsx';

@@ -8,6 +8,7 @@ import { toStoredStep } from '../../store/released-steps.ts';
 import { getState } from '../../store/store.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { SHARE_TEXT } from '../../text/share.ts';
+import '../share/share.css';
 
 const EMBED_HEIGHT = 560;
 

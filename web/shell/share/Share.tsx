@@ -11,6 +11,7 @@ import { ExportOptions, PaneImage } from './Exports.tsx';
 import { saveAsTest } from '../../panes/result/actions.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
+import './share.css';
 
 const EMBEDDABLE_PANES = PANE_NAMES.filter((pane) => !CONDITIONAL_PANES.includes(pane));
 

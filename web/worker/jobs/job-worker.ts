@@ -11,8 +11,10 @@ import { startRefinement } from '../../../src/search/hunt/refine.ts';
 import { startFaultSearch, type FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
 import type { Grade } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
+import { PROPERTY_IDS } from '../../../src/properties/catalog.ts';
 import { InputError } from '../../../src/scenario/input-error.ts';
 import { isApplication } from '../../../src/simulation/application-rules.ts';
+import { reportedInvariant } from '../../../src/simulation/outcome.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
@@ -84,7 +86,7 @@ async function refine(
   sign: (sign: Jobs['refine']['sign']) => void,
 ): Promise<Jobs['refine']['result']> {
   const { refinement, steps } = startRefinement(found, settings);
-  await runSteps(steps, () => sign(refinement.progress));
+  await runSteps(steps, () => sign({ progress: refinement.progress, extended: refinement.extended }));
   return refinement.result();
 }
 
@@ -117,7 +119,8 @@ async function faultSearch(
 
 async function onset(requested: RunJobInput, sign: (sign: OnsetAnalysisProgress) => void): Promise<Jobs['onset']['result']> {
   const { scenario, options } = readRun(requested, 'scenario');
-  const open = startOnsetSearch(scenario, null, {}, options);
+  const reported = PROPERTY_IDS.find((id) => id === reportedInvariant(scenario));
+  const open = (reported && startOnsetSearch(scenario, reported, {}, options)) ?? startOnsetSearch(scenario, null, {}, options);
   if (open === null) return null;
   await runSteps(open.steps, () => sign(onsetProgress(open)));
   sign(onsetProgress(open));

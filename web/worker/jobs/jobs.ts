@@ -6,7 +6,7 @@ import type { Violation } from '../../../src/properties/catalog.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
 import type { HuntSettings, HuntSetup } from '../../../src/search/hunt/campaign.ts';
 import type { HuntCounterexample } from '../../../src/search/hunt/hunt-state.ts';
-import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
+import type { Refinement } from '../../../src/search/hunt/refine.ts';
 import type { OnsetPoint } from '../../../src/explain/onset.ts';
 import type { OnsetSummary } from '../../../src/explain/report/onset-chart.ts';
 import type { FaultSearchProgress, FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
@@ -80,7 +80,7 @@ export interface Jobs {
   /** Extends a hunt's counterexample into harm and minimizes it. If the job is canceled, the result is the best one so far. */
   readonly refine: Job<
     OwnCode & { readonly found: HuntCounterexample; readonly settings: HuntSettings },
-    RefinementProgress,
+    Pick<Refinement, 'progress' | 'extended'>,
     HuntCounterexample
   >;
   /** Explains a scenario's leading violation. null: it has none. */
