@@ -71,7 +71,7 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   [{ codeNotes: { source: '', notes: [{ line: 1, message: '', isError: true }] } }, /^Your code has an error/, false],
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],
   [{ cards: [cardOf('I-SYNC', { mutations: [] })] }, /^Found 1 counterexample/, false],
-  [{ cards: [cardOf('I-CFG', { harmlessRuns: 5 })] }, /but 5 more runs showed no harm/, true],
+  [{ cards: [cardOf('I-REF', { harmlessRuns: 5 })] }, /^Your change can make .* wrong Tested your change. Other seeds/, true],
   [{ runs: 0 }, /^Stopped before/, false],
   [{ programs: { unreached: [], warnings: [], isProgressUnchecked: true } }, /Progress wasn't checked/, true],
 ])('the verdict on %j matches %s', ([state, text, isOpen]) => {

@@ -78,6 +78,7 @@ export const VERDICT_TEXT = {
     loss: 'Your change can lose a write',
     client: 'Your change can break a guarantee to clients',
     outage: 'Your change can cause an outage',
+    state: "Your change can make a server's data or behavior wrong",
   },
   ruleOnly: (runs: number): string =>
     `A server broke a rule, but ${runs === 0 ? 'no run looked for harm' : `${pluralize(runs, 'more run')} showed no harm`}`,
@@ -201,7 +202,7 @@ export function refinementText(
   return [
     ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
     size,
-    ...(harmlessRuns > 0 ? [`${pluralize(harmlessRuns, 'more run')} showed no harm to a client.`] : []),
+    ...(harmlessRuns > 0 ? [`${pluralize(harmlessRuns, 'more run')} showed nothing worse.`] : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
   ].join(' ');
 }

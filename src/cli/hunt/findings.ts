@@ -161,7 +161,10 @@ function evidenceLines(found: CounterexampleJson): string[] {
       : "the hunt didn't search for harm to a client";
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
-    ...(isBrokenRule(property) || harmlessRuns > 0 ? [`A server broke a rule, but ${search}.`] : []),
+    ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),
+    ...(!isBrokenRule(property) && harmlessRuns > 0
+      ? [`${pluralize(harmlessRuns, 'more run')} showed nothing worse. Other runs might.`]
+      : []),
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),

@@ -2,7 +2,7 @@
 import type { HuntSettings } from '../../search/hunt/campaign.ts';
 import { runCatchingCrash } from '../../search/hunt/chunk.ts';
 import type { HuntCounterexample } from '../../search/hunt/hunt-state.ts';
-import { startRefinement, withCrash, type RefinementProgress } from '../../search/hunt/refine.ts';
+import { startRefinement, type RefinementProgress } from '../../search/hunt/refine.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { runWithTimeout } from './watchdog.ts';
 
@@ -23,7 +23,7 @@ export interface RefineTask extends RefineOrder {
 /** Time limit for one run, in milliseconds. */
 const CANDIDATE_TIMEOUT_MS = 30_000;
 
-const SEARCH_ENDED = 'it hung or ran out of memory, which ended the search. If you changed a rule, check it for an infinite loop.';
+const SEARCH_ENDED = 'a run hung or ran out of memory, which ended the search. If you changed a rule, check it for an infinite loop.';
 
 /** Calls `shouldStop` after each run, and returns the best counterexample so far. */
 export async function refineUntil(
@@ -34,7 +34,8 @@ export async function refineUntil(
   let step = attempt(() => steps.next());
   while (step?.done === false && !(await shouldStop(refinement.progress))) step = attempt(() => steps.next());
   const best = attempt(refinement.result) ?? refinement.extended;
-  return step === null && refinement.progress.stage === 'extending' ? withCrash(best, { message: SEARCH_ENDED }) : best;
+  if (step !== null || refinement.progress.stage !== 'extending') return best;
+  return { ...best, crashes: { runs: (best.crashes?.runs ?? 0) + 1, message: SEARCH_ENDED } };
 }
 
 export async function runRefineTask({ shared, ...order }: RefineTask): Promise<HuntCounterexample> {

@@ -85,12 +85,13 @@ function withRunResult(best: HuntCounterexample, result: HarmRunResult): HuntCou
   return withCrash(best, 'message' in result ? result : unreproducedRun(result));
 }
 
-export function withCrash(found: HuntCounterexample, { message, line }: Pick<AbortedRun, 'message' | 'line'>): HuntCounterexample {
+function withCrash(found: HuntCounterexample, { message, line }: Pick<AbortedRun, 'message' | 'line'>): HuntCounterexample {
   return { ...found, crashes: { message, line, ...found.crashes, runs: (found.crashes?.runs ?? 0) + 1 } };
 }
 
 function* minimize(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings): Generator<void> {
   refinement.result = () => found;
+  refinement.progress = { stage: 'minimizing', runs: 0, deviations: found.deviations };
   const shrinker = startCounterexampleShrinker({ ...found, seed: found.reproSeed }, settings);
   if (shrinker === null) return;
   const { smallest, passes } = shrinker;

@@ -8,7 +8,7 @@ import { isSearching, rankCards, type HuntViewState } from './hunt-store.ts';
 export interface HuntVerdict {
   readonly title: string;
   readonly sentences: readonly string[];
-  /** Whether the hunt ended without showing harm, so later seeds are worth a try. */
+  /** Whether the hunt ended without showing harm to a client, so later seeds are worth a try. */
   readonly isOpen: boolean;
 }
 
@@ -19,10 +19,11 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
   const tested = isSearching(hunt)
     ? VERDICT_TEXT.testing(subject.name, hunt.order?.first)
     : VERDICT_TEXT.tested(subject.name, hunt.order?.first);
+  const isHarmless = cards.every(({ refined }) => harmLevelOf(refined) === 'rule');
   const sentences = [
-    isOpen ? `${tested} ${hunt.target === 'change' ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
+    isOpen ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
     ...(hunt.isStopped && !isOpen && hunt.order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
-    ...(isOpen && cards.length > 0 ? majorityNotes(subject.rules) : []),
+    ...(isOpen && isHarmless && cards.length > 0 ? majorityNotes(subject.rules) : []),
     ...describeFindings(programs, isOpen && cards.length + aborted.length === 0),
   ];
   return { title, sentences, isOpen };
@@ -45,8 +46,7 @@ function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
   if (progress === 'waits' || progress?.stage === 'extending') return closed(VERDICT_TEXT.seekingHarm);
   if (progress !== null) return closed(VERDICT_TEXT.minimizing);
   const level = harmLevelOf(refined);
-  if (level === 'rule' || level === 'state') return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
-  return closed(
-    target === 'change' && refined.mutations.length > 0 ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'),
-  );
+  if (level === 'rule') return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
+  const isBlamed = target === 'change' && refined.mutations.length > 0;
+  return { title: isBlamed ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'), isOpen: level === 'state' };
 }
