@@ -64,7 +64,14 @@ test.for([
 });
 
 test('a commit with two acks loses a write, although the first violation is only a wrong state on three servers', async () => {
-  expect(refine(await settingsFor(IDEAS.at(-1)!.code), 60)).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
+  const refined = refine(await settingsFor(IDEAS.at(-1)!.code), Infinity, true);
+  expect(refined).toMatchObject({ property: 'I-LOSS', brokenRule: 'I-CFG' });
+  // The old leader has the write, so the vote that it cast before it led says nothing about its log.
+  expect(
+    explainFile(refined.repro)
+      ?.explanation.steps.map(({ text }) => text)
+      .join(' '),
+  ).not.toMatch(/beats s5 \(epoch 0/);
 });
 
 test("a resumed search doesn't count its runs twice", async () => {

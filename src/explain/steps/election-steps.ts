@@ -35,8 +35,11 @@ function electionStep(evidence: ViolationEvidence, win: RecordedNoteOf<'elected'
     ),
     ...notesOfType(history, 'vote-kept').flatMap((each) => (isDuring(each) ? [{ winner: each.note.mine, loser: each.note.theirs }] : [])),
   ].filter(({ winner, loser }) => winner.leader === win.note.leader && loser.leader !== winner.leader && loser.leader >= 0);
+  // A new connection repeats a server's last vote, which may be for a leader from before it led, and would misstate that leader's history.
+  const isOutdated = ({ leader, peerEpoch }: VoteOperands): boolean =>
+    peerEpoch < (latestNote(history, 'established', nodeOfSid(ensemble, leader), since)?.note.epoch ?? 0);
   // Compare with the losing candidate that has the longest log, because it best shows which transactions the winner may lack.
-  const [duel] = duels.toSorted((a, b) => b.loser.zxid - a.loser.zxid);
+  const [duel] = duels.filter(({ loser }) => !isOutdated(loser)).toSorted((a, b) => b.loser.zxid - a.loser.zxid);
   const quorum = latestNote(history, 'quorum-agrees', win.node, win.event);
   const isItsQuorum = quorum !== undefined && isDuring(quorum) && quorum.note.vote.leader === win.note.leader;
   const voters = isItsQuorum ? quorum.note.voters.map((sid) => nodeOfSid(ensemble, sid)) : [];
