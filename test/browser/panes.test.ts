@@ -4,12 +4,13 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { EVENTS_TEXT } from '../../web/text/events.ts';
 import { LOGS_TEXT } from '../../web/text/logs.ts';
+import { WORKBENCH_TEXT } from '../../web/text/page.ts';
 import { ZNODES_TEXT } from '../../web/text/znodes.ts';
 import { suite } from '../support/suites.ts';
 import { PARTITIONED, TWO_LEADERS } from '../view/partitioned.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { atEvent, dropText, eventOf, openPanel, region, workbench } from './workbench.ts';
+import { atEvent, dropText, eventOf, openPanel, region, titled, workbench } from './workbench.ts';
 
 const WIDE = { viewport: { width: 1440, height: 900 } };
 const znode = (page: Page, name: RegExp): Locator => page.getByRole('treeitem', { name });
@@ -112,9 +113,11 @@ suite('browser', findChromium(), (chromium) => {
       Object.assign(window, { ResizeObserver: Symbol, restore: () => Object.assign(window, { ResizeObserver: real }) });
     });
     await openPanel(page, 'Events');
-    await page.getByRole('alert').waitFor();
+    // Any other pane that mounts in the meantime fails too.
+    await region(page, WORKBENCH_TEXT.side).getByRole('alert').waitFor();
     await page.evaluate('restore()');
     await dropText(page, 'name: Another\n');
+    await titled(page, 'Another').waitFor();
     await page.getByRole('searchbox', { name: EVENTS_TEXT.search }).waitFor();
     expect(await page.getByRole('alert').count()).toBe(0);
   });
