@@ -8,7 +8,7 @@ import { PANE_COMPONENTS } from './shell/catalog.ts';
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx';
 import { restoreTheme } from './site/theme.ts';
 import { PANE_NAMES } from './store/panes.ts';
-import { loadDefaultScenario, loadLibrary } from './run/load-library.ts';
+import { loadDefaultScenario } from './run/load-library.ts';
 import { isHomePage } from './pages/home/challenge-link.ts';
 import { openFromAddress } from './run/address.ts';
 import { refreshFrame, startWorker } from './run/controller.ts';
@@ -17,7 +17,7 @@ import { saveRunWhenLeaving } from './store/saved-run.ts';
 import { restoreWork } from './run/own-work.ts';
 import { notify } from './run/notify.ts';
 import { isPaneVisible } from './store/visible-panes.ts';
-import { DEFAULT_ADDRESS, routeOf } from './store/route.ts';
+import { routeOf } from './store/route.ts';
 import { getState, update } from './store/store.ts';
 import { EMBED_TEXT } from './text/embed.ts';
 import './browser/ui/ui.css';
@@ -60,7 +60,6 @@ export async function openWorkbench(place: HTMLElement): Promise<void> {
   restoreTheme();
   followWindowSize();
   saveRunWhenLeaving();
-  const isDefault = location.hash === DEFAULT_ADDRESS && EMBEDDED === null;
   if (EMBEDDED === null) loadDefaultScenario();
   await restoreWork();
   createRoot(place).render(
@@ -73,11 +72,10 @@ export async function openWorkbench(place: HTMLElement): Promise<void> {
   beginEmbedded();
   // The panes load while the worker starts, instead of after its first reply.
   if (routeOf(location.hash) === null) for (const pane of PANE_NAMES) if (isPaneVisible(getState(), pane)) PANE_COMPONENTS[pane].preload();
-  if (!isDefault && routeOf(location.hash) === null) await loadLibrary();
   addEventListener('hashchange', () => {
     // Returns to the home page. A reload resets its state.
     if (isHomePage(location)) location.reload();
-    else void (routeOf(location.hash) === null ? loadLibrary().then(openFromAddress) : openFromAddress());
+    else void openFromAddress();
   });
   await openFromAddress();
 }

@@ -39,6 +39,17 @@ suite('browser', findChromium(), (chromium) => {
     expect(await name.count()).toBe(1);
   });
 
+  test('a link that is waiting for the library is dropped when the user starts an application', async () => {
+    const { page, release } = await openWithout('**/scenario-files-*.js', '#s=failures/leader-crash&seed=1&e=300');
+    await page.locator('.run-title').click();
+    await page.getByRole('menuitem', { name: /New application/ }).click();
+    await titled(page, 'My application').waitFor();
+    release();
+    await page.locator('.cm-line', { hasText: 'Two clerks' }).waitFor();
+    await page.waitForTimeout(1000);
+    expect(await titled(page, 'My application').count()).toBe(1);
+  });
+
   test.for([
     ['another panel', 'Events'],
     ['the open panel', 'Invariants'],
