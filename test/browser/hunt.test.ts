@@ -99,8 +99,9 @@ suite('browser', findChromium(), (chromium) => {
     const page = await bench.openFast(KEPT_CHANGE);
     await page.locator('.violation-tab').getByText('A committed write was lost').first().waitFor({ timeout: 60_000 });
     const event = await eventOf(page);
-    await page.getByRole('button', { name: 'Replay from step 1' }).click();
-    await expect.poll(() => eventOf(page)).toBeLessThan(event);
+    // The page watches for itself, because the replay may be over before the first poll.
+    const rewound = page.waitForFunction((end) => Number(document.querySelector('.page')?.getAttribute('data-event')) < end, event);
+    await Promise.all([rewound, page.getByRole('button', { name: 'Replay from step 1' }).click()]);
     await expect.poll(() => eventOf(page), { timeout: 60_000 }).toBe(event);
   }, 120_000);
 

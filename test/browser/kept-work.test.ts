@@ -64,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the header leads to the labs and fits a tablet, and a resize says what it is starting', async () => {
     const page = await site.openAt(100, 'basics/live-ensemble', { viewport: { width: 900, height: 800 } });
-    expect(await page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
+    await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
     // A small ensemble starts too soon to see the text.
     await page.evaluate(() => {
       const note = (): void => void (document.body.dataset['opening'] ??= document.querySelector('.run-opening')?.textContent ?? '');

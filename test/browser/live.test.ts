@@ -6,7 +6,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
-import { atEvent, confirmedWrites, cursorOf, node, openPanel, play, region, runCommand, server, workbench } from './workbench.ts';
+import { atEvent, confirmedWrites, cursorOf, glimpse, node, openPanel, play, region, runCommand, server, workbench } from './workbench.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { scenarioText } from '../web/moment.ts';
@@ -48,7 +48,7 @@ suite('browser', findChromium(), (chromium) => {
     await play(page);
     await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor(LONG);
     await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
-    await page.getByText('Slow motion, step 2 of 6').waitFor(LONG);
+    await glimpse(page, 'main', 'Slow motion, step 2 of 6', LONG);
     expect(await tabs()).toEqual(before);
     const card = region(page, 'Result');
     await card.waitFor(LONG);

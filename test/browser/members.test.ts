@@ -12,7 +12,7 @@ import { NOTHING } from '../web/moment.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { cursorOf, dropText, saveScreenshot, node, workbench } from './workbench.ts';
+import { cursorOf, dropText, glimpse, node, saveScreenshot, workbench } from './workbench.ts';
 
 const WRITES = 600;
 const LOADED = `name: Under load
@@ -90,8 +90,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Add a server live' }).click();
     await page.locator('.notice', { hasText: 'reconfigEnabled' }).waitFor();
     expect(await page.getByRole('button', { name: 'Add a server live' }).count()).toBe(0);
-    expect(await accessibilityViolations(page, '.notices')).toEqual([]);
-    await page.locator('.now-story').getByText('so a quorum is 3 of 4').waitFor();
+    const [violations] = await Promise.all([
+      accessibilityViolations(page, '.notices'),
+      glimpse(page, '.now-story', 'so a quorum is 3 of 4'),
+    ]);
+    expect(violations).toEqual([]);
     await node(page, /^s4 Follower(?!.*not a member)/).waitFor();
     await chooseAction(page, 's1', /^Membership/, /^Remove/);
     await node(page, /^s1 .*not a member/).waitFor();

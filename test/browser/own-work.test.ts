@@ -7,7 +7,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { BLANK_PAGE } from './built-page.ts';
 import { findChromium } from './chromium.ts';
-import { runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+import { atEvent, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 
 const STEPS = '#s=basics/first-steps&seed=1&e=100';
 const LOCK = '#s=apps/lock&seed=1&e=900';
@@ -64,6 +64,7 @@ suite('browser', findChromium(), (chromium) => {
   test('an application outlasts its tab with the edit that was never run, and can be deleted', async () => {
     const context = await site.browser.newContext(LAPTOP);
     const first = await newTab(context, STEPS);
+    await atEvent(first, 100);
     await choose(first, /New application/);
     await line(first, 'Two clerks').waitFor();
     expect(await storedLines(first)).toEqual([]);
@@ -74,6 +75,7 @@ suite('browser', findChromium(), (chromium) => {
     await first.close();
 
     const page = await newTab(context, STEPS);
+    await atEvent(page, 100);
     await choose(page, /^My application/);
     await line(page, '// never run').waitFor();
     await prepend(page, code, '// later');

@@ -115,7 +115,10 @@ suite('browser', findChromium(), (chromium) => {
   test('a link carries the clicks: a reload shows the same moment of the same run', async () => {
     const page = await openAt(650);
     await chooseAction(page, 's2', /^Cut power/);
+    await server(page, 's2', 'Off').waitFor();
+    const cut = await eventOf(page);
     await page.locator('.page').press('ArrowRight');
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(cut);
     await page.waitForFunction(() => location.hash.includes('do='));
     await page.waitForFunction(() => location.hash.includes(`e=${document.querySelector('.page')?.getAttribute('data-event')}`));
     const [hash, event] = [await page.locator('.page').getAttribute('data-hash'), await eventOf(page)];

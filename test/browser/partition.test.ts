@@ -6,7 +6,7 @@ import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+import { dropText, glimpse, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
@@ -77,12 +77,12 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.locator('.log-who b').allTextContents()).toEqual(['s1', 's3', 's4', 's2', 's5']);
     const side = region(page, 'Side pane');
     await side.getByRole('rowheader', { name: /decides/ }).waitFor();
-    await page.locator('.scene-message', { hasText: 'epoch 2' }).first().waitFor();
+    await glimpse(page, '.scene-message', 'epoch 2');
     await side.getByRole('listitem').getByText('DIFF').first().waitFor();
     await region(page, 'Result').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
-    await page.locator('.scene-message', { hasText: 'SNAP' }).first().waitFor();
+    await glimpse(page, '.scene-message', 'SNAP');
     await side.getByRole('button', { name: /s2 and s5 discard 1\./ }).waitFor();
     await region(page, 'Result')
       .getByText(/you healed the network/i)

@@ -125,6 +125,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(200, 'basics/election-of-five');
     await openPanel(page, 'Election');
     await button(page, 'Next vote change').click();
+    await expect.poll(() => eventOf(page)).toBeGreaterThan(200);
     const title = await page.getByRole('heading', { name: /switches its vote/ }).textContent();
     const [, voter, candidate] = /^(s\d) .* (s\d)$/.exec(title!)!;
     await node(page, new RegExp(`^${voter} Looking, .*votes for ${candidate}`)).waitFor();

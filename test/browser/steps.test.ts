@@ -47,7 +47,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('textbox', { name: /alice/ }).focus();
     await advance(page, 5, 'Enter');
     const row = steps(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
-    expect(await isInView(row)).toBe(true);
+    await expect.poll(() => isInView(row)).toBe(true);
     await row.click();
     await atEvent(page, stale);
     expect(problems).toEqual([]);

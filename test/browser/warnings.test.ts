@@ -28,6 +28,6 @@ suite('browser', findChromium(), (chromium) => {
   test('an experiment in JSON opens as an experiment', async () => {
     const page = await bench.openAt(100);
     await dropText(page, JSON.stringify({ name: 'JSON', seeds: '1..2', script: [{ until: 'all serving', measure: 'startup' }] }));
-    await expect.poll(() => page.url(), { timeout: 10_000 }).toContain('#experiment=');
+    await expect.poll(() => page.url()).toContain('#experiment=');
   });
 });

@@ -41,7 +41,7 @@ suite('browser', findChromium(), (chromium) => {
     );
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.setViewportSize({ width: 840, height: 768 });
-    expect(await page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
+    await expect.poll(() => page.locator('.site-nav').evaluate((nav) => nav.scrollWidth - nav.clientWidth)).toBe(0);
     await page.getByRole('link', { name: /leader fails/ }).click();
     await page.getByText(/^So far, /).waitFor();
     await page.getByRole('button', { name: 'Stop' }).click();
