@@ -74,6 +74,11 @@ test('a commit with two acks loses a write, although the first violation is only
   ).not.toMatch(/beats s5 \(epoch 0/);
 });
 
+test('a commit that needs three acks shows an outage, although the first violation is only a leftover request', async () => {
+  const refined = refine(await settingsFor('export const commits = (isQuorum, acks) => isQuorum && acks.length >= 3;'));
+  expect(refined).toMatchObject({ property: 'I-LIVE', brokenRule: 'I-WORK' });
+});
+
 test("a resumed search doesn't count its runs twice", async () => {
   const settings = await settingsFor(IDEAS.at(-1)!.code, 4);
   const { refinement, steps } = startRefinement({ ...firstFind(settings), harmlessRuns: 50 }, settings);

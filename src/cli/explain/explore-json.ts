@@ -62,6 +62,8 @@ export const exploreJson = z.strictObject({
       /** Scenario that reproduces the violation, as text for `zablab replay`. */
       repro: z.string(),
       reproduces: z.boolean(),
+      /** Whether `repro` carries the code of the user's own bugs. Only if it needs any. */
+      includesCode: z.boolean().optional(),
     })
     .nullable(),
 });

@@ -31,6 +31,8 @@ export const shrinkJson = z.strictObject({
   broke: z.string().nullable(),
   /** Shrunk scenario, as text for `zablab replay`. */
   repro: z.string(),
+  /** Whether `repro` carries the code of the user's own bugs. Only if it needs any. */
+  includesCode: z.boolean().optional(),
 });
 
 export type ShrinkJson = z.output<typeof shrinkJson>;

@@ -102,7 +102,7 @@ async function runShrinkPasses({ passes, shrinking, from }: ShrinkJob, terminal:
   return !isInterrupted;
 }
 
-function buildShrinkJson({ open, shrunk, isComplete, wallMs }: ShrinkOutcome): ShrinkJson {
+function buildShrinkJson({ open, shrunk, code, isComplete, wallMs }: ShrinkOutcome): ShrinkJson {
   const { scenario, shrinking, from } = open;
   const { result, text, deviations } = shrunk;
   const { property } = shrinking.wanted;
@@ -126,6 +126,7 @@ function buildShrinkJson({ open, shrunk, isComplete, wallMs }: ShrinkOutcome): S
     traceHash: result.traceHash,
     broke: shrinking.broke,
     repro: text,
+    includesCode: code.includesCode,
   };
 }
 

@@ -11,7 +11,7 @@ import { planSweep, runNextCase, type Sweep, type SweepFinding } from '../../sea
 import { assertPasses, listSweepSeeds, SWEEP_SEEDS, writeSweptText } from '../../search/sweep/swept-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { explainFailedLine } from '../explain/failed-line.ts';
-import { carryCode } from '../io/carry-code.ts';
+import { carryCode, type CarriedCode } from '../io/carry-code.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
@@ -62,8 +62,12 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
 async function withCarriedCode(json: SweepJson, { scenario, options }: Sweep): Promise<SweepJson> {
   const mutations = (scenario.document.mutations ?? []).flatMap((name) => findMutation(name)?.id ?? []);
   const findings = [];
+  // One run can have several findings.
+  const carriedByRepro = new Map<string, CarriedCode>();
   for (const finding of json.findings) {
-    const { text, ...code } = await carryCode(finding.repro, mutations, options);
+    const carried = carriedByRepro.get(finding.repro) ?? (await carryCode(finding.repro, mutations, options));
+    carriedByRepro.set(finding.repro, carried);
+    const { text, ...code } = carried;
     findings.push({ ...finding, repro: text, ...code });
   }
   return { ...json, findings };

@@ -1,6 +1,6 @@
 /** The headline of each kind of violation, the transactions that it concerns, and the labels of its marks. */
 import { epochOf, type Zxid } from '../../base/zxid.ts';
-import type { PropertyId, Violation } from '../../properties/catalog.ts';
+import type { PropertyId, ViolationFor } from '../../properties/catalog.ts';
 
 /** Labels that describe what's wrong, derived only from the invariant and the kind of violation. */
 export interface ViolationLabels {
@@ -16,8 +16,6 @@ export interface ViolationLabels {
 }
 
 export const MISSING_TXN_LABEL = 'missing';
-
-type ViolationFor<Id extends PropertyId> = Extract<Violation, { readonly property: Id }>;
 
 const APPLICATION_HEADLINES: Readonly<Record<ViolationFor<'I-APP'>['kind'], string>> = {
   assertion: 'The application failed an assertion',

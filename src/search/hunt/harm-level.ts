@@ -1,5 +1,5 @@
 /** Ranks violations by what they cost a client. */
-import type { PropertyId } from '../../properties/catalog.ts';
+import type { PropertyId, ViolationFor } from '../../properties/catalog.ts';
 import type { Counterexample, HuntSettings } from './campaign.ts';
 import { getsLongSearch } from './own-change.ts';
 
@@ -21,8 +21,15 @@ export const HARM_PROPERTIES: readonly PropertyId[] = [
   'I-RECIPE',
   'I-LIN',
 ];
-/** Violations of I-LIVE in which the other servers still serve clients, and of I-LOSS in which the leader lacks nothing. */
-export const HARMLESS_KINDS: readonly string[] = ['not-joined', 'several-leaders', 'stray'];
+
+/** Violations that clients don't notice, of invariants whose other violations they do. */
+const UNNOTICED_KINDS: Readonly<Record<string, readonly string[]>> = {
+  // The leader lacks nothing.
+  'I-LOSS': ['stray'],
+  // The other servers still serve clients.
+  'I-LIVE': ['not-joined', 'several-leaders'],
+  'I-WORK': ['leftover', 'needless-ping', 'statistics'],
+} satisfies { readonly [Id in PropertyId]?: readonly ViolationFor<Id>['kind'][] };
 
 /** What a counterexample shows, worst first. */
 export const HARM_LEVELS = ['loss', 'client', 'outage', 'state', 'rule'] as const;
@@ -38,10 +45,15 @@ export function isBrokenRule(property: string): boolean {
 }
 
 export function harmLevelOf({ property, kind }: ViolationKind): HarmLevel {
-  if (property === 'I-LOSS') return HARMLESS_KINDS.includes(kind) ? 'state' : 'loss';
+  if (UNNOTICED_KINDS[property]?.includes(kind) === true) return 'state';
+  if (property === 'I-LOSS') return 'loss';
   if (['I-LIVE', 'I-BOOT', 'I-WORK', 'I-CAUSE'].includes(property)) return 'outage';
   if ([...HARM_PROPERTIES, 'I-SYNC', 'I-APP'].includes(property)) return 'client';
   return isBrokenRule(property) ? 'rule' : 'state';
+}
+
+export function harmsClient(violation: ViolationKind): boolean {
+  return HARM_LEVELS.indexOf(harmLevelOf(violation)) < HARM_LEVELS.indexOf('state');
 }
 
 /** Sorts the worst first. */

@@ -57,6 +57,22 @@ test.for([
   expect(Object.values(parseScenario(saved, 'saved').document.code ?? {})).toEqual([source]);
 });
 
+test('shrink and explore say in their JSON that the code is included', async () => {
+  const file = join(newFolder(), 'mine.mjs');
+  writeFileSync(file, `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false, ${EARLY_START};`);
+  const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
+  const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
+  expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
+});
+
+test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
+  const file = join(newFolder(), 'hangs.mjs');
+  writeFileSync(file, 'export const commits = (_, acks) => { while (acks[0] === 1); return true; };');
+  const { code, out } = await zablab(['hunt', '--bug', file, '--jobs', '1']);
+  expect(out).toMatch(/A server broke a rule[^]*a run hung[^]*infinite\s+loop/);
+  expect(code).toBe(1);
+});
+
 test('a hunt that finds nothing names the change, warns of other exports, and says how to search longer', async () => {
   const { code, out, err } = await hunt('same.mjs', 'export const epochNeedsQuorum = true, comits = 1;', '--runs', '1');
   expect(out).toMatch(/Tested same@\w+ \(your epochNeedsQuorum\)\. 1 run found nothing[^]*--seeds 2\.\.1001/);
