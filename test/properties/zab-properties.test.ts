@@ -162,7 +162,8 @@ test('a leader of an older epoch may be established late with a prefix of the ne
   expect(verdictOf(other, 'I-LOSS')).toBe('not-prefix');
 });
 
-test('I-LOSS is violated when a later leader lacks a transaction that a client saw, even if no leader committed it', () => {
+/** A run in which a client has seen t2 before its commit. */
+function runWithEarlyReply() {
   const run = runWithWrites(1);
   say(run, 3, { type: 'client-session', session: 'S', timeoutMs: 1000, how: 'created' });
   say(run, 0, broadcast(t2), delivered(t2), replied(t2.zxid, { xid: 7 }));
@@ -178,9 +179,27 @@ test('I-LOSS is violated when a later leader lacks a transaction that a client s
     session: 'S',
     server: 0,
   });
+  return run;
+}
+
+test('I-LOSS is violated when a later leader lacks a transaction that a client saw, even if no leader committed it', () => {
+  const run = runWithEarlyReply();
   establish(run, 1, 2, t1.zxid);
   expect(verdictOf(run, 'I-LOSS')).toBe('seen-lost');
 });
+
+test.for([
+  [0, t2, 'held'],
+  [1, t1, 'lost'],
+] as const)(
+  'a transaction that a client saw before its commit is lost only if the next leader lacks it (node %i)',
+  ([node, last, verdict]) => {
+    const run = runWithEarlyReply();
+    say(run, 0, { type: 'committed', zxid: t2.zxid, acks: [1, 3] });
+    establish(run, node, 2, last.zxid);
+    expect(verdictOf(run, 'I-LOSS')).toBe(verdict);
+  },
+);
 
 test('a watch event from an uncommitted tree violates I-UNC, but a ping does not', () => {
   const run = runWithWrites(1);
