@@ -1,5 +1,6 @@
 // A change to Zab, from the Hunt page's editor to an explained counterexample.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { withoutCustomMutations } from '../../src/mutations/custom-mutations.ts';
 import { prepareEmbeddedCode } from '../../src/lab/sandbox/embedded-code.ts';
@@ -13,6 +14,7 @@ import { EDITABLE_RULES } from '../../web/pages/hunt/change-texts.ts';
 import { IDEAS } from '../../web/text/change.ts';
 import { checkChange } from '../../web/worker/jobs/check-change.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
+import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
 import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
 import { zablab } from '../support/command-line.ts';
@@ -109,6 +111,52 @@ test('the page and the terminal explain the harm, and not the wrong state that c
 test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
   const { repro } = firstFind(await settingsFor('export const proposesToSyncing = false;'));
   expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
+});
+
+test("a write that's reported as seen and then lost was never committed", async () => {
+  const settings = {
+    ...(await settingsFor("export const leaderAppliesAt = 'proposal';")),
+    strategy: 'quorums',
+    properties: ['I-LOSS'],
+  } as const;
+  const finds = [...runSeedRange(settings, 1, repeats(100, 12))].flatMap(({ find }) => (find?.kind === 'seen-lost' ? find : []));
+  expect(finds.length).toBeGreaterThan(0);
+  for (const { repro } of finds) {
+    const { steps } = explainFile(repro!)!.explanation;
+    const [, zxid] = /without (\S+),/.exec(steps.at(-1)!.title)!;
+    expect(steps.map(({ title }) => title).filter((title) => title.endsWith(`commits ${zxid}`))).toEqual([]);
+  }
+});
+
+test("a write that only a leader's start commits has a step for that", async () => {
+  const text = readFileSync('test/web/truncation-keeps-more.yaml', 'utf8');
+  await loadSandboxIfNeeded(text);
+  const steps = explainFile(text)!.explanation.steps.map((step) => `${step.title}: ${step.text}`);
+  expect(steps.join('\n')).toMatch(
+    /^s3 commits 1\.4 by starting epoch 4: .* But s3 takes its history to end at 1\.3\.[^]*without committed/m,
+  );
+});
+
+test('every swap of two letters in a field of a rule gets a warning at its line', async () => {
+  const typos = EDITABLE_RULES.flatMap(({ code }) =>
+    [...code.matchAll(/(?<=^ .*\w\.)[a-z]\w{3,}/gm)].flatMap(({ 0: field, index }) =>
+      Array.from({ length: field.length - 1 }, (_, i) => {
+        const typo = field.slice(0, i) + field[i + 1] + field[i] + field.slice(i + 2);
+        const before = code.slice(0, index);
+        return { source: before + typo + code.slice(index + field.length), line: before.split('\n').length, field: typo, meant: field };
+      }).filter((each) => each.field !== field),
+    ),
+  );
+  expect(typos.length).toBeGreaterThan(50);
+  for (const { source, ...typo } of typos) expect(findMisspelledFields(source)).toEqual([typo]);
+  const { notes, change } = await checkChange({ source: '\nexport const commits = (_, acks) => acks.lenght > 1;', servers: null });
+  expect([notes, change?.rules]).toEqual([[{ line: 2, message: expect.stringContaining('length?'), isError: false }], ['commits']]);
+});
+
+test("the user's own fields, comments, and built-in ones get no warning", () => {
+  expect(
+    findMisspelledFields('const own = { zxids: [] }; // acks.lenght\nown.zxids.toSorted().at(-1), Math.max(...own.zxids, 0.5);'),
+  ).toEqual([]);
 });
 
 test('a rule that throws during the search for harm is named', async () => {

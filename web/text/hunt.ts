@@ -146,7 +146,7 @@ export const HUNT_TEXT = {
   save: 'Save',
   enough: 'Stop minimizing',
   enoughSearching: 'Stop searching',
-  ofOpenRun: (name: string): string => `The failure in "${name}"`,
+  ofOpenRun: (name: string): string => `The failure in the open run, "${name}"`,
 } as const;
 
 export const emptySeedRangeError = (first: number, last: string): string =>

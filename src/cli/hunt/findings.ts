@@ -33,7 +33,7 @@ const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
 };
 
 const UNCONFIRMED_NOTE =
-  "This needs confirming, because it may be a false alarm: a mistake in Zablab's model or invariants. Check it with `zablab explain`, and on a real server with `zablab confirm`.";
+  "If you edited the source, `zablab explain --against` points to your edit. Otherwise it may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
 
 const STALE_SYNC_NOTE =
   "ZooKeeper doesn't guarantee this, because a deposed leader is known to answer a sync without a quorum. `zablab run failures/stale-sync` shows how.";

@@ -33,7 +33,7 @@ test('a hunt extends a broken rule into harm, and says so', async () => {
   expect(await report(folder)).toContain('That run violated I-SPEC');
 });
 
-test('a hunt says when it has only a broken rule, and that an unknown violation needs confirming', async () => {
+test('a hunt says when it has only a broken rule, and that an unknown violation false alarm', async () => {
   const folder = newFolder();
   await hunt(folder, `${EARLY_ACK} --no-shrink`);
   const plain = await report(folder);
@@ -42,8 +42,8 @@ test('a hunt says when it has only a broken rule, and that an unknown violation 
   const unknown = await report(folder, ({ found }) => ({
     found: found.map((each) => ({ ...each, mutations: [], mutation: null, harmlessRuns: 101 })),
   }));
-  expect(unknown).toContain(
-    '101 more runs showed no harm to a client. Other runs might. No known bug explains it. This needs confirming, because it may be a false alarm',
+  expect(unknown).toMatch(
+    /101 more runs showed no harm to a client\. Other runs might\. No known bug explains it\. If you edited the source.* may be a false alarm/,
   );
   expect(
     await report(folder, ({ found }) => ({

@@ -6,6 +6,7 @@ import { InputError } from '../../../src/scenario/input-error.ts';
 import { UNPACKED_BYTES_MAX } from '../../../src/scenario/link.ts';
 import { makeFixedEnsemble, type FixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import { CHANGE_ERRORS, CHANGE_FILE, CHANGE_ID } from '../../text/change.ts';
+import { findMisspelledFields } from './misspelled-fields.ts';
 
 export interface ChangeInput {
   readonly source: string;
@@ -44,7 +45,10 @@ export async function checkChange({ source, servers }: ChangeInput): Promise<Che
     const { edits, warnings } = readCarriedRules(code, CHANGE_ID);
     const ensemble = servers === null ? null : makeFixedEnsemble(servers);
     return {
-      notes: warnings.map(({ place, what }) => ({ line: place.line, message: what, isError: false })),
+      notes: [
+        ...warnings.map(({ place, what }) => ({ line: place.line, message: what })),
+        ...findMisspelledFields(source).map(({ line, field, meant }) => ({ line, message: CHANGE_ERRORS.misspelled(field, meant) })),
+      ].map((note) => ({ ...note, isError: false })),
       change: { mutation, rules: editedRules(edits), ensemble, text },
     };
   } catch (error) {
