@@ -113,18 +113,15 @@ test('a follower that misses a proposal is headlined as that, and not as an inte
   expect(explainFile(repro)?.explanation.headline).toBe('A follower got a proposal out of order');
 });
 
-test("a write that's reported as seen and then lost was never committed", async () => {
-  const settings = {
-    ...(await settingsFor("export const leaderAppliesAt = 'proposal';")),
-    strategy: 'quorums',
-    properties: ['I-LOSS'],
-  } as const;
-  const finds = [...runSeedRange(settings, 1, repeats(100, 12))].flatMap(({ find }) => (find?.kind === 'seen-lost' ? find : []));
-  expect(finds.length).toBeGreaterThan(0);
-  for (const { repro } of finds) {
-    const { steps } = explainFile(repro!)!.explanation;
-    const [, zxid] = /without (\S+),/.exec(steps.at(-1)!.title)!;
-    expect(steps.map(({ title }) => title).filter((title) => title.endsWith(`commits ${zxid}`))).toEqual([]);
+test('a write that its client saw early is not reported as lost when the same leader is elected again', async () => {
+  const { mutations } = await settingsFor("export const leaderAppliesAt = 'proposal';");
+  for (let seed = 1; seed <= repeats(100, 10); seed++) {
+    const text = `seed: ${seed}
+clients: [{ name: alice, servers: [s3] }]
+script: [until: all serving, kill: s2, alice: create /a, wait: ${seed * 30}ms, kill: s1, until: s3 is LOOKING, start: s2, until: s3 is LEADING, wait: 1s]`;
+    const { properties } = runToEnd(openRun(parseScenario(text, 'early'), { mutations }));
+    const statusOf = (wanted: string) => properties.find(({ id }) => id === wanted)?.status;
+    expect([statusOf('I-UNC'), statusOf('I-LOSS')], `seed ${seed}`).toEqual(['violated', 'held']);
   }
 });
 
