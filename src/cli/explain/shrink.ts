@@ -17,7 +17,6 @@ import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { keepOriginal } from '../io/overwrite.ts';
-import { customMutationSource } from '../workers/custom-mutations.ts';
 import { withSeed } from '../../scenario/edit-entry.ts';
 
 export interface ShrinkFlags extends OutputFlags {
@@ -45,7 +44,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   }
   const isComplete = await runShrinkPasses(open, terminal);
   const smallest = currentShrinkResult(open);
-  const code = await carryCode(smallest.text, smallest.result.mutations.filter(isFromFile));
+  const code = await carryCode(smallest.text, smallest.result.mutations);
   const shrunk = { ...smallest, text: code.text };
   const worked: ShrinkOutcome = { open, shrunk, code, isComplete, wallMs: performance.now() - start };
   if (flags.out !== undefined) {
@@ -76,11 +75,6 @@ function linkToScenarioText(text: string, { choices, clicks }: RunLink): string 
     );
   const whole = clicks.length === 0 ? text : replaceClicksSection(text, [...parseScenario(text, 'link').clicks.map(asClick), ...clicks]);
   return seed === undefined ? whole : withSeed(whole, seed);
-}
-
-/** Code that the scenario carries stays in it, and may be a lab's. */
-function isFromFile(mutation: string): boolean {
-  return customMutationSource(mutation) !== undefined;
 }
 
 function asClick({ after, at, written }: ScenarioClick): ManualAction {

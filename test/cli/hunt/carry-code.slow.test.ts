@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
+import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
 import { namedRuleEdits } from '../../../src/lab/own-rules.ts';
@@ -63,6 +64,24 @@ test('shrink and explore say in their JSON that the code is included', async () 
   const { violation } = JSON.parse((await zablab(['explore', 'models/joining-follower', '--bug', file, '--json'])).out);
   const shrunk = JSON.parse((await zablab(['shrink', '-', '--bug', file, '--json'], { stdin: violation.repro })).out);
   expect([violation.includesCode, shrunk.includesCode]).toEqual([true, true]);
+});
+
+test('the code that a scenario carries stays with it through explore and shrink', async () => {
+  const source = `export const commitNeedsPending = true, keepsPendingAfterNewLeader = false,\r\n  ${EARLY_START}; \n\n`;
+  const model = `${readBuiltInScenario('models/joining-follower')}mutations: [travels]\ncode: { travels: ${JSON.stringify(source)} }\n`;
+  const { violation } = JSON.parse((await zablab(['explore', '-', '--json'], { stdin: model })).out);
+  const shrunk = JSON.parse((await zablab(['shrink', '-', '--json'], { stdin: violation.repro })).out);
+  for (const { includesCode, repro } of [violation, shrunk])
+    expect([includesCode, Object.values(parseScenario(repro, 'saved').document.code ?? {})]).toEqual([true, [source]]);
+});
+
+test("explore warns if the runs that it saves need the user's file", async () => {
+  const folder = newFolder();
+  writeFileSync(join(folder, 'other.mjs'), 'export const yes = true;');
+  writeFileSync(join(folder, 'imports.mjs'), "import { yes } from './other.mjs';\nexport const commitsInOrder = yes;");
+  const flags = ['--mode', 'coarse', '--bug', join(folder, 'imports.mjs'), '--out', join(folder, 'run.yaml'), '--json'];
+  const { results } = JSON.parse((await zablab(['explore', 'models/one-write', ...flags])).out);
+  expect(results.warnings).toContainEqual(expect.stringMatching(/^Your file is needed/));
 });
 
 test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
