@@ -48,6 +48,10 @@ export function normalizeSource(text: string): string {
   return `${source.trimEnd()}\n`;
 }
 
+/** Keeps the line numbers. */
 export function withoutComments(script: string): string {
-  return script.replaceAll(/((['"`])(?:\\.|(?!\2)[^\\\n])*\2|\\.)|\/\/.*|\/\*[^]*?(?:\*\/|$)/g, '$1');
+  return script.replaceAll(
+    /((['"`])(?:\\.|(?!\2)[^\\\n])*\2|\\.)|\/\/.*|\/\*[^]*?(?:\*\/|$)/g,
+    (match, kept?: string) => kept ?? match.replaceAll(/[^\n]+/g, ''),
+  );
 }

@@ -135,8 +135,9 @@ test("a write that only a leader's start commits has a step for that", async () 
 });
 
 test('every swap of two letters in a field of a rule gets a warning at its line', async () => {
-  const typos = EDITABLE_RULES.flatMap(({ code }) =>
-    [...code.matchAll(/(?<=^ .*\w\.)[a-z]\w{3,}/gm)].flatMap(({ 0: field, index }) =>
+  const undestructured = '/* q.peerLastZxdi\n */ (q) =>\n  q.peerLastZxid + q.lastProcessedZxid + q.committedLog.at(0).electionEpoch';
+  const typos = [...EDITABLE_RULES.map(({ code }) => code), undestructured].flatMap((code) =>
+    [...code.matchAll(/(?<=^  .*[\w)]\.)[a-z]\w{3,}/gm)].flatMap(({ 0: field, index }) =>
       Array.from({ length: field.length - 1 }, (_, i) => {
         const typo = field.slice(0, i) + field[i + 1] + field[i] + field.slice(i + 2);
         const before = code.slice(0, index);
@@ -152,7 +153,9 @@ test('every swap of two letters in a field of a rule gets a warning at its line'
 
 test("the user's own fields, comments, and built-in ones get no warning", () => {
   expect(
-    findMisspelledFields('const own = { zxids: [] }; // acks.lenght\nown.zxids.toSorted().at(-1), Math.max(...own.zxids, 0.5);'),
+    findMisspelledFields(
+      'const own = { zxids: [] }; // acks.lenght\nown.zxids.toSorted().at(-1), Math.max(...own.zxids, 0.5), f.bind(own.id);',
+    ),
   ).toEqual([]);
 });
 

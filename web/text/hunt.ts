@@ -202,7 +202,7 @@ export function refinementText(
   return [
     ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
     size,
-    ...(harmlessRuns > 0 ? [`${pluralize(harmlessRuns, 'more run')} showed nothing worse.`] : []),
+    ...(harmlessRuns > 0 ? [`The search for worse harm found none in ${pluralize(harmlessRuns, 'more run')}.`] : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
   ].join(' ');
 }

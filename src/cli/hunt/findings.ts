@@ -33,7 +33,7 @@ const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
 };
 
 const UNCONFIRMED_NOTE =
-  "If you edited the source, `zablab explain --against` points to your edit. Otherwise it may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
+  "If you edited the source, `zablab explain FILE --against ../before` points to your edit. Otherwise it may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
 
 const STALE_SYNC_NOTE =
   "ZooKeeper doesn't guarantee this, because a deposed leader is known to answer a sync without a quorum. `zablab run failures/stale-sync` shows how.";
@@ -163,7 +163,7 @@ function evidenceLines(found: CounterexampleJson): string[] {
   return [
     ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),
     ...(!isBrokenRule(property) && harmlessRuns > 0
-      ? [`${pluralize(harmlessRuns, 'more run')} showed nothing worse. Other runs might.`]
+      ? [`The search for worse harm found none in ${pluralize(harmlessRuns, 'more run')}. Other runs might.`]
       : []),
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...(crashes === undefined ? [] : [describeCrashes(crashes)]),

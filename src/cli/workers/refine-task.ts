@@ -35,7 +35,9 @@ export async function refineUntil(
   while (step?.done === false && !(await shouldStop(refinement.progress))) step = attempt(() => steps.next());
   const best = attempt(refinement.result) ?? refinement.extended;
   if (step !== null || refinement.progress.stage !== 'extending') return best;
-  return { ...best, crashes: { runs: (best.crashes?.runs ?? 0) + 1, message: SEARCH_ENDED } };
+  if (best.crashes === undefined) return { ...best, crashes: { runs: 1, message: SEARCH_ENDED } };
+  const { runs, message } = best.crashes;
+  return { ...best, crashes: { ...best.crashes, runs: runs + 1, message: `${message.replace(/\.$/, '')}. Then ${SEARCH_ENDED}` } };
 }
 
 export async function runRefineTask({ shared, ...order }: RefineTask): Promise<HuntCounterexample> {

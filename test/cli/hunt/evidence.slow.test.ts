@@ -33,12 +33,12 @@ test('a hunt extends a broken rule into harm, and says so', async () => {
   expect(await report(folder)).toContain('That run violated I-SPEC');
 });
 
-test('a hunt says when it has only a broken rule, and that an unknown violation false alarm', async () => {
+test('a hunt says when it has only a broken rule, and that an unknown violation may be a false alarm', async () => {
   const folder = newFolder();
   await hunt(folder, `${EARLY_ACK} --no-shrink`);
   const plain = await report(folder);
   expect(plain).toMatch(/ breaks the condition .* A server broke a rule, but the hunt didn't search for harm/);
-  expect(plain).not.toContain('needs confirming');
+  expect(plain).not.toContain('false alarm');
   const unknown = await report(folder, ({ found }) => ({
     found: found.map((each) => ({ ...each, mutations: [], mutation: null, harmlessRuns: 101 })),
   }));
