@@ -159,7 +159,9 @@ const ORACLES: Readonly<
     if (note.type !== 'established') return false;
     const tree = trees[node]!;
     const agreed = common(tree, committed);
-    if (note.epoch > newest) return agreed < committed.length || seen.some((txn) => !includes(tree.slice(agreed), txn));
+    if (note.epoch > newest) return agreed < committed.length || seen.some((txn) => !includes(tree, txn));
+    // Wiped servers count their epochs from 1 again.
+    if (tree.length === 0 && committed.length > 0 && established.some(({ epoch }) => epoch === note.epoch)) return true;
     if (agreed < committed.filter(({ zxid }) => zxid <= makeZxid(note.epoch, 0)).length) return true;
     const later = established.filter(({ epoch }) => epoch > note.epoch).sort((a, b) => a.epoch - b.epoch)[0];
     return later !== undefined && (agreed < tree.length || agreed > common(later.history, committed));
