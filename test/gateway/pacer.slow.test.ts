@@ -1,5 +1,5 @@
-import { setTimeout as pause } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { makeEnsemble } from '../../src/ensemble/ensemble.ts';
 import { makeEnsembleSpec } from '../../src/ensemble/spec.ts';
 import { WallClockPacer } from '../../src/gateway/pacer.ts';
@@ -16,14 +16,14 @@ interface Paced {
   readonly now: () => number;
 }
 
-function paced(): Paced {
+function paced(takeInputs = (): void => {}): Paced {
   const ensemble = makeEnsemble(makeEnsembleSpec({ mode: 'coarse', outside: true }));
   startAll(ensemble);
   runUntil(ensemble.world, 5_000_000);
   const lines: string[] = [];
   const simulation = openSimulation({ ensemble, monitor: NO_MONITOR });
   const pacer = new WallClockPacer(simulation, {
-    takeInputs: () => undefined,
+    takeInputs,
     passOn: () => undefined,
     log: (line) => lines.push(line),
     onBroken: (error) => {
@@ -38,22 +38,29 @@ test('virtual time follows the wall clock and is at most a millisecond ahead', a
   const [virtual, wall] = [now(), performance.now()];
   pacer.start();
   await pause(1500);
+  await expect.poll(now).toBeGreaterThan(virtual);
   pacer.stop();
   expect((now() - virtual) / 1000).toBeLessThanOrEqual(performance.now() - wall + 1);
-  expect(now() - virtual).toBeGreaterThan(0);
 });
 
-test('after a stall longer than a tick, virtual time resumes where it stopped and the stall is logged', async () => {
-  const { pacer, lines, now } = paced();
-  pacer.start();
-  await pause(50);
-  const before = now();
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 4500); // Blocks the process, as a busy machine would.
-  await pause(20);
-  pacer.stop();
-  expect(now() - before).toBeLessThan(2_500_000);
-  expect(lines).toEqual([expect.stringMatching(/^this process was blocked for \d+ ms, /)]);
-});
+test.for(['between turns', 'during a turn', 'just before an action'])(
+  'after a stall of more than a tick %s, virtual time resumes where it stopped and the stall is logged',
+  async (when) => {
+    let wallMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => wallMs);
+    onTestFinished(() => clock.mockRestore());
+    const stall = (): void => void (wallMs = 60_000);
+    const { pacer, lines, now } = paced(when === 'during a turn' ? stall : undefined);
+    const before = now();
+    pacer.start();
+    if (when !== 'during a turn') stall();
+    if (when === 'just before an action') pacer.act({ type: 'kill', node: 0 });
+    await nextTurn();
+    pacer.stop();
+    expect(now() - before).toBeLessThan(2_000_000);
+    expect(lines).toEqual([expect.stringMatching(/^this process was blocked for \d+ ms, /)]);
+  },
+);
 
 test('an input is stamped with the current virtual time, after events that were already due', async () => {
   const { pacer, inputs, now } = paced();
