@@ -80,11 +80,11 @@ function describeMissingTarget({ ensemble }: Gateway, { bindings }: LiveScript, 
 
 async function sleep(ms: number, signal: AbortSignal | undefined): Promise<void> {
   const options = signal === undefined ? {} : { signal };
-  let left = ms;
-  while (left > 0) {
+  const endMs = performance.now() + ms;
+  // A timer can fire up to a millisecond early.
+  for (let left = ms; left > 0; left = endMs - performance.now()) {
     signal?.throwIfAborted();
     await pause(Math.min(left, TIMER_MAX_MS), undefined, options).catch(() => undefined); // aborted by the signal, which is checked next
-    left -= TIMER_MAX_MS;
   }
   signal?.throwIfAborted();
 }
