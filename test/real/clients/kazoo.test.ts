@@ -8,6 +8,7 @@ import { failuresOf, type Results, runPytest } from './pytest.ts';
 import { findKazoo } from './tools.ts';
 
 const testsFolder = '/usr/lib/python3/dist-packages/kazoo/tests';
+const RUN_MS = 240_000;
 
 /**
  * Modules that share one pytest process and one ensemble. The runs are parallel, because the tests mostly wait. All modules not listed here form one
@@ -40,7 +41,7 @@ suite('kazoo', findKazoo(), (python) => {
     const rest = modules.filter((name) => !named.has(name));
     const found = await Promise.all([...[...runs, rest].map((run) => runModules(python, run)), runModules(python, [readOnlyTest])]);
     results = Object.assign({}, ...found) as Results;
-  }, 300_000);
+  }, 2 * RUN_MS);
 
   describe("Kazoo's own test suite", () => {
     test.for(modules)('%s passes', (name) => {
@@ -56,12 +57,15 @@ suite('kazoo', findKazoo(), (python) => {
   });
 });
 
-/** Runs modules and repeats each failed test once with new servers. Some tests depend on timing, such as one that expects a reply to be lost. */
+/**
+ * Runs modules and repeats each failed test once with new servers. Some tests depend on timing: one expects a reply to be lost, and `test_lock` hangs
+ * if the next contender takes the lock before the main thread has seen it free.
+ */
 async function runModules(python: string, modules: readonly string[]): Promise<Results> {
   const results = await runTests(python, modules);
   const failed = Object.keys(results).filter((id) => results[id]?.[0] === 'failed');
   if (failed.length === 0) return results;
-  console.log(`tried a second time: ${failed.join(', ')}`);
+  console.log(`tried a second time:\n${failuresOf(results).join('\n')}`);
   return { ...results, ...(await runTests(python, failed)) };
 }
 
@@ -69,12 +73,12 @@ async function runModules(python: string, modules: readonly string[]): Promise<R
 function runTests(python: string, names: readonly string[]): Promise<Results> {
   const paths = names.map((name) => join(testsFolder, name));
   const isReadOnlyMode = names.includes(readOnlyTest);
-  const without = isReadOnlyMode ? [] : [join(testsFolder, readOnlyTest)];
+  const without = isReadOnlyMode ? [] : [readOnlyTest];
   return runPytest(python, {
     paths,
     without,
     plugins: ['zablab_kazoo'],
-    withinMs: 240_000,
+    withinMs: RUN_MS,
     target: { isWhole: true, isReadOnlyMode },
   });
 }

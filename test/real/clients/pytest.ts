@@ -13,7 +13,7 @@ export type Results = Readonly<Record<string, readonly [outcome: string, report:
 
 export interface Pytest {
   readonly paths: readonly string[];
-  /** Tests in these files to leave out. */
+  /** Ids of the tests in these files to leave out. */
   readonly without?: readonly string[];
   readonly plugins: readonly string[];
   readonly withinMs: number;
@@ -50,7 +50,10 @@ export async function runPytest(python: string, { paths, without = [], plugins, 
     const { status, output } = await runToEnd(python, args, env, withinMs);
     // Pytest exits with 0 if all tests passed and with 1 if some failed. Other codes mean that pytest itself failed.
     if (status !== 0 && status !== 1) throw new Error(`pytest ended with ${status}:\n${output.slice(-5_000)}`);
-    return JSON.parse(readFileSync(file, 'utf8')) as Results;
+    const results = JSON.parse(readFileSync(file, 'utf8')) as Results;
+    // Pytest ignores an id that it can't match.
+    for (const id of without) if (id in results) throw new Error(`pytest didn't leave out ${id}`);
+    return results;
   } finally {
     await endpoint.close();
     await target.stop();

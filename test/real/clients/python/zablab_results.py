@@ -29,11 +29,16 @@ def pytest_sessionfinish():
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_protocol(item):
+def limit_time(item):
+    """Fails the phase that hangs. The alarm repeats, because a tearDown may then wait for a thread that the failed test never released."""
+
     def too_long(_signal, _frame):
-        raise AssertionError("%s took more than %d s" % (item.nodeid, SECONDS_MAX))
+        raise AssertionError("%s took more than %g s" % (item.nodeid, SECONDS_MAX))
 
     signal.signal(signal.SIGALRM, too_long)
-    signal.alarm(SECONDS_MAX)
+    signal.setitimer(signal.ITIMER_REAL, SECONDS_MAX, SECONDS_MAX / 4)
     yield
-    signal.alarm(0)
+    signal.setitimer(signal.ITIMER_REAL, 0)
+
+
+pytest_runtest_setup = pytest_runtest_call = pytest_runtest_teardown = limit_time
