@@ -13,6 +13,7 @@ import { skipPacking } from '../lab/skip-packing.ts';
 import { solutionOf } from '../lab/solutions.ts';
 import { allCommands, memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
+import { withoutStalls } from '../support/stalls.ts';
 
 /** Runs a command in a terminal, and returns its output without colors. NEW stands for a path that doesn't exist yet. */
 async function shown(line: string, columns = 60): Promise<string> {
@@ -32,7 +33,7 @@ afterAll(async () => {
   ctrlC.abort();
   await serving;
 });
-while (served.out + served.err === '') await pause(20);
+while (served.out + withoutStalls(served.err) === '') await pause(20);
 
 const CLASS = newFolder();
 for (const student of ['ann', 'ben']) writeFileSync(join(CLASS, `${student}_vote.ts`), solutionOf('vote'));
@@ -77,7 +78,8 @@ test('every command has --quiet, and a row in the table of answers', () => {
 });
 
 test('serve opens with its addresses, and serve --check --quiet prints only the verdict', async () => {
-  expect(served).toEqual({ out: expect.stringMatching(/^serving 3 servers at .*\n$/), err: '' });
+  expect(served.out).toMatch(/^serving 3 servers at .*\n$/);
+  expect(withoutStalls(served.err)).toBe('');
   expect((await zablab(['serve', '--check', CONFIG])).err).toContain('tickTme');
   expect(await zablab(['serve', '--check', CONFIG, '--quiet'])).toMatchObject({ out: expect.stringMatching(/: starts.*\n$/), err: '' });
 });

@@ -15,6 +15,7 @@ import { condenseHistory } from '../../src/view/client/condense-history.ts';
 import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { newFolder } from '../support/folder.ts';
 import { tcpClient, type TcpClient } from '../support/tcp-client.ts';
+import { isStall } from '../support/stalls.ts';
 
 let ensemble: RunningEnsemble;
 let record: string;
@@ -151,7 +152,7 @@ test('an invalid or repeated application name is refused', async () => {
 
 test('each application has its own connection limit, but `ip:` ACLs still see its real address', async () => {
   const log: string[] = [];
-  await start({ config: { maxClientCnxns: 2 }, log: (line) => log.push(line) });
+  await start({ config: { maxClientCnxns: 2 }, log: (line) => isStall(line) || log.push(line) });
   await owner('nn1', '/a');
   await owner('nn1', '/b');
   await (

@@ -23,7 +23,7 @@ afterAll(() => ensemble.stop());
 
 async function metrics(server: string): Promise<{ readonly type: string | null; readonly lines: readonly string[] }> {
   const port = ensemble.servers.find(({ name }) => name === server)?.metricsPort ?? 0;
-  const response = await fetch(`http://127.0.0.1:${port}/metrics`, { signal: AbortSignal.timeout(2000) });
+  const response = await fetch(`http://127.0.0.1:${port}/metrics`);
   return { type: response.headers.get('content-type'), lines: (await response.text()).split('\n') };
 }
 

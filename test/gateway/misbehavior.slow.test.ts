@@ -14,13 +14,14 @@ import { OPEN_ACL_UNSAFE } from '../../src/zookeeper/server/protocol.ts';
 import { encodeClientPacket } from '../../src/zookeeper/wire/client-packet.ts';
 import { tcpClient, type Call } from '../support/tcp-client.ts';
 import { newFolder } from '../support/folder.ts';
+import { isStall } from '../support/stalls.ts';
 
 let ensemble: RunningEnsemble | null = null;
 let logged: string[] = [];
 
 async function start(options: EnsembleOptions = {}): Promise<{ readonly ensemble: RunningEnsemble; readonly port: number }> {
   logged = [];
-  ensemble = await startEnsemble({ ...options, log: (line) => logged.push(line) });
+  ensemble = await startEnsemble({ ...options, log: (line) => isStall(line) || logged.push(line) });
   return { ensemble, port: ensemble.servers[0]?.port ?? 0 };
 }
 

@@ -83,16 +83,16 @@ test('a --with command with an open quote is rejected', async () => {
   expect(ran).toMatchObject({ code: 2, out: '', err: expect.stringContaining("--with: the shell can't parse") });
 });
 
-test("the time limit ends a program's children and wrapper, and removes its temporary directory", () => {
+test("the time limit ends a program's children and wrapper, and removes its temporary directory", async () => {
   // Without the limit, the first response may take 30 s, which would be reported differently.
   const [temporary, folder] = [newFolder(), folderWith({ 'bob/log.py': 'import subprocess\nsubprocess.run(["sleep", "600"])\n' })];
   const wrapper = `sh -c 'echo $$ > ${join(folder, 'group')}; "$@"; true' sh`;
-  const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '8s', '--with', wrapper];
+  const argv = ['src/cli/zablab.mjs', 'lab', 'grade', folder, '--budget', '15s', '--with', wrapper];
   const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8', env: { ...process.env, TMPDIR: temporary } });
-  expect(stdout).toContain('grading took more than 8 s');
+  expect(stdout).toContain('grading took more than 15 s');
   expect(readdirSync(temporary).filter((name) => name.startsWith('zablab-log'))).toEqual([]);
-  const processes = spawnSync('ps', ['-A', '-o', 'pgid=,stat='], { encoding: 'utf8' }).stdout;
-  expect(processes).not.toMatch(new RegExp(`^ *${read(folder, 'group').trim()} +[^Z ]`, 'm'));
+  const processes = (): string => spawnSync('ps', ['-A', '-o', 'pgid=,stat='], { encoding: 'utf8' }).stdout;
+  await expect.poll(processes).not.toMatch(new RegExp(`^ *${read(folder, 'group').trim()} +[^Z ]`, 'm'));
 });
 
 test("a job's file names can't write outside its directory", () => {

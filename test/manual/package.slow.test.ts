@@ -28,7 +28,9 @@ function createProject(packages: readonly string[]): string {
   symlinkSync(root, join(modules, 'zablab'));
   symlinkSync(join(root, 'src/cli/zablab.mjs'), join(modules, '.bin/zablab'));
   for (const name of packages) symlinkSync(resolve('node_modules', name), join(modules, name));
-  symlinkSync(join(modules, 'vitest/vitest.mjs'), join(modules, '.bin/vitest'));
+  // Beside the other test files, an example can exceed Vitest's default limit of 5 s.
+  const vitest = `#!/bin/sh\nexec '${join(modules, 'vitest/vitest.mjs')}' "$@" --testTimeout=120000\n`;
+  writeFileSync(join(modules, '.bin/vitest'), vitest, { mode: 0o755 });
   // The real npx would look for a missing command in the registry.
   writeFileSync(join(modules, '.bin/npx'), '#!/bin/sh\nexec "$(dirname "$0")/$@"\n', { mode: 0o755 });
   return project;

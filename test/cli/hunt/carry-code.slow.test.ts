@@ -87,7 +87,7 @@ test("explore warns if the runs that it saves need the user's file", async () =>
 test('a rule that hangs during the search for harm ends it, and the broken rule is still reported', async () => {
   const file = join(newFolder(), 'hangs.mjs');
   writeFileSync(file, 'export const commits = (_, acks) => { while (acks[0] === 1); return true; };');
-  const { code, out } = await zablab(['hunt', '--bug', file, '--jobs', '1']);
+  const { code, out } = await zablab(['hunt', '--bug', file, '--runs', '100', '--jobs', '1']);
   expect(out).toMatch(/A server broke a rule[^]*a run hung[^]*infinite\s+loop/);
   expect(code).toBe(1);
 });

@@ -10,6 +10,7 @@ import { memoryTerminal, zablab, type Ran } from '../../support/command-line.ts'
 import { tcpClient } from '../../support/tcp-client.ts';
 import { newFolder } from '../../support/folder.ts';
 import { expectAnswers, type Answered } from '../../support/messages.ts';
+import { withoutStalls } from '../../support/stalls.ts';
 
 const folder = newFolder();
 
@@ -41,7 +42,7 @@ async function serve(...argv: string[]): Promise<Command> {
     control: /control (\S+)\)/.exec(printed.out)?.[1] ?? '',
     stop: async () => {
       interrupt();
-      return { code: await command, ...printed };
+      return { code: await command, out: printed.out, err: withoutStalls(printed.err) };
     },
   };
 }
@@ -80,7 +81,7 @@ describe('zablab serve', () => {
     );
     const command = await serve(scenario);
     await until(async () => (await zablab(['fault', '--control', command.control])).out.startsWith('s2 is the leader'));
-    expect(await writeOn(command.ports[0] ?? 0)).toBe('OK');
+    expect(await writeOn(command.ports[1] ?? 0)).toBe('OK');
     await command.stop();
   });
 

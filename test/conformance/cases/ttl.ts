@@ -3,6 +3,9 @@
 import * as op from '../operations.ts';
 import { calls, cases } from '../script.ts';
 
+/** Long enough for the calls that follow a create to find the znode. */
+const SOON = { ttl: 2000 };
+
 export const ttls = cases({
   'createTTL: a persistent node, no owner shown [OP-21, TREE-09, TREE-18]': calls(
     op.createTtl('~/t', { data: 'x' }),
@@ -54,13 +57,13 @@ export const ttls = cases({
   ),
   'a TTL node without children is taken away [TREE-19, TREE-20]': async (s) => {
     const [a, b] = [await s.client('a'), await s.client('b')];
-    await a.calls(op.create('~/keep'), op.createTtl('~/t', { ttl: 1 }), op.exists('~/t', true), op.getChildren('~', true));
+    await a.calls(op.create('~/keep'), op.createTtl('~/t', SOON), op.exists('~/t', true), op.getChildren('~', true));
     await a.events(2);
     await b.calls(op.exists('~/t'), op.exists('~'));
   },
   'a TTL node with children stays until they are gone [TREE-19]': async (s) => {
     const a = await s.client('a');
-    await a.calls(op.createTtl('~/t', { ttl: 1 }), op.create('~/t/c'), op.createTtl('~/u', { ttl: 1 }), op.exists('~/u', true));
+    await a.calls(op.createTtl('~/t', SOON), op.create('~/t/c'), op.createTtl('~/u', SOON), op.exists('~/u', true));
     await a.events(1);
     await a.calls(op.exists('~/t'), op.exists('~/t', true), op.remove('~/t/c'));
     await a.events(1);

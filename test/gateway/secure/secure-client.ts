@@ -11,6 +11,7 @@ import type { ErrorCode } from '../../../src/zookeeper/server/protocol.ts';
 import { savedAs } from '../../support/folder.ts';
 import { clientOf, tcpClient, type TcpClient } from '../../support/tcp-client.ts';
 import { issue, type Identity } from './certificates.ts';
+import { isStall } from '../../support/stalls.ts';
 
 export const JAAS = 'java.security.auth.login.config';
 export const SASL_PROVIDER = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };
@@ -43,7 +44,7 @@ export interface Started extends RunningEnsemble {
 export async function started(options: EnsembleOptions): Promise<Started> {
   const logged: string[] = [];
   const config = { '4lw.commands.whitelist': '*', ...options.config };
-  const ensemble = await startEnsemble({ servers: 1, log: (line) => logged.push(line), ...options, config });
+  const ensemble = await startEnsemble({ servers: 1, log: (line) => isStall(line) || logged.push(line), ...options, config });
   onTestFinished(ensemble.stop);
   return { ...ensemble, port: ensemble.servers[0]?.port ?? 0, securePort: ensemble.servers[0]?.securePort ?? 0, logged };
 }

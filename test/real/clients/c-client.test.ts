@@ -1,26 +1,21 @@
 // ZooKeeper's C client over TCP: its shell, and its library through Python's ctypes.
 
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { suite } from '../../support/suites.ts';
 import { talkWith } from './process.ts';
 import { failuresOf, runPytest } from './pytest.ts';
 import { startTarget } from './start-target.ts';
-import { connectStringOf, leaderOf, type Target } from './target.ts';
+import { connectStringOf, leaderOf } from './target.ts';
 import { findCShell, findCLibrary } from './tools.ts';
 
 suite('cli_mt', findCShell(), (command) => {
-  let target: Target;
-
-  beforeAll(async () => {
-    target = await startTarget();
-  });
-
-  afterAll(() => target.stop());
-
   test('the C shell runs every command and keeps its session through an election', async () => {
+    const target = await startTarget();
+    onTestFinished(target.stop);
     const leader = await leaderOf(target);
     const shell = talkWith(command, ['-h', connectStringOf(target)]);
+    onTestFinished(shell.end);
     const [, session = ''] = await shell.waitForOutput(/Got a new session id: (0x[0-9a-f]+)\n/);
     await shell.ask('create /c', /\[\/c\]: rc = 0\n\tname = \/c\n/);
     await shell.ask('create /c', /\[\/c\]: rc = -110\n/);
@@ -49,9 +44,7 @@ suite('cli_mt', findCShell(), (command) => {
     expect(shell.transcript().match(/Got a new session id/g)).toHaveLength(1);
     await shell.ask('set /c after', /Watcher CHANGED_EVENT state = CONNECTED_STATE for path \/c\n/);
     await shell.ask('get /c/e', new RegExp(`ephemeralOwner = ${session.slice('0x'.length)}\n`));
-    await target.restart(leader.sid);
     await shell.ask('quit', /Quitting/);
-    await shell.end();
   });
 });
 

@@ -181,10 +181,10 @@ describe('node-zookeeper-client through an election', () => {
     await one.getData(home, data.watcher);
     await one.getChildren(home, children.watcher);
 
-    const [down, up] = [one.waitForEvent('disconnected'), one.waitForEvent('connected')];
+    // The shared client reconnects too, and can't be closed until it has.
+    const events = [one.waitForEvent('disconnected'), one.waitForEvent('connected'), client.waitForEvent('connected')];
     await target.crash(leader.sid);
-    await down;
-    await up;
+    await Promise.all(events);
 
     expect(one.raw.getSessionId()).toEqual(sessionId);
     expect(await one.exists(`${home}/held`)).toMatchObject({ ephemeralOwner: sessionId });

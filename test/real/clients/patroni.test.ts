@@ -23,7 +23,7 @@ suite('patroni', findPatroni(), (bin) => {
       const cluster = await startPatroni(bin, ensemble.connectString, ['one', 'two']);
       const [one, two] = cluster.nodes as [Postgres, Postgres];
       try {
-        expect(await one.leads()).toBe(true);
+        await until(one.leads, one.log);
         const { missed } = await ensemble.script(SCRIPT);
         expect(missed).toEqual([]);
         await until(two.leads, two.log);

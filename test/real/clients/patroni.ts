@@ -13,11 +13,11 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Tool } from '../../support/suites.ts';
+import { freePorts } from '../../conformance/reference.ts';
 
 const PATRONI = '/usr/bin/patroni';
 const VERSIONS = '/usr/lib/postgresql';
@@ -68,13 +68,13 @@ export async function startPatroni(bin: string, connectString: string, names: re
       // The user `postgres` must be able to read this folder, so it is not inside the test run's own.
       const folder = mkdtempSync(join(tmpdir(), 'patroni-'));
       folders.push(folder);
-      const [sql, rest] = [await freePort(), await freePort()];
+      const [sql, rest] = (await freePorts(2)) as [number, number];
       own(folder);
       writeFileSync(join(folder, 'patroni.json'), JSON.stringify(configOf({ name, folder, bin, connectString, sql, rest })));
       const log = openSync(join(folder, 'log'), 'a');
       running.push(spawn(PATRONI, [join(folder, 'patroni.json')], { ...user, cwd: folder, stdio: ['ignore', log, log], detached: true }));
       const is = (role: string) => async (): Promise<boolean> =>
-        fetch(`http://127.0.0.1:${rest}/${role}`, { signal: AbortSignal.timeout(2000) }).then(
+        fetch(`http://127.0.0.1:${rest}/${role}`, { signal: AbortSignal.timeout(15_000) }).then(
           ({ status }) => status === 200,
           () => false,
         );
@@ -135,15 +135,6 @@ function configOf({ name, folder, bin, connectString, sql, rest }: Node): object
       parameters,
     },
   };
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address !== null ? address.port : 0));
-    });
-  });
 }
 
 /** Stops Patroni, which stops its PostgreSQL too. Then kills any process left in its group. */

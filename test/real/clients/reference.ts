@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { connect, createServer, type Server } from 'node:net';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import {
   configOfAll,
@@ -17,6 +17,7 @@ import {
   type TargetServer,
 } from './target.ts';
 import { newFolder } from '../../support/folder.ts';
+import { freePorts } from '../../conformance/reference.ts';
 
 const classPath = '/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar';
 
@@ -95,23 +96,6 @@ async function choosePeers(count: number): Promise<Peer[]> {
     quorumPort: portAt(3 * index + 1),
     electionPort: portAt(3 * index + 2),
   }));
-}
-
-/** Returns free ports. All are held open at the same time, so that none is returned twice. */
-async function freePorts(count: number): Promise<number[]> {
-  const held = await Promise.all(Array.from({ length: count }, holdPort));
-  const ports = held.map((server) => {
-    const address = server.address();
-    return typeof address === 'object' && address !== null ? address.port : 0;
-  });
-  await Promise.all(held.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports;
-}
-
-function holdPort(): Promise<Server> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => resolve(server));
-  });
 }
 
 function writeFilesOf(

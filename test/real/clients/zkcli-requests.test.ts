@@ -1,10 +1,9 @@
 // Compares the requests of Zablab's zkCli commands with those of ZooKeeper's own zkCli. Both are recorded on the wire.
 
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import type { ClientFact } from '../../../src/zookeeper/client/note.ts';
 import { startEnsemble } from '../../../src/gateway/library.ts';
-import type { RunningEnsemble } from '../../../src/gateway/library-types.d.ts';
 import { decodeRequest } from '../../../src/zookeeper/wire/client-packet.ts';
 import { makeFramer, piecesOf } from '../../../src/zookeeper/wire/framer.ts';
 import { operationText } from '../../../src/text/narration/operations.ts';
@@ -113,14 +112,10 @@ function ours(): string[][] {
 }
 
 suite('zkCli', findZkCli(), (jar) => {
-  let ensemble: RunningEnsemble;
-  beforeAll(async () => {
-    ensemble = await startEnsemble({ servers: 3 });
-    await ensemble.untilServing();
-  });
-  afterAll(() => ensemble.stop());
-
   test('every command sends the same requests as the real zkCli, in the same order', { timeout: 120_000 }, async () => {
+    const ensemble = await startEnsemble({ servers: 3 });
+    onTestFinished(ensemble.stop);
+    await ensemble.untilServing();
     const { port, overheard, server } = await tap(ensemble.servers[0]!.port);
     const shell = talkWith('java', [...JVM, '-cp', jar, 'org.apache.zookeeper.ZooKeeperMain', '-server', `127.0.0.1:${port}`]);
     try {

@@ -1,6 +1,6 @@
 // The shell of ZooKeeper's Java client over TCP: all of its commands, and an election while it is connected.
 
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { JVM } from '../../conformance/reference.ts';
 import { suite } from '../../support/suites.ts';
 import { type Conversation, talkWith } from './process.ts';
@@ -132,15 +132,23 @@ const reconfiguration: readonly Exchange[] = [
 suite('zkcli', findZkCli(), (jar) => {
   let target: Target;
 
-  beforeAll(async () => {
+  // A second try must not find the znodes of the first.
+  beforeEach(async () => {
     target = await startTarget();
   });
 
-  afterAll(() => target.stop());
+  afterEach(() => target.stop());
 
-  function openShell(to = target): Conversation {
+  /** Starts a shell, which ends with the test. Returns it with its session id, and with all of its greetings read. */
+  async function openShell(to = target): Promise<{ readonly shell: Conversation; readonly session: string | undefined }> {
     const logged = `${jar}:/usr/share/java/slf4j-simple.jar`;
-    return talkWith('java', [...JVM, '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
+    const shell = talkWith('java', [...JVM, '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
+    onTestFinished(shell.end);
+    const session = await sessionOf(shell);
+    // Another thread prints this, before or after the session's lines.
+    await expect.poll(shell.transcript).toMatch(/JLine support is disabled\n/);
+    await shell.waitForOutput(/[^]*/);
+    return { shell, session };
   }
 
   /** Returns the session id once the session is established. */
@@ -152,31 +160,20 @@ suite('zkcli', findZkCli(), (jar) => {
 
   describe('zkCli commands print the expected output', () => {
     test.for(Object.entries(conversations))('%s', async ([, exchanges]) => {
-      const shell = openShell();
-      await sessionOf(shell);
-      try {
-        for (const [line, printed] of exchanges) await shell.ask(line, printed);
-      } finally {
-        await shell.end();
-      }
+      const { shell } = await openShell();
+      for (const [line, printed] of exchanges) await shell.ask(line, printed);
     });
   });
 
   test('reconfig adds and removes members', async () => {
     const whole = await startTarget({ isWhole: true });
-    const shell = openShell(whole);
-    try {
-      await sessionOf(shell);
-      for (const [line, printed] of reconfiguration) await shell.ask(line, printed);
-    } finally {
-      await shell.end();
-      await whole.stop();
-    }
+    onTestFinished(whole.stop);
+    const { shell } = await openShell(whole);
+    for (const [line, printed] of reconfiguration) await shell.ask(line, printed);
   });
 
   test('the session, its ephemeral znode, and its watch survive an election', async () => {
-    const shell = openShell();
-    const session = await sessionOf(shell);
+    const { shell, session } = await openShell();
     await shell.ask('create /turn one', /Created \/turn\n/);
     await shell.ask('create -e /turn/mine', /Created \/turn\/mine\n/);
     await shell.ask('get -w /turn', /^one\n/);
@@ -190,8 +187,6 @@ suite('zkcli', findZkCli(), (jar) => {
     await shell.ask('get /turn', /two\n/);
     const [, owner] = await shell.ask('stat /turn/mine', /ephemeralOwner = (0x[0-9a-f]+)\n/);
     expect(owner).toBe(session);
-    await target.restart(leader.sid);
     await shell.ask('quit', /Session: 0x[0-9a-f]+ closed\n/);
-    await shell.end();
   });
 });

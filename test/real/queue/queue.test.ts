@@ -24,7 +24,7 @@ const HUNT = 'hunt --mutate commit-with-minority --mutate ack-before-fsync --all
 
 interface Interruptible {
   /** Waits for a condition while the command runs. */
-  readonly until: (isSo: () => Promise<boolean> | boolean) => Promise<void>;
+  readonly until: (isSo: (err: string) => Promise<boolean> | boolean) => Promise<void>;
   readonly interrupt: () => Promise<Ran>;
   readonly end: () => Promise<Ran>;
 }
@@ -39,7 +39,7 @@ function interruptible(argv: readonly string[]): Interruptible {
   return {
     end,
     until: async (isSo) => {
-      while (!(await isSo())) {
+      while (!(await isSo(printed.err))) {
         expect(isOver, printed.err).toBe(false);
         await pause(20);
       }
@@ -99,11 +99,10 @@ suite('redis', findRedis(), () => {
       const begun = interruptible(far);
       await begun.until(async () => (await active()) > 0);
       await redis.crash();
-      await begun.until(() => readdirSync(there).some((name) => name.endsWith('.yaml')));
+      await begun.until((err) => err.includes('reconnected') && readdirSync(there).some((name) => name.endsWith('.yaml')));
       const { code, err } = await begun.interrupt();
       expect(code).toBe(1);
       expect(err).toContain('connection');
-      expect(err).toContain('reconnected');
       const resumed = interruptible([...far, '--resume']);
       await resumed.until(async () => (await active()) > 0);
       for (const worker of both) worker.kill('SIGKILL');
