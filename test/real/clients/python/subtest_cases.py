@@ -38,7 +38,7 @@ class TestCase(unittest.TestCase):
     def test_fails_in_unittest(self):
         with self.subTest("passes"):
             pass
-        with self.subTest("creates once"):
+        with self.subTest(attempt=1):
             create_once(self.client)
 
 
