@@ -157,6 +157,8 @@ test("the user's own fields, comments, and built-in ones get no warning", () => 
       'const own = { zxids: [] }; // acks.lenght\nown.zxids.toSorted().at(-1), Math.max(...own.zxids, 0.5), f.bind(own.id);',
     ),
   ).toEqual([]);
+  for (const assign of ['=', '??=', '||=']) expect(findMisspelledFields(`own.zxids ${assign} []; own.zxids.at(0);`)).toEqual([]);
+  for (const compare of ['===', '>=', '!=']) expect(findMisspelledFields(`vote.zxids ${compare} 1`)).toHaveLength(1);
 });
 
 test('a rule that throws during the search for harm is named', async () => {

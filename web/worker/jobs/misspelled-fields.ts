@@ -11,6 +11,7 @@ export interface MisspelledField {
 
 const FIELD = /(?<=[\w)\]?]\.)[a-z_$][\w$]*/gi;
 const NOT_A_FIELD = /(?<![\w$]|[\w)\]?]\.)[a-z_$][\w$]*/gi;
+const ASSIGNED = /(?<=\.)[a-z_$][\w$]*(?=\s*(?:\?\?|\|\|)?=(?!=))/gi;
 
 const VOTE_FIELDS = ['leader', 'zxid', 'peerEpoch', 'electionEpoch'] satisfies (keyof Vote)[];
 const SYNC_FIELDS = ['peerLastZxid', 'lastProcessedZxid', 'committedLog'];
@@ -24,8 +25,9 @@ const FIELDS_MAX = 20;
 
 export function findMisspelledFields(source: string): MisspelledField[] {
   const code = withoutComments(source);
-  // A name that's also written without a dot may be a field of the user's own object.
-  const known = new Set([...ARGUMENT_FIELDS, ...BUILT_IN_FIELDS, ...(code.match(NOT_A_FIELD) ?? [])]);
+  // A name that's assigned, or also written without a dot, may be a field of the user's own object.
+  const own = [NOT_A_FIELD, ASSIGNED].flatMap((pattern) => code.match(pattern) ?? []);
+  const known = new Set([...ARGUMENT_FIELDS, ...BUILT_IN_FIELDS, ...own]);
   const unknown = [...new Set(code.match(FIELD))].filter((field) => !known.has(field));
   return unknown.slice(0, FIELDS_MAX).flatMap((field) => {
     const meant = closestMatch(field, ARGUMENT_FIELDS);
