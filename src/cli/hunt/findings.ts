@@ -155,10 +155,8 @@ function describeFinding(found: CounterexampleJson, request: HuntRequest, { colo
 /** Says how much a counterexample proves. */
 function evidenceLines(found: CounterexampleJson): string[] {
   const { property, mutations, harmlessRuns, crashes, moreSeeds } = found;
-  const search =
-    harmlessRuns > 0
-      ? `${pluralize(harmlessRuns, 'more run')} showed no harm to a client. Other runs might`
-      : "the hunt didn't search for harm to a client";
+  const noRuns = crashes === undefined ? "the hunt didn't search for harm to a client" : 'no run of the search for harm finished';
+  const search = harmlessRuns > 0 ? `${pluralize(harmlessRuns, 'more run')} showed no harm to a client. Other runs might` : noRuns;
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
     ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),

@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import type { HuntJson } from '../../../src/cli/hunt/json.ts';
 import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
@@ -90,6 +91,31 @@ test('a rule that hangs during the search for harm ends it, and the broken rule 
   const { code, out } = await zablab(['hunt', '--bug', file, '--runs', '100', '--jobs', '1']);
   expect(out).toMatch(/A server broke a rule[^]*a run hung[^]*infinite\s+loop/);
   expect(code).toBe(1);
+});
+
+test('a search for harm that runs out of memory after a rule has thrown reports both', async () => {
+  const file = join(newFolder(), 'fills.mjs');
+  writeFileSync(
+    file,
+    `import { HeapFullError } from '${pathToFileURL('src/simulation/run-guard.ts').href}';
+    let calls = 0;
+    export function commits(_, acks) {
+      if (acks[0] !== 1) return true;
+      throw calls++ === 0 ? new Error('oh') : new HeapFullError({ file: '', line: 0 }, 'full');
+    }`,
+  );
+  const { out } = await zablab(['hunt', '--bug', file, '--runs', '1', '--jobs', '1']);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/2 runs of the search for harm failed.* oh\b.*\. Then a run hung or ran out of memory/);
+});
+
+test("a search for harm whose runs all failed isn't reported as skipped", async () => {
+  const folder = newFolder();
+  await hunt('always.mjs', 'export const commits = () => true;', '--runs', '1', '--out', folder);
+  const file = join(folder, 'hunt.json');
+  const json = JSON.parse(readFileSync(file, 'utf8'));
+  json.found[0].crashes = { runs: 3, message: 'oh' };
+  writeFileSync(file, JSON.stringify(json));
+  expect((await zablab(['hunt', '--merge', folder])).out).toContain('but no run of the search for harm finished');
 });
 
 test('a hunt that finds nothing names the change, warns of other exports, and says how to search longer', async () => {
