@@ -9,6 +9,7 @@ export interface TestError {
   readonly message: string;
   /** The innermost line of the test's own file. */
   readonly place: string;
+  readonly subtest?: string | undefined;
   /** The command that opens the run's recording. */
   readonly recording: string;
 }
@@ -80,9 +81,10 @@ function describeGroups(title: string, reruns: readonly Rerun[]): string[] {
     const group = reruns.filter((rerun) => groupOf(rerun) === key);
     const [first] = group;
     if (first === undefined || first.error === null) return [];
-    const { types, message, place, recording } = first.error;
+    const { types, message, place, subtest, recording } = first.error;
     const summary = message.trim().split('\n', 1).join('').slice(0, MESSAGE_LENGTH_MAX);
-    const heading = `${title} in ${pluralize(group.length, 'rerun')}: ${types[0]}${place && ` at ${place}`}${summary && `: ${summary}`}`;
+    const where = `${place && ` at ${place}`}${subtest === undefined ? '' : ` [${subtest}]`}`;
+    const heading = `${title} in ${pluralize(group.length, 'rerun')}: ${types[0]}${where}${summary && `: ${summary}`}`;
     const causes = first.hasFired
       ? group.flatMap(({ line, request }) => [`  At ${request}:`, `    zablab.fault("${line}")`])
       : ["  The fault hadn't fired, so the test may be flaky."];

@@ -35,7 +35,13 @@ const OPTIONS_USAGE = `A sweep takes reruns, seconds, and timeout (positive numb
 const RESULT = z.strictObject({
   skipped: z._default(z.boolean(), false),
   error: z.optional(
-    z.strictObject({ types: z.array(z.string()).check(z.minLength(1)), message: z.string(), place: z.string(), recording: z.string() }),
+    z.strictObject({
+      types: z.array(z.string()).check(z.minLength(1)),
+      message: z.string(),
+      place: z.string(),
+      subtest: z.optional(z.string()),
+      recording: z.string(),
+    }),
   ),
 });
 const RESULT_USAGE = 'Send {}, {"skipped": true}, or an "error" with types, message, place, and recording.';

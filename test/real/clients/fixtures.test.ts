@@ -104,7 +104,7 @@ suite('pytest 9', findPytest9(), (python) => {
     expect(report.match(/^SUBFAILED/gm)).toHaveLength(1);
     // With CI set, pytest repeats each message in full in its summary.
     const details = report.slice(0, report.indexOf('short test summary info'));
-    const failures = details.matchAll(/^Failure in 1 rerun: AssertionError at test_cases\.py:\d+: \[(.*?)\]/gm);
+    const failures = details.matchAll(/^Failure in 1 rerun: AssertionError at test_cases\.py:\d+ \[(.*?)\]/gm);
     expect([...failures].map(([, subtest]) => subtest)).toEqual(['creates once', 'attempt=1']);
     expect(details.match(/^The sweep didn't start/gm)).toHaveLength(1);
     expect(readdirSync(join(project, 'zablab-recordings'))).toContain('test_cases-test_fails_without_a_fault.ndjson');
