@@ -76,18 +76,20 @@ function describePlaces(reruns: readonly Rerun[]): string[] {
   });
 }
 
+function describeCause({ line, request, error }: Rerun): string[] {
+  const subtest = error?.subtest === undefined ? '' : `, which fails the subtest [${error.subtest}]`;
+  return [`  At ${request}${subtest}:`, `    zablab.fault("${line}")`];
+}
+
 function describeGroups(title: string, reruns: readonly Rerun[]): string[] {
   return [...new Set(reruns.map(groupOf))].flatMap((key) => {
     const group = reruns.filter((rerun) => groupOf(rerun) === key);
     const [first] = group;
     if (first === undefined || first.error === null) return [];
-    const { types, message, place, subtest, recording } = first.error;
+    const { types, message, place, recording } = first.error;
     const summary = message.trim().split('\n', 1).join('').slice(0, MESSAGE_LENGTH_MAX);
-    const where = `${place && ` at ${place}`}${subtest === undefined ? '' : ` [${subtest}]`}`;
-    const heading = `${title} in ${pluralize(group.length, 'rerun')}: ${types[0]}${where}${summary && `: ${summary}`}`;
-    const causes = first.hasFired
-      ? group.flatMap(({ line, request }) => [`  At ${request}:`, `    zablab.fault("${line}")`])
-      : ["  The fault hadn't fired, so the test may be flaky."];
+    const heading = `${title} in ${pluralize(group.length, 'rerun')}: ${types[0]}${place && ` at ${place}`}${summary && `: ${summary}`}`;
+    const causes = first.hasFired ? group.flatMap(describeCause) : ["  The fault hadn't fired, so the test may be flaky."];
     const isExpiry = first.hasFired && outcomeOf(first) === 'failed' && group.every(({ fault }) => fault.endsWith('expire'));
     return [
       heading,

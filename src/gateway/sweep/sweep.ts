@@ -112,7 +112,7 @@ export class Sweep {
     const refusal = this.#refusals.find((text) => error?.message.startsWith(text) === true);
     const rerun: Rerun =
       refusal === undefined
-        ? { ...current, error, hasFired: this.#hasFired(), obstacle: skipped ? 'the test was skipped' : null }
+        ? { ...current, error, hasFired: this.#hasFired(), obstacle: skipped ? 'the test or one of its subtests was skipped' : null }
         : { ...current, error: null, hasFired: this.#hasFired(), obstacle: `the test's own fault was refused (${refusal})` };
     const keep = this.#isFailure(rerun) && !this.#reruns.some((each) => groupOf(each) === groupOf(rerun));
     this.#reruns.push(rerun);

@@ -99,13 +99,20 @@ suite('pytest 9', findPytest9(), (python) => {
     copyFileSync('fixtures/pytest_zablab.py', join(project, 'conftest.py'));
     copyFileSync('test/real/clients/python/subtest_cases.py', join(project, 'test_cases.py'));
     const report = await shell(project, `'${python}' -m pytest -q -rA -p no:cacheprovider`);
-    expect(report.match(/^FAILED \S+::test_fails_/gm), report).toHaveLength(3);
+    expect(report.match(/^FAILED \S+::test_fails_/gm), report).toHaveLength(5);
     expect(report).toMatch(/^PASSED \S+::test_fault_fires/m);
     expect(report.match(/^SUBFAILED/gm)).toHaveLength(1);
     // With CI set, pytest repeats each message in full in its summary.
     const details = report.slice(0, report.indexOf('short test summary info'));
-    const failures = details.matchAll(/^Failure in 1 rerun: AssertionError at test_cases\.py:\d+ \[(.*?)\]/gm);
-    expect([...failures].map(([, subtest]) => subtest)).toEqual(['creates once', 'attempt=1']);
+    const causes = [...details.matchAll(/^ {2}At w's create (\S+), which fails the subtest \[(.*)\]:$/gm)];
+    expect(causes.map(([, path, subtest]) => `${path} ${subtest}`).toSorted()).toEqual([
+      "/a/n outer > path='/a'",
+      "/b/n outer > path='/b'",
+      '/n attempt=1',
+      '/n creates once',
+    ]);
+    expect(details).toMatch(/::test_skips_because_of_the_fault -*\nSwept .*: 1 passed, 1 untested\nUntested: .* subtests was skipped\n/);
+    expect(details).toMatch(/::test_skips_without_a_fault -*\nSwept .*: \d+ passed\n/);
     expect(details.match(/^The sweep didn't start/gm)).toHaveLength(1);
     expect(readdirSync(join(project, 'zablab-recordings'))).toContain('test_cases-test_fails_without_a_fault.ndjson');
   });

@@ -1,5 +1,6 @@
 """Needs pytest 9. fixtures.test.ts expects the tests named test_fails_… to fail."""
 
+import contextlib
 import unittest
 
 import pytest
@@ -40,6 +41,42 @@ class TestCase(unittest.TestCase):
             pass
         with self.subTest(attempt=1):
             create_once(self.client)
+
+
+@sweep
+def test_fails_in_a_loop_that_catches_it(client, subtests):
+    with subtests.test("outer"):
+        for path in ["/a", "/b"]:
+            with contextlib.suppress(Exception), subtests.test(path=path):
+                client.retry(client.create, path + "/n", sequence=True, makepath=True)
+                assert len(client.retry(client.get_children, path)) == 1
+
+
+@sweep
+def test_fails_after_a_caught_connection_error(client, subtests):
+    is_created = False
+    with contextlib.suppress(ConnectionLoss), subtests.test("creates"):
+        is_created = bool(client.create("/a"))
+    assert is_created == bool(client.retry(client.exists, "/a"))
+
+
+@sweep
+def test_skips_because_of_the_fault(client, subtests):
+    assert client.retry(client.exists, "/")
+    with subtests.test("creates"):
+        try:
+            client.create("/a")
+        except ConnectionLoss:
+            pytest.skip()
+
+
+@sweep
+@pytest.mark.usefixtures("client")
+class TestAlwaysSkipped(unittest.TestCase):
+    def test_skips_without_a_fault(self):
+        with self.subTest("skipped"):
+            self.skipTest("always")
+        self.client.retry(self.client.ensure_path, "/a")
 
 
 @sweep
