@@ -67,6 +67,7 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
     true,
   ],
   [{ cards: [cardOf('I-DUR', {}, { stage: 'extending', runs: 3, deviations: 1 })] }, /Looking for harm… Testing/, false],
+  [{ cards: [cardOf('I-DUR', { crashes: { runs: 3, message: 'oh' } })] }, /but no run of the search for harm finished/, true],
   [{}, /^7 runs found nothing Tested your change\. That doesn't show that it's safe/, true],
   [{ codeNotes: { source: '', notes: [{ line: 1, message: '', isError: true }] } }, /^Your code has an error/, false],
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],

@@ -81,7 +81,7 @@ export const VERDICT_TEXT = {
     state: "Your change can make a server's data or behavior wrong",
   },
   ruleOnly: (runs: number): string =>
-    `A server broke a rule, but ${runs === 0 ? 'no run looked for harm' : `${pluralize(runs, 'more run')} showed no harm`}`,
+    `A server broke a rule, but ${runs === 0 ? 'no run of the search for harm finished' : `${pluralize(runs, 'more run')} showed no harm`}`,
   nothing: (runs: number): string => `${pluralize(runs, 'run')} found nothing`,
   noRun: 'Stopped before the first run ended',
   aborted: "Some runs didn't finish",
