@@ -30,6 +30,7 @@ function paced(takeInputs = (): void => {}): Paced {
       throw error;
     },
   });
+  onTestFinished(() => pacer.stop());
   return { pacer, lines, inputs: simulation.log, now: () => ensemble.world.now };
 }
 
@@ -58,6 +59,9 @@ test.for(['between turns', 'during a turn', 'just before an action'])(
     await nextTurn();
     pacer.stop();
     expect(now() - before).toBeLessThan(2_000_000);
+    // A stopped pacer isn't late.
+    wallMs *= 2;
+    pacer.act({ type: 'kill', node: 1 });
     expect(lines).toEqual([expect.stringMatching(/^this process was blocked for \d+ ms, /)]);
   },
 );
