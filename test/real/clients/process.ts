@@ -34,8 +34,8 @@ export interface Conversation {
   /** Sends a line and waits for the pattern. */
   ask(line: string, pattern: RegExp, withinMs?: number): Promise<RegExpExecArray>;
   /** Returns all output so far. */
-  transcript(): string;
-  end(): Promise<void>;
+  readonly transcript: () => string;
+  readonly end: () => Promise<void>;
 }
 
 export function talkWith(command: string, args: readonly string[], env: Environment = {}): Conversation {

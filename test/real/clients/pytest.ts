@@ -1,7 +1,7 @@
 // Runs Python test suites with pytest, each against its own target.
 
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { openFaultEndpoint } from './fault-endpoint.ts';
 import { runToEnd } from './process.ts';
 import { startTarget } from './start-target.ts';
@@ -43,6 +43,7 @@ export async function runPytest(python: string, { paths, without = [], plugins, 
       stacksAfter,
       '-p',
       'no:cacheprovider',
+      `--rootdir=${dirname(paths[0]!)}`,
       ...withPlugins,
       ...without.flatMap((test) => ['--deselect', test]),
       ...paths,

@@ -16,7 +16,7 @@ export interface Target {
   crash(sid: number): Promise<void>;
   /** Restarts the server with its disk. Does not wait until it serves clients. */
   restart(sid: number): Promise<void>;
-  stop(): Promise<void>;
+  readonly stop: () => Promise<void>;
 }
 
 export interface TargetOptions {

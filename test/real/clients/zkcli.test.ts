@@ -1,11 +1,11 @@
 // The shell of ZooKeeper's Java client over TCP: all of its commands, and an election while it is connected.
 
-import { afterEach, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { JVM } from '../../conformance/reference.ts';
 import { suite } from '../../support/suites.ts';
 import { type Conversation, talkWith } from './process.ts';
 import { startTarget } from './start-target.ts';
-import { connectStringOf, leaderOf, type Target } from './target.ts';
+import { connectStringOf, leaderOf, type Target, type TargetOptions } from './target.ts';
 import { findZkCli } from './tools.ts';
 
 /** A typed line and the output that it must produce. Watch events come from another thread, so their position in the output may vary. */
@@ -130,17 +130,15 @@ const reconfiguration: readonly Exchange[] = [
 ];
 
 suite('zkcli', findZkCli(), (jar) => {
-  let target: Target;
-
-  // A second try must not find the znodes of the first.
-  beforeEach(async () => {
-    target = await startTarget();
-  });
-
-  afterEach(() => target.stop());
+  /** Each test has its own ensemble, so that a second try doesn't find the znodes of the first. */
+  async function start(options: TargetOptions = {}): Promise<Target> {
+    const target = await startTarget(options);
+    onTestFinished(target.stop);
+    return target;
+  }
 
   /** Starts a shell, which ends with the test. Returns it with its session id, and with all of its greetings read. */
-  async function openShell(to = target): Promise<{ readonly shell: Conversation; readonly session: string | undefined }> {
+  async function openShell(to: Target): Promise<{ readonly shell: Conversation; readonly session: string | undefined }> {
     const logged = `${jar}:/usr/share/java/slf4j-simple.jar`;
     const shell = talkWith('java', [...JVM, '-cp', logged, 'org.apache.zookeeper.ZooKeeperMain', '-server', connectStringOf(to)]);
     onTestFinished(shell.end);
@@ -160,20 +158,19 @@ suite('zkcli', findZkCli(), (jar) => {
 
   describe('zkCli commands print the expected output', () => {
     test.for(Object.entries(conversations))('%s', async ([, exchanges]) => {
-      const { shell } = await openShell();
+      const { shell } = await openShell(await start());
       for (const [line, printed] of exchanges) await shell.ask(line, printed);
     });
   });
 
   test('reconfig adds and removes members', async () => {
-    const whole = await startTarget({ isWhole: true });
-    onTestFinished(whole.stop);
-    const { shell } = await openShell(whole);
+    const { shell } = await openShell(await start({ isWhole: true }));
     for (const [line, printed] of reconfiguration) await shell.ask(line, printed);
   });
 
   test('the session, its ephemeral znode, and its watch survive an election', async () => {
-    const { shell, session } = await openShell();
+    const target = await start();
+    const { shell, session } = await openShell(target);
     await shell.ask('create /turn one', /Created \/turn\n/);
     await shell.ask('create -e /turn/mine', /Created \/turn\/mine\n/);
     await shell.ask('get -w /turn', /^one\n/);

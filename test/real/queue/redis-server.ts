@@ -2,8 +2,8 @@
 
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
 import { Redis } from 'ioredis';
+import { freePorts } from '../../conformance/reference.ts';
 import { newFolder } from '../../support/folder.ts';
 import type { Tool } from '../../support/suites.ts';
 
@@ -21,7 +21,7 @@ export interface RedisServer {
 }
 
 export async function startRedis(): Promise<RedisServer> {
-  const port = await freePort();
+  const port = (await freePorts(1))[0]!;
   let server = await start(port);
   const client = new Redis({ port, host: '127.0.0.1', maxRetriesPerRequest: null });
   client.on('error', () => {});
@@ -51,13 +51,4 @@ async function start(port: number): Promise<ChildProcess> {
   for await (const chunk of server.stdout.iterator({ destroyOnReturn: false })) if (String(chunk).includes('Ready to accept')) break;
   server.stdout.resume();
   return server;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  server.close();
-  await once(server, 'close');
-  return port;
 }
