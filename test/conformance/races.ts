@@ -22,6 +22,12 @@ const RACES: readonly Race[] = [
           '"pzxid":"+2","version":0,"cversion":0,"aversion":1,"owner":0,"dataLength":0,"numChildren":0',
         ),
   },
+  {
+    // NIOServerCnxn counts a packet after writing it, so the reply to the create can be counted after the reset.
+    subject: 'words',
+    case: 'crst and srst [ADM-23]',
+    otherwise: (line) => line.replace('recved=0,sent=0,', 'recved=0,sent=*,'),
+  },
 ];
 
 /** Returns every transcript that the real server may produce for a case. The recorded one comes first. */
