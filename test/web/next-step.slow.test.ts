@@ -61,6 +61,7 @@ test('Next alone tells each demonstration, and the rows retell it', async () => 
     const session = open(id);
     expect(foldedRows(session)).toEqual([]);
     const captions = pressNext(session);
+    moveTo(session, { nextStep: -1 });
     expect(stateOf(session).live.isResultCurrent).toBe(false);
     return [`# ${id}`, ...captions, '', ...foldedRows(session).map((row) => `  ${row}`), ''].join('\n');
   });

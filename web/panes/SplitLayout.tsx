@@ -42,10 +42,11 @@ function SplitGroup<Name extends string>({ layout, Tabbed, regionOf }: Props<Nam
     >
       {parts.map((part, i) => (
         <Fragment key={part.id}>
-          {i > 0 && <Separator className="divider" aria-label={labelOf(part)} />}
+          {i > 0 && <Separator className="divider" aria-label={labelOf(part)} disabled={part.min === part.max} />}
           <Panel
             id={part.id}
             minSize={part.min}
+            maxSize={part.max}
             defaultSize={part === flexible ? undefined : part.size}
             groupResizeBehavior={part !== flexible && typeof part.size === 'number' ? 'preserve-pixel-size' : 'preserve-relative-size'}
           >

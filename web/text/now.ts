@@ -28,6 +28,7 @@ export const DEMONSTRATIONS: ReadonlyMap<string, string> = new Map([
   ['basics/stale-read', 'A stale read'],
   ['basics/one-watch', 'A watch'],
   ['basics/ephemeral-znode', 'A session expiry'],
+  ['basics/best-log-wins', 'An election'],
   ['basics/add-a-server', 'Adding a server'],
 ]);
 

@@ -125,7 +125,7 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
   {
     words: ['servers connect for the election'],
     log: ['Have smaller server identifier, so dropping the connection'],
-    about: ['basics/election-of-three', 'basics/election-of-five'],
+    about: ['basics/election-of-three', 'basics/election-of-five', 'basics/best-log-wins'],
   },
   { words: ['data loss', 'lost write', 'write lost', 'acknowledged write lost'], about: ['I-LOSS', 'failures/half-done-write-lost'] },
   {

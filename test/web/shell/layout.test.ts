@@ -16,10 +16,13 @@ const RELEASED_EMBEDS =
 
 const visible = (change: Partial<State>): string[] => PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
 
-test.for(['broad', 'broadSites', 'short', 'medium', 'narrow', 'editing'] as const)('the %s layout has one place for every pane', (name) => {
-  const placed = groupsIn(LAYOUTS[name]).flatMap(({ panes }) => panes);
-  expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
-});
+test.for(['broad', 'broadSites', 'short', 'medium', 'narrow', 'editing', 'demonstration', 'narrowDemonstration'] as const)(
+  'the %s layout has one place for every pane',
+  (name) => {
+    const placed = groupsIn(LAYOUTS[name]).flatMap(({ panes }) => panes);
+    expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
+  },
+);
 
 test('each layout keeps its tabs in order', () => {
   const rows = (name: keyof typeof LAYOUTS): string[] =>
@@ -29,7 +32,10 @@ test('each layout keeps its tabs in order', () => {
   expect(rows('editing')).toEqual([
     'guide violation code logs znodes events now inspect console invariants messages metrics protocol election',
   ]);
-  expect(rows('narrow')).toEqual([`ensemble ${rows('editing')[0]}`]);
+  expect(rows('demonstration')).toEqual([
+    'guide violation code now logs znodes events inspect console invariants messages metrics protocol election',
+  ]);
+  expect(rows('narrow')).toEqual([`ensemble ${rows('demonstration')[0]}`]);
 });
 
 test("a pane's region is named after its place in a wide window", () => {
@@ -41,6 +47,12 @@ test('panes become tabs as the window narrows', () => {
   expect(visible({})).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'now']);
   expect(visible({ isNarrow: true })).toEqual(['ensemble', 'timeline']);
   expect(visible({ isBroad: true, isShort: true })).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'now']);
+});
+
+test('a demonstration leaves the room to the ensemble', () => {
+  const scenario = { ...INITIAL_STATE.scenario, id: 'basics/one-write' };
+  expect(visible({ scenario, isBroad: true, isShort: true })).toEqual(['ensemble', 'timeline', 'now']);
+  expect(visible({ scenario, isNarrow: true })).toEqual(['ensemble', 'timeline']);
 });
 
 test('each group shows the tab that was opened last, if it still exists', () => {

@@ -8,10 +8,10 @@ import { openFromLibrary } from '../../run/open-run.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
+import { isDemonstration } from '../../store/visible-panes.ts';
 import { DEMONSTRATIONS, NOW_TEXT } from '../../text/now.ts';
 
 const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSetup }) => isSetup);
-const isDemonstration = ({ scenario }: State): boolean => DEMONSTRATIONS.has(scenario.id ?? '');
 const canOffer = ({ guide, run }: State): boolean => EMBEDDED === null && guide === null && run !== null;
 
 /** The buttons are there with the first frame, before the other scenarios have loaded. */

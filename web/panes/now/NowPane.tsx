@@ -5,17 +5,17 @@ import { useStore } from '../../store/store.ts';
 import { leadsEpochText } from '../../text/election.ts';
 import { NOW_TEXT } from '../../text/now.ts';
 import { ConsolePrompt } from '../console/Prompt.tsx';
-import { openResultOf, ResultCards } from '../result/ResultCards.tsx';
+import { ResultCards } from '../result/ResultCards.tsx';
 import { DemonstrationMenu } from './Demonstrations.tsx';
+import { shownPhase, showsCard } from './contents.ts';
 import { StepDetails } from './StepDetails.tsx';
 import { StepList } from './StepList.tsx';
 import '../election/election.css';
 import './now.css';
 
 export function NowPane(): ReactElement {
-  // A loop has elections without end, and its card says why.
-  const phase = useStore(({ live }) => (live.loop === null ? live.progress.phase : null));
-  const hasCard = useStore((state) => openResultOf(state) !== null) && phase === null;
+  const phase = useStore(shownPhase);
+  const hasCard = useStore(showsCard);
   return (
     <div className="now">
       {phase !== null && <StepDetails step={phase} />}

@@ -64,7 +64,7 @@ export function StepList({ isBrief }: { readonly isBrief: boolean }): ReactEleme
           <Row
             key={row.first}
             row={row}
-            isLatest={latest.includes(row)}
+            isLatest={latest.includes(row) || (!isBrief && !row.isSetup && row.first === current?.sequence.first)}
             isNewest={row === newest}
             isCurrent={row.first === current?.sequence.first}
           />

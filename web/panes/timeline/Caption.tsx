@@ -1,26 +1,28 @@
-/** The sentence above the timeline. */
-import { useEffect, useRef, useState, type ReactElement } from 'react';
+/** The sentence above the timeline, unless the Now tab already shows it. */
+import { useEffect, useState, type ReactElement } from 'react';
 import { currentCaption } from '../../run/playback/caption.ts';
-import { useStore } from '../../store/store.ts';
+import { getState, useStore } from '../../store/store.ts';
+import { markedSentence } from '../now/contents.ts';
 
 /** During playback, a sentence is announced to screen readers only if it stays for this long. */
 const ANNOUNCE_AFTER_MS = 1000;
 
 export function Caption(): ReactElement {
-  const text = useStore(currentCaption);
+  const whole = useStore(currentCaption);
+  const marked = useStore(markedSentence);
+  const text = whole.startsWith(marked) ? whole.slice(marked.length).trimStart() : whole;
   // A countdown is announced once, not with every tenth of a second.
-  const key = useStore(({ isPlaying, caption }) => (isPlaying ? caption?.key : undefined)) ?? text;
+  const key = useStore(({ isPlaying, caption }) => (isPlaying ? caption?.key : undefined)) ?? whole;
   const isPlaying = useStore((state) => state.isPlaying);
-  const shown = useRef<HTMLSpanElement>(null);
   const [spoken, setSpoken] = useState('');
   useEffect(() => {
-    const timer = setTimeout(() => setSpoken(key === '' ? '' : (shown.current?.textContent ?? '')), isPlaying ? ANNOUNCE_AFTER_MS : 0);
+    const timer = setTimeout(() => setSpoken(key === '' ? '' : currentCaption(getState())), isPlaying ? ANNOUNCE_AFTER_MS : 0);
     return () => clearTimeout(timer);
   }, [key, isPlaying]);
   return (
     <>
       <p className="timeline-caption" title={text} data-long={text.length > 100 ? 'very' : text.length > 84 || undefined}>
-        <span ref={shown}>{text}</span>
+        <span>{text}</span>
       </p>
       <output className="hidden">{spoken}</output>
     </>

@@ -14,7 +14,7 @@ import { SPEED_HINTS, speedLabel, TIMELINE_TEXT, RUN_UNTIL_TEXT } from '../../te
 import { RunUntilForm } from './RunUntil.tsx';
 import { showWholeRun, zoomTimeline } from './zoom.ts';
 
-export function TimelineOptions(): ReactElement {
+export function TimelineOptions({ hasLanes }: { readonly hasLanes: boolean }): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   const isBroad = useStore((state) => state.isBroad && !state.isShort);
   const until = usePopup('until');
@@ -40,7 +40,7 @@ export function TimelineOptions(): ReactElement {
           </Button>
         </>
       )}
-      {isBroad ? (
+      {isBroad && hasLanes ? (
         <>
           <Button
             variant="plain"
@@ -54,7 +54,7 @@ export function TimelineOptions(): ReactElement {
           <Button variant="plain" icon="fit" {...fit} keys="0" onPress={showWholeRun} />
         </>
       ) : (
-        <OverflowMenu speed={speed} isNarrow={isNarrow} fit={fit} isWhole={isWhole} />
+        (isNarrow || hasLanes) && <OverflowMenu speed={speed} isNarrow={isNarrow} hasLanes={hasLanes} fit={fit} isWhole={isWhole} />
       )}
       <Popover title={RUN_UNTIL_TEXT.title} placement="top end" triggerRef={box} {...until}>
         <RunUntilForm />
@@ -66,19 +66,24 @@ export function TimelineOptions(): ReactElement {
 interface OverflowMenuProps {
   readonly speed: string;
   readonly isNarrow: boolean;
+  readonly hasLanes: boolean;
   readonly fit: { readonly label: string; readonly isDisabled: boolean };
   readonly isWhole: boolean;
 }
 
-function OverflowMenu({ speed, isNarrow, fit, isWhole }: OverflowMenuProps): ReactElement {
+function OverflowMenu({ speed, isNarrow, hasLanes, fit, isWhole }: OverflowMenuProps): ReactElement {
   return (
     <MenuTrigger>
       <Button variant="plain" icon="more" label={TIMELINE_TEXT.more} />
       <Menu title={TIMELINE_TEXT.controls} placement="top end">
         {isNarrow && <PhoneItems speed={speed} />}
-        <MenuItem label={TIMELINE_TEXT.zoomIn} icon="plus" onAction={() => zoomTimeline(2)} />
-        <MenuItem label={TIMELINE_TEXT.zoomOut} icon="minus" isDisabled={isWhole} onAction={() => zoomTimeline(0.5)} />
-        <MenuItem {...fit} icon="fit" onAction={showWholeRun} />
+        {hasLanes && (
+          <>
+            <MenuItem label={TIMELINE_TEXT.zoomIn} icon="plus" onAction={() => zoomTimeline(2)} />
+            <MenuItem label={TIMELINE_TEXT.zoomOut} icon="minus" isDisabled={isWhole} onAction={() => zoomTimeline(0.5)} />
+            <MenuItem {...fit} icon="fit" onAction={showWholeRun} />
+          </>
+        )}
       </Menu>
     </MenuTrigger>
   );

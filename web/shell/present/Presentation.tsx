@@ -29,9 +29,11 @@ export function Presentation(): ReactElement {
           <div className="present-stage">
             <EnsemblePane />
           </div>
-          <div className="present-lanes">
-            <TimelineLanes />
-          </div>
+          {slide !== 'run' && (
+            <div className="present-lanes">
+              <TimelineLanes />
+            </div>
+          )}
         </>
       )}
       <div className="present-controls" role="toolbar" aria-label={PRESENTATION_TEXT.controls}>
