@@ -46,14 +46,11 @@ export class Violation extends Error {
     options?: ErrorOptions,
   ) {
     const parts = [
-      `${sentence}\nFailed at ${Math.round(at * 1000) / 1e6} s (event ${event}, seed ${seed})`,
+      `${sentence}\n${describeMoment({ at, event }, seed)}`,
       ...paragraph('Events leading up to it', ledTo),
       ...paragraph('Most recent replies', answers),
       ...(refusal === undefined
-        ? [
-            `Open it in the web UI${link.startsWith(LOCAL_WEB_UI_URL) ? ' (start it with `npx zablab page`)' : ''}: ${link}`,
-            `Scenario to reproduce it:\n\n${abbreviateScenario(scenario)}`,
-          ]
+        ? [describeLink(link), `Scenario to reproduce it:\n\n${abbreviateScenario(scenario)}`]
         : [`This run can't be opened as a scenario: ${refusal}. To repeat it, run the program with seed ${seed}.`]),
     ];
     super(parts.join('\n\n'), options);
@@ -66,6 +63,14 @@ export class Violation extends Error {
     this.link = link;
     this.scenario = scenario;
   }
+}
+
+export function describeMoment({ at, event }: Pick<ViolationRecord, 'at' | 'event'>, seed: string): string {
+  return `Failed at ${Math.round(at * 1000) / 1e6} s (event ${event}, seed ${seed})`;
+}
+
+export function describeLink(link: string): string {
+  return `Open it in the web UI${link.startsWith(LOCAL_WEB_UI_URL) ? ' (start it with `npx zablab page`)' : ''}: ${link}`;
 }
 
 function paragraph(title: string, lines: readonly string[]): string[] {

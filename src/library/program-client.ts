@@ -6,11 +6,12 @@ import { clientView } from '../ensemble/views.ts';
 import { DEFAULT_CALL_TIMEOUT_MS } from '../programs/calls.ts';
 import { checkDurationArgument, checkFunctionArgument, checkWorkloadName, parseReport } from './client/arguments.ts';
 import { makeRandom } from './client/random.ts';
-import { REQUESTS, type ClientRequest } from './client/requests.ts';
+import { REQUESTS, ZooKeeperError, type ClientRequest } from './client/requests.ts';
 import { Watchers } from './client/watchers.ts';
 import type { ConnectionState, WarningCause } from '../programs/program.ts';
 import { mergeReport } from '../programs/state.ts';
 import type { CallHandler } from './client-calls.ts';
+import { rememberFailedCall } from './failed-call.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { Client, CreateOptions, Data, MultiResult, MultiStep, Stat, Watcher } from './simulate-types.d.ts';
 import { isUp } from '../kernel/node.ts';
@@ -242,6 +243,9 @@ export class ProgramClient implements Client {
       return decode(reply);
     } catch (error) {
       if (mistake !== undefined && error instanceof Error) error.message += ` (${mistake})`;
+      const runtime = this.#runtime;
+      if (error instanceof ZooKeeperError)
+        rememberFailedCall(error, { runtime, client: this.name, operation, event: runtime.ensemble.world.events, at: this.now });
       throw error;
     }
   }

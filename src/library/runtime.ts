@@ -86,6 +86,8 @@ export class ProgramRuntime {
   #waits: Waiter[] = [];
   #isDriving = false;
   #isBeginning = false;
+  /** Work that takes real time, during which virtual time stands still. */
+  readonly #holds: Promise<unknown>[] = [];
   /** Cancels the real-time timeout for a call that was made while virtual time isn't advancing; null if there is no such timeout. */
   #alarm: (() => void) | null = null;
   #heard: { readonly node: number; readonly note: EventNote }[] = [];
@@ -251,6 +253,12 @@ export class ProgramRuntime {
     this.#isStirred = true;
   }
 
+  /** Keeps other waiters from advancing time until `work` is done, so that the run doesn't depend on how long that takes. */
+  holdTime<T>(work: Promise<T>): Promise<T> {
+    if (this.#isDriving) this.#holds.push(work);
+    return work;
+  }
+
   /** Resolves when programs have nothing left to do at the current time. */
   protected settled(): Promise<void> {
     return waitForPendingPromises();
@@ -279,6 +287,7 @@ export class ProgramRuntime {
         if (!this.#isStirred) continue;
         this.#isStirred = false;
         await this.settled();
+        while (this.#holds.length > 0) await Promise.allSettled(this.#holds.splice(0)).then(() => this.settled());
         if (this.#isHolding) this.#release();
         else this.#judge();
       }

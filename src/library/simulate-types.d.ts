@@ -352,7 +352,7 @@ export interface Done {
   readonly already: boolean;
 }
 
-/** The error from a failed client call. */
+/** The error from a failed client call. If it escapes `run`, its `cause` gives the client, request, time, seed, why a connection was lost, and a link. */
 export declare class ZooKeeperError extends Error {
   /** ZooKeeper's error code: NONODE, NODEEXISTS, BADVERSION, CONNECTIONLOSS, SESSIONEXPIRED, and so on. */
   readonly code: string;

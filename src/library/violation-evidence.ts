@@ -19,9 +19,10 @@ import { needsSubject, isNarrated, describeNote } from '../text/narration/narrat
 import { makeNameLookup } from '../ensemble/names.ts';
 import { shortTimeText } from '../text/time.ts';
 import type { ViolationEvidence } from './errors.ts';
+import type { FailedCall } from './failed-call.ts';
 
 /** A run to replay: its scenario, and entries that the scenario cannot contain. */
-interface ReplayInput {
+export interface ReplayInput {
   readonly scenario: Scenario;
   readonly options?: RunOptions;
 }
@@ -62,6 +63,28 @@ export function traceCauses({ scenario, options = {} }: ReplayInput, event: numb
   const ledTo = [...(decision === null ? [] : [decision]), ...[...behind, ...steps].sort((a, b) => a.event - b.event)].map(formatStep);
   const answers = past.flatMap((each) => each.notes.filter(isAnswer).map((note) => formatStep(report(each, note))));
   return { ledTo, answers: answers.filter((line) => !ledTo.includes(line)).slice(-ANSWERS_MAX) };
+}
+
+/** Returns the lines of a client's history that say why it had no connection or session when its call failed. */
+export function explainDisconnect({ scenario, options = {} }: ReplayInput, { client, event }: FailedCall): string[] {
+  const run = openRun(scenario, { ...options, traced: true });
+  const clients = makeClientActivityLog();
+  const simulation = openSimulation(run, (ensemble) => recordClientActivity(clients, ensemble));
+  advanceSimulation(simulation, { events: event });
+  // The client reports the loss just after it has failed its calls.
+  advanceSimulation(simulation, { until: run.ensemble.world.now });
+  const history = (clientHistory(clients, client) ?? []).filter(({ kind }) => kind !== 'call' && kind !== 'warning');
+  const connected = history.findLastIndex((line) => line.kind === 'connect' && line.event <= event);
+  const since = history.slice(connected + 1);
+  const lines = [
+    since.find(({ kind }) => kind === 'loss'),
+    since.findLast(({ kind }) => kind === 'attempt'),
+    since.findLast(({ kind }) => kind === 'expiry'),
+    since.findLast(({ kind }) => kind === 'news'),
+  ];
+  return since
+    .filter((line) => lines.includes(line))
+    .flatMap((line) => [formatStep({ ...line, subject: line.kind === 'expiry' ? '' : client }), ...line.reasons.map((why) => `  ${why}`)]);
 }
 
 function formatStep({ at, subject, text }: CausalStep): string {

@@ -11,6 +11,7 @@ import type { Run } from '../simulation/run-scenario.ts';
 import { Violation, type ViolationRecord } from '../library/errors.ts';
 import { searchSeeds } from '../library/for-seeds.ts';
 import { createRunLink } from '../library/export-run.ts';
+import type { ReplayInput } from '../library/violation-evidence.ts';
 import { ProgramSimulation } from '../library/simulate.ts';
 import type { Done } from '../library/simulate-types.d.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
@@ -190,6 +191,10 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
     return createRunLink(this.stage, this.toScenario(), [], this.#page);
   }
 
+  protected override parseExport(text: string): ReplayInput {
+    return parseScenarioOrRecording(text, 'takeOver');
+  }
+
   override async check(): Promise<void> {
     const { violation } = this.stage;
     if (violation !== null) throw await this.violationOf(violation);
@@ -198,7 +203,7 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
   async violationOf(violation: ViolationRecord, cause = violation.cause): Promise<Violation> {
     const scenario = this.toScenario();
     const { traceCauses } = await import('../library/violation-evidence.ts');
-    const led = traceCauses(parseScenarioOrRecording(scenario, 'takeOver'), violation.event);
+    const led = traceCauses(this.parseExport(scenario), violation.event);
     const evidence = { ...led, seed: this.stage.run.seed, link: await this.toLink(), scenario };
     return new Violation(violation, evidence, cause === undefined ? {} : { cause });
   }
