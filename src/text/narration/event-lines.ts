@@ -9,6 +9,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverRefsAt } from '../../ensemble/memory.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
+import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { describeConnection } from './client.ts';
@@ -122,7 +123,9 @@ function txnSummary(txn: Txn): string {
     case 'error':
       return `request failed with ${body.error}`;
     case 'multi':
-      return `multi with ${pluralize(body.txns.length, 'operation')}`;
+      return classifyTxn(txn) === 'nothing'
+        ? 'failed multi, which changes nothing'
+        : `multi with ${pluralize(body.txns.length, 'operation')}`;
     case 'setData':
       return `set ${body.path}`;
     default:

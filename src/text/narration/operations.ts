@@ -67,9 +67,10 @@ function dataText(data: Bytes): string {
   return `"${utf8OfBytes(data)}"`;
 }
 
-/** Lists the results of a multi's operations. */
+/** Lists the results of a multi's operations. If one failed, the `ok` of those before it only means that they were rolled back. */
 function describeMultiResults(results: readonly { readonly error: string; readonly result: Result | null }[]): string {
-  return `{ ${results.map(({ error, result }) => describeResult(error, result)).join('; ')} }`;
+  const list = `{ ${results.map(({ error, result }) => describeResult(error, result)).join('; ')} }`;
+  return results.every(({ error }) => error === 'OK') ? list : `${list} (nothing was applied)`;
 }
 
 /** Summarizes the result of a command that sends several requests. */

@@ -3,6 +3,7 @@ import { notesOf, type EventNote } from '../../../actions/note.ts';
 import type { Zxid } from '../../../base/zxid.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../../ensemble/names.ts';
+import { classifyTxn, type TxnEffect } from '../../../ensemble/txn-view.ts';
 import { describeClientRules, makeClientRuleObserver } from '../../../experiment/client-rules.ts';
 import { makeLineObserver } from '../../../simulation/line-observer.ts';
 import type { RunResult } from '../../../simulation/result.ts';
@@ -19,7 +20,7 @@ import { listEndChecks, makeCheckMarker } from './checks.ts';
 import { foldCommits, foldRepeats, foldTogether } from './fold-lines.ts';
 
 /** Transactions whose commit another line already implies. */
-const ROUTINE_TXNS: readonly string[] = ['createSession', 'error'];
+const ROUTINE_TXNS: readonly TxnEffect[] = ['opens-session', 'nothing'];
 
 export function makeBriefNarration(run: Run, reasonsOf: Reasons): Narration {
   const { scenario } = run;
@@ -123,7 +124,7 @@ function isRoutine(note: EventNote, { world: { record } }: Ensemble, proposed: R
   switch (note.type) {
     case 'committed': {
       const txn = proposed.get(note.zxid);
-      return txn !== undefined && ROUTINE_TXNS.includes(bodyOf(txn).type);
+      return txn !== undefined && ROUTINE_TXNS.includes(classifyTxn(txn));
     }
     case 'fast-forwarded':
       return true;
