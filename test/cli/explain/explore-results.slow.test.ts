@@ -154,3 +154,13 @@ test('--out saves a run for each result, whose link opens at the race', async ()
     expect(Math.abs(first - event!)).toBeLessThan(4);
   }
 });
+
+test('a saved schedule delivers a stale reply before the COMMIT that would contradict it', async () => {
+  const folder = newFolder();
+  const stdin = scenarioOf([{ alice: 'set /x 1' }, { until: 'alice is idle' }, { bob: 'get /x' }], { clients: APART });
+  await zablab(['explore', '-', '--out', join(folder, 'r.yaml')], { stdin });
+  const file = join(folder, 'r-result-1.yaml');
+  const { out } = await zablab(['run', file, '--level', 'detail']);
+  expect(out).toMatch(/bob +get \/x → "0".*s2 +applies 1\.\d/s);
+  expect(out).not.toMatch(/s2 +replies .*get \/x → "0".*s2 +applies .*bob +get \/x → "0"/s);
+});
