@@ -7,7 +7,7 @@ import { describeRuns, emphasize, type AnswerPart, type Sentence } from './descr
 import { areExpectationsMet } from './endings.ts';
 import { listCommandMeasurements } from './experiment.ts';
 import { describeHarm } from './harm.ts';
-import { describeReplies, measureWait } from './line-answer.ts';
+import { describeReplies, findQuestion, measureWait } from './line-answer.ts';
 import { compareLines, haveRepliesDiffered, haveWaitsDiffered, type ComparedLine } from './line-table.ts';
 import { computeSpread, dependsOnSetting, listAsked, type Figure, type Spread, type Summary } from './summary.ts';
 
@@ -15,7 +15,9 @@ import { computeSpread, dependsOnSetting, listAsked, type Figure, type Spread, t
 export function composeAnswer(summary: Summary, name: string): AnswerPart[] {
   const { runs, isComplete } = summary;
   const isMeasured = listAsked(summary).length > 0;
-  const harm = describeHarm(summary, computeSpread(runs, name)?.median.measured.kind ?? 'count');
+  const kind = computeSpread(runs, name)?.median.measured.kind ?? 'count';
+  const plainHarm = describeHarm(summary, kind);
+  const harm = isMeasured || plainHarm.length === 0 ? plainHarm : describeHarm(summary, kind, findQuestion(summary));
   const stated = isMeasured ? listStated(summary, name) : [];
   const sentences = [
     ...harm,

@@ -1,7 +1,7 @@
 /** How an experiment's runs ended: which expectations they met, and the state that they were left in. */
 import { joinFirstFew, pluralize } from '../base/english.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
-import { describeOutsiders } from '../view/end-state.ts';
+import { describeOutsiders, type Outsider } from '../view/end-state.ts';
 import { describeRuns, type Sentence } from './describe-runs.ts';
 import { settingAt } from './experiment.ts';
 import { describeDetail } from './line-answer.ts';
@@ -40,8 +40,10 @@ export function areExpectationsMet({ experiment, runs }: Summary): boolean {
   );
 }
 
-/** Empty if every run ended with a leader that all running servers follow. */
-export function describeEndStates(summary: Summary): Sentence[] {
+/** Empty if every run ended with a leader that all running servers follow. A question about a reply is asked under the script's faults, so it's no news that they last. */
+export function describeEndStates(summary: Summary, isAboutReply: boolean): Sentence[] {
+  const listOutsiders = (end: RunOutcome['end']): Outsider[] =>
+    (end?.outsiders ?? []).filter(({ why }) => !isAboutReply || why === 'synchronizing' || why === 'looking');
   const about = (isAffected: (end: NonNullable<RunOutcome['end']>) => boolean, say: (runs: RunOutcome[]) => string): Sentence[] => {
     const runs = summary.runs.filter(({ end }) => end !== null && isAffected(end));
     return runs.length === 0 ? [] : [[`${describeRuns(summary, runs)}, ${say(runs)}`]];
@@ -62,12 +64,14 @@ export function describeEndStates(summary: Summary): Sentence[] {
         () => `"${rule}" didn't hold at the end`,
       ),
     ),
-    ...about(({ outsiders }) => outsiders.length > 0, describeOutside),
+    ...about(
+      (end) => listOutsiders(end).length > 0,
+      (runs) => describeOutside(runs.map(({ end }) => listOutsiders(end))),
+    ),
   ];
 }
 
-function describeOutside(runs: readonly RunOutcome[]): string {
-  const outsiders = runs.map(({ end }) => end?.outsiders ?? []);
+function describeOutside(outsiders: readonly (readonly Outsider[])[]): string {
   const [first, ...others] = new Set(outsiders.map((each) => describeOutsiders(each).join(' ')));
   if (first !== undefined && others.length === 0) return first.replace(/\.$/, '');
   const names = [...new Set(outsiders.flat().map(({ name }) => name))];

@@ -17,7 +17,8 @@ import {
 import { describeRuns, emphasize, type Sentence } from './describe-runs.ts';
 import { areExpectationsMet, describeEndStates, describeUnmet } from './endings.ts';
 import { describeRun, settingAt } from './experiment.ts';
-import { describeFailedLines } from './line-answer.ts';
+import { describeFailedLines, describeReplies } from './line-answer.ts';
+import type { ComparedLine } from './line-table.ts';
 import { countLostWrites, listKnownCauses, type RunOutcome } from './outcome.ts';
 import { pickRunToBlame, type Summary } from './summary.ts';
 
@@ -29,8 +30,8 @@ interface Service extends RequestBasis {
   readonly isUnfinished: boolean;
 }
 
-/** `kind` is that of the measurement that the rest of the answer is about. */
-export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[] {
+/** `kind` is that of the measurement that the rest of the answer is about. The replies to a `question` follow any lost data. */
+export function describeHarm(summary: Summary, kind: MeasurementKind, question: ComparedLine | null = null): Sentence[] {
   const services = summary.runs.flatMap((run) =>
     listWorkloads(run.measurements).map(({ workload, outage, requests }): Service => ({
       ...requests,
@@ -58,9 +59,10 @@ export function describeHarm(summary: Summary, kind: MeasurementKind): Sentence[
   return [
     ...describeLoss(summary),
     ...describeBlame(summary),
-    ...describeFailedLines(summary),
+    ...(question === null ? [] : [describeReplies(summary, question)]),
+    ...describeFailedLines(summary, question),
     ...describeUnmet(summary),
-    ...describeEndStates(summary),
+    ...describeEndStates(summary, question !== null),
     ...describeKnownCauses(summary),
     ...about(
       ({ succeeded }) => succeeded === 0,

@@ -14,10 +14,11 @@ const QUOTE_LENGTH_MAX = 80;
 
 /**
  * The script's lines that failed come first, and then requests that got an error. Within each, those that tell the runs apart do. Of
- * those that fail in the same runs, only the first is named.
+ * those that fail in the same runs, only the first is named. The line that's `answered` has a sentence of its own.
  */
-export function describeFailedLines(summary: Summary): Sentence[] {
+export function describeFailedLines(summary: Summary, answered: ComparedLine | null): Sentence[] {
   const troubled = compareLines(summary).flatMap((line) => {
+    if (line.key === answered?.key) return [];
     const wrong = line.endings.flat().filter(({ verdict }) => verdict === 'failed' || verdict === 'error');
     const rank = 2 * Number(wrong.every(({ verdict }) => verdict === 'error')) + Number(runsOf(wrong).length === summary.runs.length);
     return line.section === 'script' && wrong.length > 0 ? [{ line, wrong, rank }] : [];
@@ -32,13 +33,24 @@ export function describeFailedLines(summary: Summary): Sentence[] {
   ];
 }
 
+/** The script's last line, if it's a request that expects nothing. Its replies are what a script without measurements asks for. */
+export function findQuestion(summary: Summary): ComparedLine | null {
+  const last = compareLines(summary).findLast(({ section }) => section === 'script');
+  if (last === undefined || describeReplies(summary, last).length === 0) return null;
+  return last.endings.flat().every(({ verdict }) => verdict === 'ok' || verdict === 'error') ? last : null;
+}
+
 /** Says what a line that runs once returned in which runs. Empty if it has no reply, or too many different ones for a sentence. */
 export function describeReplies(summary: Summary, line: ComparedLine): Sentence {
   const endings = line.endings.flat();
   const texts = [...new Set(endings.map(({ text }) => text))];
   const isOnePerRun = runsOf(endings).length === endings.length;
   if (endings.length === 0 || texts.length > REPLIES_MAX || !isOnePerRun || endings.some(({ kind }) => kind !== 'reply')) return [];
-  const parts = texts.map((text) => [emphasize(text), ` ${describeRuns(summary, runsOf(endings.filter((each) => each.text === text)))}`]);
+  const parts = texts.map((text) => {
+    const own = endings.filter((each) => each.text === text);
+    const detail = describeDetail(own.filter(({ verdict }) => verdict === 'error'));
+    return [emphasize(text), ` ${describeRuns(summary, runsOf(own))}${detail}`];
+  });
   return [
     line.section === 'events' ? `the client "${line.actor}" received ` : `${quoteLine(line)} returned `,
     ...parts.flatMap((part, i) => (i === 0 ? part : [i === parts.length - 1 ? ', and ' : ', ', ...part])),

@@ -56,7 +56,9 @@ describe('without anything to measure', () => {
     expect(lost.cells).toMatchObject({ 'a: create /b': ['CONNECTIONLOSS', 'ok'], 'quorum at the end': ['no', 'yes'] });
     expect(lost.remarks).toEqual(['Invariants held in all 2 runs.']);
     const ttl = ask(['vary: { on: [true, false] }', 'ensemble: { extendedTypesEnabled: $on }', 'clients: [a]'], ['a: create -t 5000 /t']);
-    expect(ttl.answer).toBe('With on=false, "a: create -t 5000 /t" returned UNIMPLEMENTED, because a TTL needs extendedTypesEnabled.');
+    expect(ttl.answer).toBe(
+      '"a: create -t 5000 /t" returned ok with on=true, and UNIMPLEMENTED with on=false, because a TTL needs extendedTypesEnabled.',
+    );
     expect(ask(['seeds: 1..2', 'clients: [a]'], ['a: get /none']).remarks[0]).toMatch(/^Warning: /);
   });
 
@@ -160,4 +162,14 @@ test('a table that is too wide gets a column for each setting, and no longer wai
 test("the margin says what a failed request's line expected", () => {
   const run = openRun(parseScenario(textOf(['clients: [a]'], ['a: create /k 1', '{ a: get /k, expect: 2 }']), 'x.yaml'));
   expect(lineResults(run, 10_000).at(-1)?.problem).toBe('expected 2, but got 1');
+});
+
+test("the answer gives all of the last line's replies, and leaves out a partition that the script never ended", () => {
+  const clients = 'clients: [{ name: reader, timeout: 30s }, { name: writer, timeout: 30s }]';
+  const moves = ['{ pick: leader, as: old }', 'move: { client: reader, to: old }', 'move: { client: writer, to: follower }'];
+  const split = ['partition: [[old, reader]]', 'until: leader is not old', 'until: writer is connected'];
+  const lines = ['writer: create /k old', 'until: reader is connected', ...moves, ...split, 'writer: set /k new', 'reader: sync /k'];
+  const { answer } = ask([clients, 'preset: 3.9.5', 'seeds: 1..4'], [...lines, 'reader: get /k']);
+  expect(answer).toMatch(/^"reader: get \/k" returned (?=[^.]*"old" )(?=[^.]*CONNECTIONLOSS )/);
+  expect(answer).not.toContain('outside the quorum');
 });
