@@ -152,8 +152,9 @@ function summaryLines({ decisions, mutated }: DifferenceReport): string[] {
   const changes = mutated.mutations.flatMap(changeLines);
   if (changes.length > 0 && mutated.mutations.length === 1) return changes;
   const latest = Math.max(...decisions.map(({ askedAt }) => askedAt ?? 0));
+  // That the bug has a function of its own tells a reader nothing.
   return decisions
-    .filter(({ askedAt }) => (askedAt ?? 0) === latest)
+    .filter((each) => (each.askedAt ?? 0) === latest && each.mutated !== WORDS.rule(''))
     .flatMap((each) => [WORDS.differingRule(each.point), `  ${WORDS.mutated}  ${each.mutated}`, `  ${WORDS.fixed}  ${each.fixed}`]);
 }
 

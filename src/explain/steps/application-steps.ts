@@ -5,6 +5,7 @@ import type { SourceLine } from '../../programs/program.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { isCounted } from './cleared-faults.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import type { FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
@@ -22,7 +23,7 @@ const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'fai
 export function applicationSteps(evidence: ViolationEvidence, faults: readonly FaultDescription[]): StepCandidate[] {
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
-  const recent = hasFaults ? faults.filter(({ event }) => event >= since) : [];
+  const recent = hasFaults ? faults.filter((fault) => fault.event >= since || isCounted(evidence, fault)) : [];
   const data = dataSteps(evidence);
   const isTraced = data.length > 0;
   const candidates = [
@@ -36,11 +37,12 @@ export function applicationSteps(evidence: ViolationEvidence, faults: readonly F
   ];
   // A fault can break a condition in its own event.
   const last = evidence.violation.event;
+  const counted = recent.flatMap((fault) => (fault.role !== 'repair' && isCounted(evidence, fault) ? fault.event : []));
   return candidates
     .filter(({ event, kind }) => event < last || (event === last && kind === 'fault'))
     .toSorted((a, b) => b.weight - a.weight || b.event - a.event)
     .filter((candidate, i, all) => all.findIndex(({ event }) => event === candidate.event) === i)
-    .slice(0, STEPS_MAX)
+    .filter(({ event }, i) => i < STEPS_MAX || counted.includes(event))
     .sort((a, b) => a.event - b.event);
 }
 

@@ -3,8 +3,12 @@ import type { TraceEvent } from '../../actions/trace-event.ts';
 import { decisionQuestion, type DifferingDecision } from '../../text/decisions/questions.ts';
 import { describeDecisionContext } from '../../view/compare/headline.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { callStep } from './client-steps.ts';
+import { findStaleWrite, traceData } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import type { BugFixContrast } from './explanation.ts';
+import { latestNote } from './history.ts';
+import { txnText } from './write-steps.ts';
 
 /** The event that causes the violation, and the decisions in it that the fix answers differently. `mine` is the bug's answer. */
 export interface DecisiveEvent {
@@ -32,7 +36,8 @@ const PLAN_STEP_LABELS: Readonly<Record<string, string>> = {
   'pass-on': 'ack',
 };
 
-export function bugStep({ ensemble, names }: ViolationEvidence, { event, decisions }: DecisiveEvent): StepCandidate {
+export function bugStep(evidence: ViolationEvidence, { event, decisions }: DecisiveEvent): StepCandidate {
+  const { ensemble, names } = evidence;
   const moment = describeDecisionContext([event], ensemble, names);
   const requested = decisions.flatMap((decision) => {
     const question = decisionQuestion(decision, moment);
@@ -42,7 +47,6 @@ export function bugStep({ ensemble, names }: ViolationEvidence, { event, decisio
   const decision = first?.decision ?? decisions[0];
   const answers = first === undefined ? null : { bug: [first.mine], fix: [first.theirs] };
   const plans = decision === undefined ? null : planContrast(decision);
-  const question = first === undefined ? [] : [first.question];
   const isServer = ensemble.servers.some(({ node }) => node === event.node);
   return {
     kind: 'bug',
@@ -51,11 +55,25 @@ export function bugStep({ ensemble, names }: ViolationEvidence, { event, decisio
     at: event.at,
     node: event.node,
     title: event.node < 0 ? 'The bug takes effect' : `${moment.who} hits the bug`,
-    sentences: question,
+    sentences: first === undefined ? replySentences(evidence, event) : [first.question],
     contrast: answers === null || (plans !== null && !['Yes', 'No'].includes(first?.mine ?? '')) ? plans : answers,
     [isServer ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],
     callouts: event.node < 0 ? [] : [{ node: event.node, text: 'Hit the bug' }],
   };
+}
+
+/** A recipe is a whole function, so there's no question to ask. What it acted on is the last reply. */
+function replySentences(evidence: ViolationEvidence, { id, node }: TraceEvent): string[] {
+  const { history, names } = evidence;
+  const reply = latestNote(history, 'client-returned', node, id);
+  const began = latestNote(history, 'client-sequence', node, id)?.event ?? Infinity;
+  if (reply === undefined || reply.event < began) return [];
+  const { title, sentences } = callStep(evidence, reply, STEP_WEIGHTS.bug);
+  const told = [`${title}.`, ...sentences];
+  const missed = findStaleWrite(traceData(evidence), reply);
+  if (missed === undefined || reply.note.server === null) return told;
+  const write = `${names.zxid(missed.zxid)}, ${txnText(missed.proposal.note.txn, names)}`;
+  return [...told, `That's a stale read, because ${names.node(reply.note.server)} hadn't applied ${write}.`];
 }
 
 /** Shows the part of two plans that differs. Returns null if the decision isn't a plan, or if both have the same steps in the same order. */

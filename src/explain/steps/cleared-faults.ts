@@ -1,4 +1,4 @@
-/** Keeps the faults that the replays have cleared out of an explanation's steps. */
+/** Keeps the faults that the replays have cleared out of an explanation's steps, and those that they count as needed in. */
 import { countUpToEvent } from '../../view/record/binary-search.ts';
 import type { StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
@@ -7,13 +7,30 @@ import type { FaultDescription } from './fault-steps.ts';
 const REACTIONS: readonly StepCandidate['kind'][] = ['election', 'sync', 'recovery'];
 
 /** Whether it only begins or ends faults that weren't needed. */
-export function isCleared({ history: { faultSnapshots }, unneeded }: ViolationEvidence, { events }: FaultDescription): boolean {
+export function isCleared(
+  { history: { faultSnapshots }, unneeded }: ViolationEvidence,
+  { events }: Pick<FaultDescription, 'events'>,
+): boolean {
   const onsetsAfter = (event: number): number[] => [...(faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]?.onsets.values() ?? [])];
   return events.every((event) => {
     const [before, after] = [onsetsAfter(event - 1), onsetsAfter(event)];
     const changed = [...before.filter((onset) => !after.includes(onset)), ...after.filter((onset) => !before.includes(onset))];
     return unneeded.includes(event) || (changed.length > 0 && changed.every((onset) => unneeded.includes(onset)));
   });
+}
+
+/** A period of chaos is one fault to the replays. If it has more actions than this, its last one stands for it. */
+const ACTIONS_MAX = 12;
+
+/** Whether the steps must mention the fault, however many others there are. */
+export function isCounted(evidence: ViolationEvidence, fault: FaultDescription): boolean {
+  const { needed } = evidence;
+  if (needed.length === 0 || isCleared(evidence, fault)) return false;
+  const long = needed.filter(({ length }) => length > ACTIONS_MAX);
+  const standing = needed.flatMap((events) => (long.includes(events) ? events.slice(-1) : events));
+  if (fault.events.some((event) => standing.includes(event))) return true;
+  // A repair isn't among the replays' events, but the next fault may make no sense without it.
+  return !long.some((events) => fault.event >= (events[0] ?? 0) && fault.event < (events.at(-1) ?? 0));
 }
 
 /** An election or a recovery would come out of nowhere without the fault before it, so a cleared one returns, with a mark. */

@@ -20,7 +20,7 @@ export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
-function callStep({ names }: ViolationEvidence, returned: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
+export function callStep({ names }: ViolationEvidence, returned: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
   const { node, note } = returned;
   const { operation, server, zxid } = note;
   const result = truncateText(describeResult(note.error, note.result));

@@ -62,7 +62,9 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
   const chosen = withEarlierFaults(evidence, selected, faults, concerned);
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
-    const after = untold.filter(({ event }) => event >= candidate.event && event < (chosen[i + 1]?.event ?? 0));
+    // A fault can violate an invariant in its own event.
+    const end = chosen[i + 1] === last ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
+    const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate !== last);
     const step = candidateToStep(candidate, i + 1, evidence);
     const sequel = [
       ...thenSentence(notableFaults(evidence, after, concerned), step.at),

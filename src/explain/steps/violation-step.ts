@@ -13,6 +13,7 @@ import { unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
 import { MISSING_TXN_LABEL } from './headlines.ts';
 import { notesOfType } from './history.ts';
+import { txnText } from './write-steps.ts';
 
 interface DamageDescription {
   readonly marks: readonly ViolationMark[];
@@ -99,7 +100,16 @@ function describeMissingTxn(evidence: ViolationEvidence, zxid: Zxid): DamageDesc
   const znode = describeStaleZnode(evidence, zxid, lacking);
   const others = holders.filter((node) => node !== server);
   const copies = others.length === 0 ? [] : [`${subjectAndVerb(others, names, 'still has', 'still have')} ${names.zxid(zxid)} on disk.`];
-  return { marks: [...records, ...znode.marks], sentences: [...znode.sentences, ...(isLost ? copies : [])] };
+  const sentences = [...laterLossSentences(evidence, zxid), ...znode.sentences, ...(isLost ? copies : [])];
+  return { marks: [...records, ...znode.marks], sentences };
+}
+
+/** Connects the transaction in the violation's title with the lost write that the steps follow. */
+function laterLossSentences({ harm, history, names }: ViolationEvidence, followed: Zxid): string[] {
+  const named = harm.zxids?.find((zxid) => zxid > 0);
+  const txn = notesOfType(history, 'broadcast').find(({ note }) => note.zxid === named)?.note.txn;
+  if (txn === undefined || txn.zxid === followed) return [];
+  return [`${names.zxid(txn.zxid)} is ${txnText(txn, names)}, and ${names.zxid(followed)} is missing too.`];
 }
 
 /** Describes the first znode on which the running servers among `lacking` don't show the transaction's change. */
