@@ -6,29 +6,33 @@ about: >
 clients:
   - { name: alice, servers: s1 }
 script:
-  - kill: s3
-  - until: s1, s2 serving
+  - until: all serving
     within: 5s
-  - start: s3
+  - kill: leader
+    as: highest
+  - until: new leader
+    within: 5s
+  - start: highest
   - until: all serving
     within: 5s
   - until: alice is connected
   - alice: create /flag red
     expect: /flag
   - wait: 1s
-  - kill: s3
+  - kill: highest
   - alice: set /flag green
     expect: ok
   - wait: 1s
-  - kill: s2
+  - kill: leader
   - wait: 100ms
-  - start: s3
-  - until: s1, s3 serving
+  - start: highest
+  - until: highest serving
     within: 10s
   - until: alice is connected
     within: 10s
-  - say: That's the end. s1 had the best log, so it leads, and s3 now has "green" too.
+  - check: highest is FOLLOWING
+  - say: That's the end. The best log beat the highest ID, so Alice's write survived.
 expect:
   - s1 is LEADING
   - /flag = green on s1, s3
-begin: /flag = green on s1, s2 && alice is idle
+begin: /flag = green on leader && alice is idle

@@ -6,9 +6,10 @@ import type { Item, LinkId } from '../base/step.ts';
 import type { ActionResult } from '../base/action-result.ts';
 import { breakLink, type Break } from './link-close.ts';
 import { afterPathChange, rescheduleArrivals } from './link-cut.ts';
-import { canRoundTripOn, canDeliverOn, isBlocked, isBlockedOn } from './link-path.ts';
+import { canRoundTripOn, canDeliverOn, isBlocked, isBlockedOn, retriesMax, retryDelay } from './link-path.ts';
 import { isSideOf, linkOf, linkSlot, linkSlots, otherSide } from './link-index.ts';
 import { matches } from './message-rules.ts';
+import { aboutPacket, noteNetwork } from './network-note.ts';
 import { FIRST_GUEST, guestDirection, type Guest, type InFlight, type LinkPart, type MessageMatch, type Side } from './network-state.ts';
 import { hostOfEndpoint, isGuest, withGuests } from './node-index.ts';
 import { isUp } from './node.ts';
@@ -183,7 +184,7 @@ export function findPackets(world: World, match: MessageMatch): PacketInFlight[]
   });
 }
 
-type Touch = 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate' | { readonly at: number };
+type Touch = 'lose' | 'drop' | 'hold' | 'release' | 'deliver' | 'duplicate' | { readonly at: number };
 
 /** Applies an action to one packet in flight. `drop` and `duplicate` deliberately break TCP's guarantee. */
 export function applyPacketFault(world: World, name: PacketName, action: Touch): ActionResult {
@@ -201,6 +202,7 @@ export function applyPacketFault(world: World, name: PacketName, action: Touch):
     const entry = items[i];
     if (entry === undefined) return;
     if (action === 'drop') items.splice(i, 1);
+    else if (action === 'lose') items[i] = loseOnce(world, link, name.direction, entry);
     else if (action === 'duplicate') items.splice(i, 0, entry);
     else if (action === 'hold') items[i] = { ...entry, at: Infinity, held: 'rule' };
     else if (action === 'release')
@@ -217,11 +219,21 @@ export function applyPacketFault(world: World, name: PacketName, action: Touch):
 function predictResult(world: World, link: Readonly<LinkPart>, side: Side, packets: readonly InFlight[], action: Touch): ActionResult {
   const held = packets.at(-1)?.held ?? null;
   if (action === 'drop' || action === 'duplicate') return 'done';
+  if (action === 'lose' && (held === 'rule' || (packets.at(-1)?.drops ?? 0) >= retriesMax(world))) return 'no-packet';
   if (action === 'hold') return held === 'rule' ? 'already' : 'done';
   if (action === 'release' && held !== 'partition') return held === null ? 'already' : 'done';
   if (action === 'deliver' && packets.every(({ at }) => at <= world.now)) return 'already';
   if (isBlockedOn(world, link, side)) return 'partition';
   return held === 'partition' || !canDeliverOn(world, link, side) ? 'no-receiver' : 'done';
+}
+
+/** Loses the packet's latest transmission, so that it arrives one retransmission timeout later, as it would on a lossy link. */
+function loseOnce(world: World, link: Readonly<LinkPart>, side: Side, entry: InFlight): InFlight {
+  const drops = entry.drops + 1;
+  const retriesAt = Array.from({ length: drops }, (_, i) => entry.sentAt + retryDelay(world, i + 1));
+  if (world.traced)
+    noteNetwork(world, { type: 'packet-dropped', ...aboutPacket(link, side, entry.packet), why: 'loss', retriesAt, arrives: true });
+  return { ...entry, drops, at: Math.max(world.now, entry.at) + retryDelay(world, drops) - retryDelay(world, entry.drops) };
 }
 
 /** Delivers a range of packets now. A stream is read in order, so everything before the selected packet arrives as well. */

@@ -1,5 +1,6 @@
 /** Edits a scenario's text to change the size of its ensemble, or to add clients. */
 import { isMap, isSeq, parseDocument, stringify, type Document } from 'yaml';
+import { isDemonstration } from './demonstration.ts';
 
 /** Keys that describe or predict the run with the old size. */
 const SIZE_DEPENDENT_KEYS = ['about', 'expect', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
@@ -11,6 +12,8 @@ const SIZE_DEPENDENT_KEYS = ['about', 'expect', 'ask', 'answer', 'watch', 'beats
 export function resizeEnsemble(text: string, oldNames: readonly string[], voters: number, observers: number): string {
   const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' });
   if (document.errors.length === 0 && isMap(document.contents)) {
+    // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
+    if (!text.includes('workload:') && !isDemonstration(document.toJS())) document.delete('begin');
     for (const key of SIZE_DEPENDENT_KEYS) document.delete(key);
     if (!isMap(document.get('ensemble'))) document.set('ensemble', document.createNode({}));
     document.setIn(['ensemble', 'servers'], String(voters));
@@ -19,8 +22,6 @@ export function resizeEnsemble(text: string, oldNames: readonly string[], voters
     const names = Array.from({ length: voters + observers }, (_, i) => `s${i + 1}`);
     const lists = serverLists(document, oldNames);
     for (const { path } of lists) document.deleteIn(path);
-    // Starting in the middle of a run only makes sense if that run has no end to lead up to.
-    if (!text.includes('workload:')) document.delete('begin');
     const words = new Set(JSON.stringify(document.toJS()).split(/[^\w-]+/));
     for (const { path, listed } of lists) {
       const kept = names.filter((name) => listed.includes(name) || !oldNames.includes(name));

@@ -22,7 +22,7 @@ const match = z.strictObject({
   zxid: z.int().optional(),
   content: z.partialRecord(z.enum(['client', 'op', 'path', 'result']), z.string()).optional(),
 });
-const packetAction = z.union([z.enum(['drop', 'hold', 'release', 'deliver', 'duplicate']), z.strictObject({ delayUs: count })]);
+const packetAction = z.union([z.enum(['lose', 'drop', 'hold', 'release', 'deliver', 'duplicate']), z.strictObject({ delayUs: count })]);
 
 const connect = z.strictObject({
   type: z.literal('CONNECT'),

@@ -6,6 +6,7 @@ import { runKey } from '../../web/run/job-input.ts';
 const RUN = {
   name: '',
   about: '',
+  isDemonstration: false,
   hasPrograms: false,
   ask: null,
   answer: null,

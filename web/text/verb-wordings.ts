@@ -86,6 +86,11 @@ export const WORDINGS: Readonly<Record<FaultAction['verb'], Wording | null>> = {
     mechanism:
       'A reconfig commits like a write, but needs quorums of both the old and the new voters. A leader that loses its vote steps down.',
   },
+  lose: {
+    command: 'lose',
+    active: 'lost',
+    mechanism: 'TCP resends a lost packet after a timeout, so the message is only late, and so are those behind it.',
+  },
   drop: {
     command: 'drop',
     active: 'dropped',

@@ -16,7 +16,8 @@ const atEnd = new WeakMap<Run, readonly ExpectationResult[] | null>();
 /** `expect` is about the scenario as it's written, so it counts only without clicks. Playback can pause before the end, so this looks ahead. */
 export function currentFailedLines(session: Session): ExpectationResult[] {
   const branch = activeBranch(session);
-  const { run, simulation } = branch;
+  const { run, simulation, eventLog } = branch;
+  if (eventLog.live.takenOver < Infinity) return [];
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isUntouched = simulation.log.length + simulation.coming.length === 0;
   const isDue = hasEnded(simulation) ? (atEnd.get(run) ?? null) === null : scriptDone && !atEnd.has(run);

@@ -13,7 +13,8 @@ const atEnd = new WeakMap<Run, readonly RunWarning[] | null>();
 
 /** Playback can pause before the run's end, so a run without clicks shows at once what `zablab run` prints for it. */
 export function currentWarnings(session: Session): readonly RunWarning[] {
-  const { run, simulation } = activeBranch(session);
+  const { run, simulation, eventLog } = activeBranch(session);
+  if (eventLog.live.takenOver < Infinity) return [];
   const isUntouched = simulation.log.length + simulation.coming.length === 0;
   if (isUntouched && !atEnd.has(run)) {
     const ahead = forkSimulation(simulation);

@@ -53,6 +53,7 @@ const SELECTOR = {
     ...RESULT_FIELD,
     ...PACKET_COUNT_FIELDS,
     inFlight: optionalField(BOOLEAN_SHAPE, 'Affects packets that are already in flight instead of future ones.'),
+    resend: optionalField(BOOLEAN_SHAPE, 'Lets TCP retransmit the packets (only for drop, with inFlight).'),
     by: optionalField(DURATION_SHAPE, 'How long to delay the packets (required for delay, and not allowed elsewhere).'),
   },
 } as const;
@@ -74,6 +75,7 @@ export const PACKET_LINES: LineFormatters<PacketAction> = {
     const { action: how } = packets;
     const selector = actionToSelector(packets, nameOf);
     if (how === 'release' || how === 'deliver') return { [how]: selector };
+    if (how === 'lose') return { drop: { ...selector, inFlight: true, resend: true } };
     if (typeof how === 'string') return { [how]: { ...selector, inFlight: true } };
     return { delay: { ...selector, inFlight: true, by: formatDuration(how.delayUs) } };
   },
@@ -81,7 +83,7 @@ export const PACKET_LINES: LineFormatters<PacketAction> = {
 
 export const dropVerb = packetVerb(
   'drop',
-  "Drops packets for good, which can't happen on a real TCP connection. For realistic loss, use `link` or `network`.",
+  "Drops packets for good, which can't happen on a real TCP connection. For realistic loss, use `resend`, `link`, or `network`.",
 );
 export const holdVerb = packetVerb('hold', 'Holds packets, and everything behind them on the connection, until they are released.');
 export const releaseVerb = packetVerb('release', 'Releases held packets.');
@@ -97,7 +99,9 @@ function packetVerb(verb: PacketVerb, does: string) {
     does,
     takes: SELECTOR,
     isListedAsFault: verb !== 'release',
-    flaw: ({ by }) => {
+    flaw: ({ by, resend, inFlight }) => {
+      if (resend === true && (verb !== 'drop' || inFlight !== true))
+        return '"resend" only works with "drop", on a packet in flight. For example: drop: { type: ACK, inFlight: true, resend: true }';
       if ((verb === 'delay') === (by !== undefined)) return null;
       return verb === 'delay'
         ? '"delay" needs a duration in "by". For example: delay: { type: ACK, by: 100ms }'
@@ -110,7 +114,7 @@ function packetVerb(verb: PacketVerb, does: string) {
 
 /** Returns one action for each pair of servers that the selector matches. */
 function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext): ActionOfType<PacketAction>[] {
-  const { type, port, zxid, skip = 0, times = 1, inFlight = false, by = 0 } = selector;
+  const { type, port, zxid, skip = 0, times = 1, inFlight = false, resend = false, by = 0 } = selector;
   const parsed = zxid === undefined ? null : parseZxid(zxid);
   const ways = requestMatches(selector, scene).flatMap((request) =>
     matchingDirections(selector, scene).map((way) => ({ ...way, ...request })),
@@ -123,6 +127,7 @@ function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext)
       ...(parsed === null ? {} : { zxid: parsed }),
     };
     if (verb === 'release' || verb === 'deliver') return { type: 'packets', match, action: verb, skip, times };
+    if (resend) return { type: 'packets', match, action: 'lose', skip, times };
     if (inFlight) return { type: 'packets', match, action: verb === 'delay' ? { delayUs: by } : verb, skip, times };
     return { type: 'message-rule', match, action: verb, delayUs: by, skip, times };
   });

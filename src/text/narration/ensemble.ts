@@ -39,6 +39,7 @@ function describeMessageRule({ action, match, skip, times }: Extract<Action, { t
 }
 
 const PACKET_ACTION_TEXT = {
+  lose: 'is lost, so TCP will retransmit it',
   drop: 'is dropped',
   hold: 'is held',
   release: 'is released',

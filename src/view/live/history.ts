@@ -9,6 +9,7 @@ import { foldLastStep, makeStepHistory, recordSteps, type StepHistory } from './
 import { applicationHistoryUpTo, makeApplicationHistory, recordApplication, type ApplicationHistory } from '../application/history.ts';
 import { applicationFacts, type ApplicationFacts } from '../application/steps.ts';
 import { isLoopEvent, recordDeparture, type Departure } from './loops.ts';
+import { recordTakeover } from './takeover.ts';
 import { syncsUpTo } from './syncs.ts';
 import { recordHealth } from '../application/health.ts';
 
@@ -20,6 +21,9 @@ export interface LiveHistory extends StepHistory {
   readonly departures: Map<number, Departure[]>;
   /** Chaos and links enter their faults just as a user does, so only this and `isChaosOn` tell them apart. */
   isUserActing: boolean;
+  isDemonstration: boolean;
+  /** The event of the first action from outside a demonstration's script, which then says nothing more; Infinity for none. */
+  takenOver: number;
 }
 
 export function makeLiveHistory(): LiveHistory {
@@ -30,10 +34,13 @@ export function makeLiveHistory(): LiveHistory {
     application: makeApplicationHistory(),
     departures: new Map(),
     isUserActing: false,
+    isDemonstration: false,
+    takenOver: Infinity,
   };
 }
 
-export function liveHistoryUpTo({ requests, steps, syncs, begin, faults, application, departures }: LiveHistory, id: number): LiveHistory {
+export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
+  const { requests, steps, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
   return {
     requests: requestHistoryUpTo(requests, id),
     ...makeStepHistory(steps.slice(0, countUpToEvent(steps, id)), syncsUpTo(syncs, id), begin <= id ? begin : Infinity),
@@ -41,12 +48,15 @@ export function liveHistoryUpTo({ requests, steps, syncs, begin, faults, applica
     application: applicationHistoryUpTo(application, id),
     departures: new Map([...departures].map(([node, own]) => [node, own.slice(0, countUpToEvent(own, id))])),
     isUserActing: false,
+    isDemonstration,
+    takenOver: takenOver <= id ? takenOver : Infinity,
   };
 }
 
 /** Records the latest event, once the lanes have. Returns the requests that it ended. */
 export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks): RequestRecord[] {
   const { requests, application } = eventLog.live;
+  recordTakeover(eventLog.live, ensemble);
   const ended = recordRequests(requests, ensemble, checks.measurements);
   recordApplication(eventLog, ensemble, checks.measurements, ended);
   recordHealth(eventLog, ensemble, checks.checker);

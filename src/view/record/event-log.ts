@@ -21,6 +21,7 @@ import { recordHighlights, type LessonHighlight } from './highlights.ts';
 import { countUpToEvent } from './binary-search.ts';
 import { recordKeyEventStep } from '../live/event-steps.ts';
 import { isOffCourse } from '../live/steps.ts';
+import { isLeftoverNote } from '../live/takeover.ts';
 import { isLoopEvent } from '../live/loops.ts';
 import { isLastEvent } from '../live/fault-results.ts';
 
@@ -161,7 +162,8 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   }
   if (record.actor === 'input' && said.some(isFaultNote)) eventLog.firstManualFault = Math.min(eventLog.firstManualFault, record.id);
   // A script wasn't written for the faults that a user adds, so its leftover lines aren't reported as failures.
-  const notes = narratedNotes(ensemble, 'story').filter(({ type }) =>
+  const told = narratedNotes(ensemble, 'story').filter((note) => !isLeftoverNote(eventLog.live, ensemble, note));
+  const notes = told.filter(({ type }) =>
     type === 'said' ? !isOffCourse(eventLog.live.steps) : type !== 'script' || record.id < eventLog.firstManualFault,
   );
   if (notes.length === 0) return addTrafficToRows(eventLog.rows, [], ended, ensemble);

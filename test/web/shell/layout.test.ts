@@ -4,6 +4,8 @@ import { groupsIn, LAYOUTS } from '../../../web/store/layout.ts';
 import { PANE_NAMES, regionOf } from '../../../web/store/panes.ts';
 import { addressOf, routeOf } from '../../../web/store/route.ts';
 import { INITIAL_STATE, type State } from '../../../web/store/state.ts';
+import { runInfo } from '../../../web/worker/frame.ts';
+import { sessionAt } from '../moment.ts';
 
 // These modules read the page's address when they load.
 vi.stubGlobal('location', { search: '', hash: '' });
@@ -50,9 +52,9 @@ test('panes become tabs as the window narrows', () => {
 });
 
 test('a demonstration leaves the room to the ensemble', () => {
-  const scenario = { ...INITIAL_STATE.scenario, id: 'basics/one-write' };
-  expect(visible({ scenario, isBroad: true, isShort: true })).toEqual(['ensemble', 'timeline', 'now']);
-  expect(visible({ scenario, isNarrow: true })).toEqual(['ensemble', 'timeline']);
+  const run = runInfo(sessionAt('basics/one-write', 0));
+  expect(visible({ run, isBroad: true, isShort: true })).toEqual(['ensemble', 'timeline', 'now']);
+  expect(visible({ run, isNarrow: true })).toEqual(['ensemble', 'timeline']);
 });
 
 test('each group shows the tab that was opened last, if it still exists', () => {

@@ -2,6 +2,7 @@
 import { Fragment, useEffect, useState, type ReactElement, type ReactNode, type RefObject } from 'react';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
+import { stepNarration } from '../../run/controller.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { mayChangeLinks, mayPerform } from '../../store/current-step.ts';
 import { isPaneVisible } from '../../store/visible-panes.ts';
@@ -36,15 +37,15 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
   useEffect(() => (closing === subject ? onClose() : undefined), [closing, subject, onClose]);
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (content !== null && runMenuShortcut(content.sections, event)) onClose();
+      if (content !== null && (runMenuShortcut(content.sections, event) || ('message' in first && takeStep(event)))) onClose();
     };
     document.addEventListener('keydown', onKeyDown, true);
     return () => document.removeEventListener('keydown', onKeyDown, true);
-  }, [content, onClose]);
+  }, [content, first, onClose]);
   if ('a' in subject) return <LinkPopover a={subject.a} b={subject.b} triggerRef={triggerRef} onClose={onClose} />;
   if (content === null) return null;
   const { title, subtitle, heading, sections } = content;
-  const [top = [], ...rest] = sections.map(allowedItems).filter((items) => items.length > 0);
+  const groups = sections.map(allowedItems).filter((items) => items.length > 0);
   return (
     <Menu
       title={title}
@@ -56,15 +57,16 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
       isOpen
       onOpenChange={() => setClosing(subject)}
     >
-      <MenuSection title={heading}>
-        <ActionMenuItems items={top} onOpen={onOpen ?? setSubject} onDone={onClose} />
-      </MenuSection>
-      {rest.map((items) => (
-        <Fragment key={items[0]?.label}>
-          <MenuSeparator />
-          <ActionMenuItems items={items} onOpen={onOpen ?? setSubject} onDone={onClose} />
-        </Fragment>
-      ))}
+      {groups.map((items, i) => {
+        const list = <ActionMenuItems items={items} onOpen={onOpen ?? setSubject} onDone={onClose} />;
+        const name = items[0]?.group ?? (i === 0 ? heading : null);
+        return (
+          <Fragment key={items[0]?.label}>
+            {i > 0 && <MenuSeparator />}
+            {name === null ? list : <MenuSection title={name}>{list}</MenuSection>}
+          </Fragment>
+        );
+      })}
       {children}
     </Menu>
   );
@@ -97,11 +99,11 @@ export function ActionMenuItems({ items, onOpen, onDone }: ActionMenuItemsProps)
     void performEnsembleActions(actions);
     onDone?.();
   };
-  return items.map(({ items: inner, actions = [], opens, ...rest }) =>
+  return items.map(({ items: inner, actions = [], opens, label, hint, icon, keys }) =>
     inner === undefined ? (
-      <MenuItem key={rest.label} {...rest} onAction={() => (opens === undefined ? run(actions) : onOpen(opens))} />
+      <MenuItem key={label} {...{ label, hint, icon, keys }} onAction={() => (opens === undefined ? run(actions) : onOpen(opens))} />
     ) : (
-      <Submenu key={rest.label} {...rest}>
+      <Submenu key={label} {...{ label, hint, icon }}>
         <ActionMenuItems items={inner} onOpen={onOpen} onDone={onDone} />
       </Submenu>
     ),
@@ -117,6 +119,15 @@ export function runMenuShortcut(sections: MenuSections, event: Key): boolean {
   event.preventDefault();
   event.stopPropagation();
   void performEnsembleActions(found.actions ?? []);
+  return true;
+}
+
+/** An open menu takes every key, but whoever looks at a step's message and presses N wants the next step. */
+function takeStep(event: Key): boolean {
+  if (event.key !== 'n' || event.ctrlKey || event.metaKey) return false;
+  event.preventDefault();
+  event.stopPropagation();
+  stepNarration(1);
   return true;
 }
 

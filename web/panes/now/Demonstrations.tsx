@@ -8,7 +8,7 @@ import { openFromLibrary } from '../../run/open-run.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { isDemonstration } from '../../store/visible-panes.ts';
+import { showsDemonstration } from '../../store/visible-panes.ts';
 import { DEMONSTRATIONS, NOW_TEXT } from '../../text/now.ts';
 
 const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSetup }) => isSetup);
@@ -21,7 +21,7 @@ async function openDemonstration(id: string): Promise<void> {
 }
 
 export function DemonstrationOffer(): ReactElement | null {
-  const isWaiting = useStore((state) => isUntold(state) && isDemonstration(state));
+  const isWaiting = useStore((state) => isUntold(state) && showsDemonstration(state));
   const isOffered = useStore((state) => isUntold(state) && canOffer(state));
   if (isWaiting) return <p className="now-hint">{NOW_TEXT.pressNext}</p>;
   if (!isOffered) return null;
@@ -38,7 +38,7 @@ export function DemonstrationOffer(): ReactElement | null {
 }
 
 export function DemonstrationMenu(): ReactElement | null {
-  const isOffered = useStore((state) => canOffer(state) && (!isUntold(state) || isDemonstration(state)));
+  const isOffered = useStore((state) => canOffer(state) && (!isUntold(state) || showsDemonstration(state)));
   if (!isOffered) return null;
   return (
     <MenuTrigger>

@@ -1,7 +1,7 @@
 /** What the Now tab shows. The caption asks too, so that it doesn't repeat it. */
 import type { Step } from '../../../src/view/live/steps.ts';
 import type { State } from '../../store/state.ts';
-import { isDemonstration, isPaneVisible } from '../../store/visible-panes.ts';
+import { showsDemonstration, isPaneVisible } from '../../store/visible-panes.ts';
 import { stepText } from '../../text/steps.ts';
 import { openResultOf } from '../result/ResultCards.tsx';
 
@@ -19,5 +19,5 @@ export function markedSentence(state: State): string {
   const { current, rows } = state.live.progress;
   if (current === null || !isPaneVisible(state, 'now') || showsCard(state)) return '';
   if (rows.some(({ first, isSetup }) => isSetup && first === current.sequence.first)) return '';
-  return state.isPlaying && !isDemonstration(state) ? '' : stepText(current.facts, false, state.run);
+  return state.isPlaying && !showsDemonstration(state) ? '' : stepText(current.facts, false, state.run);
 }

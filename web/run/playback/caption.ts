@@ -6,6 +6,9 @@ import { CAPTION_TEXT, eventCaption, statusCaptions, voteText } from '../../text
 import { stepCaption } from '../../text/steps.ts';
 import { isAtStep } from './pacer.ts';
 
+/** Next crosses a quiet stretch in several presses, which would otherwise all say the same. */
+const QUIET_MIN_US = 14_000_000;
+
 export function currentCaption(state: State): string {
   const { isPlaying, caption, explanation, cursor, live, narration, isAtEnd, light, bug, run } = state;
   if (run === null) return '';
@@ -27,6 +30,9 @@ export function currentCaption(state: State): string {
   // Background traffic doesn't interrupt the story of a request.
   const isAtNarration = narration?.event === cursor.event && cursor.time === cursor.at && step?.focus === undefined;
   const aboutEvent = isAtNarration ? eventCaption(state) : null;
+  const quietUs = cursor.time - (live.step?.at ?? cursor.time);
+  if (run.isDemonstration && step === null && quietUs >= QUIET_MIN_US)
+    return `${CAPTION_TEXT.quiet(quietUs)} ${statusCaptions(state)[0].text}`;
   return (aboutEvent ?? (step === null ? statusCaptions(state)[0] : stepCaption(step, state, true))).text;
 }
 
