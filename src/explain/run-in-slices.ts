@@ -3,14 +3,18 @@ import { leadingViolation } from '../properties/violation-order.ts';
 import type { Violation } from '../properties/catalog.ts';
 import type { RunResult } from '../simulation/result.ts';
 import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
-import { advanceSimulation, type AdvanceLimits } from '../simulation/simulation.ts';
+import { advanceSimulation, type AdvanceLimits, type RunMonitor, type Simulation } from '../simulation/simulation.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { reportedInvariant } from '../simulation/outcome.ts';
 
 const SLICE_EVENTS = 5000;
 
 /** Runs up to event `last` unless `bounds` end the run earlier, and yields after each slice. */
-export function* runInSlices(simulation: ScenarioSimulation, last: number, bounds: Omit<AdvanceLimits, 'events'>): Generator<void> {
+export function* runInSlices<C extends RunMonitor>(
+  simulation: Simulation<C>,
+  last: number,
+  bounds: Omit<AdvanceLimits, 'events'>,
+): Generator<void> {
   const { world } = simulation.ensemble;
   while (
     world.events < last &&

@@ -92,6 +92,13 @@ export function matchesSequenceResult(text: string, { error, output }: SequenceO
   return text === error || (error === 'OK' && (text === 'ok' || outputText(output) === text));
 }
 
+/** If the expectation names a field of the Stat, returns it with its actual value, such as `version = 0`. */
+export function describeStatField(text: string, { result }: OperationResult): string | null {
+  const field = FIELD.exec(text)?.[1];
+  const value = field === undefined || result === null ? null : statField(result, field);
+  return value === null ? null : `${field} = ${value}`;
+}
+
 function statField(result: Result, field: string): string | null {
   const stat = 'stat' in result ? result.stat : null;
   const found: readonly [string, unknown] | undefined = Object.entries(stat ?? {}).find(([key]) => key === field);

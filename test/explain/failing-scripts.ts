@@ -165,7 +165,7 @@ const ROWS: readonly Row[] = [
     'a grandchild after an earlier child',
     'clients: [a]',
     'until: all serving, a: create /p, a: create /p/c, a: ls -w /p, a: create /p/c/x, {until: a received NodeChildrenChanged /p, within: 2s}',
-    'After its ls -w /p, no committed write created or deleted a direct child',
+    "doesn't report grandchildren, and after a's ls -w /p, no committed write created or deleted a direct child",
   ],
   [
     'an outage that never ends',
@@ -256,12 +256,12 @@ const ROWS: readonly Row[] = [
     'before this line began to wait',
   ],
   ['an unaware leader', '', 'until: all serving, {isolate: leader, as: old}, wait: 1s, check: old is LOOKING', "hadn't noticed"],
-  ['a write during startup', 'clients: [alice]', 'alice: create /a 1, {alice: get /a, expect: "1"}', 'no server was serving yet'],
+  ['a write during startup', 'clients: [alice]', 'alice: create /a 1, {alice: get /a, expect: "1"}', 'no server had started serving'],
   [
     'a write to a dead leader',
     'clients: [alice]',
     'until: alice is connected, kill: leader, {alice: create /a 1, expect: ok}',
-    'when that server went down',
+    'because s3 was killed',
   ],
   [
     'a stale read',

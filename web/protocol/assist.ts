@@ -1,5 +1,5 @@
 /** Requests that the scenario editor sends to the worker, and their results. */
-import type { LineHistory } from '../../src/explain/line/history.ts';
+import type { LineHistory } from '../../src/explain/line/explain-line.ts';
 import type { EditorHint, SuggestionList } from '../../src/scenario/completion.ts';
 import type { FixExample } from '../../src/scenario/input-error.ts';
 import type { ScriptStep } from '../../src/scenario/steps.ts';

@@ -1,6 +1,5 @@
 /** Checks, completes, and explains the scenario editor's text. Loaded on first use. */
-import { explainLine } from '../../src/explain/line/explain-line.ts';
-import type { LineHistory } from '../../src/explain/line/history.ts';
+import { explainLine, type LineHistory } from '../../src/explain/line/explain-line.ts';
 import { QUICK_EVENTS_MAX } from '../../src/explain/line/replays.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { withoutCustomMutations } from '../../src/mutations/custom-mutations.ts';

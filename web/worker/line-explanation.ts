@@ -1,6 +1,5 @@
 /** Explains the shown branch's first failed line a slice at a time, so that the worker stays responsive. */
-import { explainLine } from '../../src/explain/line/explain-line.ts';
-import type { LineHistory } from '../../src/explain/line/history.ts';
+import { explainLine, type LineHistory } from '../../src/explain/line/explain-line.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { currentFailedLines } from './failed-lines.ts';
 import { activeBranch, branchRunOptions, scenarioWithoutClicks, type Session } from './session.ts';

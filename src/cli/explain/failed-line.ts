@@ -1,7 +1,8 @@
 /** The Why? of a failed line, as `run` and `explain` print it. */
 import { z } from 'zod';
-import { findLineHistory, type LineHistory } from '../../explain/line/history.ts';
-import { lineHistoryText, lineReplaysText } from '../../explain/line/line-text.ts';
+import { concludeLine, type LineHistory } from '../../explain/line/explain-line.ts';
+import { examineLine } from '../../explain/line/history.ts';
+import { lineHistoryText, lineVerdictText } from '../../explain/line/line-text.ts';
 import { QUICK_EVENTS_MAX, replayFailedLine, type LineReplays } from '../../explain/line/replays.ts';
 import { earliestViolation } from '../../explain/run-in-slices.ts';
 import type { RunResult } from '../../simulation/result.ts';
@@ -41,14 +42,14 @@ export interface FailedLineReport {
 }
 
 export interface FailedLineRequest {
-  /** Gets the history as soon as it's known, and then what the replays found. */
+  /** Gets the failure at once, and its cause when the replays have checked it. */
   readonly print: (text: string) => void;
   /** Gives the replays about a second, and offers `explain` if that's too little. */
   readonly isQuick: boolean;
 }
 
 const PLAIN_WIDTH = 100;
-const SKIPPED_REPLAYS = 'To find out which faults and bugs it needed, use `zablab explain` in place of `zablab run`.\n';
+const SKIPPED_REPLAYS = 'To find out which faults and bugs it needed, use `zablab explain` in place of `zablab run`.';
 
 /** Prints the Why? below a run's narration, unless the output is JSON. Returns its JSON. */
 export async function printFailedLine(
@@ -74,17 +75,18 @@ export async function explainFailedLine(
   { print, isQuick }: FailedLineRequest,
   terminal: Terminal,
 ): Promise<FailedLineReport | null> {
-  const history = await finishInterruptibly(findLineHistory(scenario, options, result.expectations), 'a failed line', terminal);
+  const findings = await finishInterruptibly(examineLine(scenario, options, result.expectations), 'a failed line', terminal);
   const violation = earliestViolation({ properties: result.unexpected });
-  if (history === null || (violation !== null && violation.event <= history.event)) return null;
-  print(lineHistoryText(history, terminal.colors.bold, terminal.columns));
-  const work = replayFailedLine(scenario, options, history, isQuick ? QUICK_EVENTS_MAX : undefined);
+  if (findings === null || (violation !== null && violation.event <= findings.event)) return null;
+  print(lineVerdictText(findings, terminal.colors.bold, terminal.columns));
+  const work = replayFailedLine(scenario, options, findings, isQuick ? QUICK_EVENTS_MAX : undefined);
   const replays = await finishInterruptibly(work, 'a failed line', terminal);
   if (replays === null) return null;
-  const hint = replays.isComplete || !isQuick ? '' : SKIPPED_REPLAYS;
-  print(hint + lineReplaysText(history, replays.sentences, terminal.columns));
+  const history = concludeLine(findings, replays);
+  const hint = replays.isComplete || !isQuick ? [] : [SKIPPED_REPLAYS];
+  print(lineHistoryText(history, hint, terminal.columns));
   return {
-    plain: lineHistoryText(history, String, PLAIN_WIDTH) + hint + lineReplaysText(history, replays.sentences, PLAIN_WIDTH),
+    plain: lineVerdictText(history, String, PLAIN_WIDTH) + lineHistoryText(history, hint, PLAIN_WIDTH),
     summary: `${history.line} (line ${history.place.line}): ${history.cause ?? history.mismatch}\n`,
     json: jsonOf(history, replays),
   };
@@ -99,7 +101,7 @@ function jsonOf({ line, place, event, at, mismatch, cause, steps, remarks }: Lin
     mismatch,
     cause,
     history: steps.map((step) => ({ event: step.event, atUs: step.at, subject: step.subject, text: step.text })),
-    remarks: [...remarks, ...replays.sentences],
+    remarks,
     faults: replays.faults,
     bugs: replays.bugs,
     replaysComplete: replays.isComplete,

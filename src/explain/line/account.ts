@@ -2,15 +2,17 @@
 import { faultEffectOf } from '../../actions/action-effect.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { truncateText } from '../../base/text.ts';
+import type { FaultKind } from '../../text/narration/network.ts';
 import { causalStep, type CausalStep } from '../../view/causes/evidence.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
 import type { FaultSnapshot } from '../../view/record/fault-spans.ts';
 import type { RecordedNote } from '../steps/history.ts';
+import type { Cause } from './cause.ts';
 import type { Scene } from './record.ts';
 
 export interface Account {
-  /** A sentence without its period. Null unless the history proves it. */
-  readonly cause: string | null;
+  /** Null unless the history proves it. */
+  readonly cause: Cause | null;
   /** In any order. The decisive ones survive when a long history is shortened. */
   readonly steps: readonly CausalStep[];
 }
@@ -36,6 +38,18 @@ export function stepsWhere(scene: Scene, isWanted: (note: EventNote, place: Omit
   return scene.evidence.entries.flatMap(({ notes, ...place }) =>
     notes.filter((note) => isWanted(note, place)).map((note) => stepOf(scene, { ...place, note })),
   );
+}
+
+/** The events of the faults of these kinds that are in effect on a node. */
+export function faultsOn({ evidence }: Scene, node: number, kinds: readonly FaultKind[]): number[] {
+  const active = evidence.faultSnapshots.at(-1)?.active ?? [];
+  return active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : []));
+}
+
+/** The events of the faults that block messages between any two of these nodes. */
+export function cutsAmong({ evidence }: Scene, among: readonly number[]): number[] {
+  const obstacles = evidence.faultSnapshots.at(-1)?.obstacles ?? [];
+  return obstacles.flatMap(({ source, nodes, event }) => (source === 'cut' && nodes.every((node) => among.includes(node)) ? event : []));
 }
 
 /** The faults and repairs on and between these nodes, except those that were over by event `since`. */

@@ -1,8 +1,8 @@
 /** Picks the failed line to explain, and plays a run up to its failure. */
 import { notesOf } from '../../actions/note.ts';
-import type { Expectation } from '../../scenario/document.ts';
+import { expectedCondition, type Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
-import type { Scenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { buildRunResult } from '../../simulation/result.ts';
@@ -14,6 +14,19 @@ import { runInSlices } from '../run-in-slices.ts';
 /** The entry of `expect` at this place; undefined for a line of the script. */
 export function expectationAt({ document, placeOf }: Scenario, place: SourceLocation): Expectation | undefined {
   return document.expect?.find((_, i) => isSamePlace(placeOf(['expect', i]), place));
+}
+
+/** The conditions and limits of the line at this place. */
+export function listConditionTexts(scenario: Scenario, place: SourceLocation): readonly string[] {
+  const entry = expectationAt(scenario, place);
+  const line = scenario.lines.find((each) => isSamePlace(each.place, place));
+  if (entry !== undefined) return [expectedCondition(entry) ?? ''];
+  return line === undefined ? [] : conditionTexts(line);
+}
+
+export function conditionTexts(line: ScriptLine): readonly string[] {
+  if (line.verb === 'until') return [line.value];
+  return line.verb === 'check' ? line.value : [];
 }
 
 /** The script's come first, since `expect` is about where it ends. A violation that didn't happen has no history, so it's left out. */

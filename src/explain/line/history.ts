@@ -6,10 +6,10 @@ import { followEveryCall } from '../../measurements/state.ts';
 import type { Wait } from '../../measurements/outages.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
-import { expectedCondition, type Expectation } from '../../scenario/document.ts';
+import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { matchesResult, matchesSequenceResult, RESULT_NAMES } from '../../scenario/result-match.ts';
+import { describeStatField, matchesResult, matchesSequenceResult, RESULT_NAMES } from '../../scenario/result-match.ts';
 import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
 import { describeActualState } from '../../simulation/conditions/actual-state.ts';
 import { conditionHolds, mayHoldAfter } from '../../simulation/conditions/evaluate-condition.ts';
@@ -26,33 +26,38 @@ import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { injectsFault, isSamePlace } from '../replay/suspects.ts';
 import { capitalizeSentence } from '../steps/candidate.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
+import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
-import { expectationAt, listFailedLines, playToVerdict } from './failure.ts';
+import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
 import { accountForWait, findLongestWait, recordLongestWaits, type LongestWaits } from './outage.ts';
-import { measureTimeUntil } from './outlook.ts';
+import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
-import { shortenHistory } from './shorten.ts';
 import { accountForOutage, quorumHistory } from './servers.ts';
-import { accountForConnection } from './session.ts';
+import { accountForConnection } from './connection.ts';
+import type { RunLimit } from './wordings/lines.ts';
 
-/** Plain data, so it can cross a thread. Control characters are escaped. */
-export interface LineHistory extends Moment {
+/** What the run itself shows, before any replay. */
+export interface LineFindings extends Moment {
   readonly line: string;
   readonly place: SourceLocation;
   /** What was expected, and what happened. */
   readonly mismatch: string;
-  /** Null unless the history proves it. */
-  readonly cause: string | null;
-  readonly steps: readonly Omit<CausalStep, 'isDecisive'>[];
-  /** How many steps were left out. */
-  readonly omitted: number;
-  /** Sentences that follow the steps: what more time would have changed, or else what was wrong with the ensemble. */
-  readonly remarks: readonly string[];
+  readonly account: Account;
+  readonly outlook: Outlook;
+  /** How much more time would have satisfied the line; null if none is known to. */
+  readonly lateUs: number | null;
+  /** Set if the run ended before the line could. */
+  readonly runLimit: RunLimit | null;
+  /** What was wrong with the ensemble, as sentences. */
+  readonly state: readonly string[];
+  /** A step for every fault and repair. */
+  readonly faultSteps: readonly CausalStep[];
   /** Whether any fault was injected before the failure. */
   readonly hasFaults: boolean;
   /** The other lines that failed. */
   readonly others: readonly string[];
+  readonly capitalize: (sentence: string) => string;
 }
 
 /** The failed line's latest turn. */
@@ -84,20 +89,20 @@ const OTHERS_MAX = 5;
 const MOMENTARY: readonly Condition['is'][] = ['did', 'noted', 'new-owner', 'in-flight'];
 
 /** `results` must come from a run of the same scenario with the same options. Returns null if no line failed. */
-export function* findLineHistory(
+export function* examineLine(
   scenario: Scenario,
   options: RunOptions,
   results: readonly ExpectationResult[],
-): Generator<void, LineHistory | null> {
+): Generator<void, LineFindings | null> {
   const [first, ...others] = listFailedLines(scenario, results);
   if (first === undefined) return null;
   const { place } = first;
   const entry = expectationAt(scenario, place);
-  const texts = listConditionTexts(scenario, place, entry);
+  const texts = listConditionTexts(scenario, place);
   const conditions = texts.flatMap((text) => parseCondition(text) ?? []);
   const thresholds = texts.flatMap((text) => parseThreshold(text) ?? []);
-  // Only a traced run notes the votes, which tell why a server lost an election.
-  const run = openRun(scenario, { ...options, traced: conditions.some(({ is }) => is === 'state' || is === 'same') });
+  // Only a traced run notes the votes, and why a server closed a connection.
+  const run = openRun(scenario, { ...options, traced: true });
   const { measurements } = run.monitor;
   if (thresholds.length > 0) followEveryCall(measurements);
   const waits: LongestWaits = new Map();
@@ -125,24 +130,26 @@ export function* findLineHistory(
     isCutShort && scriptStateOf(ensemble.world).phase !== 'waiting'
       ? diagnoseEarlyEnd(run, result)
       : diagnose(scene, { ...turn, result, entry, conditions, wait });
-  const lateUs = isMet === null ? null : yield* measureTimeUntil(simulation, isMet);
-  const cause = account.cause ?? (lateUs === null ? null : "the script didn't wait long enough");
-  const remarks = [
-    ...(lateUs === null ? [] : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, it would have passed.`]),
-    ...(isCutShort && lateUs !== null ? [`The run ended first, because ${describeRunLimit(run)}.`] : []),
-    ...(cause === null ? describeState(simulation) : []),
-  ];
+  const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
+  const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
   return {
     event: ensemble.world.events,
     at: ensemble.world.now,
     line: escapeControlChars(truncateText(turn.line?.text ?? result.text, 200)),
     place,
     mismatch: escapeControlChars(truncateText(threshold === undefined ? capitalizeSentence(mismatch, scene) : mismatch, 400)),
-    cause: cause === null ? null : escapeControlChars(`${capitalizeSentence(cause, scene)}.`),
-    ...shortenHistory(account.steps),
-    remarks: remarks.map((remark) => escapeControlChars(remark)),
+    account,
+    outlook,
+    lateUs,
+    runLimit: isCutShort ? limitOf(run) : null,
+    state: describeState(simulation),
+    faultSteps: faultsAmong(
+      scene,
+      ensemble.world.nodes.map(({ index }) => index),
+    ),
     hasFaults,
     others: describeOtherLines(others, place),
+    capitalize: (sentence) => capitalizeSentence(sentence, scene),
   };
 }
 
@@ -150,16 +157,6 @@ function describeOtherLines(others: readonly ExpectationResult[], first: SourceL
   const elsewhere = others.filter(({ place }) => !isSamePlace(place, first));
   const texts = [...new Set(elsewhere.map(({ text, place }) => escapeControlChars(`${truncateText(text, 80)} (line ${place.line})`)))];
   return [...texts.slice(0, OTHERS_MAX), ...(texts.length > OTHERS_MAX ? [`and ${texts.length - OTHERS_MAX} more`] : [])];
-}
-
-function listConditionTexts({ lines }: Scenario, place: SourceLocation, entry: Expectation | undefined): string[] {
-  const here = lines.filter((line) => isSamePlace(line.place, place));
-  return entry === undefined ? here.slice(0, 1).flatMap(conditionTexts) : [expectedCondition(entry) ?? ''];
-}
-
-function conditionTexts(line: ScriptLine): readonly string[] {
-  if (line.verb === 'until') return [line.value];
-  return line.verb === 'check' ? line.value : [];
 }
 
 function makeTurnFollower(
@@ -190,14 +187,12 @@ function makeTurnFollower(
 
 function diagnoseEarlyEnd(run: Run, { found }: ExpectationResult): Diagnosis {
   const isLimited = run.untilUs !== null || run.ensemble.world.now > DURATION_DEFAULTS.runUs / 2;
-  const cause = isLimited ? `the script needs more time, but ${describeRunLimit(run)}` : null;
+  const cause = isLimited ? causeOf('run-limit', limitOf(run)) : null;
   return { mismatch: found, account: { cause, steps: [] }, isMet: null };
 }
 
-function describeRunLimit({ untilUs }: Run): string {
-  return untilUs === null
-    ? `a run lasts at most ${timeSpanText(DURATION_DEFAULTS.runUs)}`
-    : `\`until\` limits the run to ${timeSpanText(untilUs)}`;
+function limitOf({ untilUs }: Run): RunLimit {
+  return { untilUs, defaultUs: DURATION_DEFAULTS.runUs };
 }
 
 function diagnose(scene: Scene, failure: Failure): Diagnosis {
@@ -223,9 +218,8 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const canWait = !isTimed && (line === undefined || conditions.length === conditionTexts(line).length);
   const isMet = canWait ? (later: Ensemble) => conditions.every((each) => conditionHolds(later, each, scope)) : null;
   if (failure.held === null || failure.held.at > failure.enteredAt || line?.verb !== 'until') return { mismatch, account, isMet };
-  const cause = `it last happened at ${shortTimeText(failure.held.at)}, before this line began to wait at ${shortTimeText(failure.enteredAt)}`;
-  const both = account.cause === null ? cause : `${cause}. After that, ${account.cause}`;
-  return { mismatch, account: { cause: both, steps: account.steps }, isMet };
+  const cause = causeOf('too-late', { heldAt: failure.held.at, enteredAt: failure.enteredAt }, { because: account.cause });
+  return { mismatch, account: { cause, steps: account.steps }, isMet };
 }
 
 function diagnoseRequest(
@@ -245,8 +239,10 @@ function diagnoseRequest(
       ending.type === 'client-returned'
         ? accountForReply(scene, { event, at, node, note: ending }, wanted)
         : accountForSequence(scene, node, ending.call, operation, ending.error);
+    const fields = ending.type === 'client-returned' ? wanted.flatMap((text) => describeStatField(text, ending) ?? []) : [];
+    const actual = fields[0] ?? quoteResult(result.found);
     return {
-      mismatch: `Expected ${expected}, but ${wanted.length === 0 ? result.found : `got ${quoteResult(result.found)}`}`,
+      mismatch: `Expected ${expected}, but ${wanted.length === 0 ? result.found : `got ${actual}`}`,
       account,
       isMet: null,
     };

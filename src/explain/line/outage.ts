@@ -3,11 +3,11 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { ongoingOutages, type Wait } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { Threshold } from '../../scenario/workloads/measurement-names.ts';
-import { shortTimeText } from '../../text/time.ts';
 import { decisive, stepOf, type Account } from './account.ts';
+import { causeOf } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
 import { quorumHistory } from './servers.ts';
-import { accountForConnection, connectionHistory } from './session.ts';
+import { accountForConnection, connectionHistory } from './connection.ts';
 
 /** By the name of the measurement, such as `app outage`. */
 export type LongestWaits = Map<string, Wait>;
@@ -50,11 +50,15 @@ export function accountForWait(scene: Scene, { node, from, to, isUnfinished }: W
     ...(attempt === undefined ? [] : [stepOf(scene, attempt)]),
   ].filter(({ at }) => at <= to);
   const leader = findNotes(scene, 'established').findLast(isDuring);
-  const span = `from ${shortTimeText(from)} ${isUnfinished ? 'on' : `to ${shortTimeText(to)}`}`;
-  const failover = leader === undefined ? '' : `, and ${names.node(leader.node)} became the leader only at ${shortTimeText(leader.at)}`;
-  const obstacle = isUnfinished && to >= scene.ensemble.world.now ? accountForConnection(scene, node).cause : null;
+  const facts = {
+    client: names.node(node),
+    from,
+    to: isUnfinished ? null : to,
+    leader: leader ? { name: names.node(leader.node), at: leader.at } : null,
+  };
+  const because = isUnfinished && to >= scene.ensemble.world.now ? accountForConnection(scene, node).cause : null;
   return {
-    cause: `${names.node(node)} waited longest for an answer, ${span}${failover}${obstacle === null ? '' : `. At the end, ${obstacle}`}`,
+    cause: causeOf('longest-wait', facts, { because }),
     // What was already wrong when the wait began must survive a long history.
     steps: steps.map((step) => (step.at <= from ? decisive(step) : step)),
   };

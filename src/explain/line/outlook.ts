@@ -1,21 +1,31 @@
-/** Finds out whether a line would have passed if the script had only waited. */
+/** Finds out what would have changed if the script had only waited. */
 import { own } from '../../base/parts.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
-import { forkSimulation } from '../../simulation/simulation.ts';
+import { forkEnsemble } from '../../ensemble/ensemble.ts';
+import { NO_MONITOR, openSimulation } from '../../simulation/simulation.ts';
 import { runInSlices } from '../run-in-slices.ts';
+import { chainOf, type Cause, type Outlook, type Prospect } from './cause.ts';
 
 /** Longer than the longest session timeout, and than two of the leader's checks for containers. */
 const HORIZON_US = 130_000_000;
 const EVENTS_MAX = 40_000;
 
-/** Continues a copy of the run without its script, and returns how many microseconds pass until `isMet`. Null if it isn't met soon. */
-export function* measureTimeUntil(simulation: ScenarioSimulation, isMet: (ensemble: Ensemble) => boolean): Generator<void, number | null> {
-  const later = Object.assign(forkSimulation(simulation), { coming: [], next: 0 });
+/** Continues a copy of the run without its script, and returns how many microseconds pass until `isOver`. Null if that isn't soon. */
+export function* measureTimeUntil({ from, isOver }: Prospect): Generator<void, number | null> {
+  const later = openSimulation({ ensemble: forkEnsemble(from), monitor: NO_MONITOR });
   const { world } = later.ensemble;
   const { now, events } = world;
   Object.assign(own(world.parts, world.driver), { dueAt: Infinity, watching: false });
-  let hasMet = false;
-  yield* runInSlices(later, events + EVENTS_MAX, { until: now + HORIZON_US, stops: (ensemble) => (hasMet = isMet(ensemble)) });
-  return hasMet ? world.now - now : null;
+  let hasEnded = false;
+  yield* runInSlices(later, events + EVENTS_MAX, { until: now + HORIZON_US, stops: (ensemble) => (hasEnded = isOver(ensemble)) });
+  return hasEnded ? world.now - now : null;
+}
+
+/** `hopeless` is a moment from which waiting doesn't help the line, so it doesn't matter which of its states end. */
+export function* findOutlook(cause: Cause | null, hopeless: Prospect['from'] | null): Generator<void, Outlook> {
+  const outlook = new Map<Cause, number>();
+  for (const each of chainOf(cause)) {
+    const leftUs = each.prospect === null || each.prospect.from === hopeless ? null : yield* measureTimeUntil(each.prospect);
+    if (leftUs !== null) outlook.set(each, leftUs);
+  }
+  return outlook;
 }

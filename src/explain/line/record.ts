@@ -1,13 +1,14 @@
-/** What a run must remember to explain a failed line: its narrated notes, its writes, and its sessions. */
+/** What a run must remember to explain a failed line. The commits and the lost connections are those of a client's history. */
 import { notesOf, type EventNote } from '../../actions/note.ts';
-import { joinFirstFew } from '../../base/english.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isClientCutOff } from '../../ensemble/health.ts';
+import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { clientView, currentServers, logView } from '../../ensemble/views.ts';
+import { clientView, currentServers } from '../../ensemble/views.ts';
 import type { NoteOf, NoteType } from '../../properties/fact.ts';
-import { makeCauseEvidence, recordCauseEvidence, type CauseEvidence } from '../../view/causes/evidence.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
+import type { CauseEvidence } from '../../view/causes/evidence.ts';
+import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../view/client/activity-log.ts';
+import { countUpToEvent } from '../../view/record/binary-search.ts';
+import { commitRecordUpTo, type CommitRecord } from '../../view/record/commits.ts';
+import { errorOf } from '../../zookeeper/client/sequence.ts';
 import type { RecordedNote } from '../steps/history.ts';
 
 export interface Moment {
@@ -15,16 +16,7 @@ export interface Moment {
   readonly at: number;
 }
 
-/** A transaction, at its commit, or else at its proposal. */
-export interface Write extends Moment {
-  readonly txn: Txn;
-  /** The leader. */
-  readonly node: number;
-  readonly isCommitted: boolean;
-  readonly acks: readonly number[];
-}
-
-export interface SessionOwner {
+interface SessionOwner {
   readonly node: number;
   readonly timeoutMs: number;
 }
@@ -33,29 +25,32 @@ export interface Expiry extends Moment {
   readonly node: number;
   readonly session: string;
   readonly isForced: boolean;
-  /** What was wrong with its client at that moment; null if nothing evident was. */
-  readonly hindrance: string | null;
 }
 
 export interface LineRecord {
+  readonly activity: ClientActivityLog;
   readonly evidence: CauseEvidence;
-  /** In the order of their proposals. */
-  readonly writes: Map<Txn, Write>;
-  readonly uncommitted: Set<Txn>;
+  readonly commits: CommitRecord;
   readonly owners: Map<string, SessionOwner>;
   readonly expiries: Expiry[];
   /** Clients' attempts to connect, which aren't narrated. */
   readonly failedConnects: RecordedNote[];
+  /** The ensemble at the latest errors and expiries, by event. A cause may have to describe one of those moments. */
+  readonly pasts: Map<number, Ensemble>;
 }
 
-/** A run at the moment when a line failed. */
+/** A run at the moment when a line failed, or at an earlier one. */
 export interface Scene extends LineRecord {
   readonly ensemble: Ensemble;
   readonly names: NameLookup;
 }
 
+const PASTS_MAX = 200;
+
 export function makeLineRecord(): LineRecord {
-  return { evidence: makeCauseEvidence(), writes: new Map(), uncommitted: new Set(), owners: new Map(), expiries: [], failedConnects: [] };
+  const activity = makeClientActivityLog();
+  const { memory: evidence, commits } = activity;
+  return { activity, evidence, commits, owners: new Map(), expiries: [], failedConnects: [], pasts: new Map() };
 }
 
 export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
@@ -65,41 +60,46 @@ export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
     return node === undefined ? null : names.node(node);
   };
   // A leader that has lost its quorum still times sessions out, but they survive.
-  const closes = [...record.writes.values()].filter(({ txn, isCommitted }) => isCommitted && txn.body.type === 'closeSession');
-  const closed = new Set(closes.map(({ txn }) => txn.session));
-  const expiries = record.expiries.filter(({ session }) => closed.has(session));
+  const closes = record.commits.txns.filter(({ txn }) => txn.body.type === 'closeSession');
+  const expiries = record.expiries.filter(({ session, event }) =>
+    closes.some((each) => each.txn.session === session && each.event > event),
+  );
   return { ...record, expiries, ensemble, names: { ...names, owner } };
 }
 
+/** The run as it was just after an error or an expiry. Null if that moment is no longer kept. */
+export function rewindScene(scene: Scene, event: number): Scene | null {
+  if (event === scene.ensemble.world.events) return scene;
+  const ensemble = scene.pasts.get(event);
+  if (ensemble === undefined) return null;
+  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, event));
+  const { entries, hearings, faultSnapshots, disconnects } = scene.evidence;
+  const evidence = { entries: cut(entries), hearings: cut(hearings), faultSnapshots: cut(faultSnapshots), disconnects: cut(disconnects) };
+  const commits = commitRecordUpTo(scene.commits, event);
+  return makeScene({ ...scene, evidence, commits, failedConnects: cut(scene.failedConnects) }, ensemble);
+}
+
+/** The run must be traced. */
 export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
-  recordCauseEvidence(record.evidence, ensemble);
+  recordClientActivity(record.activity, ensemble);
   const { id: event, at, node } = ensemble.world.record;
-  const { writes, uncommitted, owners, expiries } = record;
-  const commit = (txn: Txn, acks: readonly number[] = []): void => {
-    writes.set(txn, { txn, event, at, node, isCommitted: true, acks });
-    uncommitted.delete(txn);
-  };
   if (ensemble.world.record.isExit) recordExit(record, { event, at }, node);
   for (const note of notesOf(ensemble.world.record)) {
-    if (note.type === 'broadcast') {
-      writes.set(note.txn, { txn: note.txn, event, at, node, isCommitted: false, acks: [] });
-      uncommitted.add(note.txn);
-    } else if (note.type === 'committed') {
-      const txn = findUncommitted(record, note.zxid);
-      if (txn !== undefined) commit(txn, note.acks);
-    } else if (note.type === 'delivered' && note.via === 'commit' && ensemble.servers.length === 1) {
-      if (writes.get(note.txn)?.isCommitted !== true) commit(note.txn);
-    } else if (note.type === 'established' && uncommitted.size > 0) {
-      // A new leader commits whatever its log holds.
-      const logged = new Set(logView(ensemble, node).map(({ zxid }) => zxid));
-      for (const txn of uncommitted) if (logged.has(txn.zxid)) commit(txn);
-    } else if (note.type === 'client-session') owners.set(note.session, { node, timeoutMs: note.timeoutMs });
+    if (note.type === 'client-session') record.owners.set(note.session, { node, timeoutMs: note.timeoutMs });
     else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
-    else if (note.type === 'session-expired') {
-      const { session, isForced = false } = note;
-      expiries.push({ event, at, node, session, isForced, hindrance: findHindrance(record, ensemble, session) });
-    }
+    else if (note.type === 'session-expired')
+      record.expiries.push({ event, at, node, session: note.session, isForced: note.isForced === true });
+    if (note.type === 'session-expired' || (note.type === 'client-returned' && errorOf(note) !== 'OK')) keepPast(record, ensemble);
   }
+}
+
+function keepPast({ pasts, expiries }: LineRecord, ensemble: Ensemble): void {
+  const { events } = ensemble.world;
+  if (!pasts.has(events)) pasts.set(events, forkEnsemble(ensemble));
+  if (pasts.size <= PASTS_MAX) return;
+  // A workload's errors must not push out the expiries.
+  const kept = [...pasts.keys()];
+  pasts.delete(kept.find((event) => event !== events && !expiries.some((each) => each.event === event)) ?? Math.min(...kept));
 }
 
 /** A process that ends by itself leaves no note. */
@@ -108,26 +108,6 @@ function recordExit({ evidence: { entries } }: LineRecord, moment: Moment, node:
   const last = entries.findLast((each) => each.notes.some((note) => isStop(note) || (note.type === 'node-up' && each.node === node)));
   const why = last?.notes.some(isStop) === true ? 'stopped' : 'fatal-error';
   entries.push({ ...moment, node, notes: [{ type: 'node-down', how: 'exit', why }] });
-}
-
-function findUncommitted({ uncommitted }: LineRecord, zxid: number): Txn | undefined {
-  for (const txn of uncommitted) if (txn.zxid === zxid) return txn;
-  return undefined;
-}
-
-/** What keeps a session's client from sending heartbeats, as a clause such as `alice was paused`. */
-export function findHindrance({ owners }: LineRecord, ensemble: Ensemble, session: string): string | null {
-  const owner = owners.get(session);
-  if (owner === undefined) return null;
-  const { name, power, paused, state, session: current } = clientView(ensemble, owner.node);
-  if (power !== 'up') return `${name} was down`;
-  if (paused) return `${name} was paused`;
-  if (isClientCutOff(ensemble, owner.node)) return `${name} was cut off from every server`;
-  if (current !== session) return `${name} had stopped using it`;
-  if (state !== 'CONNECTING') return null;
-  const known = listKnownServers(ensemble, owner.node);
-  const isLimited = known.length > 0 && known.length < currentServers(ensemble).length;
-  return `${name} was disconnected${isLimited ? ` (it knows only ${joinFirstFew(known.map(makeNameLookup(ensemble).node))})` : ''}`;
 }
 
 /** The servers in a client's connect string. */

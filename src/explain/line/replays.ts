@@ -1,28 +1,34 @@
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
-import { compareText, escapeControlChars, truncateText } from '../../base/text.ts';
+import { compareText, truncateText } from '../../base/text.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
-import type { Scenario } from '../../scenario/parse-scenario.ts';
+import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
+import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
 import { combineBugs } from '../../search/hunt/required-mutations.ts';
 import { deltaDebug } from '../../search/shrink/delta-debugging.ts';
+import { makeLineObserver, type LineObserver } from '../../simulation/line-observer.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { findNeededFaultsOverSeeds, type NeededFaults } from '../replay/needed-faults.ts';
-import { isScriptLine } from '../replay/replay.ts';
+import { addObserver, isScriptLine } from '../replay/replay.ts';
 import { DOUBTS, makeBudget, type Budget, type Inquiry } from '../replay/replayer.ts';
 import { faultsUpTo, isSamePlace, lineOfSuspect, listTurns, type Suspect } from '../replay/suspects.ts';
-import { expectationAt, playToVerdict } from './failure.ts';
-import type { LineHistory } from './history.ts';
+import { chainOf } from './cause.ts';
+import { expectationAt, listConditionTexts, playToVerdict } from './failure.ts';
+import type { LineFindings } from './history.ts';
 
 export interface LineReplays {
   readonly sentences: readonly string[];
   /** The faults in question. It's `isNeeded` if the line passes without it, or fails in another way. */
   readonly faults: readonly { readonly label: string; readonly event: number; readonly isNeeded: boolean }[];
+  /** The events of the faults without which the line fails in the same way, and of those that it needs. */
+  readonly cleared: readonly number[];
+  readonly needed: readonly number[];
   /** The line passes with all fixes, and fails with only these bugs. */
   readonly bugs: readonly string[];
   /** False if some replays would have taken too long. */
@@ -33,6 +39,8 @@ export interface LineReplays {
 interface LineOutcome {
   readonly found: string | null;
   readonly manner: string | null;
+  /** False if the line limits a wait that never began or never ended. */
+  readonly isEvidence: boolean;
 }
 
 /** About a second's worth, for an answer that the user didn't ask to wait for. */
@@ -42,25 +50,29 @@ export const QUICK_EVENTS_MAX = 100_000;
 export function* replayFailedLine(
   scenario: Scenario,
   options: RunOptions,
-  history: LineHistory,
+  history: LineFindings,
   eventsMax?: number,
 ): Generator<void, LineReplays> {
   const run = openRun(scenario, options);
   const budget = makeBudget(eventsMax);
+  const measured = listMeasuredLines(scenario, history.place);
   const inquiry: Inquiry<LineOutcome> = {
     scenario,
     options,
     budget,
     start: openSimulation(run),
     faultsOf: faultsUpTo(history.event),
-    regroup: (suspects) => groupByPlace(scenario, suspects, history.place),
+    regroup: (suspects) => putBlamedFirst(groupByPlace(scenario, suspects, history.place), history),
     keepsIdleFaults: true,
     *play(simulation, last) {
+      const observer = makeLineObserver(scenario.lines);
+      addObserver(simulation, observer.onEvent);
       const failure = yield* playToVerdict(run, simulation, history.place, last);
       if (failure === undefined) return 'off-course';
-      return failure === null ? { found: null, manner: null } : { found: failure.found, manner: mannerOf(failure.found, run, history) };
+      const isEvidence = hasWholeWaits(measured, observer);
+      return { found: failure?.found ?? null, manner: failure && mannerOf(failure.found, run, history), isEvidence };
     },
-    reproduces: (replayed, actual) => replayed.manner === actual.manner,
+    reproduces: (replayed, actual) => replayed.isEvidence && replayed.manner === actual.manner,
   };
   const isTooLong = 2 * history.event > budget.events;
   const faults = !history.hasFaults ? null : isTooLong ? 'budget' : yield* findNeededFaultsOverSeeds(inquiry, run.seed);
@@ -69,13 +81,15 @@ export function* replayFailedLine(
   const doubt = typeof faults === 'string' && (faults !== 'budget' || eventsMax === undefined) ? faults : null;
   const found = faults === null || typeof faults === 'string' ? null : faults;
   const sentences = [
-    ...(bugs === null || bugs.length === 0 ? [] : [describeBugs(run, bugs)]),
+    ...(bugs === null || bugs.length === 0 ? [] : [describeBugs(run, bugs, `line ${history.place.line}`)]),
     ...(doubt === null ? [] : [`Zablab can’t tell which faults were needed, because ${DOUBTS[doubt]}.`]),
     ...(found === null ? [] : describeFaults(found, history, (bugs ?? []).length === 0)),
   ];
   return {
-    sentences: sentences.map((sentence) => escapeControlChars(sentence)),
-    faults: (found?.suspects ?? []).map((suspect) => ({
+    sentences,
+    cleared: eventsOf(found?.reduced.omitted ?? []),
+    needed: eventsOf(found?.needed.map(({ suspect }) => suspect) ?? []),
+    faults: inOrder(found?.suspects ?? []).map((suspect) => ({
       label: labelOf(suspect),
       event: suspect.actions[0].event,
       isNeeded: found?.needed.some((each) => each.suspect === suspect) === true,
@@ -85,8 +99,36 @@ export function* replayFailedLine(
   };
 }
 
+function eventsOf(suspects: readonly Suspect[]): number[] {
+  return suspects.flatMap(({ actions }) => actions.map(({ event }) => event));
+}
+
+function inOrder(suspects: readonly Suspect[]): Suspect[] {
+  return suspects.toSorted((a, b) => a.actions[0].event - b.actions[0].event);
+}
+
+/** The replays leave out the last faults first. If either of two is enough, the one that the cause names should be the one that stays. */
+function putBlamedFirst(suspects: readonly Suspect[], { account }: LineFindings): Suspect[] {
+  const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);
+  const isBlamed = ({ actions }: Suspect): boolean => actions.some(({ event }) => blamed.includes(event));
+  return [...suspects.filter(isBlamed), ...suspects.filter((each) => !isBlamed(each))];
+}
+
+/** The lines whose waits the failed line limits. */
+function listMeasuredLines(scenario: Scenario, place: SourceLocation): ScriptLine[] {
+  const names = listConditionTexts(scenario, place).flatMap((text) => parseThreshold(text)?.name ?? []);
+  return scenario.lines.filter(({ measure }) => measure !== undefined && names.includes(measure));
+}
+
+function hasWholeWaits(measured: readonly ScriptLine[], { progress }: LineObserver): boolean {
+  return measured.every((line) => {
+    const status = progress.get(line)?.status;
+    return status === 'done' || status === 'rejected';
+  });
+}
+
 /** Without a fault, other servers have the roles, and the figures change. Only a reply has to be exactly the same. */
-function mannerOf(found: string, { ensemble, scenario }: Run, { place }: LineHistory): string {
+function mannerOf(found: string, { ensemble, scenario }: Run, { place }: LineFindings): string {
   const isReply = scenario.lines.some((line) => line.verb === 'operation' && isSamePlace(line.place, place));
   if (isReply) return found;
   const condition = expectationAt(scenario, place);
@@ -115,7 +157,7 @@ function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed:
 function* findLineBugs(
   { scenario, mutations }: Run,
   options: RunOptions,
-  history: LineHistory,
+  history: LineFindings,
   budget: Budget,
 ): Generator<void, string[] | null> {
   let hasGivenUp = false;
@@ -132,11 +174,11 @@ function* findLineBugs(
   return hasGivenUp ? null : needed.map(({ id }) => id);
 }
 
-function describeBugs({ preset, mutations }: Run, bugs: readonly string[]): string {
+function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {
   const isReleased = (presetMutations(preset) ?? []).filter(({ id }) => bugs.includes(id)).length === bugs.length;
   const subject = `the ${bugs.length === 1 ? 'bug' : 'bugs'} ${joinFirstFew(bugs.map(markBugId))}${isReleased ? ` of ${preset}` : ''}`;
-  if (bugs.length === mutations.length) return `With this seed, it passes without ${subject}.`;
-  return `With this seed, it passes with all fixes, and fails with only ${subject}.`;
+  if (bugs.length === mutations.length) return `With this seed, ${line} passes without ${subject}.`;
+  return `With this seed, ${line} passes with all fixes, and fails with only ${subject}.`;
 }
 
 function labelOf(suspect: Suspect): string {
@@ -148,29 +190,29 @@ function labelOf(suspect: Suspect): string {
 /** Each needed fault was tried on top of leaving out the others that weren't, and the sentences claim no more. */
 function describeFaults(
   { reduced, needed, faultlessSeed }: NeededFaults<LineOutcome>,
-  { cause, steps }: LineHistory,
+  { account, place }: LineFindings,
   namesSeed: boolean,
 ): string[] {
   const { omitted, isRetimed } = reduced;
-  // A line that waits for a fault's effect also fails without the fault, which says nothing against the history.
-  const isTold = ({ actions }: Suspect): boolean => steps.some((step) => actions.some(({ event }) => event === step.event));
-  if (needed.length === 0 && cause !== null && omitted.every(isTold)) return [];
-  const without = (labels: readonly string[]): string => {
+  const despite = chainOf(account.cause).flatMap((each) => each.despite);
+  if (needed.length === 0 && omitted.every(({ actions }) => actions.some(({ event }) => despite.includes(event)))) return [];
+  const without = (suspects: readonly Suspect[]): string => {
+    const labels = inOrder(suspects).map(labelOf);
     const subject = labels.length > 2 ? `any one of ${joinWithAnd(labels)}` : labels.join(' or ');
     return omitted.length === 0 ? `without ${subject}` : `if ${subject} is removed too`;
   };
-  const saving = needed.flatMap(({ suspect, without: { outcome } }) => (outcome.found === null ? labelOf(suspect) : []));
+  const telling = needed.filter((each) => each.without.outcome.isEvidence);
+  const saving = telling.flatMap(({ suspect, without: { outcome } }) => (outcome.found === null ? suspect : []));
+  const timing = isRetimed ? ', if the other lines keep their timing' : '';
   const clauses = [
-    ...(omitted.length === 0
-      ? []
-      : [`still fails without ${joinFirstFew(omitted.map(labelOf))}${isRetimed ? ', if the other lines keep their timing' : ''}`]),
+    ...(omitted.length === 0 ? [] : [`still fails without ${joinFirstFew(inOrder(omitted).map(labelOf))}${timing}`]),
     ...(saving.length === 0 ? [] : [`passes ${without(saving)}`]),
-    ...needed.flatMap(({ suspect, without: { outcome } }) =>
-      outcome.found === null ? [] : `fails in another way ${without([labelOf(suspect)])}: ${truncateText(outcome.found, 100)}`,
+    ...telling.flatMap(({ suspect, without: { outcome } }) =>
+      outcome.found === null ? [] : `fails in another way ${without([suspect])}: ${truncateText(outcome.found, 100)}`,
     ),
   ];
   return [
-    ...(faultlessSeed === undefined ? [] : [`It also fails without any fault, with seed ${faultlessSeed}.`]),
-    ...clauses.map((clause, i) => `${i === 0 && namesSeed ? 'With this seed, it' : 'It'} ${clause}.`),
+    ...(faultlessSeed === undefined ? [] : [`Line ${place.line} also fails without any fault, with seed ${faultlessSeed}.`]),
+    ...clauses.map((clause, i) => `${i === 0 && namesSeed ? 'With this seed, line' : 'Line'} ${place.line} ${clause}.`),
   ];
 }

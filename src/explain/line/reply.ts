@@ -1,31 +1,25 @@
 /** Explains the reply to a request, or why none came. */
-import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
-import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { kindOfChange } from '../../ensemble/txn-view.ts';
 import { serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { RESULT_NAMES } from '../../scenario/result-match.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
-import { isWrite, type ErrorCode, type Operation } from '../../zookeeper/server/protocol.ts';
-import { childrenOf, nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
+import { isWrite, type Acl, type ErrorCode, type Operation } from '../../zookeeper/server/protocol.ts';
+import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { nameOf } from '../../zookeeper/server/tree/path.ts';
-import type { Znode } from '../../zookeeper/server/tree/znode.ts';
 import { decisive, faultsAmong, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
-import { changeStep, childrenTest, commandText, dataText, kindOfChange, listChanges, listFailedAttempts, parentPath } from './changes.ts';
-import { attemptStep, znodeHistory, type Change, type PathTest, type Reply } from './changes.ts';
-import { findNotes, ownerName, type Scene } from './record.ts';
-import { explainOutage, quorumHistory } from './servers.ts';
-import {
-  accountForConnection,
-  accountForDisconnect,
-  accountForLiveSession,
-  accountForSessionEnd,
-  connectionHistory,
-  explainUnsent,
-} from './session.ts';
-import { accountForData, accountForExisting, accountForMissing, findLag, visibleChanges, type Viewpoint } from './znode.ts';
+import { causeOf, chainOf } from './cause.ts';
+import { attemptStep, changeFacts, changeStep, childrenTest, dataText, listChanges, listFailedAttempts, parentPath } from './changes.ts';
+import { znodeHistory, type Change, type PathTest, type Reply } from './changes.ts';
+import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
+import { findNotes, type Scene } from './record.ts';
+import { listFellowVoters, quorumHistory } from './servers.ts';
+import { accountForLiveSession, accountForSessionEnd, sessionFacts } from './session.ts';
+import { accountForCreation, accountForData, accountForExisting, accountForLag, accountForMissing } from './znode.ts';
+import { listLiving, visibleChanges, type Viewpoint } from './znode.ts';
 
 /** A request that a server has answered. For a multi, `operation` is the part that failed. */
 interface Answered extends Viewpoint {
@@ -43,25 +37,25 @@ const ERROR_ACCOUNTS: Partial<Record<ErrorCode, (view: Answered) => Account>> = 
   NOAUTH: accountForAcl,
   NOTEMPTY: accountForChildren,
   NOCHILDRENFOREPHEMERALS: (view) => ({
-    cause: `${parentPath(view.path)} is ephemeral, and an ephemeral znode can't have children`,
+    cause: causeOf('ephemeral-parent', { path: parentPath(view.path) }),
     steps: znodeHistory(view, (each) => each === parentPath(view.path)),
   }),
   QUOTAEXCEEDED: accountForQuota,
   NOTREADONLY: (view) => ({
-    cause: `${view.client} was connected to ${view.names.node(view.server)} in read-only mode, which refuses writes`,
+    cause: causeOf('read-only', { client: view.client, server: view.names.node(view.server) }),
     steps: [...connectionHistory(view, view.reply.node), ...quorumHistory(view)],
   }),
   UNIMPLEMENTED: ({ operation }) => ({
-    cause: operation.op === 'createTTL' ? "the ensemble doesn't have extendedTypesEnabled, which TTL znodes need" : null,
+    cause: operation.op === 'createTTL' ? causeOf('setting-off', { setting: 'extendedTypesEnabled' }) : null,
     steps: [],
   }),
   INVALIDACL: accountForInvalidAcl,
   NOWATCHER: (view) => ({
-    cause: `${view.client} had no such watch on ${view.path}`,
+    cause: causeOf('no-such-watch', { client: view.client, path: view.path }),
     steps: stepsWhere(view, (note, { node }) => node === view.reply.node && note.type === 'client-event' && note.path === view.path),
   }),
-  RECONFIGDISABLED: () => ({ cause: "the ensemble doesn't have reconfigEnabled", steps: [] }),
-  NEWCONFIGNOQUORUM: (view) => ({ cause: 'too few of the new voters were connected to the leader', steps: quorumHistory(view) }),
+  RECONFIGDISABLED: () => ({ cause: causeOf('setting-off', { setting: 'reconfigEnabled' }), steps: [] }),
+  NEWCONFIGNOQUORUM: (view) => ({ cause: causeOf('new-voters-absent', {}), steps: quorumHistory(view) }),
 };
 
 const STAT_FIELD = /^\w+ = /;
@@ -76,10 +70,7 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   const { node, note } = reply;
   const error = errorOf(note);
   if (error === 'CONNECTIONLOSS' && note.xid !== 0) return accountForLostReply(scene, reply);
-  if (error === 'CONNECTIONLOSS') {
-    const { cause, steps } = accountForConnection(scene, node);
-    return { cause: cause ?? `the request was never sent, because ${explainUnsent(scene, reply)}`, steps };
-  }
+  if (error === 'CONNECTIONLOSS') return accountForUnsent(scene, reply, false);
   if (error === 'SESSIONEXPIRED' && scene.expiries.some(({ session }) => session === note.session))
     return withSteps(accountForSessionEnd(scene, note.session), connectionHistory(scene, node));
   if (note.server === null || note.zxid < 0 || error === 'SESSIONEXPIRED') return accountForConnection(scene, node);
@@ -95,7 +86,7 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   if (error === 'OK') return accountForSuccess(view, wanted);
   const account = accountForOwnPart(view) ?? ERROR_ACCOUNTS[error]?.(view) ?? { cause: null, steps: znodeHistory(view, isRead) };
   if (operation === note.operation || account.cause === null) return account;
-  return { ...account, cause: `the multi failed at ${truncateText(operationText(operation))}: ${account.cause}` };
+  return { ...account, cause: causeOf('multi-part', { request: truncateText(operationText(operation)) }, { because: account.cause }) };
 }
 
 function pathOf(operation: Operation | Submission): string | null {
@@ -119,7 +110,7 @@ function accountForOwnPart({ reply, operation, path }: Answered): Account | null
     if (parentPath(other) === path) return kind === 'create' && error === 'NOTEMPTY';
     return other === path || (other === parentPath(path) && kindOfChange(operation.op) === 'create');
   });
-  return part === undefined ? null : { cause: `it came after the multi's own ${truncateText(operationText(part))}`, steps: [] };
+  return part === undefined ? null : { cause: causeOf('own-part', { request: truncateText(operationText(part)) }), steps: [] };
 }
 
 /** Whether the change would have brought the result closer to what the line expects. */
@@ -134,15 +125,20 @@ function isAwaited({ reply: { note } }: Answered, { kind, path, body }: Change, 
 }
 
 function namesIn(listing: string): string[] {
-  return listing === '' ? [] : listing.replace(/^\[(.*)\]$/, '$1').split(/, ?/);
+  const names = listing.replace(/^\[(.*)\]$/, '$1').trim();
+  return names === '' ? [] : names.split(/, ?/);
 }
 
 function accountForStaleRead(view: Answered, isRead: PathTest, wanted: readonly string[]): Account | null {
-  const lag = findLag(view, view.server, isRead, (change) => isAwaited(view, change, wanted));
-  if (lag === null) return null;
-  const outage = explainOutage(view, view.server);
-  const cause = `${view.client} read from ${view.names.node(view.server)}, which hadn't applied ${view.names.zxid(lag.missed.txn.zxid)} yet`;
-  return { cause: outage === null ? cause : `${cause}, because ${outage}`, steps: lag.steps };
+  const { server, client: name, reply, call } = view;
+  const asked = findNotes(view, 'client-invoked', reply.node).findLast(({ note }) => note.call === call)?.event ?? reply.event;
+  return accountForLag(view, {
+    server,
+    isWanted: isRead,
+    matters: (change) => isAwaited(view, change, wanted),
+    client: { name, role: 'read from' },
+    asked,
+  });
 }
 
 function accountForSuccess(view: Answered, wanted: readonly string[]): Account {
@@ -161,7 +157,8 @@ function accountForSuccess(view: Answered, wanted: readonly string[]): Account {
   if (wanted.includes('NODEEXISTS') && result !== null && 'path' in result && result.path === path) return accountForMissing(view, path);
   if (wanted.includes('NOAUTH')) return accountForAcl(view);
   if (wanted.includes('BADVERSION')) return accountForVersion(view);
-  if (wanted.includes('NOTEMPTY')) return { cause: `${path} had no children`, steps: znodeHistory(view, childrenTest(path)) };
+  if (wanted.includes('NOTEMPTY'))
+    return { cause: causeOf('children', { path, children: [] }), steps: znodeHistory(view, childrenTest(path)) };
   if (wanted.includes('QUOTAEXCEEDED')) return accountForQuota(view);
   if (wanted.every((text) => RESULT_NAMES.includes(text))) return { cause: null, steps: own };
   if (wanted.some((text) => STAT_FIELD.test(text))) return accountForStat(view, wanted);
@@ -169,7 +166,7 @@ function accountForSuccess(view: Answered, wanted: readonly string[]): Account {
   if (result !== null && 'children' in result) return accountForListing(view, result.children, wanted);
   if (CHILD_READS.includes(operation.op)) return { cause: null, steps: znodeHistory(view, (each) => each.startsWith(path)) };
   if (!isCreate || result === null || !('path' in result) || result.path === path) return { cause: null, steps: own };
-  const cause = `a sequential znode's number counts every earlier create under ${parentPath(path)}, from 0 and in ten digits`;
+  const cause = causeOf('sequence-number', { path: parentPath(path) });
   return { cause, steps: znodeHistory(view, childrenTest(parentPath(path))) };
 }
 
@@ -183,7 +180,7 @@ function accountForStat(view: Answered, wanted: readonly string[]): Account {
   const sets = changes.slice(changes.findLastIndex(({ kind }) => kind === 'create') + 1).filter(({ kind }) => kind === 'set');
   if (stat?.version !== sets.length || !wanted.some((text) => text.startsWith('version '))) return { cause: null, steps };
   return {
-    cause: `${path} was at version ${stat.version}, because a znode starts at 0 and it had been set ${pluralize(stat.version, 'time')}`,
+    cause: causeOf('version', { path, version: stat.version }),
     steps,
   };
 }
@@ -194,25 +191,25 @@ function accountForListing(view: Answered, children: readonly string[], wanted: 
   const steps = znodeHistory(view, childrenTest(view.path));
   // YAML reads [a, b] as two alternatives, although the user may have meant one listing.
   const isSplit = wanted.length > 1 && wanted.every((name) => children.includes(name));
-  if (isSplit) return { cause: 'a list after `expect` allows any one of its items, so write several children as "a, b"', steps };
+  if (isSplit) return { cause: causeOf('split-listing', {}), steps };
   if (wanted.length > 1) return { cause: null, steps };
   const missing = names.find((name) => !children.includes(name));
   if (missing !== undefined) return withSteps(accountForMissing(view, pathTo(missing)), steps);
   const extra = children.find((name) => !names.includes(name));
   if (extra !== undefined) return withSteps(accountForExisting(view, pathTo(extra)), steps);
-  return { cause: 'these are the expected children, but `expect` needs them sorted, separated by ", ", and without brackets', steps: [] };
+  return { cause: causeOf('listing-format', { isEmpty: children.length === 0 }), steps: [] };
 }
 
 function accountForNoNode(view: Answered): Account {
   const { operation, path } = view;
   if (kindOfChange(operation.op) !== 'create') return accountForRetry(view) ?? accountForMissing(view, path);
   const parent = accountForMissing(view, parentPath(path));
-  return { ...parent, cause: `${path} needs its parent${parent.cause === null ? ', which was missing' : `, but ${parent.cause}`}` };
+  return { ...parent, cause: causeOf('needs-parent', { path }, { because: parent.cause }) };
 }
 
 /** A request that's repeated after CONNECTIONLOSS may meet its own effect. */
 function accountForRetry(view: Answered): Account | null {
-  const { path, operation, reply, client } = view;
+  const { path, operation, reply } = view;
   const isIt: PathTest = (each) => each === path;
   const kind = kindOfChange(operation.op);
   const done = visibleChanges(view, isIt).findLast((each) => each.kind === kind);
@@ -222,28 +219,39 @@ function accountForRetry(view: Answered): Account | null {
   const sent = first?.reply?.note;
   if (done === undefined || first === undefined || done.txn.session !== sent?.session || done.txn.cxid !== sent.xid) return null;
   const steps = [...[changeStep(view, done), attemptStep(view, first)].map(decisive), ...znodeHistory(view, isIt)];
-  const cause = `${client}'s earlier ${commandText(done)} had been committed, although ${client} got CONNECTIONLOSS instead of its reply`;
+  const loss = first.reply === undefined ? null : accountForDisconnect(view, first.reply).cause;
+  const cause = causeOf('retried', changeFacts(view, done), { despite: chainOf(loss).flatMap(({ blames }) => blames) });
   return { cause, steps: [...steps, ...faultsAmong(view, [reply.node, sent.server ?? view.server], first.call.event)] };
 }
 
-function znodeOf({ ensemble, server }: Answered, path: string): Znode | null {
-  return nodeAt(ensemble.world.parts, serverAt(ensemble, server).refs, path);
+/** The ACL at the reply's zxid. The tree tells only that of a znode whose ACL no transaction has set. */
+function findAcl(view: Answered, path: string): Acl | undefined {
+  const { ensemble, server } = view;
+  const setsAcl = ({ kind }: Change): boolean => kind === 'create' || kind === 'setAcl';
+  const body = visibleChanges(view, (each) => each === path).findLast(setsAcl)?.body;
+  if (body !== undefined) return body !== null && 'acl' in body ? body.acl : undefined;
+  if (listChanges(view, (each) => each === path).some(setsAcl)) return undefined;
+  return nodeAt(ensemble.world.parts, serverAt(ensemble, server).refs, path)?.acl;
 }
 
 function accountForVersion(view: Answered): Account {
   const { operation, path, reply } = view;
   const steps = znodeHistory(view, (each) => each === path);
   if (!('version' in operation)) return { cause: null, steps };
-  if (operation.version === -1) return { cause: 'the request names no version, so any version matches', steps };
-  if (errorOf(reply.note) === 'OK') return { cause: `${path} was still at version ${operation.version}, as the request required`, steps };
+  if (operation.version === -1) return { cause: causeOf('any-version', {}), steps };
+  if (errorOf(reply.note) === 'OK') return { cause: causeOf('right-version', { path, version: operation.version }), steps };
   const changes = visibleChanges(view, (each) => each === path);
   const last = changes.findLast(({ kind }) => kind === 'create' || kind === (operation.op === 'setACL' ? 'setAcl' : 'set'));
   if (last === undefined || last.body === null) return { cause: null, steps };
   const version = 'version' in last.body ? last.body.version : 0;
   // An earlier part of the same multi may have changed the version.
   if (version === operation.version) return { cause: null, steps };
-  const noun = operation.op === 'setACL' ? 'ACL version' : 'version';
-  const cause = `the request required ${noun} ${operation.version}, but ${ownerName(view, last.txn.session)}'s ${commandText(last)} had left it at ${version}`;
+  const cause = causeOf('wrong-version', {
+    ...changeFacts(view, last),
+    required: operation.version,
+    version,
+    isAcl: operation.op === 'setACL',
+  });
   return { cause, steps: [decisive(changeStep(view, last)), ...steps] };
 }
 
@@ -254,17 +262,16 @@ function accountForAcl(view: Answered): Account {
   const permission = { create: 'create', delete: 'delete', set: 'write', setAcl: 'admin', read: 'read' }[kind ?? 'read'];
   const logins = findNotes(view, 'client-returned', reply.node).filter(({ note }) => note.operation.op === 'auth');
   const steps = [...znodeHistory(view, (each) => each === checked), ...logins.map((each) => stepOf(view, each))];
-  if (operation.op === 'reconfig')
-    return { cause: 'a reconfig needs write permission on /zookeeper/config, which by default only the super user has', steps };
-  const acl = znodeOf(view, checked)?.acl;
+  if (operation.op === 'reconfig') return { cause: causeOf('reconfig-denied', {}), steps };
+  const acl = findAcl(view, checked);
   const isAllowed = errorOf(reply.note) === 'OK';
   if (acl === undefined || pathOf(operation) === null || (isAllowed && kind === 'setAcl')) return { cause: null, steps };
   if (isAllowed && operation.op === 'exists') return { cause: null, steps };
-  const subject = `the ACL of ${checked === path ? path : `the parent, ${checked},`} is ${truncateText(formatAcl(acl), 100)}`;
-  if (isAllowed) return { cause: `${subject}, and that's the only one that this request is checked against`, steps };
+  const facts = { path: checked, isParent: checked !== path, acl: truncateText(formatAcl(acl), 100) };
+  if (isAllowed) return { cause: causeOf('acl-allows', facts), steps };
   const needsLogin = logins.length === 0 && acl.some(({ scheme }) => scheme === 'digest');
   return {
-    cause: `${subject}, which gives ${client} no ${permission} permission${needsLogin ? ` (${client} hadn't called addauth)` : ''}`,
+    cause: causeOf('acl-denies', { ...facts, client, permission, needsLogin }),
     steps,
   };
 }
@@ -274,17 +281,22 @@ function accountForInvalidAcl(view: Answered): Account {
   const hasLogin = findNotes(view, 'client-returned', reply.node).some(({ note }) => note.operation.op === 'auth');
   const needsLogin = 'acl' in operation && operation.acl.some(({ scheme }) => scheme === 'auth') && !hasLogin;
   return {
-    cause: needsLogin ? `the scheme auth stands for the client's own identities, but ${client} hadn't called addauth` : null,
+    cause: needsLogin ? causeOf('no-identity', { client }) : null,
     steps: [],
   };
 }
 
 function accountForChildren(view: Answered): Account {
-  const { ensemble, server, path } = view;
-  const children = childrenOf(ensemble.world.parts, serverAt(ensemble, server).refs, path) ?? [];
-  const cause =
-    children.length === 0 ? null : `${path} still had ${children.length === 1 ? 'a child' : 'children'}: ${joinFirstFew(children)}`;
-  return { cause, steps: znodeHistory(view, childrenTest(path)) };
+  const { path } = view;
+  const steps = znodeHistory(view, childrenTest(path));
+  const children = listLiving(view, childrenTest(path));
+  const [first] = children;
+  if (first === undefined) return { cause: null, steps };
+  // The line may have counted on a session's end to remove them.
+  const isOwned = children.every(({ body }) => body !== null && 'ephemeral' in body && body.ephemeral);
+  const owner = isOwned ? accountForCreation(view, first) : { cause: null, steps: [] };
+  const cause = causeOf('children', { path, children: children.map((each) => nameOf(each.path)) }, { because: owner.cause });
+  return { cause, steps: [...steps, ...owner.steps] };
 }
 
 function accountForQuota(view: Answered): Account {
@@ -295,45 +307,41 @@ function accountForQuota(view: Answered): Account {
   const steps = [...quotas.map((each) => decisive(stepOf(view, each))), ...znodeHistory(view, (each) => `${each}/`.startsWith(`${root}/`))];
   if (errorOf(view.reply.note) === 'OK') {
     const isEnforced = serverContextOf(view.ensemble, view.server).config.enforceQuota;
-    return { cause: isEnforced ? null : "the ensemble doesn't have enforceQuota, so no quota refuses a write", steps };
+    return { cause: isEnforced ? null : causeOf('setting-off', { setting: 'enforceQuota' }), steps };
   }
   return {
-    cause: quotas.length === 0 ? null : `the write would have exceeded the hard quota on ${root}, which includes that znode itself`,
+    cause: quotas.length === 0 ? null : causeOf('quota', { path: root }),
     steps,
   };
 }
 
 function accountForSurvival(view: Answered): Account {
-  if (view.expiries.some(({ session }) => session === view.reply.note.session)) {
-    const { cause, steps } = accountForSessionEnd(view, view.reply.note.session);
-    return { cause: `${cause}, but ${view.names.node(view.server)} had answered without knowing that`, steps };
+  const { session } = view.reply.note;
+  if (view.expiries.some((each) => each.session === session)) {
+    const { cause: because, steps } = accountForSessionEnd(view, session);
+    return { cause: causeOf('unaware-of-expiry', { name: view.names.node(view.server), hasAnswered: true }, { because }), steps };
   }
-  const session = accountForLiveSession(view, view.reply.note.session);
-  const timeoutMs = view.owners.get(view.reply.note.session)?.timeoutMs ?? 0;
-  const cause = `${view.client}'s session, whose timeout is ${timeoutMs / 1000} s, was still alive`;
-  return { cause, steps: [...session.steps, ...connectionHistory(view, view.reply.node)] };
+  return { cause: causeOf('session-survived', sessionFacts(view, session)), steps: connectionHistory(view, view.reply.node) };
 }
 
 /** For a request that was expected to fail for lack of a server. */
 function accountForService(view: Answered): Account {
   const { ensemble, client, server, names, reply } = view;
   const steps = [...connectionHistory(view, reply.node), ...quorumHistory(view)];
-  const quorum = findWorkingQuorum(ensemble);
-  const subject = `${client} was connected to ${names.node(server)}`;
-  if (quorum?.members.some(({ node }) => node === server) === true)
-    return { cause: `${subject}, which was part of a working quorum (${joinFirstFew(quorum.members.map(({ name }) => name))})`, steps };
-  const isLocal = !isWrite(reply.note.operation) && serverView(ensemble, server).serving;
-  return { cause: isLocal ? `${subject}, which answers reads by itself until it notices that it has no quorum` : null, steps };
+  const ends = { client, server: names.node(server) };
+  const voters = listFellowVoters(view, server);
+  if (voters !== null) return { cause: causeOf('served', { ...ends, voters }), steps };
+  const isLocal = !isWrite(reply.note.operation) && reply.note.operation.op !== 'sync' && serverView(ensemble, server).serving;
+  return { cause: isLocal ? causeOf('served-alone', ends) : null, steps };
 }
 
-function accountForLostReply(scene: Scene, { node, note }: Reply): Account {
-  const own = listChanges(scene, () => true).filter(({ txn }) => txn.session === note.session && txn.cxid === note.xid);
-  const { cause, steps } = accountForDisconnect(scene, node);
-  const outcome = own.some(({ isCommitted }) => isCommitted) ? '. The write itself was committed' : '';
-  return {
-    cause: cause === null ? null : cause + outcome,
-    steps: [...steps, ...own.slice(0, 1).map((change) => changeStep(scene, change))],
-  };
+function accountForLostReply(scene: Scene, reply: Reply): Account {
+  const { session, xid } = reply.note;
+  const own = listChanges(scene, () => true).find(({ txn }) => txn.session === session && txn.cxid === xid);
+  const { cause, steps } = accountForDisconnect(scene, reply);
+  if (own === undefined) return { cause, steps };
+  const committed = causeOf('reply-lost', { zxid: scene.names.zxid(own.txn.zxid) }, { because: cause });
+  return { cause: own.isCommitted ? committed : cause, steps: [...steps, changeStep(scene, own)] };
 }
 
 /** Explains a recipe, or a command of several requests, that has ended. */
@@ -347,10 +355,10 @@ export function accountForSequence(scene: Scene, node: number, call: number, com
   const created = last !== undefined && kindOfChange(last.note.operation.op) === 'create' ? pathOf(last.note.operation) : null;
   if (last !== undefined && error === 'NONODE' && created !== null && parentPath(created) === path) {
     const { cause, steps } = accountForMissing({ ...scene, zxid: last.note.zxid, call }, path);
-    return { cause: cause && `${command.op} creates a child of ${path}, but ${cause}`, steps: [...steps, ...done] };
+    return { cause: causeOf('recipe-needs-parent', { path, recipe: command.op }, { because: cause }), steps: [...steps, ...done] };
   }
   if (last !== undefined && error !== 'OK') return withSteps(accountForResult(scene, last, ['ok']), done);
-  const cause = command.op === 'take' && error === 'NONODE' ? `the queue ${path} was empty, and take doesn't wait for an item` : null;
+  const cause = command.op === 'take' && error === 'NONODE' ? causeOf('empty-queue', { path }) : null;
   return { cause, steps: [...znodeHistory(scene, childrenTest(path)), ...done] };
 }
 
@@ -370,18 +378,17 @@ export function accountForSilence(scene: Scene, node: number, call: number, comm
   const view = { ...scene, zxid: Infinity, call };
   const [name, path] = [scene.names.node(node), pathOf(command) ?? '/'];
   const steps = [decisive(stepOf(scene, wait)), ...znodeHistory(scene, childrenTest(path))];
-  const last = new Map(visibleChanges(view, childrenTest(path)).map((change) => [change.path, change]));
-  const present = [...last.values()].filter(({ kind }) => kind !== 'delete');
+  const present = listLiving(view, childrenTest(path));
   if (command.op === 'enter')
     return {
-      cause: `the barrier opens for ${command.size} clients, but only ${present.length} ${present.length === 1 ? 'was' : 'were'} in it`,
+      cause: causeOf('barrier', { path, size: command.size, present: present.length }),
       steps,
     };
-  const ahead = last.get(wait.note.before);
-  if (ahead === undefined || ahead.kind === 'delete') return { cause: null, steps };
+  const ahead = present.find((each) => each.path === wait.note.before);
+  if (ahead === undefined) return { cause: null, steps };
   const holder = accountForLiveSession(scene, ahead.txn.session);
   return {
-    cause: `${name} was waiting for ${nameOf(ahead.path)} to go away, but it belonged to ${holder.cause}`,
+    cause: causeOf('queued', { path: ahead.path, client: name, name: nameOf(ahead.path) }, { because: holder.cause }),
     steps: [...steps, ...holder.steps],
   };
 }

@@ -1,27 +1,20 @@
 /** Explains the state of the servers: why there's no quorum, why one is outside it, or why another one leads. */
 import { establishedLeader } from '../../actions/server-ref.ts';
-import { joinFirstFew } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
-import type { ServerHandle } from '../../ensemble/ensemble.ts';
-import { findWorkingQuorum, isQuorumPossible, isRunning } from '../../ensemble/health.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum, isQuorum, isQuorumPossible, isRunning, listVoters } from '../../ensemble/health.ts';
 import { currentServers, isRemoved, processStatus, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
-import { timeSpanText } from '../../text/time.ts';
+import { describeLeaveReason } from '../../text/narration/zab.ts';
+import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
-import { findOutsiderReason, type Outsider } from '../../view/end-state.ts';
+import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { decisive, faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
+import { cutsAmong, decisive, faultsAmong, faultsOn, stepOf, stepsWhere, type Account } from './account.ts';
+import { asConcession, causeOf, type Cause, type Prospect } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
-
-const OUTSIDER_CLAUSES: Readonly<Record<Outsider['why'], string>> = {
-  'cut-off': 'was cut off from the leader',
-  'own-name': "had a DNS name that didn't resolve",
-  'leader-name': "couldn't resolve the leader's DNS name",
-  'full-disk': 'had a full disk',
-  synchronizing: "hadn't finished synchronizing with the leader",
-  looking: "hadn't found the leader yet",
-};
+import type { Stop } from './wordings/servers.ts';
 
 const OBSTACLE_NOTES: readonly string[] = ['refused-to-start', 'name-unresolved', 'bind-failed', 'bind-abandoned', 'epoch-refused'];
 
@@ -39,32 +32,60 @@ export function quorumHistory(scene: Scene, subjects: readonly number[] = [], si
   return [...faultsAmong(scene, servers, since), ...elections, ...elections.slice(-1).map(decisive), ...changes];
 }
 
-/** Why no leader can commit, as a clause. Null if one can, or if that's unknown. */
-export function explainNoQuorum(scene: Scene): string | null {
+/** Why no leader can commit. Null if one can, or if that's unknown. */
+export function explainNoQuorum(scene: Scene): Cause | null {
   const { ensemble } = scene;
   if (findWorkingQuorum(ensemble) !== null) return null;
-  const running = currentServers(ensemble).filter(({ node }) => isRunning(ensemble.world, node));
+  const servers = currentServers(ensemble);
+  const running = servers.filter(({ node }) => isRunning(ensemble.world, node));
   const [first] = running;
   if (isQuorumPossible(ensemble)) return explainVacancy(scene, running);
-  if (first === undefined) return 'no server was running';
+  const stops = (some: readonly ServerHandle[]): number[] => some.flatMap(({ node }) => explainStopped(scene, [node])?.blames ?? []);
+  if (first === undefined) return causeOf('none-running', {}, { blames: stops(servers) });
   const { voters, groups } = membersOf(serverContextOf(ensemble, first.node)).verifier;
-  if (groups !== undefined) return 'the servers that were running and in contact had no majority of the groups';
-  const [up, quorum] = [running.filter(({ sid }) => voters.includes(sid)).length, Math.floor(voters.length / 2) + 1];
-  if (up >= quorum) return `the network kept every server from reaching a quorum, which is ${quorum} of the ${voters.length} voters`;
-  const observers = running.length > up ? " (observers don't count)" : '';
-  return `${up === 0 ? 'none' : `only ${up}`} of the ${voters.length} voters ${up <= 1 ? 'was' : 'were'} running, and a quorum is ${quorum}${observers}`;
+  const voting = ensemble.servers.filter(({ sid }) => voters.includes(sid));
+  const cuts = cutsAmong(
+    scene,
+    running.map(({ node }) => node),
+  );
+  if (groups !== undefined) return causeOf('too-few-groups', {}, { blames: [...stops(voting), ...cuts] });
+  const up = voting.filter((each) => running.includes(each)).length;
+  const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
+  if (up >= size.quorum) return causeOf('split', size, { blames: cuts });
+  return causeOf('too-few-voters', { ...size, running: up, hasObservers: running.length > up }, { blames: stops(voting) });
 }
 
-/** Enough servers are in contact, so it should be only a matter of time. */
-function explainVacancy(scene: Scene, running: readonly ServerHandle[]): string | null {
-  const unnoticed = running.map((server) => explainUnnoticedLoss(scene, server)).find((why) => why !== null);
-  if (unnoticed !== undefined) return unnoticed;
-  if (scene.ensemble.servers.length === 1 || establishedLeader(scene.ensemble) !== null) return null;
-  return `the servers hadn't elected ${findNotes(scene, 'established').length === 0 ? 'their first' : 'a new'} leader yet`;
+/** Enough servers are in contact, so either something else is in their way, or it's a matter of time. */
+function explainVacancy(scene: Scene, running: readonly ServerHandle[]): Cause | null {
+  const { ensemble } = scene;
+  const unnoticed = running.map((server) => explainUnnoticedLoss(scene, server)).find((why) => why !== null) ?? null;
+  const obstacle = explainFullDisks(scene, running) ?? unnoticed ?? explainFailedTerms(scene);
+  if (obstacle !== null) return obstacle;
+  const leader = establishedLeader(ensemble);
+  if (ensemble.servers.length === 1 || (leader !== null && running.includes(leader))) return null;
+  const prospect: Prospect = { from: ensemble, isOver: (later) => findWorkingQuorum(later) !== null };
+  const winners = running.filter(({ node }) => serverView(ensemble, node).state === 'LEADING');
+  const [winner] = winners;
+  if (winner === undefined) return causeOf('electing', { isFirst: findNotes(scene, 'established').length === 0 }, { prospect });
+  const hasLed = peek(ensemble.world.parts, winner.refs.leader).quorumFormed;
+  return hasLed || winners.length > 1 ? null : causeOf('forming', { server: winner.name }, { prospect });
+}
+
+function explainFullDisks(scene: Scene, running: readonly ServerHandle[]): Cause | null {
+  const { ensemble } = scene;
+  const { world } = ensemble;
+  const full = listVoters(ensemble, running).filter(({ node }) => peek(world.parts, nodeOf(world, node).disk).faults.full);
+  const [first] = full;
+  const others = currentServers(ensemble).filter(
+    (each) => !full.includes(each) && (running.includes(each) || processStatus(world, each.node) === 'starting'),
+  );
+  if (first === undefined || isQuorum(ensemble, first, others)) return null;
+  const blames = full.flatMap(({ node }) => faultsOn(scene, node, ['disk']));
+  return causeOf('full-disks', { servers: full.map(({ name }) => name) }, { blames });
 }
 
 /** A leader that falls silent, instead of closing its connections, is missed only after syncLimit. */
-function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle): string | null {
+function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle): Cause | null {
   const { ensemble } = scene;
   const { world } = ensemble;
   const { state, serving } = peek(world.parts, refs.peer);
@@ -72,65 +93,122 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   if (state !== 'FOLLOWING' || !serving || leader === undefined) return null;
   const { power, paused } = serverView(ensemble, leader.node);
   if (power === 'down' || (power !== 'off' && !paused && canRoundTrip(world, node, leader.node))) return null;
-  const how = power === 'off' ? 'had lost power' : paused ? 'was paused' : 'was cut off';
-  return `the leader, ${leader.name}, ${how}, but ${name} hadn't timed out waiting for it yet (${syncLimitText(scene, node)})`;
+  const how = power === 'off' ? 'off' : paused ? 'paused' : 'cut-off';
+  const blames = how === 'cut-off' ? cutsAmong(scene, [node, leader.node]) : faultsOn(scene, leader.node, [how]);
+  const facts = { leader: leader.name, follower: name, how, syncLimitUs: syncLimitOf(ensemble, node) } as const;
+  return causeOf('silent-leader', facts, { blames, prospect: untilRoleEnds(ensemble, node) });
 }
 
-function syncLimitText({ ensemble }: Scene, node: number): string {
+/** Since the last fault or repair, a server has won elections without ever getting to lead. */
+function explainFailedTerms(scene: Scene): Cause | null {
+  const wins = findNotes(scene, 'elected');
+  const established = findNotes(scene, 'established').at(-1)?.event ?? 0;
+  const changed = scene.evidence.faultSnapshots.findLast(({ action }) => action !== null)?.event ?? 0;
+  const terms = findNotes(scene, 'left-role').filter(({ event, node, note }) => {
+    if (note.role !== 'LEADING' || event < changed) return false;
+    return (wins.findLast((each) => each.node === node && each.event < event)?.event ?? 0) > established;
+  });
+  const last = terms.at(-1);
+  if (last === undefined) return null;
+  const { limit, why } = last.note;
+  const times = terms.length - 1 - terms.findLastIndex(({ node, note }) => node !== last.node || note.why !== why);
+  const reason = describeLeaveReason(last.note) + (limit === undefined ? '' : ` (${limit.name} is ${timeoutText(limit.ms)})`);
+  return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason });
+}
+
+function syncLimitOf(ensemble: Ensemble, node: number): number {
   const { syncLimit, tickUs } = serverContextOf(ensemble, node).config;
-  return `syncLimit is ${timeSpanText(syncLimit * tickUs)}`;
+  return syncLimit * tickUs;
 }
 
-/** Why the process does nothing, as a clause; null if it's running. */
-export function explainStopped(scene: Scene, node: number): string | null {
-  const { ensemble, names } = scene;
-  const name = names.node(node);
-  if (isRemoved(ensemble, node)) return `${name} had been removed`;
-  const power = processStatus(ensemble.world, node);
-  if (power === 'starting') return `${name} was still starting`;
-  if (power === 'up') return isRunning(ensemble.world, node) ? null : `${name} was paused`;
-  if (peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).process === 0) return `${name} hadn't been started`;
-  const refusal = findNotes(scene, 'refused-to-start', node).at(-1);
-  const isRefused = refusal !== undefined && refusal.event > (findNotes(scene, 'node-up', node).at(-1)?.event ?? 0);
-  if (isRefused) return `${name} had refused to start`;
-  const down = findNotes(scene, 'node-down', node).at(-1)?.note;
-  return down?.how === 'exit' && down.why !== 'stopped' ? `${name} had exited after a fatal error` : `${name} was down`;
+function untilRoleEnds(from: Ensemble, node: number): Prospect {
+  return { from, isOver: (later) => !serverView(later, node).serving };
 }
 
-/** Why a server isn't working with a leader, as a clause; null if it is, or if that's unknown. */
-export function explainOutage(scene: Scene, node: number): string | null {
+/** Why the first of these processes that does nothing doesn't, together with those that share its state. Null if all are running. */
+export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | null {
+  const stops = nodes.map((node) => findStop(scene, node));
+  // One that's starting will soon be running.
+  const how = stops.find((each) => each !== null && each !== 'starting') ?? stops.find((each) => each !== null);
+  if (how === undefined) return null;
+  const alike = nodes.filter((_, i) => stops[i] === how);
+  const kinds = how === 'exited' || how === 'refused' ? (['disk'] as const) : (['down', 'off', 'paused'] as const);
+  return causeOf('stopped', { names: alike.map(scene.names.node), how }, { blames: alike.flatMap((node) => faultsOn(scene, node, kinds)) });
+}
+
+function findStop(scene: Scene, node: number): Stop | null {
   const { ensemble } = scene;
-  const stopped = explainStopped(scene, node);
+  if (isRemoved(ensemble, node)) return 'removed';
+  const power = processStatus(ensemble.world, node);
+  if (power === 'starting') return peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).paused ? 'paused' : 'starting';
+  if (power === 'up') return isRunning(ensemble.world, node) ? null : 'paused';
+  if (peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).process === 0) return 'unstarted';
+  const refusal = findNotes(scene, 'refused-to-start', node).at(-1);
+  if (refusal !== undefined && refusal.event > (findNotes(scene, 'node-up', node).at(-1)?.event ?? 0)) return 'refused';
+  const down = findNotes(scene, 'node-down', node).at(-1)?.note;
+  return down?.how === 'exit' && down.why !== 'stopped' ? 'exited' : 'down';
+}
+
+/** Why a server isn't working with a leader; null if it is, or if that's unknown. */
+export function explainOutage(scene: Scene, node: number): Cause | null {
+  const { ensemble } = scene;
+  const stopped = explainStopped(scene, [node]);
   if (stopped !== null) return stopped;
   const quorum = findWorkingQuorum(ensemble);
-  if (quorum === null) return explainNoQuorum(scene);
   const server = serverAt(ensemble, node);
+  if (quorum === null) return explainLoneliness(scene, server) ?? explainNoQuorum(scene);
   if (quorum.members.includes(server)) return null;
   const { state, serving, currentEpoch } = serverView(ensemble, node);
-  if (state === 'LEADING' && serving)
-    return `${server.name} still led epoch ${currentEpoch}, and hadn't noticed that it had lost its quorum`;
-  return `${server.name} ${OUTSIDER_CLAUSES[findOutsiderReason(ensemble.world, server, quorum.leader)]}`;
+  const cuts = cutsAmong(scene, [node, quorum.leader.node]);
+  if (state === 'LEADING' && serving) return causeOf('deposed', { server: server.name, epoch: currentEpoch }, { blames: cuts });
+  const why = findOutsiderReason(ensemble.world, server, quorum.leader);
+  const facts = { server: server.name, why };
+  if (why === 'cut-off') return causeOf('outsider', facts, { blames: cuts });
+  if (why === 'full-disk') return causeOf('outsider', facts, { blames: faultsOn(scene, node, ['disk']) });
+  if (why === 'own-name' || why === 'leader-name')
+    return causeOf('outsider', facts, { blames: faultsOn(scene, why === 'own-name' ? node : quorum.leader.node, ['dns']) });
+  // It's about to notice that its leader is gone.
+  if (serving && state !== 'LOOKING' && why === 'looking' && currentEpoch === serverView(ensemble, quorum.leader.node).currentEpoch)
+    return null;
+  return causeOf('outsider', facts, { prospect: { from: ensemble, isOver: (later) => serverView(later, node).serving } });
 }
 
-/** For a line that needs a leader, or needs these servers to work with one. */
+/** A server that can reach no other stays outside, whatever the rest of them do. */
+function explainLoneliness(scene: Scene, { name, node }: ServerHandle): Cause | null {
+  const { ensemble } = scene;
+  const others = currentServers(ensemble).filter((each) => each.node !== node);
+  if (others.length === 0 || others.some((each) => canRoundTrip(ensemble.world, node, each.node))) return null;
+  return causeOf('alone', { server: name }, { blames: others.flatMap((each) => cutsAmong(scene, [node, each.node])) });
+}
+
+/** For a line that needs a leader, or needs these servers to work with one. Their own trouble comes first, since a leader wouldn't end it. */
 export function accountForOutage(scene: Scene, unmet: readonly number[] = []): Account {
-  const cause = explainNoQuorum(scene) ?? unmet.map((node) => explainOutage(scene, node)).find((why) => why !== null) ?? null;
-  return { cause, steps: quorumHistory(scene, unmet) };
+  const reasons = unmet.flatMap((node) => explainOutage(scene, node) ?? []);
+  const lasting = reasons.find(({ kind }) => kind === 'alone') ?? reasons.find(({ prospect }) => prospect === null);
+  return { cause: explainStopped(scene, unmet) ?? lasting ?? reasons[0] ?? explainNoQuorum(scene), steps: quorumHistory(scene, unmet) };
+}
+
+/** The voters that work with the leader, if `node` does too. */
+export function listFellowVoters({ ensemble }: Scene, node: number): string[] | null {
+  const members = findWorkingQuorum(ensemble)?.members ?? [];
+  return members.some((each) => each.node === node) ? listVoters(ensemble, members).map(({ name }) => name) : null;
 }
 
 /** For a line that needs another leader, or only needs this one to step down. */
 export function accountForLastingLeader(scene: Scene, needsSuccessor = true): Account {
   const { ensemble } = scene;
   const leader = establishedLeader(ensemble);
-  const quorum = findWorkingQuorum(ensemble);
   const steps = quorumHistory(scene);
   if (leader === null) return accountForOutage(scene);
-  if (quorum?.leader.node === leader.node) {
-    const members = joinFirstFew(quorum.members.map(({ name }) => name));
-    return { cause: `${leader.name} had a quorum (${members}), and a leader keeps its role for as long as it has one`, steps };
-  }
-  const unaware = `${leader.name} hadn't noticed yet that it had lost its quorum (${syncLimitText(scene, leader.node)})`;
-  return { cause: isRunning(ensemble.world, leader.node) && !needsSuccessor ? unaware : explainNoQuorum(scene), steps };
+  const { name: server, node } = leader;
+  const voters = findWorkingQuorum(ensemble)?.leader.node === node ? listFellowVoters(scene, node) : null;
+  if (voters !== null) return { cause: causeOf('lasting-leader', { server, voters }), steps };
+  // Without the faults, it would still lead too.
+  if (needsSuccessor) return { cause: asConcession(explainNoQuorum(scene)), steps };
+  const despite = scene.evidence.faultSnapshots.at(-1)?.obstacles.map(({ event }) => event) ?? [];
+  const links = { despite, prospect: untilRoleEnds(ensemble, node) };
+  const unaware = causeOf('unaware-leader', { server, syncLimitUs: syncLimitOf(ensemble, node) }, links);
+  return { cause: isRunning(ensemble.world, node) ? unaware : causeOf('paused-leader', { server }, { despite }), steps };
 }
 
 /** For a line that needs `wanted` to lead. */
@@ -138,25 +216,20 @@ export function accountForElection(scene: Scene, wanted: number): Account {
   const { ensemble, names } = scene;
   const leader = findWorkingQuorum(ensemble)?.leader;
   const won = leader && findNotes(scene, 'elected', leader.node).at(-1);
-  if (leader === undefined || won === undefined || explainOutage(scene, wanted) !== null) return accountForOutage(scene, [wanted]);
-  const name = names.node(wanted);
   const steps = quorumHistory(scene, [wanted]);
-  if (serverView(ensemble, wanted).state === 'OBSERVING') return { cause: `${name} is an observer, so it can't be elected`, steps };
-  const joined = findNotes(scene, 'elected', wanted).at(-1);
+  const server = names.node(wanted);
+  if (serverView(ensemble, wanted).state === 'OBSERVING') return { cause: causeOf('wrong-role', { server, isObserver: true }), steps };
+  if (leader === undefined || won === undefined || explainOutage(scene, wanted) !== null) return accountForOutage(scene, [wanted]);
   const [own, winning] = [wanted, leader.node].map((node) => findNotes(scene, 'election-started', node).at(-1));
-  if (own === undefined || winning === undefined || joined === undefined) return { cause: null, steps };
-  if (own.event > won.event)
-    return { cause: `${leader.name} had already been elected when ${name} joined, and a leader keeps its role`, steps };
+  if (own === undefined || winning === undefined || leader.node === wanted) return { cause: null, steps };
+  const rivals = { server, leader: leader.name };
+  if (own.event > won.event) return { cause: causeOf('joined-late', rivals), steps };
   const [mine, theirs] = [own.note.vote, winning.note.vote];
-  const elected = `${leader.name} won the election`;
-  if (theirs.peerEpoch !== mine.peerEpoch || theirs.zxid < mine.zxid) return { cause: elected, steps };
-  if (theirs.zxid > mine.zxid)
-    return {
-      cause: `${elected} with a newer last zxid than ${name}'s (${names.zxid(theirs.zxid)} against ${names.zxid(mine.zxid)})`,
-      steps,
-    };
+  const isComparable = theirs.peerEpoch === mine.peerEpoch;
+  if (isComparable && theirs.zxid > mine.zxid)
+    return { cause: causeOf('newer-zxid', { ...rivals, own: names.zxid(mine.zxid), winning: names.zxid(theirs.zxid) }), steps };
   return {
-    cause: theirs.leader > mine.leader ? `${elected}, because it had the same last zxid as ${name} and a higher server ID` : elected,
+    cause: causeOf('elected', { ...rivals, isById: isComparable && theirs.zxid === mine.zxid && theirs.leader > mine.leader }),
     steps,
   };
 }

@@ -1,9 +1,13 @@
 /** Turns the steps that a line's subjects offer into a history that fits on a screen. */
 import { joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
+import { shortTimeText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 
+type Group = [CausalStep, ...CausalStep[]];
+
 const STEPS_MAX = 8;
+const REPEATS_MIN = 3;
 
 /** Sorts the steps, drops duplicates, and keeps the decisive and the latest ones. */
 export function shortenHistory(all: readonly CausalStep[]): { readonly steps: CausalStep[]; readonly omitted: number } {
@@ -12,7 +16,7 @@ export function shortenHistory(all: readonly CausalStep[]): { readonly steps: Ca
     const key = `${step.event} ${step.subject} ${step.text}`;
     if (!distinct.has(key)) distinct.set(key, step);
   }
-  const merged = mergeSubjects([...distinct.values()].sort((a, b) => a.event - b.event));
+  const merged = foldRepeats(mergeSubjects([...distinct.values()].sort((a, b) => a.event - b.event)));
   const kept = new Set(merged.toSorted(compareWeight).slice(0, STEPS_MAX));
   const steps = merged.filter((step) => kept.has(step));
   return {
@@ -32,15 +36,30 @@ function compareWeight(a: CausalStep, b: CausalStep): number {
 
 /** A line such as `kill: all` gets one step. */
 function mergeSubjects(steps: readonly CausalStep[]): CausalStep[] {
-  const groups: [CausalStep, ...CausalStep[]][] = [];
+  return groupNeighbors(steps, (first, step) => first.at === step.at && first.text === step.text && step.subject !== '').map((group) => {
+    const others = group.slice(1).map(({ subject }) => subject);
+    return mergeGroup(group, others.length === 0 ? '' : `; likewise ${joinFirstFew(others)}`);
+  });
+}
+
+function foldRepeats(steps: readonly CausalStep[]): CausalStep[] {
+  return groupNeighbors(steps, (first, step) => first.subject === step.subject && first.text === step.text).flatMap((group) => {
+    const last = group.at(-1) ?? group[0];
+    return group.length < REPEATS_MIN ? group : mergeGroup(group, `; ${group.length - 1} more times until ${shortTimeText(last.at)}`);
+  });
+}
+
+function groupNeighbors(steps: readonly CausalStep[], belongs: (first: CausalStep, step: CausalStep) => boolean): Group[] {
+  const groups: Group[] = [];
   for (const step of steps) {
     const group = groups.at(-1);
-    if (group?.[0].at === step.at && group[0].text === step.text && step.subject !== '') group.push(step);
+    if (group !== undefined && belongs(group[0], step)) group.push(step);
     else groups.push([step]);
   }
-  return groups.map((group) => {
-    const [first, ...rest] = group;
-    const also = rest.length === 0 ? '' : `; likewise ${joinFirstFew(rest.map(({ subject }) => subject))}`;
-    return { ...first, text: first.text + also, isDecisive: group.some(({ isDecisive }) => isDecisive) };
-  });
+  return groups;
+}
+
+function mergeGroup(group: Group, suffix: string): CausalStep {
+  const [first] = group;
+  return { ...first, text: first.text + suffix, isDecisive: group.some(({ isDecisive }) => isDecisive) };
 }

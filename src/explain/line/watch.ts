@@ -1,10 +1,10 @@
 /** Explains why a client didn't receive a watch event. */
-import { pluralize } from '../../base/english.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { clientView, serverView } from '../../ensemble/views.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
+import { causeOf, type Cause } from './cause.ts';
 import {
   isInternal,
   changeStep,
@@ -17,8 +17,9 @@ import {
   type Reply,
 } from './changes.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
-import { accountForConnection, accountForSessionEnd } from './session.ts';
-import { accountForMissing, findLag } from './znode.ts';
+import { accountForConnection } from './connection.ts';
+import { accountForSessionEnd } from './session.ts';
+import { accountForMissing, accountForLag } from './znode.ts';
 
 type Received = Extract<Condition, { readonly is: 'received' }>;
 
@@ -48,32 +49,53 @@ export function accountForWatch(scene: Scene, node: number, wanted: Received): A
   const isBelow: PathTest = (each) => each !== '/' && (isWatched(parentPath(each)) || isBelow(parentPath(each)));
   const triggers = listChanges(scene, isChanged).filter((change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''));
   if (isInternal(path)) return { cause: null, steps };
+  const client = scene.names.node(node);
+  const isRelated: PathTest = (each) => isWatched(each) || isBelow(each);
+  const tooFew = (count: number, watch: Watch | undefined): Cause => {
+    const since = watch && { request: operationText(watch.note.operation), event: watch.event };
+    const last = listChanges(scene, isBelow).findLast(({ isCommitted, txn }) => isCommitted && txn.zxid > (watch?.note.zxid ?? 0));
+    const ignored = event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
+    return causeOf('too-few-triggers', { client, watchEvent: event, path, count, since: since ?? null, ignored });
+  };
   if (triggers.length < times) {
-    const count = triggers.length === 0 ? 'no committed write' : `only ${pluralize(triggers.length, 'committed write')}`;
     const others = znodeHistory(scene, (each) => triggers.length === 0 && isBelow(each));
     // The writes may have gone to a path with a similar name.
     const similar = listChanges(scene, isWatched).length > 0 ? [] : accountForMissing({ ...scene, zxid: Infinity, call: -1 }, path).steps;
-    return { cause: `${count} ${describeTrigger(event, path)}, which is what ${event} reports`, steps: [...steps, ...others, ...similar] };
+    return { cause: tooFew(triggers.length, undefined), steps: [...steps, ...others, ...similar] };
   }
-  const recent = triggers.slice(-TRIGGERS_MAX).map((change) => accountForMissedChange(scene, node, wanted, change, watches));
+  const recent = triggers.slice(-TRIGGERS_MAX).map((change) => accountForMissedChange(scene, node, event, change, watches));
   const unwatched = recent.filter((account) => account !== null);
   // A change that came before any watch doesn't matter if enough others were watched.
   const [missed] = recent.length - unwatched.length < times ? unwatched.slice(-1) : [];
-  const { cause, steps: own } = missed ?? accountForDelivery(scene, node, isChanged);
-  const last = triggers.at(-1);
-  const idle = watches.find((each) => isWatched(each.path) && each.note.zxid >= (last?.txn.zxid ?? Infinity));
-  if (missed === undefined || cause === null || idle === undefined) return { cause, steps: [...own, ...steps] };
-  // The line may be waiting for one of the later writes, which isn't of the right kind.
-  const later = znodeHistory(scene, isBelow).filter((step) => step.event > idle.event);
-  return {
-    cause: `${cause}. After its ${operationText(idle.note.operation)}, no committed write ${describeTrigger(event, path)}`,
-    steps: [...own, ...steps, ...later],
-  };
+  const idle = watches.find(
+    (each) => isWatched(each.path) && reports(each, event) && each.note.zxid >= (triggers.at(-1)?.txn.zxid ?? Infinity),
+  );
+  // Then the line is waiting for one of the later writes, which isn't of the right kind.
+  const later = znodeHistory(scene, isRelated).filter((step) => step.event > (idle?.event ?? Infinity));
+  if (missed !== undefined && later.length > 0 && times === 1) return { cause: tooFew(0, idle), steps: [...steps, ...later] };
+  return withSteps(missed ?? accountForDelivery(scene, node, isChanged), steps);
 }
 
-function describeTrigger(event: string, path: string): string {
-  if (event === CHILDREN_CHANGED) return `created or deleted a direct child of ${path}`;
-  return event === 'NodeDataChanged' ? `set the data of ${path}` : `${event === 'NodeCreated' ? 'created' : 'deleted'} ${path}`;
+function classifyIgnored({ kind, path }: Change, isWatched: PathTest): 'child-data' | 'grandchild' | null {
+  if (!isWatched(parentPath(path))) return 'grandchild';
+  return kind === 'set' ? 'child-data' : null;
+}
+
+/** Why a client that has read a znode never looked at its latest change. Null unless it had watched the znode. */
+export function accountForUnreadChange(scene: Scene, read: Reply): Account | null {
+  const { node, note } = read;
+  const path = 'path' in note.operation ? note.operation.path : null;
+  const replies = findNotes(scene, 'client-returned', node).filter(
+    ({ note: { operation } }) => 'path' in operation && operation.path === path,
+  );
+  const watches = replies.flatMap(watchOf);
+  if (path === null || replies.at(-1)?.event !== read.event || watches.length === 0) return null;
+  const isListing = note.result !== null && 'children' in note.result;
+  const eventOf = ({ kind }: Change): string | null => (isListing ? CHILDREN_CHANGED : EVENTS[kind]);
+  const unread = listChanges(scene, () => true).find(
+    (each) => each.isCommitted && each.txn.zxid > note.zxid && eventPath(each, eventOf(each) ?? '') === path,
+  );
+  return unread === undefined ? null : accountForMissedChange(scene, node, eventOf(unread) ?? '', unread, watches);
 }
 
 /** The path for which the change causes this event; null if it doesn't. */
@@ -101,8 +123,8 @@ function reports({ kind }: Watch, event: string): boolean {
 }
 
 /** Why the client had no watch for a change. Null if it had one. */
-function accountForMissedChange(scene: Scene, node: number, { event }: Received, change: Change, all: readonly Watch[]): Account | null {
-  const name = scene.names.node(node);
+function accountForMissedChange(scene: Scene, node: number, event: string, change: Change, all: readonly Watch[]): Account | null {
+  const client = scene.names.node(node);
   const path = eventPath(change, event) ?? change.path;
   const write =
     change.body === null ? `the deletion of ${change.path}` : `${ownerName(scene, change.txn.session)}'s ${commandText(change)}`;
@@ -112,25 +134,26 @@ function accountForMissedChange(scene: Scene, node: number, { event }: Received,
   const [other] = onPath;
   if (other === undefined) return { cause: explainNoWatch(scene, node, path), steps };
   if (suitable.length === 0)
-    return { cause: `${name}'s ${operationText(other.note.operation)} sets a kind of watch that doesn't report ${event}`, steps };
+    return { cause: causeOf('wrong-watch', { client, request: operationText(other.note.operation), watchEvent: event }), steps };
   const earlier = suitable.filter(({ note }) => note.zxid < change.txn.zxid);
-  if (earlier.length === 0) return { cause: `${name} set its watch only after ${write}`, steps };
+  if (earlier.length === 0) return { cause: causeOf('late-watch', { client, path, write }), steps };
   const endings = earlier.map((watch) => accountForEndOfWatch(scene, watch, change, write));
   return endings.includes(null) ? null : withSteps(endings.at(-1) ?? { cause: null, steps: [] }, steps);
 }
 
-function explainNoWatch(scene: Scene, node: number, path: string): string {
-  const name = scene.names.node(node);
+function explainNoWatch(scene: Scene, node: number, path: string): Cause {
+  const client = scene.names.node(node);
   const failed = findNotes(scene, 'client-returned', node).findLast(
     ({ note: { operation } }) => 'watch' in operation && operation.watch && operation.path === path,
   )?.note;
-  if (failed === undefined) return `${name} hadn't set a watch on ${path}`;
-  return `${name}'s ${operationText(failed.operation)} failed with ${failed.error}, so it set no watch`;
+  if (failed === undefined) return causeOf('no-watch', { client, path });
+  return causeOf('watch-refused', { client, request: operationText(failed.operation), error: failed.error });
 }
 
 /** Null if the watch was still set when the change came. */
 function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write: string): Account | null {
-  const name = scene.names.node(watch.node);
+  const client = scene.names.node(watch.node);
+  const missed = { client, path: watch.path, write };
   const { session, zxid } = watch.note;
   const steps = [decisive(stepOf(scene, watch))];
   const fires = (each: Change): boolean =>
@@ -141,29 +164,25 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
   const spender = isOneTime ? listChanges(scene, () => true).find((each) => isBetween(each) && fires(each)) : undefined;
   const events = findNotes(scene, 'client-event', watch.node).filter(({ event, note }) => event > watch.event && note.path === watch.path);
   if (spender !== undefined && events.length > 0) {
-    const cause = `a watch fires only once: ${commandText(spender)} used up ${name}'s, and ${name} had set no other before ${write}`;
+    const cause = causeOf('spent-watch', { ...missed, spender: commandText(spender) });
     return { cause, steps: [...steps, decisive(changeStep(scene, spender))] };
   }
   if (events.some(({ event, note }) => event < change.event && WATCH_REMOVALS.includes(note.event)))
-    return { cause: `${name} had removed its watch`, steps };
+    return { cause: causeOf('removed-watch', { client }), steps };
   if (scene.expiries.some((each) => each.session === session && each.event < change.event)) {
     const end = accountForSessionEnd(scene, session);
-    return { cause: `${end.cause}, and its watches ended with it`, steps: [...steps, ...end.steps] };
+    return { cause: causeOf('expired-watch', { client }, { because: end.cause }), steps: [...steps, ...end.steps] };
   }
   const sessions = findNotes(scene, 'client-session', watch.node);
   const renewed = sessions.find(({ event, note }) => event > watch.event && event < change.event && note.how === 'created');
-  if (renewed !== undefined)
-    return { cause: `${name} had set its watch in an earlier session`, steps: [...steps, decisive(stepOf(scene, renewed))] };
+  if (renewed !== undefined) return { cause: causeOf('earlier-watch', { client }), steps: [...steps, decisive(stepOf(scene, renewed))] };
   const states = findNotes(scene, 'client-state', watch.node);
   const away = states.findLast(({ event }) => event < change.event);
   const back = states.find(({ event, note }) => event > change.event && note.state === 'CONNECTED');
   if (away === undefined || away.note.state === 'CONNECTED' || back === undefined) return null;
-  const missed = isOneTime
-    ? 'and a restored watch sees only the state that it finds'
-    : "and a persistent watch doesn't report what it missed";
   const gap = [away, back].map((each) => decisive(stepOf(scene, each)));
   return {
-    cause: `${name} was disconnected during ${write}, ${missed}`,
+    cause: causeOf('interrupted-watch', { ...missed, event: change.event, isOneTime }),
     steps: [...steps, ...gap],
   };
 }
@@ -174,8 +193,6 @@ function accountForDelivery(scene: Scene, node: number, isChanged: PathTest): Ac
   if (connection.cause !== null) return connection;
   const { name, state, server } = clientView(scene.ensemble, node);
   if (state !== 'CONNECTED') return connection;
-  const lag = findLag({ ...scene, zxid: serverView(scene.ensemble, server).lastProcessedZxid, call: -1 }, server, isChanged);
-  if (lag === null) return connection;
-  const cause = `${name} watches through ${scene.names.node(server)}, which hadn't applied ${scene.names.zxid(lag.missed.txn.zxid)} yet`;
-  return { cause, steps: lag.steps };
+  const view = { ...scene, zxid: serverView(scene.ensemble, server).lastProcessedZxid, call: -1 };
+  return accountForLag(view, { server, isWanted: isChanged, client: { name, role: 'watches through' } }) ?? connection;
 }

@@ -1,25 +1,23 @@
 /** Explains why a znode is missing, exists, or has its data. */
 import type { Zxid } from '../../base/zxid.ts';
 import { closestMatch, truncateText } from '../../base/text.ts';
+import { notesOf } from '../../actions/note.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { kindOfChange, type ChangeKind } from '../../ensemble/txn-view.ts';
+import { serverView } from '../../ensemble/views.ts';
+import { canRoundTrip } from '../../kernel/link-path.ts';
 import { operationText } from '../../text/narration/operations.ts';
+import { isMissed } from '../../view/record/missed-write.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
-import { decisive, faultsAmong, withSteps, type Account } from './account.ts';
-import {
-  isInternal,
-  attemptStep,
-  changeStep,
-  commandText,
-  dataText,
-  kindOfChange,
-  listChanges,
-  listFailedAttempts,
-  parentPath,
-} from './changes.ts';
-import { znodeHistory, type Change, type ChangeKind, type FailedAttempt, type PathTest } from './changes.ts';
-import { ownerName, type Scene } from './record.ts';
-import { explainNoQuorum, quorumHistory } from './servers.ts';
-import { accountForLiveSession, accountForSessionEnd, connectionHistory, explainUnsent } from './session.ts';
+import { decisive, faultsAmong, stepOf, withSteps, type Account } from './account.ts';
+import { causeOf, type Cause, type Facts } from './cause.ts';
+import { attemptStep, changeFacts, changeStep, dataText, isInternal, listChanges, listFailedAttempts, parentPath } from './changes.ts';
+import { znodeHistory, type Change, type FailedAttempt, type PathTest, type Reply } from './changes.ts';
+import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
+import { findNotes, ownerName, rewindScene, type Scene } from './record.ts';
+import { explainOutage, quorumHistory } from './servers.ts';
+import { accountForLiveSession, accountForSessionEnd } from './session.ts';
 
 /** The run as one server saw it. */
 export interface Viewpoint extends Scene {
@@ -33,25 +31,62 @@ export interface Viewpoint extends Scene {
 const TYPO_LENGTH_MIN = 5;
 const SEQUENCE_SUFFIX = /^\d{10}$/;
 
+/** It includes those that were rolled back, since a tree without them needs explaining. */
 export function visibleChanges(view: Viewpoint, isWanted: PathTest): Change[] {
-  return listChanges(view, isWanted).filter(({ isCommitted, txn }) => isCommitted && txn.zxid <= view.zxid);
+  return listChanges(view, isWanted).filter(
+    ({ isCommitted, txn, rollback }) => isCommitted && (txn.zxid <= view.zxid || rollback !== undefined),
+  );
 }
 
-/** The committed change that `server` lacks, with the faults that may have kept it away. Null if it lacks none. */
-export function findLag(
-  view: Viewpoint,
-  server: number,
-  isWanted: PathTest,
-  matters: (change: Change) => boolean = () => true,
-): (Pick<Account, 'steps'> & { readonly missed: Change }) | null {
-  const missed = listChanges(view, isWanted).findLast((each) => each.isCommitted && each.txn.zxid > view.zxid && matters(each));
+/** The creations of the znodes that exist at the viewpoint's zxid, except for those that the run began with. */
+export function listLiving(view: Viewpoint, isWanted: PathTest): Change[] {
+  const standing = visibleChanges(view, isWanted).filter(
+    ({ kind, rollback }) => rollback === undefined && (kind === 'create' || kind === 'delete'),
+  );
+  return [...new Map(standing.map((change) => [change.path, change])).values()].filter(({ kind }) => kind === 'create');
+}
+
+export interface Lag {
+  readonly server: number;
+  readonly isWanted: PathTest;
+  /** Whether a change would have helped the line. */
+  readonly matters?: (change: Change) => boolean;
+  readonly client?: Facts['unapplied']['client'];
+  /** The event of the request, if the server answered one. */
+  readonly asked?: number;
+}
+
+/** Why a server lacks a committed change. Null if it lacks none. */
+export function accountForLag(view: Viewpoint, { server, isWanted, matters = () => true, client, asked = Infinity }: Lag): Account | null {
+  const { ensemble, names } = view;
+  const unseen = listChanges(view, isWanted).filter(
+    (each) => each.isCommitted && each.rollback === undefined && each.txn.zxid > view.zxid && matters(each),
+  );
+  const stale = unseen.findLast(({ event, txn }) => isMissed({ event, zxid: txn.zxid }, view.zxid, asked));
+  const missed = stale ?? unseen[0];
   if (missed === undefined) return null;
-  const leader = findWorkingQuorum(view.ensemble)?.leader.node ?? missed.node;
+  const leader = findWorkingQuorum(ensemble)?.leader.node ?? missed.node;
   const faults = faultsAmong(view, [server, leader], missed.event).filter(
     ({ event, isDecisive }) => isDecisive === true || event < missed.event,
   );
   const others = znodeHistory(view, isWanted).filter(({ event }) => event !== missed.event);
-  return { missed, steps: [decisive(changeStep(view, missed, true)), ...others, ...faults] };
+  const steps = [decisive(changeStep(view, missed, true)), ...others, ...faults];
+  const zxid = names.zxid(missed.txn.zxid);
+  if (stale === undefined && client !== undefined)
+    return { cause: causeOf('overtaken', { ...changeFacts(view, missed), reader: client.name, zxid }), steps };
+  const isOver = (later: Ensemble): boolean => serverView(later, server).lastProcessedZxid >= missed.txn.zxid;
+  const facts = { server: names.node(server), zxid, ...(client && { client }) };
+  return {
+    cause: causeOf('unapplied', facts, { because: explainLag(view, server, missed.node), prospect: { from: ensemble, isOver } }),
+    steps,
+  };
+}
+
+/** An outage explains nothing if the commit could still have reached the server. */
+function explainLag(scene: Scene, server: number, committer: number): Cause | null {
+  const { ensemble } = scene;
+  const isListening = (node: number): boolean => serverView(ensemble, node).serving && !serverView(ensemble, node).paused;
+  return [server, committer].every(isListening) && canRoundTrip(ensemble.world, server, committer) ? null : explainOutage(scene, server);
 }
 
 export function accountForMissing(view: Viewpoint, path: string): Account {
@@ -67,15 +102,17 @@ export function accountForMissing(view: Viewpoint, path: string): Account {
   const others = [...new Set(visibleChanges(view, () => true).map((each) => each.path))];
   const numbered = others.find((each) => each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
   const similar = numbered ?? (path.length < TYPO_LENGTH_MIN ? null : closestMatch(path, others));
-  if (similar === null) return { cause: `nothing had created ${path}`, steps };
-  const instead = numbered === undefined ? `only ${similar}` : `because a sequential create appends a number, as in ${similar}`;
-  return { cause: `nothing had created ${path}, ${instead}`, steps: [...steps, ...znodeHistory(view, (each) => each === similar)] };
+  const cause = causeOf('never-created', { path, similar, isNumbered: numbered !== undefined });
+  return { cause, steps: [...steps, ...znodeHistory(view, (each) => each === similar)] };
 }
 
 /** The tree contradicts a committed change, so the servers must have lost it. */
 function accountForLoss(view: Viewpoint, change: Change): Account {
   const steps = [decisive(changeStep(view, change)), ...quorumHistory(view, [], change.event)];
-  return { cause: null, steps: [...steps, ...znodeHistory(view, (each) => each === change.path)] };
+  const { rollback } = change;
+  const cause =
+    rollback === undefined ? null : causeOf('rolled-back', { ...changeFacts(view, change), leader: view.names.node(rollback.node) });
+  return { cause, steps: [...steps, ...znodeHistory(view, (each) => each === change.path)] };
 }
 
 function accountForDeletion(view: Viewpoint, deletion: Change): Account {
@@ -83,37 +120,35 @@ function accountForDeletion(view: Viewpoint, deletion: Change): Account {
   const steps = [decisive(changeStep(view, deletion))];
   if (body === null) {
     const end = accountForSessionEnd(view, txn.session);
-    return { cause: `${end.cause}, and that deleted the ephemeral znode ${path}`, steps: [...steps, ...end.steps] };
+    return { cause: causeOf('deleted-with-session', { path }, { because: end.cause }), steps: [...steps, ...end.steps] };
   }
-  if (body.type !== 'deleteContainer') return { cause: `${ownerName(view, txn.session)} had deleted ${path}`, steps };
+  if (body.type !== 'deleteContainer') return { cause: causeOf('deleted', { path, client: ownerName(view, txn.session) }), steps };
   const created = visibleChanges(view, (each) => each === path).findLast(({ kind }) => kind === 'create')?.body;
-  if (created?.type === 'createTTL') return { cause: `the leader had removed ${path}, because its TTL had passed`, steps };
+  if (created?.type === 'createTTL') return { cause: causeOf('reaped', { path, isTtl: true }), steps };
   const children = znodeHistory(view, (each) => parentPath(each) === path);
-  return { cause: `the leader had removed the container ${path}, because it had become empty`, steps: [...steps, ...children] };
+  return { cause: causeOf('reaped', { path, isTtl: false }), steps: [...steps, ...children] };
 }
 
 export function accountForExisting(view: Viewpoint, path: string): Account {
   const isIt: PathTest = (each) => each === path;
   const steps = znodeHistory(view, isIt);
   const created = visibleChanges(view, isIt).findLast(({ kind }) => kind === 'create' || kind === 'delete');
-  if (created === undefined) return { cause: `${path} had existed from the start`, steps };
-  if (created.kind === 'delete') return accountForLoss(view, created);
+  if (created === undefined) return { cause: causeOf('initial', { path }), steps };
+  if (created.kind === 'delete' || created.rollback !== undefined) return accountForLoss(view, created);
   const attempt = accountForAttempt(view, path, 'delete', created);
   return withSteps(attempt ?? accountForCreation(view, created), [decisive(changeStep(view, created))], steps);
 }
 
-function accountForCreation(view: Viewpoint, { path, body, txn }: Change): Account {
-  const who = ownerName(view, txn.session);
+export function accountForCreation(view: Viewpoint, { path, body, txn }: Change): Account {
   if (body?.type === 'createContainer' || body?.type === 'createTTL') {
-    const [kind, due] = body.type === 'createTTL' ? ['TTL znode', 'its TTL has passed'] : ['container', 'its last child is gone'];
     const children = znodeHistory(view, (each) => parentPath(each) === path);
-    return { cause: `${path} is a ${kind}, which the leader removes only in a periodic check after ${due}`, steps: children };
+    return { cause: causeOf('unreaped', { path, isTtl: body.type === 'createTTL' }), steps: children };
   }
   if (body !== null && 'ephemeral' in body && body.ephemeral) {
     const session = accountForLiveSession(view, txn.session);
-    return { cause: `${path} belonged to ${session.cause}`, steps: session.steps };
+    return { cause: causeOf('ephemeral', { path }, { because: session.cause }), steps: session.steps };
   }
-  return { cause: `${who} had created ${path} as a persistent znode, and nothing had deleted it`, steps: [] };
+  return { cause: causeOf('persistent', { path, client: ownerName(view, txn.session) }), steps: [] };
 }
 
 /** Why the znode has the data `actual`, and none of the `wanted` ones. */
@@ -124,20 +159,19 @@ export function accountForData(view: Viewpoint, path: string, actual: string, wa
   const writes = visibleChanges(view, isIt).filter((change) => dataOf(change) !== null);
   const last = writes.at(-1);
   if (isInternal(path)) return { cause: null, steps };
-  if (last === undefined) return { cause: `nothing had written to ${path}`, steps };
-  if (dataOf(last) !== actual) return accountForLoss(view, last);
+  if (last === undefined) return { cause: causeOf('unwritten', { path }), steps };
+  if (dataOf(last) !== actual || last.rollback !== undefined) return accountForLoss(view, last);
   const carriesWanted = ({ operation }: FailedAttempt): boolean => 'data' in operation && wanted.includes(dataText(operation.data));
   const attempt = accountForAttempt(view, path, 'set', last, carriesWanted) ?? accountForAttempt(view, path, 'create', last, carriesWanted);
   const all = [decisive(changeStep(view, last)), ...steps];
   if (attempt !== null) return withSteps(attempt, all);
-  const latest = `${ownerName(view, last.txn.session)}'s ${commandText(last)}`;
+  const latest = changeFacts(view, last);
   const earlier = writes.findLast((each) => wanted.includes(dataOf(each) ?? ''));
-  const scope = listChanges(view, isIt).some(({ isCommitted, txn }) => isCommitted && txn.zxid > view.zxid)
-    ? ' that the server had applied'
-    : '';
-  if (earlier === undefined || earlier !== writes.at(-2)) return { cause: `the last write to ${path}${scope} was ${latest}`, steps: all };
+  const isLagging = listChanges(view, isIt).some(({ isCommitted, txn }) => isCommitted && txn.zxid > view.zxid);
+  if (earlier === undefined || earlier !== writes.at(-2) || last.kind === 'create')
+    return { cause: causeOf('last-write', { ...latest, isLagging }), steps: all };
   return {
-    cause: `${latest} came later, and replaced "${truncateText(dataOf(earlier) ?? '', 40)}"`,
+    cause: causeOf('overwritten', { ...latest, replaced: truncateText(dataOf(earlier) ?? '', 40) }),
     steps: [decisive(changeStep(view, earlier)), ...all],
   };
 }
@@ -155,28 +189,54 @@ function accountForAttempt(
   );
   if (attempt === undefined || (attempt.reply?.event ?? Infinity) < (after?.event ?? 0)) return null;
   const { call, reply, operation } = attempt;
-  const isOwn = ({ txn }: Change): boolean => view.owners.get(txn.session)?.node === call.node;
+  const own = listChanges(view, (each) => each === path).filter(
+    (each) => each.kind === kind && each.event > call.event && view.owners.get(each.txn.session)?.node === call.node,
+  );
   const error = reply === undefined ? null : errorOf(reply.note);
-  const isOpen = error === null || error === 'CONNECTIONLOSS';
-  if (isOpen && visibleChanges(view, (each) => each === path).some((each) => each.kind === kind && each.event > call.event && isOwn(each)))
-    return null;
-  const subject = `${view.names.node(call.node)}'s ${truncateText(operationText(operation))}`;
+  const isOpen = error === null || error === 'CONNECTIONLOSS' || (error === 'SESSIONEXPIRED' && reply?.note.xid !== 0);
+  if (isOpen && own.some(({ isCommitted }) => isCommitted)) return null;
+  const facts = { path, client: view.names.node(call.node), request: truncateText(operationText(operation)), event: (reply ?? call).event };
   const steps = [decisive(attemptStep(view, attempt))];
-  if (reply?.note.xid === 0 && error === 'CONNECTIONLOSS') {
-    const context = [...connectionHistory(view, call.node, call.event), ...quorumHistory(view, [], call.event)];
-    return { cause: `${subject} was never sent, because ${explainUnsent(view, reply)}`, steps: [...steps, ...context] };
-  }
-  if (isOpen) {
-    const noQuorum = explainNoQuorum(view);
-    const outcome = error === null ? "hadn't been committed yet" : "ended with CONNECTIONLOSS, and wasn't committed";
-    const context = [...connectionHistory(view, call.node, call.event), ...quorumHistory(view, [], call.event)];
-    return {
-      cause: `${subject} ${outcome}${error === null && noQuorum !== null ? `, because ${noQuorum}` : ''}`,
-      steps: [...steps, ...context],
-    };
-  }
-  if (call.note.operation.op === 'multi')
-    return { cause: `${subject} was part of a multi that failed with ${error}, so none of it was applied`, steps };
-  const detail = error === 'NONODE' && kind === 'create' ? `, because its parent ${parentPath(path)} didn't exist` : '';
-  return { cause: `${subject} had failed with ${error}${detail}`, steps };
+  const context = [...connectionHistory(view, call.node, call.event), ...quorumHistory(view, [], call.event)];
+  if (reply === undefined) return withSteps(accountForPending(view, call, facts), steps, context);
+  if (error === 'CONNECTIONLOSS')
+    return withSteps(
+      reply.note.xid === 0 ? accountForUnsent(view, reply, true) : accountForDropped(view, reply, facts, own),
+      steps,
+      context,
+    );
+  return withSteps(accountForRefusal(view, reply, facts, kind), steps);
+}
+
+function accountForPending(view: Viewpoint, { node, note: { call } }: FailedAttempt['call'], facts: Facts['uncommitted']): Account {
+  const isOver = ({ world }: Ensemble): boolean =>
+    world.record.node === node &&
+    notesOf(world.record).some((note) => note.type === 'client-returned' && note.call === call && errorOf(note) === 'OK');
+  const { cause: because } = accountForConnection(view, node);
+  return { cause: causeOf('uncommitted', facts, { because, prospect: { from: view.ensemble, isOver } }), steps: [] };
+}
+
+/** `own` are the client's proposals of such a change since its call. */
+function accountForDropped(view: Viewpoint, reply: Reply, facts: Facts['uncommitted'], own: readonly Change[]): Account {
+  const proposal = own.find(({ txn }) => txn.session === reply.note.session && txn.cxid === reply.note.xid);
+  const discards = findNotes(view, 'truncated').filter(
+    ({ event, node, note }) => proposal !== undefined && node === proposal.node && event > proposal.event && note.zxid < proposal.txn.zxid,
+  );
+  const discard = discards.slice(0, 1);
+  const because = discard.length === 0 ? accountForDisconnect(view, reply).cause : null;
+  const cause = causeOf('dropped', { ...facts, discardedBy: discard.map(({ node }) => view.names.node(node)) }, { because });
+  const steps = [...(proposal === undefined ? [] : [changeStep(view, proposal)]), ...discard.map((each) => stepOf(view, each))];
+  return { cause, steps: steps.map(decisive) };
+}
+
+function accountForRefusal(view: Viewpoint, reply: Reply, attempt: Facts['uncommitted'], kind: ChangeKind): Account {
+  const { operation, zxid, call } = reply.note;
+  const facts = { ...attempt, error: errorOf(reply.note) };
+  if (operation.op === 'multi') return { cause: causeOf('refused-multi', facts), steps: [] };
+  const missingParent = facts.error === 'NONODE' && kind === 'create' ? parentPath(facts.path) : null;
+  const then = rewindScene(view, reply.event);
+  const existing = then !== null && facts.error === 'NODEEXISTS' ? accountForExisting({ ...then, zxid, call }, facts.path) : null;
+  const ended = then !== null && facts.error === 'SESSIONEXPIRED' ? accountForConnection(then, reply.node) : null;
+  const { cause: because = null, steps = [] } = existing ?? ended ?? {};
+  return { cause: causeOf('refused', { ...facts, missingParent }, { because }), steps };
 }

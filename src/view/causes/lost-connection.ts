@@ -9,12 +9,13 @@ import { makeNameLookup } from '../../ensemble/names.ts';
 import { findServer, serverView } from '../../ensemble/views.ts';
 import { isBlocked } from '../../kernel/link-path.ts';
 import type { EventRecord } from '../../kernel/world.ts';
-import { describeFault, CONNECTION_LOSS_TEXT as WORDS } from '../../text/client-history.ts';
+import { describeFault, type ConnectionLoss } from '../../text/connection-loss.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { hasSession } from '../../zookeeper/server/session-table.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { faultActionAt } from '../record/fault-spans.ts';
 import { findFaultBehind, isServerParting } from './lost-role.ts';
+import { blockingFaults } from './obstacles.ts';
 import type { RecordedRun } from './timeouts.ts';
 
 /** What the run has shown so far. The maps hold event numbers. */
@@ -93,6 +94,12 @@ export interface LostConnection {
   readonly watchesToRestore: () => readonly string[];
 }
 
+export interface ExplainedLoss {
+  readonly reason: ConnectionLoss;
+  /** The events of the faults that the trace links to it. */
+  readonly faults: readonly number[];
+}
+
 /** Reasons that only say that a server followed its client. */
 const ROUTINE_CLOSES: readonly string[] = ['client-closed', 'io-exception'];
 /** Reasons that follow from something else, which makes a better explanation if it's known. */
@@ -102,14 +109,28 @@ const SET_WATCHES_BYTES = 28;
 
 const ENDS_PROCESS: readonly Action['type'][] = ['kill', 'stop', 'power-loss'];
 
-/** Returns the cause as a clause, such as `s3 was killed`; null if there is no evidence for any. */
-export function explainLostConnection(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): string | null {
+/** Returns null if there is no evidence for any cause. */
+export function explainLostConnection(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): ExplainedLoss | null {
   const close = faults.closed.get(loss.link);
   if (close === undefined || close.event < loss.since) return explainByState(run, loss, faults);
   const server = makeNameLookup(run.ensemble).node(loss.server);
-  if (close.why === 'server-closed') return explainHangUp(server, loss, faults);
-  if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(run, loss, faults) ?? WORDS.closedBy(server, close.why);
-  return explainRefusal(server, loss, close);
+  if (close.why === 'lose-reply' || close.why === 'lose-request')
+    return blame({ why: 'reset', verb: close.why }, findSpentRules(run, close.event));
+  if (CONSEQUENT_CLOSES.includes(close.why)) return explainByState(run, loss, faults) ?? blame({ why: 'closed', server, code: close.why });
+  const reason = close.why === 'server-closed' ? explainHangUp(server, loss, faults) : explainRefusal(server, loss, close);
+  return reason && blame(reason);
+}
+
+function blame(reason: ConnectionLoss, faults: readonly number[] = []): ExplainedLoss {
+  return { reason, faults };
+}
+
+/** The message rules that this event used up. One that has more packets to lose can't be told from the others. */
+function findSpentRules({ evidence: { faultSnapshots } }: RecordedRun, event: number): number[] {
+  const rulesAfter = (id: number): number[] =>
+    (faultSnapshots[countUpToEvent(faultSnapshots, id) - 1]?.obstacles ?? []).flatMap((each) => (each.source === 'rule' ? each.event : []));
+  const left = rulesAfter(event);
+  return rulesAfter(event - 1).filter((rule) => !left.includes(rule));
 }
 
 /** Explains why a server closed the connection in an orderly way, after its last packet. */
@@ -117,71 +138,83 @@ function explainHangUp(
   server: string,
   { session, since, lastError }: LostConnection,
   { rejected, expired }: ConnectionFaults,
-): string | null {
+): ConnectionLoss | null {
   const { event = -1, note = null } = rejected.get(session) ?? {};
-  if (event > since && note?.type === 'session-moved') return WORDS.moved;
-  if (event > since && note?.type === 'session-invalid' && note.why === 'bad-password') return WORDS.badPassword;
-  if (event > since && expired.has(session)) return WORDS.expired;
-  return lastError === 'OK' ? null : WORDS.rejected(server, lastError);
+  if (event > since && note?.type === 'session-moved') return { why: 'moved' };
+  if (event > since && note?.type === 'session-invalid' && note.why === 'bad-password') return { why: 'bad-password' };
+  if (event > since && expired.has(session)) return { why: 'expired' };
+  return lastError === 'OK' ? null : { why: 'rejected', server, error: lastError };
 }
 
-function explainRefusal(server: string, loss: LostConnection, { why, notes }: ServerClose): string {
+function explainRefusal(server: string, loss: LostConnection, { why, notes }: ServerClose): ConnectionLoss {
   for (const note of notes) {
-    if (note.type === 'too-many-connections') return WORDS.tooMany(server, note.host, note.setting, note.limit);
-    if (note.type === 'request-too-long') return WORDS.tooLong(note.bytes, note.limit, 0);
+    if (note.type === 'too-many-connections') return { why: 'too-many', server, host: note.host, setting: note.setting, limit: note.limit };
+    if (note.type === 'request-too-long') return { why: 'too-long', bytes: note.bytes, limit: note.limit, watches: 0 };
     if (note.type === 'connect-refused-newer-zxid')
-      return WORDS.ahead(server, zxidText(note.lastZxidSeen), zxidText(note.lastProcessedZxid));
+      return { why: 'ahead', server, seen: zxidText(note.lastZxidSeen), last: zxidText(note.lastProcessedZxid) };
   }
   // Recordings have only the length of a frame that was too long, in this sentence (gateway/packet-reader.ts).
   const [, bytes, limit] = /^a frame of (\d+) bytes, expected 0 to (\d+)$/.exec(why)?.map(Number) ?? [];
-  if (bytes === undefined || limit === undefined) return WORDS.closedBy(server, why);
+  if (bytes === undefined || limit === undefined) return { why: 'closed', server, code: why };
   const watches = loss.watchesToRestore();
   const expected = watches.reduce((sum, path) => sum + 4 + bytesLength(bytesOfUtf8(path)), SET_WATCHES_BYTES);
   // Libraries differ slightly in which watches they restore.
-  return WORDS.tooLong(bytes, limit, Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0);
+  return { why: 'too-long', bytes, limit, watches: Math.abs(expected - bytes) <= bytes / 20 ? watches.length : 0 };
 }
 
-function explainByState(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): string | null {
+function findLastFault({ evidence: { faultSnapshots } }: RecordedRun, after: number, isIt: (fault: Action) => boolean) {
+  return faultSnapshots
+    .slice(countUpToEvent(faultSnapshots, after))
+    .flatMap(({ event }) => {
+      const action = faultActionAt(faultSnapshots, event);
+      return action !== null && isIt(action) ? { event, action } : [];
+    })
+    .at(-1);
+}
+
+function explainByState(run: RecordedRun, loss: LostConnection, faults: ConnectionFaults): ExplainedLoss | null {
   const { ensemble } = run;
   const { faultSnapshots } = run.evidence;
   const { world, outside } = ensemble;
   const { client, server, session, since } = loss;
   const { name, refs } = findServer(ensemble, server) ?? {};
   if (name === undefined || refs === undefined) return null;
-  const lastFault = (after: number, isIt: (fault: Action) => boolean): Action | undefined =>
-    faultSnapshots
-      .slice(countUpToEvent(faultSnapshots, after))
-      .flatMap(({ event }) => faultActionAt(faultSnapshots, event) ?? [])
-      .findLast(isIt);
-  if (loss.isCutOff) return WORDS.cutOff;
-  const own = lastFault(since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
+  const blocking = (): number[] => blockingFaults(faultSnapshots, [{ listener: client, peer: server, since, until: world.events }]);
+  if (loss.isCutOff) return blame({ why: 'cut-off' }, blocking());
+  const own = findLastFault(run, since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
   // A partition between the programs of `zablab/node` cuts single connections.
-  const isLinkCut = own?.type === 'cut-off' && 'connection' in own.client;
-  if (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client)) return WORDS.partitioned(name);
-  if (own?.type === 'close') return WORDS.reset('close');
+  const isLinkCut = own?.action.type === 'cut-off' && 'connection' in own.action.client;
+  if (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client))
+    return blame({ why: 'partitioned', server: name }, blocking());
+  if (own?.action.type === 'close') return blame({ why: 'reset', verb: 'close' }, [own.event]);
   const isBroken = (fault: Action): boolean =>
     fault.type === 'break' && [client, server].every((end) => end === fault.a || end === fault.b);
-  if (lastFault(since, isBroken) !== undefined) return WORDS.reset('break');
+  const broken = findLastFault(run, since, isBroken);
+  if (broken !== undefined) return blame({ why: 'reset', verb: 'break' }, [broken.event]);
   const move = outside === null ? undefined : peek(world.parts, outside.outside).moves.get(session);
-  if (move !== undefined && move.server !== server) return WORDS.redirected(makeNameLookup(ensemble).node(move.server));
+  if (move !== undefined && move.server !== server) return blame({ why: 'redirected', server: makeNameLookup(ensemble).node(move.server) });
   const { power, paused } = serverView(ensemble, server);
-  if (paused) return WORDS.paused(name);
+  if (paused) return blame({ why: 'paused', server: name }, blocking());
   const started = faults.started.get(server) ?? -1;
   const isDown = power === 'down' || power === 'off';
-  const crash = lastFault(isDown ? started : since, (each) => ENDS_PROCESS.includes(each.type) && 'node' in each && each.node === server);
-  if (crash !== undefined) return describeFault(crash, makeNameLookup(ensemble));
-  if (isDown || started > since) return isDown ? WORDS.down(name) : WORDS.restarted(name);
+  const endsServer = (each: Action): boolean => ENDS_PROCESS.includes(each.type) && 'node' in each && each.node === server;
+  const crash = findLastFault(run, isDown ? started : since, endsServer);
+  if (crash !== undefined) return blame({ why: 'crashed', server: name, verb: crash.action.type }, [crash.event]);
+  if (isDown || started > since) return blame({ why: isDown ? 'down' : 'restarted', server: name });
   if (peek(world.parts, refs.connections).published === -1) {
     const serving = faults.serving.get(server);
-    if (serving === undefined) return WORDS.starting(name);
+    if (serving === undefined) return blame({ why: 'starting', server: name });
     const left = faults.left.get(server) ?? 0;
     const cause = left > serving ? findFaultBehind(run, faults.partings, left) : null;
     const fault = cause === null ? null : faultActionAt(faultSnapshots, cause);
-    return WORDS.noQuorum(name, fault === null ? null : describeFault(fault, makeNameLookup(ensemble)));
+    return blame(
+      { why: 'left-quorum', server: name, fault: fault && describeFault(fault, makeNameLookup(ensemble)) },
+      cause === null ? [] : [cause],
+    );
   }
   // An isolated leader also expires sessions, but can't commit that.
   const isExpired = (faults.expired.get(session) ?? -1) > since && !hasSession(world.parts, refs.sessions, session);
-  return isExpired ? WORDS.expired : null;
+  return isExpired ? blame({ why: 'expired' }) : null;
 }
 
 function namesAffectedClient(name: ClientName, { client, session, connection }: LostConnection): boolean {

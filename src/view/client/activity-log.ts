@@ -12,6 +12,7 @@ import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { appendTraceRow, makeTrace, type Trace } from '../../ensemble/trace.ts';
 import { isClientCutOff } from '../../ensemble/health.ts';
 import { CLIENT_HISTORY_TEXT as WORDS } from '../../text/client-history.ts';
+import { describeConnectionLoss } from '../../text/connection-loss.ts';
 import { describeHandshake } from '../../text/narration/authentication.ts';
 import { describeReturn, DISCONNECT_REASONS } from '../../text/narration/client.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
@@ -23,10 +24,12 @@ import {
   makeConnectionFaults,
   recordConnectionFault,
   type ConnectionFaults,
+  type ExplainedLoss,
   type LostConnection,
 } from '../causes/lost-connection.ts';
 import { explainExpiry } from '../causes/session-expiry.ts';
-import { makeCommittedChanges, recordCommittedChange, type CommittedChanges, type Moment } from './committed-changes.ts';
+import { makeCommitRecord, recordCommits, type CommitRecord } from '../record/commits.ts';
+import { indexCommit, makeCommittedChanges, type CommittedChanges, type Moment } from './committed-changes.ts';
 import { pendingWatches, type Call, type SessionRecord } from './session-record.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
@@ -76,7 +79,10 @@ export interface ClientActivityLog {
   readonly said: StatusLine[];
   /** The sessions that clients have received, oldest first. */
   readonly sessions: Map<string, SessionRecord>;
+  readonly commits: CommitRecord;
   readonly committed: CommittedChanges;
+  /** Why each simulated client lost its connection, by event, if there's evidence. */
+  readonly losses: Map<number, ExplainedLoss>;
   readonly expiries: Expiry[];
   /** Session id, application, or key in `voices`, for each name that a user assigned to a real client. */
   readonly assignedNames: Map<string, string>;
@@ -97,7 +103,9 @@ export function makeClientActivityLog(): ClientActivityLog {
     open: new Map(),
     said: [],
     sessions: new Map(),
+    commits: makeCommitRecord(),
     committed: makeCommittedChanges(),
+    losses: new Map(),
     expiries: [],
     assignedNames: new Map(),
     faults: makeConnectionFaults(),
@@ -118,9 +126,9 @@ export function recordClientActivity(ledger: ClientActivityLog, ensemble: Ensemb
   // A simulated client's reader sees the link close, and its sender reports that in a later event.
   const reader = closed === -1 ? undefined : ledger.voices.get(`n${record.node}`);
   if (reader !== undefined) reader.connection.link = closed;
+  for (const commit of recordCommits(ledger.commits, ensemble)) indexCommit(ledger.committed, commit);
   for (const note of notesOf(record)) {
     recordConnectionFault(ledger.faults, note, record);
-    recordCommittedChange(ledger.committed, ensemble, note);
     if (note.type === 'session-expired') recordExpiry(ledger, ensemble, note);
     else if (note.type === 'outside-heard') recordPacket(ledger, ensemble, note);
     else if (note.type === 'outside-lost') recordRealLoss(ledger, ensemble, note);
@@ -284,7 +292,8 @@ function endRealConnection(ledger: ClientActivityLog, ensemble: Ensemble, connec
   recordDisconnected(ledger, source);
   const session = [...source.sessions].at(-1) ?? '';
   const isCutOff = isExternalClientCutOff(peek(world.parts, outside.outside), { session, app: source.app });
-  return causeOfLoss(ledger, ensemble, source, { client: endpointOfApp(ensemble, source.app), connection, session, isCutOff });
+  const loss = causeOfLoss(ledger, ensemble, source, { client: endpointOfApp(ensemble, source.app), connection, session, isCutOff });
+  return loss && describeConnectionLoss(loss.reason, 'present');
 }
 
 function causeOfLoss(
@@ -292,7 +301,7 @@ function causeOfLoss(
   ensemble: Ensemble,
   source: ClientSource,
   who: Pick<LostConnection, 'client' | 'connection' | 'session' | 'isCutOff'>,
-): string | null {
+): ExplainedLoss | null {
   const session = ledger.sessions.get(who.session);
   const watchesToRestore = (): string[] => (session === undefined || source.connection.hasRequests ? [] : pendingWatches(session));
   const run = { ensemble, trace: ledger.trace, evidence: ledger.memory };
@@ -351,5 +360,13 @@ function recordSimulatedClient(ledger: ClientActivityLog, ensemble: Ensemble, no
 function causeOfSimulatedLoss(ledger: ClientActivityLog, ensemble: Ensemble, source: ClientSource): string | null {
   const { node } = ensemble.world.record;
   const isCutOff = isClientCutOff(ensemble, node);
-  return causeOfLoss(ledger, ensemble, source, { client: node, connection: null, session: [...source.sessions].at(-1) ?? '', isCutOff });
+  const loss = causeOfLoss(ledger, ensemble, source, {
+    client: node,
+    connection: null,
+    session: [...source.sessions].at(-1) ?? '',
+    isCutOff,
+  });
+  if (loss === null) return null;
+  ledger.losses.set(ledger.now.event, loss);
+  return describeConnectionLoss(loss.reason, 'present');
 }

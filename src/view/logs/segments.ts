@@ -1,7 +1,6 @@
 /** Aligns all logs by zxid and cuts them into segments. Within a segment, nothing changes from one zxid to the next on any server. */
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
-import { isCommitted } from '../record/commits.ts';
-import type { CommittedCounters } from '../record/event-log.ts';
+import { isCommitted, type CommittedCounters } from '../record/commits.ts';
 import { cellsKey } from './collapse.ts';
 import { conflictingZxids, txnRunAt, type TxnRun, type ServerLog } from './server-log.ts';
 

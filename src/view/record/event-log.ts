@@ -1,11 +1,11 @@
 /** Everything that the web UI remembers about a run's past, extended event by event. The panes derive their view models from it. */
-import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { narratedNotes } from '../../text/narration/narrate.ts';
-import { findLoggedTxn, holesAfter, logHistoryUpTo, makeLogHistory, recordLogHistory, type Hole, type LogHistory } from './log-history.ts';
+import { logHistoryUpTo, makeLogHistory, recordLogHistory, type LogHistory } from './log-history.ts';
+import { commitRecordUpTo, makeCommitRecord, recordCommits, type CommitRecord } from './commits.ts';
 import { recordQuorumRounds, type QuorumRoundEvent } from '../space-time/quorum-rounds.ts';
 import { recordConnectivity, type CauseEvidence } from '../causes/evidence.ts';
 import { metricsUpTo, makeMetricSeries, recordMetrics, type MetricSeries } from './metrics.ts';
@@ -61,17 +61,9 @@ export interface EventLog extends CauseEvidence {
   readonly withStat: Call[];
   /** Rejected reconfigurations. */
   readonly refusals: Refusal[];
-  /** Commits of each epoch, with ascending counters. */
-  readonly commits: Map<number, Commit[]>;
+  readonly commits: CommitRecord;
   /** Last event recorded. Events replayed up to here are ignored. */
   upTo: number;
-}
-
-export interface Commit {
-  readonly event: number;
-  readonly counter: number;
-  /** Transactions below `counter` that aren't committed, because a leader was established without them. */
-  readonly holes: readonly Hole[];
 }
 
 interface Refusal {
@@ -103,7 +95,7 @@ export function makeEventLog(): EventLog {
     highlights: [],
     withStat: [],
     refusals: [],
-    commits: new Map(),
+    commits: makeCommitRecord(),
     upTo: 0,
   };
 }
@@ -128,7 +120,7 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     highlights: eventLog.highlights.slice(0, countUpToEvent(eventLog.highlights, id)),
     withStat: eventLog.withStat.slice(0, countUpToEvent(eventLog.withStat, id)),
     refusals: eventLog.refusals.slice(0, countUpToEvent(eventLog.refusals, id)),
-    commits: new Map([...eventLog.commits].map(([epoch, commits]) => [epoch, commits.slice(0, countUpToEvent(commits, id))])),
+    commits: commitRecordUpTo(eventLog.commits, id),
     upTo: id,
   };
 }
@@ -155,6 +147,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });
   recordHighlights(eventLog.highlights, ensemble);
+  const [committed] = recordCommits(eventLog.commits, ensemble);
   const said = notesOf(record);
   for (const note of said) {
     if (note.type === 'acted' && note.action.type === 'invoke' && note.action.showsStat === true)
@@ -167,8 +160,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
     type === 'said' ? !isOffCourse(eventLog.live.steps) : type !== 'script' || record.id < eventLog.firstManualFault,
   );
   if (notes.length === 0) return addTrafficToRows(eventLog.rows, [], ended, ensemble);
-  const committed = notes.find((note) => note.type === 'committed');
-  const txn = committed === undefined ? null : findLoggedTxn(eventLog.logs, committed.zxid);
+  const txn = notes.some(({ type }) => type === 'committed') ? (committed?.txn ?? null) : null;
   const routine = notes.filter((note) => isRoutineNote(measurements.background, note));
   const entry = { event: record.id, at: record.at, node: record.node, notes, txn, isRoutine: routine.length === notes.length };
   eventLog.entries.push(entry);
@@ -178,8 +170,6 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
     if (note.type === 'client-session') eventLog.sessionOwners.set(note.session, record.node);
     if (note.type === 'client-returned' && note.operation.op === 'reconfig' && note.error !== 'OK')
       eventLog.refusals.push({ event: record.id, error: note.error });
-    if (note.type === 'committed') commit(eventLog, record.id, note.zxid);
-    else if (note.type === 'established') commit(eventLog, record.id, note.history, record.node);
   }
 }
 
@@ -203,19 +193,3 @@ function isRoutineReport(note: EventNote): boolean {
 export function countEntriesUpTo({ entries }: Pick<EventLog, 'entries'>, id: number): number {
   return countUpToEvent(entries, id);
 }
-
-function commit({ commits, logs }: EventLog, event: number, zxid: Zxid, newLeader?: number): void {
-  if (zxid < 0) return;
-  const epoch = epochOf(zxid);
-  const counter = counterOf(zxid);
-  const known = commits.get(epoch) ?? [];
-  if (known.length === 0) commits.set(epoch, known);
-  const last = known.at(-1);
-  if (counter <= (last?.counter ?? -1)) return;
-  const holes = last?.holes ?? [];
-  const added = last === undefined || newLeader === undefined ? [] : holesAfter(logs, newLeader, makeZxid(epoch, last.counter));
-  known.push({ event, counter, holes: added.length === 0 ? holes : [...holes, ...added] });
-}
-
-/** The latest commit of each epoch. */
-export type CommittedCounters = ReadonlyMap<number, Commit>;

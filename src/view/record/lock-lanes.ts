@@ -47,9 +47,9 @@ interface LockTracker {
 }
 
 /** `end` is the time at which open spans are cut off. */
-export function detectLocks(eventLog: Pick<EventLog, 'entries' | 'logs'>, end: number): RunLocks {
+export function detectLocks({ commits }: Pick<EventLog, 'commits'>, end: number): RunLocks {
   const reading: LockTracker = { locks: new Map(), lost: new Map(), opened: new Map(), at: 0 };
-  for (const { at, txn } of committedTxns(eventLog)) {
+  for (const { at, txn } of commits.txns) {
     reading.at = at;
     const body = bodyOf(txn);
     if (body.type === 'createSession') reading.opened.set(txn.session, at);
@@ -60,28 +60,6 @@ export function detectLocks(eventLog: Pick<EventLog, 'entries' | 'logs'>, end: n
   const locks = [...reading.locks.values()].filter(({ isContested }) => isContested);
   for (const lock of locks) release(reading, lock);
   return { locks: locks.map(({ path, spans }) => ({ path, spans })), lost: reading.lost };
-}
-
-interface CommittedTxn {
-  readonly at: number;
-  readonly txn: Txn;
-}
-
-/** Lists the transactions in the order of their commits. A new leader also commits what its log holds beyond the last commit. */
-export function* committedTxns({ entries, logs }: Pick<EventLog, 'entries' | 'logs'>): Generator<CommittedTxn> {
-  let last = 0;
-  for (const { event, at, node, txn, notes } of entries) {
-    const established = notes.find((note) => note.type === 'established');
-    const log = established === undefined ? undefined : logs.servers[node];
-    for (const [i, each] of (log?.txns ?? []).entries()) {
-      if (each.zxid <= last || each.zxid > (established?.history ?? 0) || (log?.events[i] ?? 0) > event) continue;
-      last = each.zxid;
-      yield { at, txn: each };
-    }
-    if (txn === null || txn.zxid <= last) continue;
-    last = txn.zxid;
-    yield { at, txn };
-  }
 }
 
 const SEQUENTIAL = /\/[^/]*\d{10}$/;

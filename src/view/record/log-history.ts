@@ -1,5 +1,5 @@
 /** Records the event in which each server logged each transaction, and the transactions that its log lost. The history grows with the run. */
-import { epochOf, type Zxid } from '../../base/zxid.ts';
+import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { notesOf } from '../../actions/note.ts';
 import { isServer, logView } from '../../ensemble/views.ts';
@@ -29,12 +29,6 @@ export interface LogHistory {
   /** Events in which a user or the script wiped a disk. */
   readonly wipes: number[];
   upTo: number;
-}
-
-/** Transactions that a log skips within one epoch. Only a bug leaves such a hole. */
-export interface Hole {
-  readonly from: Zxid;
-  readonly to: Zxid;
 }
 
 export function makeLogHistory(): LogHistory {
@@ -115,13 +109,6 @@ export function eventThatLogged({ servers }: LogHistory, node: number, zxid: Zxi
   const count = one === undefined ? 0 : countUpTo(one.events, id);
   if (one === undefined || count === 0) return 0;
   return one.events[one.txns.findLastIndex((txn, i) => i < count && txn.zxid === zxid)] ?? 0;
-}
-
-/** Returns the holes that the server's log now has after `after`, in the same epoch. */
-export function holesAfter({ servers }: LogHistory, node: number, after: Zxid): Hole[] {
-  const { txns, lostBy } = servers[node] ?? emptyHistory();
-  const kept = txns.filter(({ zxid }, i) => lostBy[i] === 0 && zxid > after && epochOf(zxid) === epochOf(after));
-  return kept.map(({ zxid }, i) => ({ from: (kept[i - 1]?.zxid ?? after) + 1, to: zxid - 1 })).filter(({ from, to }) => from <= to);
 }
 
 /** Returns the losses between the latest wipe and event `id`. */

@@ -4,12 +4,11 @@
  */
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { EventLog } from './event-log.ts';
-import { committedTxns } from './lock-lanes.ts';
 
 /** Returns the virtual time at which each expired session was lost. */
-export function lostSessions(eventLog: Pick<EventLog, 'entries' | 'logs'>): ReadonlyMap<string, number> {
+export function lostSessions({ commits }: Pick<EventLog, 'commits'>): ReadonlyMap<string, number> {
   const lost = new Map<string, number>();
-  for (const { at, txn } of committedTxns(eventLog)) {
+  for (const { at, txn } of commits.txns) {
     // A client's own request to close has a cxid.
     if (bodyOf(txn).type === 'closeSession' && txn.cxid === 0 && !lost.has(txn.session)) lost.set(txn.session, at);
   }

@@ -5,7 +5,7 @@ import { isTreeRead } from '../../properties/history/history.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { nameOf, parentOf } from '../../zookeeper/server/tree/path.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
-import { committedUpTo, isCommitted } from './commits.ts';
+import type { CommitRecord } from './commits.ts';
 import type { EventLog } from './event-log.ts';
 import { znodeChangesOf, type ZnodeChange } from './znode-changes.ts';
 
@@ -21,7 +21,7 @@ export interface MissedWrite {
 export function findMissedWrite(eventLog: EventLog, read: Reply, asked: number): MissedWrite | null {
   if (!isTreeRead(read.operation) || read.zxid < 0 || (read.error !== 'OK' && read.error !== 'NONODE')) return null;
   const seen = new Set<string>();
-  for (const txn of committedAfter(eventLog, read.zxid, asked)) {
+  for (const txn of listMissedTxns(eventLog.commits, read.zxid, asked)) {
     for (const change of znodeChangesOf(txn).toReversed()) {
       // Only a znode's last change counts, because the earlier ones may have been undone.
       if (!seen.has(change.path) && isContradicted(read, change, txn.zxid)) {
@@ -35,13 +35,18 @@ export function findMissedWrite(eventLog: EventLog, read: Reply, asked: number):
   return null;
 }
 
-/** The transactions after `zxid` that were committed by event `id`, newest first. */
-function committedAfter(eventLog: EventLog, zxid: Zxid, id: number): Txn[] {
-  const committed = committedUpTo(eventLog, id);
-  const later = eventLog.logs.servers.flatMap(({ txns }) => txns.slice(txns.findLastIndex((txn) => txn.zxid <= zxid) + 1));
-  return [...new Map(later.map((txn) => [txn.zxid, txn])).values()]
-    .filter((txn) => isCommitted(committed, txn.zxid))
-    .sort((a, b) => b.zxid - a.zxid);
+/** The one definition of stale: a server that's at `zxid` lacks a write that had been committed before the request, in event `asked`. */
+export function isMissed(write: { readonly event: number; readonly zxid: Zxid }, zxid: Zxid, asked: number): boolean {
+  return write.zxid > zxid && write.event <= asked;
+}
+
+/** Newest first. */
+function listMissedTxns(commits: CommitRecord, zxid: Zxid, asked: number): Txn[] {
+  const later = commits.txns.slice(commits.txns.findLastIndex(({ txn }) => txn.zxid <= zxid) + 1);
+  return later
+    .filter((each) => isMissed({ event: each.event, zxid: each.txn.zxid }, zxid, asked))
+    .map(({ txn }) => txn)
+    .toReversed();
 }
 
 const pathOf = ({ operation }: Reply): string | null => ('path' in operation ? operation.path : null);

@@ -6,8 +6,7 @@ import { serverContextOf } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { describeDiskFault } from '../../text/narration/events.ts';
 import { readEpochFile } from '../../zookeeper/zab/epoch-file.ts';
-import { isCommitted } from '../record/commits.ts';
-import type { CommittedCounters } from '../record/event-log.ts';
+import { isCommitted, type CommittedCounters } from '../record/commits.ts';
 import { logFiles, numberedFiles } from '../../zookeeper/zab/txn-log.ts';
 
 export interface DiskRecord {

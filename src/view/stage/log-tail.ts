@@ -6,8 +6,7 @@ import { serverContextOf, serverView } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { isTxn, logFiles, numberedFiles, logFilesToSync } from '../../zookeeper/zab/txn-log.ts';
-import { isCommitted } from '../record/commits.ts';
-import type { CommittedCounters } from '../record/event-log.ts';
+import { isCommitted, type CommittedCounters } from '../record/commits.ts';
 
 /**
  * disk: survives a power loss.

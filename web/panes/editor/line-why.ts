@@ -1,5 +1,5 @@
 /** The Why? below a failed line. It replays the run, so it's fetched only when it's opened. */
-import type { LineHistory } from '../../../src/explain/line/history.ts';
+import type { LineHistory } from '../../../src/explain/line/explain-line.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { FAILED_LINE_TEXT as TEXT } from '../../text/failed-line.ts';
 import { createDomElement } from './editor-base.ts';

@@ -1,5 +1,5 @@
 /** Asks the worker about the editor's text. The answer is null if the worker fails. */
-import type { LineHistory } from '../../../src/explain/line/history.ts';
+import type { LineHistory } from '../../../src/explain/line/explain-line.ts';
 import type { EditorHint, SuggestionList } from '../../../src/scenario/completion.ts';
 import type { EditedRun, EditorRequest, EditorResult, ScenarioCheckResult } from '../../protocol/assist.ts';
 import { sendSideRequest } from '../../run/controller.ts';

@@ -1,0 +1,149 @@
+/** Explains what happened to a client's connection. */
+import { isServing } from '../../actions/server-states.ts';
+import { clientView, currentServers } from '../../ensemble/views.ts';
+import { canRoundTrip } from '../../kernel/link-path.ts';
+import { operationText } from '../../text/narration/operations.ts';
+import { truncateText } from '../../base/text.ts';
+import type { CausalStep } from '../../view/causes/evidence.ts';
+import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
+import { isWrite } from '../../zookeeper/server/protocol.ts';
+import { cutsAmong, faultsAmong, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
+import { causeOf, type Cause } from './cause.ts';
+import type { Reply } from './changes.ts';
+import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
+import { explainNoQuorum, explainOutage, explainStopped, quorumHistory } from './servers.ts';
+import { accountForSessionEnd, sessionFacts } from './session.ts';
+
+const REFUSALS: readonly string[] = ['connect-refused-newer-zxid', 'too-many-connections', 'request-too-long', 'session-moved'];
+
+/** The client's connections, and the faults between it and the servers that it used, since event `since`. */
+export function connectionHistory(scene: Scene, node: number, since = 0): CausalStep[] {
+  const states = findNotes(scene, 'client-state', node).filter(({ note }) => note.why !== 'opened');
+  const recent = states.filter((_, i) => (states[i + 1]?.event ?? Infinity) > since);
+  const servers = recent.flatMap(({ note }) => note.server ?? []);
+  const refusals = stepsWhere(scene, ({ type }, { event }) => event >= since && REFUSALS.includes(type));
+  return [...recent.map((each) => stepOf(scene, each)), ...refusals, ...faultsAmong(scene, [node, ...servers], since)];
+}
+
+/** Why a client has no working connection. The cause is null if it has one. */
+export function accountForConnection(scene: Scene, node: number): Account {
+  const { name: client, state, server, session } = clientView(scene.ensemble, node);
+  const steps = connectionHistory(scene, node);
+  const stopped = explainStopped(scene, [node]);
+  if (stopped !== null) return { cause: stopped, steps };
+  if (state === 'CONNECTING') return withSteps(accountForConnecting(scene, node), steps);
+  if (state === 'CONNECTED') return withSteps(accountForUselessConnection(scene, node, server), steps);
+  if (state === 'AUTH_FAILED') return { cause: causeOf('auth-failed', { client }), steps };
+  const closed = findNotes(scene, 'client-state', node).at(-1)?.note;
+  const ended = closed?.session ?? session;
+  if (closed?.why === 'closed') return { cause: causeOf('session-closed', sessionFacts(scene, ended)), steps };
+  if (scene.expiries.some((each) => each.session === ended)) return withSteps(accountForSessionEnd(scene, ended), steps);
+  if (closed?.why !== 'session-timeout') return { cause: null, steps };
+  const cause = causeOf('session-given-up', { ...sessionFacts(scene, ended), client });
+  return { cause, steps: [...steps, ...faultsAmong(scene, [node, ...scene.ensemble.servers.map((each) => each.node)])] };
+}
+
+function accountForUselessConnection(scene: Scene, node: number, server: number): Account {
+  const { ensemble, names } = scene;
+  const ends = { client: names.node(node), server: names.node(server) };
+  if (!canRoundTrip(ensemble.world, node, server)) {
+    const isOver = (later: typeof ensemble): boolean => clientView(later, node).state !== 'CONNECTED';
+    return {
+      cause: causeOf('unaware-client', ends, { blames: cutsAmong(scene, [node, server]), prospect: { from: ensemble, isOver } }),
+      steps: [],
+    };
+  }
+  const because = explainOutage(scene, server);
+  return because === null ? { cause: null, steps: [] } : { cause: causeOf('unfit-server', ends, { because }), steps: quorumHistory(scene) };
+}
+
+function accountForConnecting(scene: Scene, node: number): Account {
+  const { ensemble, names } = scene;
+  const known = listKnownServers(ensemble, node);
+  const client = names.node(node);
+  const steps = faultsAmong(scene, [node, ...known]);
+  const reachable = known.filter((server) => canRoundTrip(ensemble.world, node, server));
+  const running = reachable.filter((server) => explainStopped(scene, [server]) === null);
+  if (ensemble.servers.some((each) => running.includes(each.node) && isServing(ensemble, each) && explainOutage(scene, each.node) === null))
+    return { cause: null, steps };
+  // Such a client doesn't need a quorum.
+  const mayRead =
+    ensemble.spec.clients.find(({ name }) => name === client)?.canBeReadOnly === true && ensemble.spec.zoo.readOnlyModeEnabled;
+  if (mayRead && running.length > 0) return { cause: null, steps: [...steps, ...quorumHistory(scene)] };
+  const isLimited = known.length < currentServers(ensemble).length;
+  const cutOff = causeOf(
+    'cut-off',
+    { client, servers: isLimited ? known.map(names.node) : [] },
+    { blames: known.flatMap((each) => cutsAmong(scene, [node, each])) },
+  );
+  const because = reachable.length === 0 ? cutOff : explainUnusable(scene, client, reachable, running);
+  // Without a quorum, knowing more servers wouldn't help.
+  const isNarrow = isLimited && because?.kind !== explainNoQuorum(scene)?.kind;
+  const cause = isNarrow
+    ? causeOf('knows-only', { client, servers: known.map(names.node) }, { because })
+    : causeOf('connecting', { client }, { because });
+  return { cause: because && cause, steps: [...steps, ...(reachable.length === 0 ? [] : quorumHistory(scene))] };
+}
+
+/** Why none of the servers that a client can reach takes it. Their own trouble comes first, since a leader wouldn't end it. */
+function explainUnusable(scene: Scene, client: string, reachable: readonly number[], running: readonly number[]): Cause | null {
+  const reasons = reachable.map((server) => explainOutage(scene, server));
+  const noQuorum = explainNoQuorum(scene);
+  if (reachable.length === 1) return reasons[0] ?? null;
+  if (running.length > 0 && noQuorum !== null) return noQuorum;
+  if (reasons.includes(null)) return null;
+  return causeOf('none-serving', { client }, { blames: reasons.flatMap((each) => each?.blames ?? []) });
+}
+
+/** Why a request couldn't leave its client. `isNamed` is for a request that isn't the failed line's own. */
+export function accountForUnsent(scene: Scene, { node, event, note }: Reply, isNamed: boolean): Account {
+  const hasConnected = findNotes(scene, 'client-session', node).some((each) => each.event < event);
+  const isServed =
+    findNotes(scene, 'serving').some((each) => each.event < event && each.note.serving) ||
+    findNotes(scene, 'established').some((each) => each.event < event);
+  const why = hasConnected ? 'disconnected' : isServed ? 'unconnected' : 'no-server';
+  const then = rewindScene(scene, event);
+  const { cause: because, steps } =
+    then === null || why === 'no-server' ? { cause: null, steps: connectionHistory(scene, node) } : accountForConnection(then, node);
+  const request = isNamed ? truncateText(operationText(note.operation)) : null;
+  return { cause: causeOf('unsent', { client: scene.names.node(node), request, event, why }, { because }), steps };
+}
+
+/** Why the connection ended with this reply. It starts from the reason that the client recorded. */
+export function accountForDisconnect(now: Scene, { node, event, note: reply }: Reply): Account {
+  const scene = rewindScene(now, event);
+  const states = findNotes(scene ?? now, 'client-state', node);
+  const lost = states.find((each) => each.event === event && each.note.state !== 'CONNECTED');
+  const server = lost?.note.server ?? null;
+  if (scene === null) return { cause: null, steps: [] };
+  if (lost === undefined || server === null) return accountForConnection(scene, node);
+  const since = states.findLast((each) => each.event < event && each.note.state === 'CONNECTED')?.event ?? 0;
+  const steps = connectionHistory(scene, node, since);
+  const ends = { client: scene.names.node(node), server: scene.names.node(server) };
+  const { why, session } = lost.note;
+  if (why === 'disconnected' || why === 'moved') return { cause: causeOf('told-to-disconnect', ends), steps };
+  if (why !== 'eof' && why !== 'reset' && why !== 'read-timeout' && why !== 'reply-too-long')
+    return withSteps(accountForConnection(scene, node), steps);
+  const loss = why === 'reply-too-long' ? undefined : scene.activity.losses.get(event);
+  if (loss?.reason.why === 'expired' && scene.expiries.some((each) => each.session === session))
+    return withSteps(accountForSessionEnd(scene, session), steps);
+  const lostBecause = (because: Cause | null): Cause => causeOf('connection-lost', { ...ends, event, why }, { because });
+  if (loss?.reason.why === 'cut-off')
+    return { cause: lostBecause(causeOf('cut-off', { client: ends.client, servers: [] }, { blames: loss.faults })), steps };
+  if (loss !== undefined && loss.reason.why !== 'left-quorum')
+    return { cause: lostBecause(causeOf('loss', { ...ends, loss: loss.reason }, { blames: loss.faults })), steps };
+  const outage = explainOutage(scene, server);
+  const context = [...steps, ...quorumHistory(scene, [server], since)];
+  if (loss !== undefined) return { cause: lostBecause(explainLeaving(ends, loss, outage)), steps: context };
+  // A read doesn't wait for the leader.
+  const needsLeader = why === 'read-timeout' && (isWrite(reply.operation) || reply.operation.op === 'sync');
+  return { cause: lostBecause(needsLeader && outage !== null ? causeOf('timed-out', ends, { because: outage }) : null), steps: context };
+}
+
+/** An election that follows a server's leaving didn't cause it, so only a lasting obstacle counts. Otherwise, the trace names the fault. */
+function explainLeaving(ends: { client: string; server: string }, { reason, faults }: ExplainedLoss, outage: Cause | null): Cause {
+  const left = { why: 'left-quorum', server: ends.server, fault: null } as const;
+  if (outage !== null && outage.blames.length > 0 && outage.kind !== 'silent-leader')
+    return causeOf('loss', { ...ends, loss: left }, { because: outage });
+  return causeOf('loss', { ...ends, loss: reason }, { blames: faults });
+}

@@ -1,0 +1,134 @@
+/** The causes that are about connections, sessions, and watches. A kind with an `event` makes its own cause a claim about that moment. */
+import { joinFirstFew, pluralize } from '../../../base/english.ts';
+import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';
+import { DISCONNECT_REASONS } from '../../../text/narration/client.ts';
+import { timeoutText, timeSpanText } from '../../../text/time.ts';
+import { joined, type Context } from './wording.ts';
+
+interface Client {
+  readonly client: string;
+}
+
+interface Connection extends Client {
+  readonly server: string;
+}
+
+export interface Session extends Client {
+  readonly session: string;
+  /** Null if the session's owner is unknown. */
+  readonly timeout: { readonly grantedMs: number; readonly askedMs: number } | null;
+}
+
+interface Watched extends Client {
+  readonly path: string;
+  /** The write that the client missed. */
+  readonly write: string;
+}
+
+/** `since` is the request that set a watch after those writes. `ignored` is a later write that doesn't cause the event. */
+interface Triggers extends Client {
+  readonly watchEvent: string;
+  readonly path: string;
+  readonly count: number;
+  readonly since: { readonly request: string; readonly event: number } | null;
+  readonly ignored: 'child-data' | 'grandchild' | null;
+}
+
+const IGNORED = { 'child-data': "a child's data", grandchild: 'grandchildren' } as const;
+
+function timeoutClause({ timeout }: Session): string {
+  if (timeout === null) return '';
+  const limited = timeout.askedMs === timeout.grantedMs ? '' : `, which the servers granted instead of ${timeoutText(timeout.askedMs)}`;
+  return ` (timeout ${timeoutText(timeout.grantedMs)}${limited})`;
+}
+
+function sessionText(session: Session): string {
+  return `${session.client}'s session${timeoutClause(session)}`;
+}
+
+function describeTriggers({ client, watchEvent, path, count, since, ignored }: Triggers): string {
+  const writes = count === 0 ? 'no committed write' : `only ${pluralize(count, 'committed write')}`;
+  const verbs: Record<string, string> = {
+    NodeChildrenChanged: 'created or deleted a direct child of',
+    NodeDataChanged: 'set the data of',
+    NodeCreated: 'created',
+  };
+  const claim = `${since === null ? '' : `after ${client}'s ${since.request}, `}${writes} ${verbs[watchEvent] ?? 'deleted'} ${path}`;
+  return ignored === null
+    ? `${claim}, which is what ${watchEvent} reports`
+    : `a child watch doesn't report ${IGNORED[ignored]}, and ${claim}`;
+}
+
+export const CLIENT_WORDINGS = {
+  connected: (f: Connection & { isMoveWanted: boolean }) =>
+    `${f.client} was connected to ${f.server}${f.isMoveWanted ? ', and a client moves only when its connection ends' : ''}`,
+  served: (f: Connection & { voters: readonly string[] }) =>
+    `${f.client} was connected to ${f.server}, which ${f.voters.includes(f.server) ? 'was part of' : 'was observing'} a working quorum (${joinFirstFew(f.voters)})`,
+  'served-alone': (f: Connection) =>
+    `${f.client} was connected to ${f.server}, which answers reads by itself until it notices that it has no quorum`,
+  'read-only': (f: Connection) => `${f.client} was connected to ${f.server} in read-only mode, which refuses writes`,
+  'never-read-only': (f: Client) => `${f.client} doesn't allow read-only connections`,
+  'unfit-server': (f: Connection, { because }: Context) => because && `${f.client} was connected to ${f.server}, but ${because}`,
+  'unaware-client': (f: Connection, { yet }: Context) => `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
+  /** An empty list means all servers. */
+  'cut-off': (f: Client & { servers: readonly string[] }) =>
+    `${f.client} was cut off from ${f.servers.length === 0 ? 'every server' : joinFirstFew(f.servers)}`,
+  'knows-only': (f: Client & { servers: readonly string[] }, { because }: Context) =>
+    `${f.client} knows only ${joinFirstFew(f.servers)}${joined(', and ', because)}`,
+  connecting: (f: Client, { because }: Context) => because && `${f.client} couldn't connect, because ${because}`,
+  'none-serving': (f: Client) => `no server that ${f.client} could reach was serving`,
+  disconnected: (f: Client & { known: readonly string[] }) =>
+    `${f.client} was disconnected${f.known.length === 0 ? '' : ` (it knows only ${joinFirstFew(f.known)})`}`,
+  'connection-lost': (f: Connection & { event: number; why: keyof typeof DISCONNECT_REASONS }, { because }: Context) =>
+    `${f.client} lost its connection to ${f.server} because ${because ?? DISCONNECT_REASONS[f.why]}`,
+  loss: (f: Connection & { loss: ConnectionLoss }, { because }: Context) => describeConnectionLoss(f.loss, 'past') + joined(': ', because),
+  'timed-out': (f: Connection, { because }: Context) => because && `${f.server} didn't answer in time: ${because}`,
+  'told-to-disconnect': (f: Connection) => `the script disconnected ${f.client} from ${f.server}`,
+  'reply-lost': (f: { zxid: string }, { because }: Context) => because && `${because}. The write itself was committed as ${f.zxid}`,
+  unsent: (f: Client & { request: string | null; event: number; why: 'disconnected' | 'unconnected' | 'no-server' }, c: Context) => {
+    const reasons = {
+      disconnected: `${f.client} was disconnected at the time`,
+      unconnected: `${f.client} had never connected`,
+      'no-server': 'no server had started serving',
+    };
+    return `${f.request === null ? 'the request' : `${f.client}'s ${f.request}`} was never sent, because ${c.because ?? reasons[f.why]}`;
+  },
+  'auth-failed': (f: Client) => `${f.client} had failed to authenticate`,
+
+  'session-closed': (f: Session) => `${f.client} closed its session`,
+  'session-killed': (f: Session) => `an \`expire\` fault ended ${f.client}'s session`,
+  'session-expired': (f: Session & { event: number }, { because }: Context) => `${sessionText(f)} expired${joined(' while ', because)}`,
+  'session-given-up': (f: Session) =>
+    `${f.client} had given up on its session${timeoutClause(f)}, because ${DISCONNECT_REASONS['session-timeout']}`,
+  'session-abandoned': (f: Client) => `${f.client} had stopped using it`,
+  'unaware-of-expiry': (f: { name: string; hasAnswered: boolean }, { because, yet }: Context) =>
+    because && `${because}, but ${f.name} ${f.hasAnswered ? 'had answered without knowing that' : `hadn't found out${yet}`}`,
+  // The next two continue a sentence, as in "it belonged to alice's session".
+  'session-alive': (f: Session & { hinderedUs: number | null }, { because, yet, leftUs }: Context) => {
+    if (because === null) return `${f.client}'s session, which was still alive`;
+    const hindered = f.hinderedUs === null || f.hinderedUs < 1000 ? because : `${because} (for ${timeSpanText(f.hinderedUs)})`;
+    return `${sessionText(f)}, which hadn't expired${yet} although ${hindered}${leftUs === null ? '' : `. It had ${timeSpanText(leftUs)} left`}`;
+  },
+  'session-stuck': (f: Session, { because }: Context) =>
+    `${f.client}'s session, which ${because === null ? "hadn't expired" : `couldn't expire because ${because}`}`,
+  'session-known': (_: Client, { because }: Context) => because && `the servers still had ${because}`,
+  'session-survived': (f: Session) => `${sessionText(f)} was still alive`,
+
+  'too-few-triggers': describeTriggers,
+  'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path}`,
+  'no-such-watch': (f: Client & { path: string }) => `${f.client} had no such watch on ${f.path}`,
+  'watch-refused': (f: Client & { request: string; error: string }) =>
+    `${f.client}'s ${f.request} failed with ${f.error}, so it set no watch`,
+  'wrong-watch': (f: Client & { request: string; watchEvent: string }) =>
+    `${f.client}'s ${f.request} sets a kind of watch that doesn't report ${f.watchEvent}`,
+  'late-watch': (f: Watched) => `${f.client} set its watch only after ${f.write}`,
+  'spent-watch': (f: Watched & { spender: string }) =>
+    `a watch fires only once: ${f.spender} used up ${f.client}'s, and ${f.client} had set no other before ${f.write}`,
+  'removed-watch': (f: Client) => `${f.client} had removed its watch`,
+  'expired-watch': (_: Client, { because }: Context) => because && `${because}, and its watches ended with it`,
+  'earlier-watch': (f: Client) => `${f.client} had set its watch in an earlier session`,
+  'interrupted-watch': (f: Watched & { event: number; isOneTime: boolean }) =>
+    `${f.client} was disconnected during ${f.write}, and ${f.isOneTime ? 'a restored watch sees only the state that it finds' : "a persistent watch doesn't report what it missed"}`,
+  unreported: (f: { names: readonly string[]; key: string }, { because }: Context) =>
+    `${joinFirstFew(f.names)} had never reported "${f.key}"${joined(', and ', because)}`,
+};

@@ -1,0 +1,30 @@
+/** The causes that are about the line itself: how it's written, when it ran, and what it measured. */
+import { shortTimeText, timeSpanText } from '../../../text/time.ts';
+import { joined, type Context } from './wording.ts';
+
+/** `untilUs` is null for the default limit. */
+export interface RunLimit {
+  readonly untilUs: number | null;
+  readonly defaultUs: number;
+}
+
+export function describeRunLimit({ untilUs, defaultUs }: RunLimit): string {
+  return untilUs === null ? `a run lasts at most ${timeSpanText(defaultUs)}` : `\`until\` limits the run to ${timeSpanText(untilUs)}`;
+}
+
+export const LINE_WORDINGS = {
+  'too-early': () => "the script didn't wait long enough",
+  'too-late': (f: { heldAt: number; enteredAt: number }, { because }: Context) =>
+    `it last happened at ${shortTimeText(f.heldAt)}, before this line began to wait at ${shortTimeText(f.enteredAt)}${joined('. After that, ', because)}`,
+  'run-limit': (f: RunLimit) => `the script needs more time, but ${describeRunLimit(f)}`,
+  'split-listing': () => 'a list after `expect` allows any one of its items, so write several children as "a, b"',
+  'listing-format': (f: { isEmpty: boolean }) =>
+    f.isEmpty
+      ? 'there were no children, but `expect` needs an empty list written as "", without brackets'
+      : 'these are the expected children, but `expect` needs them sorted, separated by ", ", and without brackets',
+  'longest-wait': (f: { client: string; from: number; to: number | null; leader: { name: string; at: number } | null }, c: Context) => {
+    const span = `from ${shortTimeText(f.from)} ${f.to === null ? 'on' : `to ${shortTimeText(f.to)}`}`;
+    const failover = f.leader === null ? '' : `, and ${f.leader.name} became the leader only at ${shortTimeText(f.leader.at)}`;
+    return `${f.client} waited longest for an answer, ${span}${failover}${joined('. At the end, ', c.because)}`;
+  },
+};

@@ -1,0 +1,86 @@
+/** The causes that are about processes, quorums, and elections. */
+import { joinFirstFew, pluralize } from '../../../base/english.ts';
+import { timeSpanText } from '../../../text/time.ts';
+import type { Outsider } from '../../../view/end-state.ts';
+import { joined, type Context, type NoFacts } from './wording.ts';
+
+const STOPS = {
+  removed: ['had been removed', 'had been removed'],
+  starting: ['was still starting', 'were still starting'],
+  paused: ['was paused', 'were paused'],
+  unstarted: ["hadn't been started", "hadn't been started"],
+  refused: ['had refused to start', 'had refused to start'],
+  exited: ['had exited after a fatal error', 'had exited after fatal errors'],
+  down: ['was down', 'were down'],
+} as const;
+
+export type Stop = keyof typeof STOPS;
+
+const OUTSIDERS: Readonly<Record<Outsider['why'], string>> = {
+  'cut-off': 'was cut off from the leader',
+  'own-name': "had a DNS name that didn't resolve",
+  'leader-name': "couldn't resolve the leader's DNS name",
+  'full-disk': 'had a full disk',
+  synchronizing: "hadn't finished synchronizing with the leader",
+  looking: "hadn't found the leader",
+};
+
+export const SERVER_WORDINGS = {
+  stopped: (f: { names: readonly string[]; how: Stop }) => `${joinFirstFew(f.names)} ${STOPS[f.how][f.names.length === 1 ? 0 : 1]}`,
+  'none-running': () => 'no server was running',
+  'too-few-voters': (f: { running: number; voters: number; quorum: number; hasObservers: boolean }) => {
+    const count = `${f.running === 0 ? 'none' : `only ${f.running}`} of the ${f.voters} voters ${f.running <= 1 ? 'was' : 'were'} running`;
+    return `${count}, and a quorum is ${f.quorum}${f.hasObservers ? " (observers don't count)" : ''}`;
+  },
+  'too-few-groups': () => 'the servers that were running and in contact had no majority of the groups',
+  split: (f: { voters: number; quorum: number }) =>
+    `the network kept every running server from reaching a quorum, which is ${f.quorum} of the ${f.voters} voters`,
+  alone: (f: { server: string }) => `${f.server} was cut off from all the other servers`,
+  'full-disks': ({ servers }: { servers: readonly string[] }) =>
+    `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}, which left too few voters that could write`,
+  'silent-leader': (f: { leader: string; follower: string; how: 'off' | 'paused' | 'cut-off'; syncLimitUs: number }, { yet }: Context) => {
+    const how = { off: 'had lost power', paused: 'was paused', 'cut-off': `was cut off from ${f.follower}` }[f.how];
+    return `the leader, ${f.leader}, ${how}, but ${f.follower} hadn't timed out waiting for it${yet} (syncLimit is ${timeSpanText(f.syncLimitUs)})`;
+  },
+  'failed-terms': (f: { server: string; times: number; reason: string }) =>
+    `${f.server} had won ${f.times === 1 ? 'an election' : pluralize(f.times, 'election')}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`,
+  forming: (f: { server: string }, { yet }: Context) => `${f.server} had won the election, but hadn't synchronized a quorum${yet}`,
+  // An election that never ends has another cause.
+  electing: (f: { isFirst: boolean }, { leftUs }: Context) =>
+    leftUs === null ? null : `the servers hadn't elected ${f.isFirst ? 'their first' : 'a new'} leader yet`,
+  outsider: (f: { server: string; why: Outsider['why'] }, { yet }: Context) => `${f.server} ${OUTSIDERS[f.why]}${yet}`,
+  deposed: (f: { server: string; epoch: number }) =>
+    `${f.server} still led epoch ${f.epoch}, and hadn't noticed that it had lost its quorum`,
+  'unaware-leader': (f: { server: string; syncLimitUs: number }, { yet }: Context) =>
+    `${f.server} hadn't noticed${yet} that it had lost its quorum (syncLimit is ${timeSpanText(f.syncLimitUs)})`,
+  'paused-leader': (f: { server: string }) => `${f.server} was paused, and a paused leader keeps its role`,
+  'unaware-learner': (f: { server: string }, { because }: Context) =>
+    because && `${f.server} keeps its role until it times out, although ${because}`,
+  'lasting-leader': (f: { server: string; voters: readonly string[] }) =>
+    `${f.server} had a quorum (${joinFirstFew(f.voters)}), and a leader keeps its role for as long as it has one`,
+  working: (f: { server: string; voters: readonly string[] }) =>
+    `${f.server} ${f.voters.includes(f.server) ? 'was part of' : 'was observing'} a working quorum (${joinFirstFew(f.voters)})`,
+  'wrong-role': (f: { server: string; isObserver: boolean }) =>
+    f.isObserver ? `${f.server} is an observer, so it can't follow or be elected` : `${f.server} is a voter, not an observer`,
+  'joined-late': (f: { server: string; leader: string }) =>
+    `${f.leader} had already been elected when ${f.server} joined, and a leader keeps its role`,
+  'newer-zxid': (f: { server: string; leader: string; own: string; winning: string }) =>
+    `${f.leader} won the election with a newer last zxid than ${f.server}'s (${f.winning} against ${f.own})`,
+  elected: (f: { server: string; leader: string; isById: boolean }) =>
+    `${f.leader} won the election${f.isById ? `, because it had the same last zxid as ${f.server} and a higher server ID` : ''}`,
+  /** `role` is what the client uses the server for. */
+  unapplied: (f: { server: string; zxid: string; client?: { name: string; role: 'read from' | 'watches through' } }, c: Context) => {
+    const subject = f.client === undefined ? f.server : `${f.client.name} ${f.client.role} ${f.server}, which`;
+    return `${subject} hadn't applied ${f.zxid}${c.yet}${joined(', because ', c.because)}`;
+  },
+  unproposed: (f: { zxid: string; latest: string }) => `no leader had proposed ${f.zxid}, and the latest proposal was ${f.latest}`,
+  'no-tree': (_: NoFacts, { because }: Context) => because && `${because}, and a condition on znodes is false on a server that's down`,
+  'setting-off': (f: { setting: 'extendedTypesEnabled' | 'reconfigEnabled' | 'readOnlyModeEnabled' | 'enforceQuota' }) => {
+    const effects: Partial<Record<typeof f.setting, string>> = {
+      extendedTypesEnabled: ', which TTL znodes need',
+      enforceQuota: ', so no quota refuses a write',
+    };
+    return `the ensemble doesn't have ${f.setting}${effects[f.setting] ?? ''}`;
+  },
+  'new-voters-absent': () => 'too few of the new voters were connected to the leader',
+};

@@ -1,0 +1,97 @@
+/** Says why a client lost its connection: in the present for its history, and in the past for a failed line. */
+import type { Action } from '../actions/action.ts';
+import { unreachable } from '../base/assert.ts';
+import { formatCount, pluralize } from '../base/english.ts';
+import type { NameLookup } from '../ensemble/names.ts';
+import { describeReasonCode } from './narration/zab.ts';
+
+export type ConnectionLoss =
+  | { readonly why: 'cut-off' | 'expired' | 'moved' | 'bad-password' }
+  | { readonly why: 'partitioned' | 'paused' | 'down' | 'restarted' | 'starting' | 'redirected'; readonly server: string }
+  | { readonly why: 'crashed'; readonly server: string; readonly verb: Action['type'] }
+  /** `fault` is from `describeFault`. */
+  | { readonly why: 'left-quorum'; readonly server: string; readonly fault: string | null }
+  | { readonly why: 'reset'; readonly verb: 'close' | 'break' | 'lose-reply' | 'lose-request' }
+  | { readonly why: 'too-long'; readonly bytes: number; readonly limit: number; readonly watches: number }
+  | { readonly why: 'too-many'; readonly server: string; readonly host: string; readonly setting: string; readonly limit: number }
+  | { readonly why: 'ahead'; readonly server: string; readonly seen: string; readonly last: string }
+  | { readonly why: 'rejected'; readonly server: string; readonly error: string }
+  | { readonly why: 'closed'; readonly server: string; readonly code: string };
+
+/** The reasons of `closeConnection`. Any other reason describes bytes that the server couldn't read. */
+const SERVER_CLOSE_TEXT: Readonly<Record<string, (server: string) => string>> = {
+  'not-serving': (server) => `${server} wasn't serving clients`,
+  'server-shutdown': (server) => `${server} stopped serving clients`,
+  'session-closed': () => 'its session was closed',
+  expired: () => 'its session expired',
+  'stale-request': (server) => `${server} dropped a stale request`,
+  'not-read-only-client': (server) => `${server} is in read-only mode, which the client doesn't accept`,
+  'session-of-all-servers': (server) => `${server} is in read-only mode, so it can't resume the session`,
+  'client-reconnect': () => 'another connection resumed its session',
+  'client-silent': (server) => `${server} heard nothing from it for too long`,
+  'failed-handshake': (server) => `${server} couldn't establish a secure connection`,
+};
+
+const SERVER_FAULT_TEXT: Readonly<Partial<Record<Action['type'], string>>> = {
+  kill: 'was killed',
+  stop: 'was stopped',
+  'power-loss': 'lost power',
+  pause: 'was paused',
+};
+
+/** Describes a past fault as a clause. */
+export function describeFault(fault: Action, w: NameLookup): string {
+  const done = SERVER_FAULT_TEXT[fault.type];
+  if (done !== undefined && 'node' in fault) return `${w.node(fault.node)} ${done}`;
+  if (fault.type === 'partition' || fault.type === 'cut') return 'the network was partitioned';
+  return `a \`${fault.type}\` fault${'node' in fault ? ` on ${w.node(fault.node)}` : ''}`;
+}
+
+/** Returns a clause, in which "it" is the client. */
+export function describeConnectionLoss(loss: ConnectionLoss, tense: 'present' | 'past'): string {
+  const verb = (present: string, past: string): string => (tense === 'present' ? present : past);
+  const [is, has] = [verb('is', 'was'), verb('has', 'had')];
+  switch (loss.why) {
+    case 'cut-off':
+      return `${verb("it's", 'it was')} cut off from all servers`;
+    case 'partitioned':
+      return `a partition ${verb('separates', 'separated')} it from ${loss.server}`;
+    case 'paused':
+    case 'down':
+      return `${loss.server} ${is} ${loss.why}`;
+    case 'crashed':
+      return `${loss.server} ${SERVER_FAULT_TEXT[loss.verb]}`;
+    case 'restarted':
+      return `${loss.server} was restarted`;
+    case 'starting':
+      return `${loss.server} ${has} just started and ${verb("isn't serving yet", "wasn't serving")}`;
+    case 'left-quorum':
+      return `${loss.server} left the quorum${loss.fault === null ? '' : ` after ${loss.fault}`}`;
+    case 'expired':
+      return 'its session expired';
+    case 'reset':
+      return `a \`${loss.verb}\` fault reset the connection`;
+    case 'redirected':
+      return `a \`move\` fault ${verb('sends', 'sent')} it to ${loss.server}`;
+    case 'too-long': {
+      const request = loss.watches === 0 ? 'request' : `request to restore ${pluralize(loss.watches, 'watch', 'watches')}`;
+      return `its ${request} ${has} ${formatCount(loss.bytes)} bytes, which exceeds jute.maxbuffer (${formatCount(loss.limit)})`;
+    }
+    case 'too-many': {
+      const origin = loss.setting === 'maxCnxns' ? '' : ` from ${loss.host}`;
+      return `${loss.server} already ${has} ${pluralize(loss.limit, 'connection')}${origin} (${loss.setting})`;
+    }
+    case 'ahead':
+      return `it ${has} seen zxid ${loss.seen}, but ${loss.server} ${is} only at ${loss.last}`;
+    case 'moved':
+      return `its session ${has} moved to another connection`;
+    case 'bad-password':
+      return `the session's password ${is} wrong`;
+    case 'rejected':
+      return `${loss.server} ${verb('hangs', 'hung')} up after replying ${loss.error}`;
+    case 'closed':
+      return SERVER_CLOSE_TEXT[loss.code]?.(loss.server) ?? `${loss.server} rejected what it sent (${describeReasonCode(loss.code)})`;
+    default:
+      return unreachable(loss);
+  }
+}
