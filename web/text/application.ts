@@ -3,6 +3,7 @@ import { formatCount, joinFirstFew, pluralize } from '../../src/base/english.ts'
 import { shortenMiddle, truncateText } from '../../src/base/text.ts';
 import { describeProgramFailure } from '../../src/text/narration/programs.ts';
 import { timeSpanText } from '../../src/text/time.ts';
+import type { OldSession } from '../../src/view/live/expiry-steps.ts';
 import type { ApplicationCost, ClientWait, Handover, WorkloadCost } from '../../src/view/application/cost.ts';
 import type { ApplicationCall, ApplicationCard, ProcessStatus } from '../../src/view/application/stage.ts';
 import type { ApplicationStatus, RoleHolder } from '../../src/view/application/status.ts';
@@ -93,8 +94,10 @@ export function applicationStepText(facts: ApplicationFacts): string {
   }
 }
 
-export function expiryText(client: string, deleted: readonly string[]): string {
-  return `${client}’s session expires${deleted.length === 0 ? '' : `, so ZooKeeper deletes ${joinFirstFew(deleted.map(shortPath))}`}`;
+export const sessionText = (client: string, old: OldSession): string => `${client}’s ${old === null ? '' : 'old '}session`;
+
+export function expiryText(client: string, deleted: readonly string[], old: OldSession = null): string {
+  return `${sessionText(client, old)} expires${deleted.length === 0 ? '' : `, so ZooKeeper deletes ${joinFirstFew(deleted.map(shortPath))}`}`;
 }
 
 function roleClause({ role: { name, recipe, isHolder } }: Pick<RoleHolder, 'role'>): string {

@@ -86,6 +86,8 @@ export function loopText({ name, note }: Departure): string {
 /** Adds what the writes are doing to `plain`, which describes the condition. */
 function stateText({ condition, flow, latencyUs, isLeaderNew, application }: LiveViewModel, plain: string): string {
   if (application?.hasPrograms === true) return condition.kind === 'working' ? applicationStateText(application) : plain;
+  if (flow === 'stuck' && condition.kind === 'working' && !condition.isAnyClientConnected)
+    return `Writes are stuck. ${condition.leader} leads, but no client has reconnected yet.`;
   if (flow === 'stuck') return `Writes are stuck. ${plain}`;
   if (condition.kind !== 'working')
     return condition.kind === 'countdown' && flow === 'flowing' ? `The ensemble still has a quorum. ${plain}` : plain;

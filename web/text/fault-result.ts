@@ -22,6 +22,8 @@ export const RESULT_TEXT = {
   tracing: 'Tracing the causes…',
   replay: 'Replay slowly',
   undo: 'Undo',
+  more: 'More actions',
+  moreBelow: 'More below',
   save: 'Save as a test',
   vary: 'Vary this',
   hunt: 'Hunt from here',
@@ -238,8 +240,8 @@ export function headlineText(result: FaultResult, violated: string | null): stri
   return `${situationText(result)} ${impactText(result).join('')} ${outcomeText(result, violated)}`.trim();
 }
 
-export function periodText({ faults: [first], at }: FaultResult, isCounting: boolean): string {
-  return `From ${shortTimeText(first.at)} to ${shortTimeText(at)}${isCounting ? ', and still counting' : ''}`;
+export function periodText({ faults: [first], at }: FaultResult): string {
+  return `From ${shortTimeText(first.at)} to ${shortTimeText(at)}`;
 }
 
 const latencyText = (us: number | null): string => (us === null ? 'none' : timeSpanText(us));

@@ -2,7 +2,6 @@
 export const LABS_TEXT = {
   title: 'Labs',
   lede: 'Write part of the system yourself. Zablab tests your code with injected faults and shows you the smallest run in which it fails.',
-  back: 'Learn',
   which: 'Choose a lab',
   handout: 'Handout',
   scenarios: 'Run in the workbench:',

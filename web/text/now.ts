@@ -69,7 +69,7 @@ export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
 /** A row's result in one sentence: who won its election, or else its latest step. */
 export function rowText({ steps }: StepRow, run: RunInfo | null): string {
   const last = steps.at(-1) ?? steps[0];
-  if (last.facts.kind === 'session-end') return `${expiryText(last.facts.client, last.facts.deleted)}.`;
+  if (last.facts.kind === 'session-end') return `${expiryText(last.facts.client, last.facts.deleted, last.facts.old)}.`;
   if (last.sequence.topic === 'connection') return steps.map((step) => stepText(step.facts, false, run)).join(' ');
   const { facts } = steps.findLast((step) => step.facts.kind === 'winner') ?? last;
   if (facts.kind !== 'winner' || last.facts.kind === 'called-off') return stepText(last.facts, false, run);
@@ -88,7 +88,7 @@ export function rowTitle({ steps }: StepRow, run: RunInfo | null): string {
   const { facts } = steps.findLast((step) => step.facts.kind === 'winner') ?? steps[0];
   if (facts.kind === 'winner') return `${facts.server} wins the election.`;
   if ('sync' in facts) return `${facts.sync.leader} synchronizes ${facts.sync.learner}.`;
-  if (facts.kind === 'expiry') return `${expiryText(facts.client, [])}.`;
+  if (facts.kind === 'expiry') return `${expiryText(facts.client, [], facts.old)}.`;
   const [{ sequence }] = steps;
   if (sequence.topic !== 'connection') return 'The servers hold an election.';
   return `${run?.nodes.find(({ node }) => node === sequence.node)?.name ?? 'A client'} loses the connection.`;

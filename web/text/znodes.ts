@@ -15,6 +15,7 @@ export const ZNODES_TEXT = {
   ],
   isDown: 'down',
   allDown: 'No server is running. A server keeps its tree in memory and rebuilds it from disk when it starts.',
+  notLoaded: 'No tree has been loaded yet. A server rebuilds its tree from disk as it starts.',
   missing: 'doesn’t exist',
   stale: 'stale',
   uncommitted: 'not committed',
@@ -22,6 +23,7 @@ export const ZNODES_TEXT = {
 } as const;
 
 export const serverDownText = (name: string): string => `${name} is down. It will rebuild its tree from disk when it starts.`;
+export const notLoadedText = (name: string): string => `${name} hasn’t loaded its tree from disk yet.`;
 export const znodeCountText = (n: number): string => (n === 1 ? '1 znode' : `${formatCount(n)} znodes`);
 export const znodeDetailsLabel = (path: string): string => `Details of ${path}`;
 export const onServersText = (names: string): string => `on ${names}`;

@@ -2,6 +2,7 @@
 import { peek } from '../../base/parts.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { Countdown } from './countdowns.ts';
@@ -29,6 +30,7 @@ export type Condition =
       readonly isFragile: boolean;
       /** Whether every client that was ever started is connected. */
       readonly areClientsConnected: boolean;
+      readonly isAnyClientConnected: boolean;
     };
 
 /** Countdowns that end within this time of each other are named together. */
@@ -69,13 +71,20 @@ export function findCondition(
   const behind = members
     .filter(({ refs }) => peek(world.parts, refs.database).lastProcessedZxid < settled)
     .map(({ name }) => ({ name, why: 'behind' as const }));
-  const areClientsConnected = ensemble.clients.every(
-    ({ node, client }) =>
-      peek(world.parts, nodeOf(world, node).part).process === 0 ||
-      (isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED'),
-  );
+  const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
+  const connected = started.filter(({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED');
+  const areClientsConnected = connected.length === started.length;
+  const isAnyClientConnected = connected.length > 0 || realClients(ensemble).length > 0;
   const servers = members.length - behind.length;
-  return { kind: 'working', leader: leader.name, servers, absent: [...absent, ...behind], isFragile, areClientsConnected };
+  return {
+    kind: 'working',
+    leader: leader.name,
+    servers,
+    absent: [...absent, ...behind],
+    isFragile,
+    areClientsConnected,
+    isAnyClientConnected,
+  };
 }
 
 function leaderlessCondition(ensemble: Ensemble): Condition {

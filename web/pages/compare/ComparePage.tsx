@@ -159,7 +159,7 @@ function Side({ title, answer, broken, result, stage, marks }: SideProps): React
           <div className="result-card">
             <div className="result-body">
               <ResultHeadline result={result} violated={broken?.property ?? null} />
-              <ResultFigures result={result} isCurrent={false} />
+              <ResultFigures result={result} />
             </div>
           </div>
         </div>

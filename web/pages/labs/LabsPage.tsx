@@ -12,7 +12,6 @@ import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { labProgramStore } from '../../store/lab-programs.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { showPage } from '../../run/navigate.ts';
-import { addressOf } from '../../store/route.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import { loadProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
@@ -33,9 +32,6 @@ export function LabsPage(): ReactElement | null {
   return (
     <div className="site-page labs-page">
       <header>
-        <a className="link muted" href={addressOf('learn')}>
-          {LABS_TEXT.back}
-        </a>
         <h1 className="display">{LABS_TEXT.title}</h1>
         <p className="lede">{LABS_TEXT.lede}</p>
       </header>

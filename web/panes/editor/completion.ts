@@ -64,7 +64,8 @@ function insertExample(view: EditorView): boolean {
 
 async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null> {
   const hint = await fetchHoverHint(view.state.doc.toString(), pos);
-  if (hint === null) return null;
+  // The editor takes a result for part of its line.
+  if (hint === null || view.dom.querySelector('.cm-notice:hover') !== null) return null;
   const { from, to, title, text, form } = hint;
   const dom = createDomElement(
     'div',

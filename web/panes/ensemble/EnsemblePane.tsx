@@ -11,6 +11,7 @@ import { update, useStore } from '../../store/store.ts';
 import { ensembleSizeLabel, quorumNote } from '../../text/ensemble.ts';
 import { CHAOS_TEXT, NETWORK_TEXT, ENSEMBLE_SIZE_TEXT } from '../../text/network.ts';
 import { TRAFFIC_TEXT, trafficLabel } from '../../text/traffic.ts';
+import { PhoneDemonstrationMenu } from '../now/Demonstrations.tsx';
 import { isChaosOn, setChaosEnabled } from './actions.ts';
 import { FaultBar, SelectionBar } from './FaultBar.tsx';
 import { LiveScene } from './LiveScene.tsx';
@@ -22,6 +23,9 @@ import { isSending } from './traffic.ts';
 import { APPLICATION_TEXT } from '../../text/application.ts';
 import { TryBar } from './TryBar.tsx';
 import './ensemble.css';
+
+/** A longer label, such as one with observers, takes the room of a narrow pane's title. */
+const SHORT_SIZE_MAX = '99 servers'.length;
 
 export function EnsemblePane(): ReactElement {
   const besideLink = useRef<HTMLSpanElement>(null);
@@ -41,7 +45,9 @@ export function EnsemblePane(): ReactElement {
       <PaneControls>
         <SceneToggle />
         <DialogTrigger {...usePopup('size')}>
-          <Button hasMenu>{size}</Button>
+          <Button hasMenu data-long={size.length > SHORT_SIZE_MAX || undefined}>
+            {size}
+          </Button>
           <Popover title={ENSEMBLE_SIZE_TEXT.title} className="settings">
             <EnsembleSizeSettings />
           </Popover>
@@ -70,6 +76,7 @@ export function EnsemblePane(): ReactElement {
           {CHAOS_TEXT.title}
         </Switch>
       </PaneControls>
+      <PhoneDemonstrationMenu />
       <span ref={besideLink} className="ensemble-anchor" />
       <span ref={besideNetwork} className="ensemble-anchor is-for-network" />
       <LiveScene beside={besideLink} />

@@ -5,6 +5,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { loadLibrary } from '../../run/load-library.ts';
 import { openFromLibrary } from '../../run/open-run.ts';
+import { defaultScenario } from '../../run/scenarios.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
@@ -39,15 +40,26 @@ export function DemonstrationOffer(): ReactElement | null {
 
 export function DemonstrationMenu(): ReactElement | null {
   const isOffered = useStore((state) => canOffer(state) && (!isUntold(state) || showsDemonstration(state)));
-  if (!isOffered) return null;
+  return isOffered ? <Choices label={NOW_TEXT.demonstrations} /> : null;
+}
+
+/** A phone's first screen has no room for Now, so it offers the demonstrations above the picture. */
+export function PhoneDemonstrationMenu(): ReactElement | null {
+  const isOffered = useStore(
+    (state) => state.isNarrow && state.scenario.id === defaultScenario().id && !state.isProjecting && isUntold(state) && canOffer(state),
+  );
+  return isOffered ? <Choices label={NOW_TEXT.offer} className="ensemble-offer" /> : null;
+}
+
+function Choices({ label, className = '' }: { readonly label: string; readonly className?: string }): ReactElement {
   return (
     <MenuTrigger>
-      <Button variant="plain" hasMenu>
-        {NOW_TEXT.demonstrations}
+      <Button variant="plain" className={className} hasMenu>
+        {label}
       </Button>
       <Menu title={NOW_TEXT.demonstrations}>
-        {[...DEMONSTRATIONS].map(([id, label]) => (
-          <MenuItem key={id} label={label} onAction={() => void openDemonstration(id)} />
+        {[...DEMONSTRATIONS].map(([id, name]) => (
+          <MenuItem key={id} label={name} onAction={() => void openDemonstration(id)} />
         ))}
       </Menu>
     </MenuTrigger>

@@ -1,8 +1,10 @@
 /** The result of the latest fault as a card, and the earlier results as one row each. */
-import { useState, type ReactElement } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
+import { MenuTrigger } from 'react-aria-components';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
+import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { showPane } from '../../run/navigate.ts';
 import type { State } from '../../store/state.ts';
 import { getState, update, useStore } from '../../store/store.ts';
@@ -75,7 +77,6 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
 function ResultCard({ result }: { readonly result: FaultResult }): ReactElement {
   const violated = useStore(({ light: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
   const [showsCauses, setShowsCauses] = useState(false);
-  const isCurrent = useStore(({ live }) => live.isResultCurrent && live.results.at(-1) === result);
   const canCarryOn = useStore(canCarryRunOn);
   const canHunt = useStore(({ light }) => light.first === null);
   return (
@@ -83,7 +84,8 @@ function ResultCard({ result }: { readonly result: FaultResult }): ReactElement 
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard has to scroll it. */}
       <section className="result-body" tabIndex={0} aria-label={RESULT_TEXT.figures}>
         <ResultHeadline result={result} violated={violated} />
-        {showsCauses ? <ResultCauses result={result} /> : <ResultFigures result={result} isCurrent={isCurrent} />}
+        {showsCauses ? <ResultCauses result={result} /> : <ResultFigures result={result} />}
+        <MoreBelow />
       </section>
       <Button variant="plain" className="result-close" icon="x" label={RESULT_TEXT.close} onPress={() => choose(0)} />
       <div className="result-actions">
@@ -92,14 +94,41 @@ function ResultCard({ result }: { readonly result: FaultResult }): ReactElement 
         </Button>
         <Button onPress={() => void replaySlowly(result)}>{RESULT_TEXT.replay}</Button>
         {result.faults[0].isClick && <Button onPress={() => void undoFaults(result)}>{RESULT_TEXT.undo}</Button>}
+        {canCarryOn && (
+          <MenuTrigger>
+            <Button className="result-menu" icon="more" label={RESULT_TEXT.more} />
+            <Menu title={RESULT_TEXT.more} placement="bottom end">
+              <MenuItem label={RESULT_TEXT.save} onAction={() => void saveAsTest(result.event)} />
+              <MenuItem label={RESULT_TEXT.vary} onAction={() => void varyRun(result)} />
+              {canHunt && <MenuItem label={RESULT_TEXT.hunt} onAction={() => void huntFromHere()} />}
+            </Menu>
+          </MenuTrigger>
+        )}
       </div>
-      {canCarryOn && (
-        <div className="result-actions">
-          <Button onPress={() => void saveAsTest(result.event)}>{RESULT_TEXT.save}</Button>
-          <Button onPress={() => void varyRun(result)}>{RESULT_TEXT.vary}</Button>
-          {canHunt && <Button onPress={() => void huntFromHere()}>{RESULT_TEXT.hunt}</Button>}
-        </div>
-      )}
     </section>
+  );
+}
+
+/** Many systems hide their scrollbars, so this says when the end of its parent is out of view. */
+function MoreBelow(): ReactElement {
+  const end = useRef<HTMLDivElement>(null);
+  const [isCut, setIsCut] = useState(false);
+  useEffect(() => {
+    const options = { root: end.current?.parentElement ?? null, rootMargin: '2px' };
+    const observer = new IntersectionObserver((entries) => setIsCut(entries.at(-1)?.isIntersecting === false), options);
+    if (end.current !== null) observer.observe(end.current);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <>
+      <div className="result-end" ref={end} />
+      <div className="result-end result-more" aria-hidden="true">
+        {isCut && (
+          <span>
+            {RESULT_TEXT.moreBelow} <Icon name="down" size={12} />
+          </span>
+        )}
+      </div>
+    </>
   );
 }

@@ -28,13 +28,13 @@ export function ResultHeadline({ result, violated }: { readonly result: FaultRes
   );
 }
 
-export function ResultFigures({ result, isCurrent }: { readonly result: FaultResult; readonly isCurrent: boolean }): ReactElement {
+export function ResultFigures({ result }: { readonly result: FaultResult }): ReactElement {
   const { application, faults, comparison, isRunning } = result;
   const remarks = words.listRemarks(result);
   const rows = application === null ? [] : costRows(application, faults[0].at);
   return (
     <>
-      {isRunning && <p className="muted">{words.periodText(result, isCurrent)}</p>}
+      {isRunning && <p className="muted">{words.periodText(result)}</p>}
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
       {comparison !== null && <Comparison {...comparison} />}
       {rows.length > 0 && (

@@ -10,7 +10,7 @@ import { stepFocus, useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { visibleMarks } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { serverDownText, treeSummaryText, ZNODES_TEXT } from '../../text/znodes.ts';
+import { notLoadedText, serverDownText, treeSummaryText, ZNODES_TEXT } from '../../text/znodes.ts';
 import type { ZnodeLayoutMode } from './layout.ts';
 import { ZnodeDetail } from './ZnodeDetail.tsx';
 import { ZnodeTree } from './ZnodeTree.tsx';
@@ -45,9 +45,7 @@ export function ZnodesPane(): ReactElement {
         </MenuTrigger>
         <SegmentedControl label={ZNODES_TEXT.layout} options={ZNODES_TEXT.layouts} value={chosen ?? layout} onChange={setChosen} />
       </PaneControls>
-      {isDown && tree?.rows.length === 0 && (
-        <p className="znodes-empty">{name === undefined ? ZNODES_TEXT.allDown : serverDownText(name)}</p>
-      )}
+      {tree?.rows.length === 0 && <p className="znodes-empty">{emptyText(name, isDown)}</p>}
       {tree !== null && tree.rows.length > 0 && (
         <ZnodeTree
           tree={tree}
@@ -64,6 +62,12 @@ export function ZnodesPane(): ReactElement {
       )}
     </>
   );
+}
+
+/** `name` is undefined for all servers. */
+function emptyText(name: string | undefined, isDown: boolean): string {
+  if (name === undefined) return isDown ? ZNODES_TEXT.allDown : ZNODES_TEXT.notLoaded;
+  return isDown ? serverDownText(name) : notLoadedText(name);
 }
 
 /** Closing a znode also refolds its children. */

@@ -6,7 +6,7 @@ import { closeEditor, maximize, showPane } from '../../run/navigate.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import { LAYOUTS, pruneLayout, type TabGroup } from '../../store/layout.ts';
 import { PANES, regionOf, type PaneName } from '../../store/panes.ts';
-import { currentLayout, isPaneVisible, selectedTab, tabGroups } from '../../store/visible-panes.ts';
+import { currentLayout, isPaneVisible, selectedTab, showsDemonstration, tabGroups } from '../../store/visible-panes.ts';
 import { useStore } from '../../store/store.ts';
 import { WORKBENCH_TEXT } from '../../text/page.ts';
 import { PANE_COMPONENTS } from '../catalog.ts';
@@ -43,9 +43,9 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   );
 }
 
-/** The Now tab shows the card itself, and the tabs beside it fold the card into a row. A phone's stage keeps it. */
+/** The Now tab shows the card itself, and the tabs beside it fold the card into a row. A phone's stage keeps it, unless a demonstration needs the picture. */
 function cardsBelow(state: State, group: TabGroup, pane: PaneName): 'all' | 'overlay' | 'folded' | null {
-  if (group.panes.includes('now') && pane !== 'ensemble') return pane === 'now' ? null : 'folded';
+  if (group.panes.includes('now') && (pane !== 'ensemble' || showsDemonstration(state))) return pane === 'now' ? null : 'folded';
   if (!showsCards(state, group, pane)) return null;
   return state.isBroad && !state.isEditing ? 'all' : 'overlay';
 }

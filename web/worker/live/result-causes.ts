@@ -217,11 +217,13 @@ function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reaso
 
 function describeEvent(session: Session, id: number): CausalStep[] {
   const names = makeNameLookup(headEnsemble(session));
-  const expiry = activeBranch(session).eventLog.live.application.expiries.find(({ event }) => event === id);
-  if (expiry !== undefined) return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted) }];
-  const action = activeBranch(session).eventLog.live.faults.actions.find(
-    ({ event, verb }) => event === id && ['restart', 'upgrade', 'reconfig'].includes(verb),
-  );
+  const { live } = activeBranch(session).eventLog;
+  const expiry = live.application.expiries.find(({ event }) => event === id);
+  if (expiry !== undefined) {
+    const [old = null] = live.steps.flatMap(({ event, facts }) => (event === id && facts.kind === 'session-end' ? [facts.old] : []));
+    return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted, old) }];
+  }
+  const action = live.faults.actions.find(({ event, verb }) => event === id && ['restart', 'upgrade', 'reconfig'].includes(verb));
   if (action !== undefined) return [{ event: id, at: action.at, subject: '', text: action.text }];
   return eventsBetween(checkpointsOf(activeBranch(session).simulation), id, id).flatMap(({ at, node, notes }) => {
     const who = names.node(node);
