@@ -6,7 +6,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
-import { atEvent, confirmedWrites, cursorOf, glimpse, node, openPanel, play, region, runCommand, server, workbench } from './workbench.ts';
+import { chooseCardAction, atEvent, confirmedWrites, cursorOf, glimpse, node, openPanel, play, region, runCommand, server, workbench } from './workbench.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { scenarioText } from '../web/moment.ts';
@@ -119,15 +119,15 @@ suite('browser', findChromium(), (chromium) => {
       }),
     );
     expect(hidden).toEqual([]);
-    const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save as a test').click()]);
+    const [file] = await Promise.all([page.waitForEvent('download'), chooseCardAction(page, 'Save as a test')]);
     expect(file.suggestedFilename()).toBe('live-ensemble-test.yaml');
-    await button(page, 'Hunt from here').click();
+    await chooseCardAction(page, 'Hunt from here');
     await page.getByText(/expect this hunt to find nothing/).waitFor();
     expect(await page.getByRole('radio', { name: /^Continue it/ }).isChecked()).toBe(true);
     expect(await page.locator('.notice').count()).toBe(0);
     await button(page, 'Stop').click();
     await page.goBack();
-    await button(page, 'Vary this').click();
+    await chooseCardAction(page, 'Vary this');
     await page.getByRole('heading', { name: /what if “tickTime”/ }).waitFor();
     await page
       .getByText(/where “traffic outage” was/)

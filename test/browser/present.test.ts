@@ -50,6 +50,7 @@ suite('browser', findChromium(), (chromium) => {
     const [words, stage] = [(await sentence.boundingBox())!, (await page.locator('.live-scene').boundingBox())!];
     expect(words.y + words.height).toBeLessThanOrEqual(stage.y);
     expect(await sentence.evaluate((heading) => parseFloat(getComputedStyle(heading).fontSize))).toBeGreaterThan(32);
+    expect(stage.height).toBeGreaterThan(600);
     await page.keyboard.press('ArrowLeft');
     await expect.poll(() => eventOf(page)).toBeLessThan(650);
     await saveScreenshot(page, 'present-run');

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { atEvent, dropText, eventOf, region, runCommand, server, titled, workbench } from './workbench.ts';
+import { atEvent, dropText, eventOf, openPanel, region, runCommand, server, titled, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -38,10 +38,14 @@ suite('browser', findChromium(), (chromium) => {
     await marked(page).getByText('bob sends').waitFor();
     await advance(page, 5);
     await marked(page).getByText('That’s stale').waitFor();
-    expect(await page.locator('.timeline-caption').textContent()).toBe(await marked(page).textContent());
+    expect(await page.locator('.timeline-caption').textContent()).toBe('');
     await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
+    await openPanel(page, 'Logs');
     await page.locator('.log-zxid[data-chosen]', { hasText: '1.4' }).waitFor();
+    await page.locator('.timeline-caption').getByText('That’s stale').waitFor();
+    await openPanel(page, 'Znodes');
     await page.locator('.znode[data-related]', { hasText: 'flag' }).waitFor();
+    await openPanel(page, 'Now');
     expect(await accessibilityViolations(page, '[data-pane=now]')).toEqual([]);
     const stale = await eventOf(page);
     await page.getByRole('textbox', { name: /alice/ }).focus();

@@ -24,7 +24,7 @@ import { APPLICATION_TEXT } from '../../text/application.ts';
 import { TryBar } from './TryBar.tsx';
 import './ensemble.css';
 
-/** A longer label, such as one with observers, takes the room of a narrow pane's title. */
+/** A longer label, such as one with observers, takes the room of the pane's title on a laptop. */
 const SHORT_SIZE_MAX = '99 servers'.length;
 
 export function EnsemblePane(): ReactElement {

@@ -1,0 +1,123 @@
+// A demonstration in a lecture: its layouts, a message's menu, and the faults that a class asks for.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
+import { dropText, eventOf, runCommand, server, titled, workbench } from './workbench.ts';
+
+const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
+const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, reducedMotion: 'reduce' } as const;
+const PRESSES_MAX = 30;
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
+/** The current sentence, wherever it's shown. */
+const sentence = (page: Page): Locator => page.locator('.timeline-caption, .now-story [aria-current=step]');
+const clock = (page: Page): Promise<string | null> => page.locator('.timeline-clock').textContent();
+
+async function pressUntil(page: Page, text: string): Promise<void> {
+  for (let i = 0; i < PRESSES_MAX && (await sentence(page).getByText(text).count()) === 0; i++) {
+    const before = await clock(page);
+    await page.keyboard.press('n');
+    await expect.poll(() => clock(page)).not.toBe(before);
+  }
+  expect(await sentence(page).getByText(text).count()).toBe(1);
+}
+
+suite('browser', findChromium(), (chromium) => {
+  const { open, openAt, problems } = workbench(chromium);
+
+  test('on a laptop, the picture has the room, also with five servers, and a fault turns nothing red', async () => {
+    const page = await open('#s=basics/one-write', LAPTOP);
+    await button(page, '3 servers').click();
+    await page.getByRole('radio', { name: '5', exact: true }).click();
+    await server(page, 's5').waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('.now-hint').waitFor();
+    expect((await page.locator('.live-scene').boundingBox())?.height).toBeGreaterThan(420);
+    expect(await page.locator('.lanes').count()).toBe(0);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await server(page, 's2').click();
+    await page.getByRole('menuitem', { name: /^Kill/ }).click();
+    await sentence(page).getByText('You killed s2').waitFor();
+    await pressUntil(page, 'confirms alice’s');
+    await runCommand(page, '90s');
+    await sentence(page).getByText('Nothing new for').waitFor();
+    await button(page, 'No violations').waitFor();
+    expect(await page.getByText(/until:|line failed/).count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('a phone’s first screen offers Now and the demonstrations, and no card covers their picture', async () => {
+    const page = await open('#s=basics/live-ensemble', PHONE);
+    await page.getByRole('tab', { name: 'Now' }).waitFor();
+    await button(page, /^Follow a demonstration/).tap();
+    await page.getByRole('menuitem', { name: 'An election' }).tap();
+    await titled(page, /best log/).waitFor();
+    await pressUntil(page, 's3 switches its vote to s1');
+    expect(await page.getByRole('tab').allTextContents()).toEqual(['Ensemble', 'Now', 'Logs', 'Znodes']);
+    expect(await page.locator('.lanes').count()).toBe(0);
+    await runCommand(page, '12s');
+    await page.locator('.result-row').waitFor();
+    expect(await page.locator('.result-card').count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
+
+  test('two clicks lose a packet, and N takes a step whatever has the focus', async () => {
+    const page = await open('#s=basics/stale-read', LAPTOP);
+    await page.locator('.now-hint').waitFor();
+    const message = page.locator('.scene-message').first();
+    await pressUntil(page, 'proposes bob’s write');
+    await pressUntil(page, 'commits it');
+    for (const keys of [['Escape', 'n'], ['n']]) {
+      const before = await eventOf(page);
+      await message.click();
+      await page.getByRole('group', { name: 'What TCP never does' }).getByRole('menuitem', { name: /^Drop/ }).waitFor();
+      for (const key of keys) await page.keyboard.press(key);
+      await page.getByRole('menu').waitFor({ state: 'detached' });
+      await expect.poll(() => eventOf(page)).toBeGreaterThan(before);
+      expect(await page.getByText('You delivered').count()).toBe(0);
+    }
+    await message.click();
+    await page.getByRole('menuitem').first().getByText('Lose the packet').click();
+    await sentence(page).getByText('(TCP resends it)').waitFor();
+    await page.locator('.scene-message.is-waiting').first().waitFor();
+    await page.locator('.scene-label', { hasText: 'dropped' }).waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('a card keeps three buttons and a menu, and says when rows are out of view', async () => {
+    const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 400 } });
+    await button(page, 'Isolate the leader').click();
+    await sentence(page).getByText('You isolated').waitFor();
+    await runCommand(page, '25s');
+    await page.getByText('More below').waitFor();
+    expect(await page.locator('.result-actions button').allTextContents()).toEqual(['Why?', 'Replay slowly', 'Undo', '']);
+    await page.locator('.result-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
+    await page.getByText('More below').waitFor({ state: 'detached' });
+  });
+
+  test('the size of the quorum fits beside an observer, and Znodes says why it’s empty', async () => {
+    const page = await openAt(4, 'basics/observer', LAPTOP);
+    await page.getByText('No tree has been loaded yet').waitFor();
+    expect(await page.locator('.pane-ensemble .pane-note').evaluate((note) => note.scrollWidth - note.clientWidth)).toBe(0);
+  });
+
+  test('the editor has help for a verb, but none over its line’s result', async () => {
+    const page = await openAt(100, 'basics/first-steps', LAPTOP);
+    await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
+    await titled(page, 'Unmet').waitFor();
+    await button(page, 'Edit scenario').click();
+    const why = page.locator('.cm-why summary');
+    await why.waitFor();
+    const verb = page.locator('.cm-line').getByText('check', { exact: true });
+    const [{ x, width }, { y, height }] = [(await verb.boundingBox())!, (await why.boundingBox())!];
+    const help = page.locator('.cm-tooltip-hover');
+    await verb.hover();
+    await help.waitFor();
+    expect((await help.boundingBox())?.height).toBeLessThan(180);
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await help.waitFor({ state: 'hidden' });
+  });
+});
