@@ -6,7 +6,20 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { chooseAction } from './ensemble.ts';
-import { chooseCardAction, atEvent, confirmedWrites, cursorOf, glimpse, node, openPanel, play, region, runCommand, server, workbench } from './workbench.ts';
+import {
+  chooseCardAction,
+  atEvent,
+  confirmedWrites,
+  cursorOf,
+  glimpse,
+  node,
+  openPanel,
+  play,
+  region,
+  runCommand,
+  server,
+  workbench,
+} from './workbench.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { writeFragment } from '../../src/scenario/share/fragment.ts';
 import { scenarioText } from '../web/moment.ts';
@@ -44,7 +57,8 @@ suite('browser', findChromium(), (chromium) => {
     const tabs = (): Promise<string[]> => page.locator('.pane-side').getByRole('tab').allTextContents();
     const before = await tabs();
     await button(page, 'Isolate the leader').click();
-    await caption(page, 'You isolated s3. The run is paused').waitFor();
+    await page.locator('[aria-current=step]').getByText('You isolated s3').waitFor();
+    await caption(page, /^The run is paused/).waitFor();
     await play(page);
     await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor(LONG);
     await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
@@ -195,7 +209,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a fault plays out after the script has ended, but not while the user has paused', LONG, async () => {
     const page = await openAt(650);
     await chooseAction(page, 's1', /^Kill/);
-    await caption(page, 'You killed s1. The run is paused').waitFor();
+    await caption(page, 'The run is paused').waitFor();
     await page.keyboard.press('Control+z');
     await atEvent(page, 650);
     await page.keyboard.press(']');

@@ -77,7 +77,13 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
     await recordUntil(async () => (await caption()).includes('discard'));
     await recordUntil(async () => (await region(page, 'Result').getByText('discarded').count()) > 0);
-    await recordUntil(async () => (await page.locator('.result-body').getByText(/^From .* to /).count()) === 0);
+    await recordUntil(
+      async () =>
+        (await page
+          .locator('.result-body')
+          .getByText(/^From .* to /)
+          .count()) === 0,
+    );
     await record(6000);
     writeFileSync('docs/images/workbench-healed.png', frames.at(-1)!.png);
 

@@ -67,11 +67,13 @@ async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null>
   // The editor takes a result for part of its line.
   if (hint === null || view.dom.querySelector('.cm-notice:hover') !== null) return null;
   const { from, to, title, text, form } = hint;
+  // A condition's forms follow the description, and are too many to show at once.
+  const [description = '', ...details] = `${text}\n${form}`.trim().split('\n');
   const dom = createDomElement(
     'div',
     'cm-help',
-    createDomElement('p', '', createDomElement('b', '', title), ` ${text}`),
-    ...(form === '' ? [] : [createDomElement('small', '', form)]),
+    createDomElement('p', '', createDomElement('b', '', title), ` ${description}`),
+    ...(details.length === 0 ? [] : [createDomElement('small', '', details.join('\n'))]),
   );
   return { pos: from, end: to, above: true, create: () => ({ dom }) };
 }
