@@ -3,10 +3,14 @@
 /** Number of successes by latency in microseconds, rounded to three significant digits. */
 export type Latencies = Map<number, number>;
 
-export function addLatency(latencies: Latencies, us: number): void {
+export function roundLatency(us: number): number {
   let unit = 1;
   while (us >= 1000 * unit) unit *= 10;
-  const rounded = Math.round(us / unit) * unit;
+  return Math.round(us / unit) * unit;
+}
+
+export function addLatency(latencies: Latencies, us: number): void {
+  const rounded = roundLatency(us);
   latencies.set(rounded, (latencies.get(rounded) ?? 0) + 1);
 }
 

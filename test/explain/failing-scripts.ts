@@ -159,7 +159,7 @@ const ROWS: readonly Row[] = [
     'a long outage',
     'clients: [app]\nexpect: [app has outage below 1s]',
     'until: all serving, app: create /a, {workload: {clients: app, do: set /a x, rate: 10/s}}, wait: 1s, pause: leader, wait: 15s',
-    'became the leader only at',
+    'waited out syncLimit for a silent leader',
   ],
   [
     'a grandchild after an earlier child',

@@ -2,11 +2,12 @@
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { CLIENT_WORDINGS } from './wordings/clients.ts';
 import { LINE_WORDINGS } from './wordings/lines.ts';
+import { MEASUREMENT_WORDINGS } from './wordings/measurements.ts';
 import { SERVER_WORDINGS } from './wordings/servers.ts';
 import type { Context, NoFacts } from './wordings/wording.ts';
 import { ZNODE_WORDINGS } from './wordings/znodes.ts';
 
-const TABLES = { ...SERVER_WORDINGS, ...CLIENT_WORDINGS, ...ZNODE_WORDINGS, ...LINE_WORDINGS };
+const TABLES = { ...SERVER_WORDINGS, ...CLIENT_WORDINGS, ...ZNODE_WORDINGS, ...LINE_WORDINGS, ...MEASUREMENT_WORDINGS };
 
 export type CauseKind = keyof typeof TABLES;
 export type Facts = { readonly [Kind in CauseKind]: FactsOf<(typeof TABLES)[Kind]> };

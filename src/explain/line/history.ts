@@ -3,7 +3,6 @@ import { notesOf, type EventNote } from '../../actions/note.ts';
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { followEveryCall } from '../../measurements/state.ts';
-import type { Wait } from '../../measurements/outages.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
 import type { Expectation } from '../../scenario/document.ts';
@@ -23,13 +22,15 @@ import { shortTimeText, timeSpanText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { describeEndState, findEndState } from '../../view/end-state.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
+import { accountForMeasurement } from '../measurement/account.ts';
+import { makeMeasurementRecord, recordMeasurementEvent } from '../measurement/record.ts';
+import { splitTime } from '../measurement/time-split.ts';
 import { injectsFault, isSamePlace } from '../replay/suspects.ts';
 import { capitalizeSentence } from '../steps/candidate.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
 import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
-import { accountForWait, findLongestWait, recordLongestWaits, type LongestWaits } from './outage.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
@@ -81,8 +82,6 @@ interface Failure extends Readonly<Turn> {
   readonly result: ExpectationResult;
   readonly entry: Expectation | undefined;
   readonly conditions: readonly Condition[];
-  /** The wait that was too long, if the line limits an outage. */
-  readonly wait: Wait | undefined;
 }
 
 const OTHERS_MAX = 5;
@@ -99,13 +98,13 @@ export function* examineLine(
   const { place } = first;
   const entry = expectationAt(scenario, place);
   const texts = listConditionTexts(scenario, place);
-  const conditions = texts.flatMap((text) => parseCondition(text) ?? []);
+  const conditions = parseStateConditions(texts);
   const thresholds = texts.flatMap((text) => parseThreshold(text) ?? []);
   // Only a traced run notes the votes, and why a server closed a connection.
   const run = openRun(scenario, { ...options, traced: true });
   const { measurements } = run.monitor;
   if (thresholds.length > 0) followEveryCall(measurements);
-  const waits: LongestWaits = new Map();
+  const measured = makeMeasurementRecord();
   const record = makeLineRecord();
   const turn: Turn = { line: undefined, enteredAt: 0, calls: new Map(), held: null };
   const follow = makeTurnFollower(scenario, place, turn, conditions, entry);
@@ -113,7 +112,7 @@ export function* examineLine(
   const simulation = openSimulation(run, (ensemble) => {
     hasFaults ||= injectsFault(ensemble);
     recordLineEvent(record, ensemble);
-    recordLongestWaits(waits, measurements);
+    if (thresholds.length > 0) recordMeasurementEvent(measured, measurements, ensemble);
     follow(ensemble);
   });
   const result = yield* playToVerdict(run, simulation, place, Infinity);
@@ -122,14 +121,15 @@ export function* examineLine(
   const { ensemble } = simulation;
   const scene = makeScene(record, ensemble);
   // The result of a measurement begins with its name, which keeps its case.
-  const threshold = thresholds.find(({ name }) => result.found.startsWith(name));
-  const wait = threshold && findLongestWait(waits, measurements, ensemble, threshold);
+  const threshold = thresholds.find(({ name }) => [`${name}:`, `${name} wasn't`].some((start) => result.found.startsWith(start)));
+  const measuredScene = { scene, state: measurements, record: measured, splitTime: splitTime.bind(null, scenario, options) };
+  const missed = threshold && { mismatch: result.found, account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);
   const { mismatch, account, isMet } =
     isCutShort && scriptStateOf(ensemble.world).phase !== 'waiting'
       ? diagnoseEarlyEnd(run, result)
-      : diagnose(scene, { ...turn, result, entry, conditions, wait });
+      : (missed ?? diagnose(scene, { ...turn, result, entry, conditions }));
   const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
   const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
   return {
@@ -157,6 +157,11 @@ function describeOtherLines(others: readonly ExpectationResult[], first: SourceL
   const elsewhere = others.filter(({ place }) => !isSamePlace(place, first));
   const texts = [...new Set(elsewhere.map(({ text, place }) => escapeControlChars(`${truncateText(text, 80)} (line ${place.line})`)))];
   return [...texts.slice(0, OTHERS_MAX), ...(texts.length > OTHERS_MAX ? [`and ${texts.length - OTHERS_MAX} more`] : [])];
+}
+
+/** A limit on a count would also parse as a condition on a server's metric. */
+function parseStateConditions(texts: readonly string[]): Condition[] {
+  return texts.flatMap((text) => (parseThreshold(text) === null ? (parseCondition(text) ?? []) : []));
 }
 
 function makeTurnFollower(
@@ -200,7 +205,7 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { line, entry, result } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
   const scope = scriptStateOf(ensemble.world);
-  const conditions = line === undefined ? failure.conditions : conditionTexts(line).flatMap((text) => parseCondition(text) ?? []);
+  const conditions = line === undefined ? failure.conditions : parseStateConditions(conditionTexts(line));
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;
   if (isTimed && failure.held !== null) {
@@ -270,9 +275,8 @@ function quoteResult(text: string): string {
   return RESULT_NAMES.includes(text) ? text : `"${truncateText(text, 80)}"`;
 }
 
-/** For a measurement, a pattern of notes, or an action that found no target. */
-function accountForOther(scene: Scene, { entry, line, wait }: Failure): Account {
-  if (wait !== undefined) return accountForWait(scene, wait);
+/** For a pattern of notes, or an action that found no target. */
+function accountForOther(scene: Scene, { entry, line }: Failure): Account {
   const { ensemble } = scene;
   const isUnmatched = notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'nobody');
   if (line !== undefined && isUnmatched) return accountForOutage(scene);

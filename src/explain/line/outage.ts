@@ -1,65 +1,46 @@
-/** Explains a workload's outage through the one wait that it measures. */
-import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { ongoingOutages, type Wait } from '../../measurements/outages.ts';
-import type { MeasurementState } from '../../measurements/state.ts';
-import type { Threshold } from '../../scenario/workloads/measurement-names.ts';
-import { decisive, stepOf, type Account } from './account.ts';
-import { causeOf } from './cause.ts';
+/** The steps behind a measured wait, or behind a workload's errors. */
+import type { CausalStep } from '../../view/causes/evidence.ts';
+import type { Span } from '../measurement/critical-path.ts';
+import { decisive, faultsAmong, stepOf } from './account.ts';
+import type { Cause } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
-import { quorumHistory } from './servers.ts';
+import { explainNoQuorum, quorumHistory } from './servers.ts';
 import { accountForConnection, connectionHistory } from './connection.ts';
 
-/** By the name of the measurement, such as `app outage`. */
-export type LongestWaits = Map<string, Wait>;
-
-export function recordLongestWaits(longest: LongestWaits, { changes }: MeasurementState): void {
-  for (const change of changes ?? []) if (change.type === 'waited') keepIfLonger(longest, change.wait);
-}
-
-function keepIfLonger(longest: LongestWaits, wait: Wait): void {
-  const name = `${wait.workload} outage`;
-  const known = longest.get(name);
-  if (known === undefined || wait.to - wait.from > known.to - known.from) longest.set(name, wait);
-}
-
-/** Undefined unless the threshold is an upper limit on an outage, and a wait has reached it. */
-export function findLongestWait(ended: LongestWaits, state: MeasurementState, ensemble: Ensemble, threshold: Threshold): Wait | undefined {
-  const longest = new Map(ended);
-  for (const wait of ongoingOutages(state, ensemble)) keepIfLonger(longest, wait);
-  const wait = longest.get(threshold.name);
-  return wait !== undefined && threshold.than === 'below' && wait.to - wait.from >= threshold.limit ? wait : undefined;
-}
-
-export function accountForWait(scene: Scene, { node, from, to, isUnfinished }: Wait): Account {
-  const { names, evidence, failedConnects } = scene;
-  const isDuring = ({ at }: { readonly at: number }): boolean => at >= from && at <= to;
+/** The faults that lasted when the wait began, and what happened to its client and to the quorum until it ended. */
+export function stepsDuring(scene: Scene, { client, from, to }: Pick<Span, 'client' | 'from' | 'to'>): CausalStep[] {
+  const { ensemble, evidence, failedConnects } = scene;
   const since = evidence.entries.findLast(({ at }) => at < from)?.event ?? 0;
-  const attempt = failedConnects.findLast((each) => each.node === node && isDuring(each));
-  const steps = [
-    ...connectionHistory(scene, node, since),
-    ...quorumHistory(
-      scene,
-      [
-        node,
-        ...findNotes(scene, 'client-state', node)
-          .filter(isDuring)
-          .flatMap(({ note }) => note.server ?? []),
-      ],
-      since,
-    ),
+  const nodes = [...ensemble.servers.map(({ node }) => node), ...(client === null ? [] : [client])];
+  const attempt = failedConnects.findLast(({ node, at }) => node === client && at >= from && at <= to);
+  const events = [
+    ...(client === null ? [] : connectionHistory(scene, client, since)),
+    ...quorumHistory(scene, nodes, since),
     ...(attempt === undefined ? [] : [stepOf(scene, attempt)]),
-  ].filter(({ at }) => at <= to);
-  const leader = findNotes(scene, 'established').findLast(isDuring);
-  const facts = {
-    client: names.node(node),
-    from,
-    to: isUnfinished ? null : to,
-    leader: leader ? { name: names.node(leader.node), at: leader.at } : null,
-  };
-  const because = isUnfinished && to >= scene.ensemble.world.now ? accountForConnection(scene, node).cause : null;
-  return {
-    cause: causeOf('longest-wait', facts, { because }),
-    // What was already wrong when the wait began must survive a long history.
-    steps: steps.map((step) => (step.at <= from ? decisive(step) : step)),
-  };
+  ];
+  // What was already wrong when the wait began must survive a long history.
+  const faults = faultsAmong(scene, nodes, since + 1).map((step) => (step.at <= from ? decisive(step) : step));
+  return [...faults, ...events.filter(({ at }) => at >= from)].filter(({ at }) => at <= to);
+}
+
+/** For each client and time, the steps since that client's last success. Without any, all faults. */
+export function stepsAround(scene: Scene, moments: readonly { readonly client: number; readonly at: number }[]): CausalStep[] {
+  const { servers, clients } = scene.ensemble;
+  if (moments.length === 0)
+    return faultsAmong(
+      scene,
+      [...servers, ...clients].map(({ node }) => node),
+    );
+  return moments.flatMap(({ client, at }) => {
+    const replies = findNotes(scene, 'client-returned', client).filter((reply) => reply.at <= at);
+    const from = replies.findLast(({ note }) => note.error === 'OK')?.at ?? 0;
+    const error = replies.find((reply) => reply.at === at && reply.note.error !== 'OK');
+    return [...stepsDuring(scene, { client, from, to: at }), ...(error === undefined ? [] : [decisive(stepOf(scene, error))])];
+  });
+}
+
+/** What still holds up a wait at the end of the run; null if nothing evident does. */
+export function explainObstacle(scene: Scene, { client, to, endEvent }: Span): Cause | null {
+  if (endEvent !== null || to < scene.ensemble.world.now) return null;
+  return client === null ? explainNoQuorum(scene) : accountForConnection(scene, client).cause;
 }

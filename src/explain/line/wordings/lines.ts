@@ -1,4 +1,4 @@
-/** The causes that are about the line itself: how it's written, when it ran, and what it measured. */
+/** The causes that are about the line itself: how it's written, and when it ran. */
 import { shortTimeText, timeSpanText } from '../../../text/time.ts';
 import { joined, type Context } from './wording.ts';
 
@@ -22,9 +22,4 @@ export const LINE_WORDINGS = {
     f.isEmpty
       ? 'there were no children, but `expect` needs an empty list written as "", without brackets'
       : 'these are the expected children, but `expect` needs them sorted, separated by ", ", and without brackets',
-  'longest-wait': (f: { client: string; from: number; to: number | null; leader: { name: string; at: number } | null }, c: Context) => {
-    const span = `from ${shortTimeText(f.from)} ${f.to === null ? 'on' : `to ${shortTimeText(f.to)}`}`;
-    const failover = f.leader === null ? '' : `, and ${f.leader.name} became the leader only at ${shortTimeText(f.leader.at)}`;
-    return `${f.client} waited longest for an answer, ${span}${failover}${joined('. At the end, ', c.because)}`;
-  },
 };

@@ -1,0 +1,104 @@
+/** The causes of a missed measurement. They state what the run measured, so no replay can refute them. */
+import { formatCount, joinFirstFew, pluralize } from '../../../base/english.ts';
+import { formatAmount } from '../../../text/measurements.ts';
+import { shortTimeText } from '../../../text/time.ts';
+import type { TimePart } from '../../measurement/pieces.ts';
+import { describeSplit } from '../../measurement/split-text.ts';
+import { joined, type Context } from './wording.ts';
+
+/** A script's `measure`, a client's wait for any answer, or its request at a percentile of the latencies. */
+export type Waiter =
+  | { readonly is: 'script' }
+  | { readonly is: 'longest' | 'last'; readonly client: string }
+  | { readonly is: 'request'; readonly client: string; readonly percent: number };
+
+/** The requests that ended with one error, or with their client's process if it's null. */
+export interface ErrorCount {
+  readonly error: string | null;
+  readonly count: number;
+  /** How many of them may have taken effect. */
+  readonly unknown: number;
+  readonly firstAt: number;
+  readonly lastAt: number;
+}
+
+interface NamedMoment {
+  readonly name: string;
+  readonly at: number;
+}
+
+interface TimeSplitFacts {
+  readonly waiter: Waiter;
+  readonly from: number;
+  readonly isFinished: boolean;
+  readonly parts: readonly TimePart[];
+  readonly saturated: { readonly resource: string; readonly share: number } | null;
+}
+
+interface RequestCounts {
+  readonly workload: string;
+  readonly total: number;
+  /** Null if the measurement is about errors. */
+  readonly succeeded: { readonly count: number; readonly lost: number } | null;
+  readonly errors: readonly ErrorCount[];
+  readonly waiting: { readonly count: number; readonly since: number } | null;
+}
+
+const ERRORS_MAX = 4;
+
+export const MEASUREMENT_WORDINGS = {
+  'time-split': (f: TimeSplitFacts, { because }: Context) => {
+    const began = `${nameWaiter(f.waiter)} began at ${shortTimeText(f.from)}`;
+    if (f.parts.length === 0) return `${began} and took no time`;
+    const { total, parts } = describeSplit(f.parts);
+    const load = f.saturated && `${f.saturated.resource} was busy for ${Math.floor(100 * f.saturated.share)}% of the time around then`;
+    return `${began} and ${f.isFinished ? 'took' : 'was still unfinished after'} ${total}${parts}${joined('. ', load)}${joined('. At the end, ', because)}`;
+  },
+  'own-rate': (f: { rate: number }) => `the limit is the workload's own rate, ${formatAmount('per-second', f.rate)} in all`,
+  'busy-resource': (f: { resource: string }, { because }: Context) => `the limit is ${f.resource}${joined(', and ', because)}`,
+  'few-in-flight': (f: { count: number }, { because }: Context) =>
+    `the workload keeps only ${pluralize(f.count, 'request')} in flight${joined(', and ', because)}`,
+  'request-counts': ({ workload, total, succeeded, errors, waiting }: RequestCounts) => {
+    if (total === 0) return `${workload} made no request`;
+    const others = errors.slice(ERRORS_MAX).reduce((sum, { count }) => sum + count, 0);
+    const lost = succeeded === null || succeeded.lost === 0 ? '' : ` (${formatCount(succeeded.lost)} of them lost later)`;
+    const clauses = [
+      ...(succeeded === null ? [] : [`${formatCount(succeeded.count)} succeeded${lost}`]),
+      ...errors.slice(0, ERRORS_MAX).map(describeErrors),
+      ...(others === 0 ? [] : [`${formatCount(others)} got other errors`]),
+      ...(waiting === null ? [] : [`${formatCount(waiting.count)} still had no reply (waiting since ${shortTimeText(waiting.since)})`]),
+    ];
+    return `of ${workload}'s ${pluralize(total, 'request')}, ${clauses.map((each, i) => (i > 0 && i === clauses.length - 1 ? `and ${each}` : each)).join(', ')}`;
+  },
+  leaders: (f: { leaders: readonly NamedMoment[] }) => {
+    const [first, ...later] = f.leaders.map(({ name, at }) => `${name} at ${shortTimeText(at)}`);
+    if (first === undefined) return 'no leader was ever established';
+    if (later.length === 0) return `no leader was established after the first one, ${first}`;
+    return `the first leader doesn't count, and ${formatCount(later.length)} more followed: ${joinFirstFew(later)}`;
+  },
+  'expired-sessions': (f: { owners: readonly NamedMoment[] }) =>
+    f.owners.length === 0
+      ? "none of the workload's sessions had expired"
+      : `${pluralize(f.owners.length, 'session')} expired: ${joinFirstFew(f.owners.map(({ name, at }) => `${name}'s at ${shortTimeText(at)}`))}`,
+  'lost-writes': (f: { losses: readonly (NamedMoment & { count: number })[] }) =>
+    f.losses.length === 0
+      ? 'no confirmed write was known to be lost'
+      : joinFirstFew(
+          f.losses.map(({ name, count, at }) => `${name} led without ${pluralize(count, 'confirmed write')} at ${shortTimeText(at)}`),
+        ),
+};
+
+function nameWaiter(waiter: Waiter): string {
+  if (waiter.is === 'script') return 'the wait';
+  if (waiter.is !== 'request') return `${waiter.client}'s ${waiter.is} wait for an answer`;
+  return waiter.percent === 50
+    ? `a typical request by ${waiter.client}`
+    : `a request by ${waiter.client} at the ${waiter.percent}th percentile`;
+}
+
+function describeErrors({ error, count, unknown, firstAt, lastAt }: ErrorCount): string {
+  const [from, to] = [shortTimeText(firstAt), shortTimeText(lastAt)];
+  const ending = error === null ? "ended with the client's process" : `got ${error}`;
+  const doubt = unknown === 0 ? '' : ` (${unknown === count ? '' : `${formatCount(unknown)} of them `}with an unknown outcome)`;
+  return `${formatCount(count)} ${ending} ${from === to ? `at ${from}` : `between ${from} and ${to}`}${doubt}`;
+}

@@ -1,0 +1,130 @@
+/** Explains a missed measurement: where a time went, what a count consists of, or what limited a throughput. */
+import { assert } from '../../base/assert.ts';
+import { percentile } from '../../measurements/latencies.ts';
+import { currentMeasurements, type Measurement } from '../../measurements/measure.ts';
+import { STUCK_US } from '../../measurements/outages.ts';
+import type { MeasurementState } from '../../measurements/state.ts';
+import { measuredTime, type WorkloadTally } from '../../measurements/tally.ts';
+import type { Threshold } from '../../scenario/workloads/measurement-names.ts';
+import type { Account } from '../line/account.ts';
+import { causeOf } from '../line/cause.ts';
+import { explainObstacle, stepsDuring } from '../line/outage.ts';
+import type { Scene } from '../line/record.ts';
+import type { Waiter } from '../line/wordings/measurements.ts';
+import { accountForElections, accountForExpiries, accountForLosses, accountForRequests, type CountedRequests } from './counts.ts';
+import type { Span } from './critical-path.ts';
+import { sumPieces } from './pieces.ts';
+import { finishMeasurementRecord, lengthOf, subjectOf, type MeasurementRecord } from './record.ts';
+import type { TimeSplit } from './time-split.ts';
+
+/** A run at the moment when its measurement was checked. */
+export interface MeasuredScene {
+  readonly scene: Scene;
+  readonly state: MeasurementState;
+  readonly record: MeasurementRecord;
+  /** Repeats the run. */
+  readonly splitTime: (span: Span) => Generator<void, TimeSplit>;
+}
+
+interface WorkloadMiss extends MeasuredScene, CountedRequests {
+  readonly threshold: Threshold;
+  readonly measured: Measurement;
+  readonly workload: WorkloadTally;
+}
+
+interface SpanAccount extends Account {
+  readonly saturated: TimeSplit['busiest'];
+}
+
+/** A resource that's this busy is a bottleneck. */
+const SATURATED_SHARE = 0.9;
+/** An outage or errors explain a throughput if they cost this much of it. */
+const COSTLY_SHARE = 0.1;
+
+export function* accountForMeasurement(run: MeasuredScene, threshold: Threshold): Generator<void, Account> {
+  const { scene, state, record } = run;
+  const { ensemble } = scene;
+  finishMeasurementRecord(record, state, ensemble);
+  const measured = currentMeasurements(state, ensemble, ensemble.world.now).find(({ name }) => name === threshold.name);
+  if (measured === undefined) return { cause: null, steps: [] };
+  const wait = record.waits.get(measured.name);
+  if (wait !== undefined) return yield* accountForSpan(run, wait, { is: 'script' });
+  const [name = '', measure] = measured.name.split(' ');
+  if (measure === undefined) return accountForElections(scene, state);
+  const workload = [...state.workloads.values()].find((each) => each.name === name || each.commands.has(name));
+  assert(workload !== undefined, 'a measurement with a subject belongs to a workload');
+  const subject = subjectOf(record, name);
+  const miss = { ...run, threshold, measured, name, subject, workload, tally: workload.commands.get(name) ?? workload };
+  if (measured.kind === 'latency') return yield* accountForLatency(miss, measure === 'p99' ? 99 : 50);
+  if (measured.kind === 'outage') return yield* accountForOutage(miss, threshold.than === 'below' ? threshold.limit : 0);
+  if (measured.kind === 'throughput') return yield* accountForThroughput(miss);
+  if (measure === 'expired') return accountForExpiries(scene, subject);
+  return measure === 'lost' ? accountForLosses(scene, subject) : accountForRequests(miss, measure);
+}
+
+function* accountForSpan({ scene, splitTime }: MeasuredScene, span: Span, waiter: Waiter): Generator<void, SpanAccount> {
+  const { pieces, busiest } = yield* splitTime(span);
+  const saturated = busiest !== null && busiest.share >= SATURATED_SHARE ? busiest : null;
+  const facts = { waiter, from: span.from, isFinished: span.endEvent !== null, parts: sumPieces(pieces), saturated };
+  return { cause: causeOf('time-split', facts, { because: explainObstacle(scene, span) }), steps: stepsDuring(scene, span), saturated };
+}
+
+/** The request whose latency is the percentile's figure. */
+function findRequest({ subject, tally }: WorkloadMiss, percent: number): Span | undefined {
+  return (
+    subject.timed.get(percentile(tally.latencies, percent) ?? NaN) ?? subject.untimed.get(percentile(tally.firstLatencies, percent) ?? NaN)
+  );
+}
+
+function nameClient({ scene }: WorkloadMiss, { client }: Span): string {
+  assert(client !== null, "a workload's wait has a client");
+  return scene.names.node(client);
+}
+
+function hasStopped({ measured }: WorkloadMiss): boolean {
+  return (measured.requests?.stop ?? null) !== null;
+}
+
+function* accountForLatency(miss: WorkloadMiss, percent: number): Generator<void, Account> {
+  const { measured, threshold } = miss;
+  const request = findRequest(miss, percent);
+  const excess = (measured.value ?? 0) - threshold.limit;
+  if (request !== undefined && (threshold.than === 'below' ? excess >= 0 : excess <= 0))
+    return yield* accountForSpan(miss, request, { is: 'request', client: nameClient(miss, request), percent });
+  // The figure itself is fine, or missing, so the requests that didn't succeed are what's wrong.
+  return hasStopped(miss) ? yield* accountForOutage(miss, Infinity) : accountForRequests(miss, 'confirmed');
+}
+
+/** If the longest wait is shorter than `tooLongUs`, then the check failed because of one that never ended. */
+function* accountForOutage(miss: WorkloadMiss, tooLongUs: number): Generator<void, Account> {
+  const { longestWait, unfinishedWait } = subjectOf(miss.record, miss.workload.name);
+  if (longestWait === null) return accountForRequests(miss, 'confirmed');
+  const wait = lengthOf(longestWait) < tooLongUs && longestWait.endEvent !== null ? (unfinishedWait ?? longestWait) : longestWait;
+  return yield* accountForSpan(miss, wait, { is: wait === longestWait ? 'longest' : 'last', client: nameClient(miss, wait) });
+}
+
+function* accountForThroughput(miss: WorkloadMiss): Generator<void, Account> {
+  const { scene, threshold, measured, workload } = miss;
+  const { rates, outstanding, longestWait } = subjectOf(miss.record, workload.name);
+  const rate = rates.size === 0 ? Infinity : sum(rates.values());
+  const isTooLow = threshold.than === 'above' && (measured.value ?? 0) <= threshold.limit;
+  if (isTooLow && rate <= threshold.limit) return { cause: causeOf('own-rate', { rate }), steps: [] };
+  if (hasStopped(miss)) return yield* accountForOutage(miss, Infinity);
+  const request = findRequest(miss, 50);
+  const { succeeded = 0, rejected = 0 } = measured.requests ?? {};
+  if (!isTooLow || request === undefined || rejected >= COSTLY_SHARE * (succeeded + rejected)) return accountForRequests(miss, 'confirmed');
+  const costlyUs = Math.max(STUCK_US, 2 * lengthOf(request), COSTLY_SHARE * measuredTime(workload, scene.ensemble.world.now));
+  if (longestWait !== null && lengthOf(longestWait) >= costlyUs) return yield* accountForOutage(miss, 0);
+  const {
+    cause: because,
+    steps,
+    saturated,
+  } = yield* accountForSpan(miss, request, { is: 'request', client: nameClient(miss, request), percent: 50 });
+  if (saturated !== null) return { cause: causeOf('busy-resource', { resource: saturated.resource }, { because }), steps };
+  const isClosedLoop = outstanding.size > 0 && outstanding.size === rates.size;
+  return { cause: isClosedLoop ? causeOf('few-in-flight', { count: sum(outstanding.values()) }, { because }) : because, steps };
+}
+
+function sum(values: Iterable<number>): number {
+  return [...values].reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,80 @@
+/** Says what a count consists of, by name and time. */
+import type { MeasurementState } from '../../measurements/state.ts';
+import type { RequestTally } from '../../measurements/tally.ts';
+import { decisive, faultsAmong, stepsWhere, type Account } from '../line/account.ts';
+import { causeOf } from '../line/cause.ts';
+import { stepsAround } from '../line/outage.ts';
+import type { Scene } from '../line/record.ts';
+import { quorumHistory } from '../line/servers.ts';
+import type { ErrorCount } from '../line/wordings/measurements.ts';
+import type { Failures, SubjectRecord } from './record.ts';
+
+/** A workload or one of its commands, at the moment when it was checked. */
+export interface CountedRequests {
+  readonly scene: Scene;
+  readonly state: MeasurementState;
+  readonly name: string;
+  readonly subject: SubjectRecord;
+  readonly tally: RequestTally;
+}
+
+/** `measure` is `errors`, or the outcome that's counted. If it counts nothing, or counts successes, all requests are accounted for. */
+export function accountForRequests({ scene, state, name, subject, tally: { outcomes } }: CountedRequests, measure: string): Account {
+  const all = [...subject.failures.values()];
+  const counted = all.filter(({ outcome }) => measure === 'errors' || outcome === measure);
+  const failures = counted.length === 0 ? all : counted;
+  const waiting = [...state.waiting.values()].filter(({ workload, command }) => workload === name || command === name);
+  const [oldest] = waiting;
+  const cause = causeOf('request-counts', {
+    workload: name,
+    total: waiting.length + outcomes.confirmed + outcomes.lost + outcomes.failed + outcomes.unknown,
+    succeeded: counted.length === 0 ? { count: outcomes.confirmed + outcomes.lost, lost: outcomes.lost } : null,
+    errors: countErrors(failures),
+    waiting: oldest === undefined ? null : { count: waiting.length, since: oldest.dueAt },
+  });
+  const stuck = oldest === undefined ? [] : [{ client: oldest.client, at: scene.ensemble.world.now }];
+  return { cause, steps: stepsAround(scene, [...failures.map(({ first }) => first), ...stuck]) };
+}
+
+export function accountForElections(scene: Scene, state: MeasurementState): Account {
+  const leaders = state.leaders.map(({ node, at }) => ({ name: scene.names.node(node), at }));
+  return { cause: causeOf('leaders', { leaders }), steps: serverSteps(scene) };
+}
+
+export function accountForExpiries(scene: Scene, { expiries }: SubjectRecord): Account {
+  const owners = expiries.map(({ client, at }) => ({ name: scene.names.node(client), at }));
+  const first = expiries.slice(0, 1);
+  const isOwn = (session: string): boolean => first.some(({ client }) => client === scene.owners.get(session)?.node);
+  const ends = stepsWhere(scene, (note) => (note.type === 'session-expired' || note.type === 'client-expired') && isOwn(note.session));
+  return { cause: causeOf('expired-sessions', { owners }), steps: [...stepsAround(scene, first), ...ends.slice(0, 1).map(decisive)] };
+}
+
+export function accountForLosses(scene: Scene, subject: SubjectRecord): Account {
+  const losses = subject.losses.map(({ count, leader, at }, i) => ({
+    name: scene.names.node(leader),
+    count: count - (subject.losses[i - 1]?.count ?? 0),
+    at,
+  }));
+  return { cause: causeOf('lost-writes', { losses }), steps: serverSteps(scene) };
+}
+
+/** The most frequent error comes first. */
+function countErrors(failures: readonly Failures[]): ErrorCount[] {
+  const countOf = (some: readonly Failures[]): number => some.reduce((sum, { count }) => sum + count, 0);
+  const counts = [...new Set(failures.map(({ error }) => error))].map((error) => {
+    const own = failures.filter((each) => each.error === error);
+    return {
+      error,
+      count: countOf(own),
+      unknown: countOf(own.filter(({ outcome }) => outcome === 'unknown')),
+      firstAt: Math.min(...own.map(({ first }) => first.at)),
+      lastAt: Math.max(...own.map(({ lastAt }) => lastAt)),
+    };
+  });
+  return counts.sort((a, b) => b.count - a.count);
+}
+
+function serverSteps(scene: Scene): Account['steps'] {
+  const servers = scene.ensemble.servers.map(({ node }) => node);
+  return [...quorumHistory(scene, servers), ...faultsAmong(scene, servers)];
+}

@@ -1,0 +1,77 @@
+/** Stretches of time, each with what it was spent on. */
+import type { OutagePhase } from '../../view/live/outage-parts.ts';
+
+/**
+ * queue: a thread worked on it, or on something ahead of it.
+ * timer: a thread slept, or waited for something that didn't come.
+ * session: that thread was the one that times sessions out.
+ * other-client: it belonged to another client, such as a lock's holder.
+ * reconnect: the client had no connection.
+ * no-server: it had none, and every server that it knows was down.
+ * other: the run doesn't show what the wait was for.
+ */
+export type TimeUse = OutagePhase | 'network' | 'disk' | 'queue' | 'timer' | 'session' | 'other-client' | 'paused' | 'no-server' | 'other';
+
+/** Virtual microseconds. */
+export interface Interval {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Piece extends Interval {
+  readonly use: TimeUse;
+  /** A phrase such as `on s1` or `between east and west`; '' if it has no single place. */
+  readonly place: string;
+}
+
+/** All the time that was spent in one way, in one place. */
+export interface TimePart extends Pick<Piece, 'use' | 'place'> {
+  readonly us: number;
+}
+
+export function sumPieces(pieces: readonly Piece[]): TimePart[] {
+  const parts = new Map<string, TimePart>();
+  for (const { use, place, from, to } of pieces)
+    parts.set(`${use} ${place}`, { use, place, us: (parts.get(`${use} ${place}`)?.us ?? 0) + to - from });
+  return [...parts.values()];
+}
+
+/** Returns the piece with each of `others` in place of the time that they share. They must be in order, and not overlap. */
+export function cover(piece: Piece, others: readonly Piece[]): Piece[] {
+  const pieces: Piece[] = [];
+  let { from } = piece;
+  for (let i = countEndedBy(others, from), other = others[i]; other !== undefined && other.from < piece.to; other = others[++i]) {
+    const shared = clip(other, { from, to: piece.to });
+    pieces.push({ ...piece, from, to: shared.from }, shared);
+    from = shared.to;
+  }
+  return [...pieces, { ...piece, from }].filter((each) => each.to > each.from);
+}
+
+/** An interval that lies outside becomes empty. */
+export function clip<T extends Interval>(interval: T, { from, to }: Interval): T {
+  const inside = (at: number): number => Math.min(to, Math.max(from, at));
+  return { ...interval, from: inside(interval.from), to: inside(interval.to) };
+}
+
+export function totalUs(intervals: readonly Interval[]): number {
+  return intervals.reduce((sum, { from, to }) => sum + to - from, 0);
+}
+
+/** Records what holds from `at` on, or null for nothing. The last piece ends at Infinity as long as it holds. */
+export function track(pieces: Piece[], at: number, state: Pick<Piece, 'use' | 'place'> | null): void {
+  const open = pieces.at(-1)?.to === Infinity ? pieces.at(-1) : undefined;
+  if (open?.use === state?.use && open?.place === state?.place) return;
+  if (open !== undefined) pieces.splice(-1, 1, { ...open, to: at });
+  if (state !== null) pieces.push({ ...state, from: at, to: Infinity });
+}
+
+function countEndedBy(intervals: readonly Interval[], at: number): number {
+  let [low, high] = [0, intervals.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((intervals[middle]?.to ?? Infinity) <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

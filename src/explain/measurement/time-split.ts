@@ -1,0 +1,130 @@
+/** Repeats a run up to the end of one wait, and finds out where that wait's time went. */
+import { notesOf } from '../../actions/note.ts';
+import { joinFirstFew } from '../../base/english.ts';
+import { peek } from '../../base/parts.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { clientRefAt } from '../../ensemble/memory.ts';
+import { currentServers, processStatus } from '../../ensemble/views.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import { openSimulation } from '../../simulation/simulation.ts';
+import { electionStep } from '../../view/live/election-steps.ts';
+import { describeAction, isFaultOrRepair, type FaultAction } from '../../view/live/fault-actions.ts';
+import { isLeaderTimeout, outageSpans, type LeaderTimeout } from '../../view/live/outage-parts.ts';
+import type { Step } from '../../view/live/steps.ts';
+import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault-spans.ts';
+import { listKnownServers } from '../line/record.ts';
+import { runInSlices } from '../run-in-slices.ts';
+import { followCriticalPath, makePathLog, recordPathEvent, type Span } from './critical-path.ts';
+import { clip, cover, totalUs, track, type Interval, type Piece } from './pieces.ts';
+
+export interface TimeSplit {
+  /** They cover the span exactly once, in no particular order. */
+  readonly pieces: readonly Piece[];
+  /** The busiest CPU or outgoing network on the wait's path, and for which share of the time it was busy. Null without `hardware`. */
+  readonly busiest: { readonly resource: string; readonly share: number } | null;
+}
+
+/** What a result card divides an outage by. */
+interface OutageLog {
+  readonly faultSnapshots: FaultSnapshot[];
+  readonly actions: FaultAction[];
+  readonly steps: Step[];
+  readonly timeouts: LeaderTimeout[];
+}
+
+/** By resource: for how long it was busy, and up to when that's counted. */
+type Loads = Map<string, { readonly node: number; readonly busyUs: number; readonly until: number }>;
+
+/** Any resource is busy for most of a very short wait, so its load is taken over at least this long. */
+const LOAD_MIN_US = 50_000;
+
+export function* splitTime(scenario: Scenario, options: RunOptions, span: Span): Generator<void, TimeSplit> {
+  const run = openRun(scenario, { ...options, traced: true });
+  const { ensemble } = run;
+  const path = makePathLog(span);
+  const outages: OutageLog = { faultSnapshots: [], actions: [], steps: [], timeouts: [] };
+  const loads: Loads = new Map();
+  const loadPeriod = { from: Math.min(span.from, span.to - LOAD_MIN_US), to: span.to };
+  const leaderless: Piece[] = [];
+  const disconnected: Piece[] = [];
+  const trackStates = (at: number): void => {
+    track(leaderless, at, findWorkingQuorum(ensemble) === null ? { use: 'unnoticed', place: '' } : null);
+    if (span.client !== null) track(disconnected, at, describeDisconnection(ensemble, span.client));
+  };
+  const simulation = openSimulation(run, ({ world: { record } }) => {
+    recordPathEvent(path, ensemble);
+    recordOutageEvent(outages, ensemble);
+    if (record.at >= loadPeriod.from) recordLoad(loads, ensemble, loadPeriod);
+    if (record.at >= span.from) trackStates(record.at);
+  });
+  yield* runInSlices(simulation, Infinity, { until: span.from - 1 });
+  trackStates(span.from);
+  yield* runInSlices(simulation, span.endEvent ?? Infinity, { until: span.to });
+  const { pieces: steps, nodes } = followCriticalPath(path, ensemble);
+  const pieces = steps.flatMap((piece) => cover(piece, disconnected));
+  // A wait that ended while there was still no leader didn't wait for one.
+  const awaited = leaderless.filter(({ to }) => span.endEvent === null || to <= span.to).map((each) => clip(each, span));
+  const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
+  const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / totalUs([loadPeriod]) };
+  return { pieces: coverWithOutages(pieces, awaited, outages), busiest };
+}
+
+function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[], { actions, steps, timeouts }: OutageLog): Piece[] {
+  const phases = leaderless
+    .flatMap((each) => outageSpans(each, actions, steps, timeouts))
+    .flatMap(({ from, to, phase }): Piece[] =>
+      phase === 'unnoticed' || phase === 'reconnect' ? [] : [{ from, to, use: phase, place: '' }],
+    );
+  const elections = phases.filter(({ use }) => use === 'election');
+  const isTransfer = ({ use }: Piece): boolean => use === 'disk' || use === 'network';
+  const transfers = pieces.filter(isTransfer).flatMap((piece) => cover(piece, elections).filter(({ use }) => use === 'election'));
+  // If an election mostly waits for a snapshot or a distant site, that's the better answer.
+  const overTransfers = totalUs(transfers) > totalUs(elections) / 2 ? phases.filter(({ use }) => use !== 'election') : phases;
+  return pieces
+    .flatMap((piece) => (piece.use === 'other' ? cover(piece, leaderless) : piece))
+    .flatMap((piece) => cover(piece, isTransfer(piece) ? overTransfers : phases));
+}
+
+function recordOutageEvent({ faultSnapshots, actions, steps, timeouts }: OutageLog, ensemble: Ensemble): void {
+  const { record } = ensemble.world;
+  const { id: event, at } = record;
+  recordFaultSnapshot(faultSnapshots, ensemble);
+  for (const note of notesOf(record)) {
+    if (note.type === 'acted' && isFaultOrRepair(ensemble, note))
+      actions.push(describeAction({ faultSnapshots, live: { isUserActing: false, isChaosOn: false } }, ensemble, note));
+    if (isLeaderTimeout(note)) timeouts.push({ event, at });
+    const step = steps.at(-1)?.event === event ? null : electionStep(steps, ensemble, note, false);
+    if (step !== null) steps.push({ event, at, ...step });
+  }
+}
+
+function describeDisconnection(ensemble: Ensemble, client: number): Pick<Piece, 'use' | 'place'> | null {
+  const { world } = ensemble;
+  if (peek(world.parts, clientRefAt(world, client)).phase === 'ESTABLISHED') return null;
+  const { name, part } = nodeOf(world, client);
+  if (peek(world.parts, part).paused) return { use: 'paused', place: `on ${name}` };
+  const known = listKnownServers(ensemble, client);
+  const isDown = (node: number): boolean => ['down', 'off'].includes(processStatus(world, node));
+  if (known.length === 0 || known.length === currentServers(ensemble).length || !known.every(isDown))
+    return { use: 'reconnect', place: '' };
+  const servers = joinFirstFew(known.map((node) => nodeOf(world, node).name));
+  return { use: 'no-server', place: `${name} knows only ${servers}, and ${known.length === 1 ? `${servers} was` : 'they were'} down` };
+}
+
+function recordLoad(loads: Loads, { world }: Ensemble, period: Interval): void {
+  const { node, at, actor } = world.record;
+  if (world.costs === null || actor !== 'thread') return;
+  const { name, part } = nodeOf(world, node);
+  const { cpuFreeAt, networkFreeAt } = peek(world.parts, part);
+  const add = (resource: string, from: number, freeAt: number): void => {
+    const { busyUs = 0, until = 0 } = loads.get(resource) ?? {};
+    const added = clip({ from: Math.max(until, from), to: freeAt }, period);
+    if (added.to > added.from) loads.set(resource, { node, busyUs: busyUs + added.to - added.from, until: freeAt });
+  };
+  add(`${name}'s CPU`, at, cpuFreeAt);
+  // A packet waits for the CPU first, and the network is idle in the meantime.
+  add(`${name}'s outgoing network`, Math.max(at, cpuFreeAt), networkFreeAt);
+}
