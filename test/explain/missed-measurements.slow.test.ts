@@ -8,6 +8,7 @@ import type { Piece } from '../../src/explain/measurement/pieces.ts';
 import { finishMeasurementRecord, makeMeasurementRecord, recordMeasurementEvent } from '../../src/explain/measurement/record.ts';
 import { splitTime } from '../../src/explain/measurement/time-split.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { loadPrograms } from '../../src/library/sandbox/load-programs.ts';
 import { followEveryCall } from '../../src/measurements/state.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildRunResult } from '../../src/simulation/result.ts';
@@ -221,7 +222,7 @@ test.each([
     'app.lock has p50 below 1ms',
     /waiting for other clients/,
   ],
-  ['', `${writes('rate: 2/s')}, wait: 1s`, 'app has throughput above 50/s', /^The limit is the workload's own rate, 6\/s in all\.$/],
+  ['', `${writes('rate: 2/s')}, wait: 1s`, 'app has throughput above 50/s', /^The workload's own rate is only 6\/s in all\.$/],
   [
     '',
     `${writes('outstanding: 2, for: 100ms')}, wait: 1s`,
@@ -261,4 +262,12 @@ test.each([
 test('a limit that a line of the script checks is explained as of that line', () => {
   const lines = '{ workload: { clients: app1, as: app, do: get /no, rate: 1/s } }, wait: 1500ms, check: app has errors below 1, wait: 5s';
   expect(explain('', lines, '')).toMatch(/^Of app's 2 requests, 2 got NONODE/);
+});
+
+test("a program's measured work is split too", async () => {
+  const main =
+    "export async function app(zk) { for (;;) await zk.measure('job', async () => { await zk.sleep(300); await zk.set('/', 'x'); }); }";
+  const head = `clients: [admin, { name: app, run: app }]\nprogram: { main.mjs: "${main}" }`;
+  await loadPrograms(head);
+  expect(explain(head, 'wait: 2s', 'job has p50 below 100ms')).toMatch(/: 300 ms waiting for timeouts and timers \(on app\)/);
 });

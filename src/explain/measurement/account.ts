@@ -104,11 +104,21 @@ function* accountForOutage(miss: WorkloadMiss, tooLongUs: number): Generator<voi
 }
 
 function* accountForThroughput(miss: WorkloadMiss): Generator<void, Account> {
+  const { threshold, workload } = miss;
+  const { rates } = subjectOf(miss.record, workload.name);
+  const rate = rates.size === 0 ? Infinity : sum(rates.values());
+  if (threshold.than === 'below' || rate > threshold.limit) return yield* accountForShortfall(miss);
+  const { failed = 0, succeeded = 0 } = miss.measured.requests ?? {};
+  const isShort = hasStopped(miss) || failed > COSTLY_SHARE * (failed + succeeded);
+  const { cause: because, steps } = isShort ? yield* accountForShortfall(miss) : { cause: null, steps: [] };
+  return { cause: causeOf('own-rate', { rate }, { because }), steps };
+}
+
+/** Why the throughput isn't higher, apart from the workload's rate. */
+function* accountForShortfall(miss: WorkloadMiss): Generator<void, Account> {
   const { scene, threshold, measured, workload } = miss;
   const { rates, outstanding, longestWait } = subjectOf(miss.record, workload.name);
-  const rate = rates.size === 0 ? Infinity : sum(rates.values());
   const isTooLow = threshold.than === 'above' && (measured.value ?? 0) <= threshold.limit;
-  if (isTooLow && rate <= threshold.limit) return { cause: causeOf('own-rate', { rate }), steps: [] };
   if (hasStopped(miss)) return yield* accountForOutage(miss, Infinity);
   const request = findRequest(miss, 50);
   const { succeeded = 0, rejected = 0 } = measured.requests ?? {};

@@ -30,6 +30,8 @@ interface PathEvent {
   readonly cause: number;
   /** What it waited for since its cause. A resent packet's first time of arrival no longer holds. */
   readonly awaited: 'disk' | 'packet' | 'resent' | 'timer' | 'rate' | 'queue';
+  /** For how long the request that it submits has been due. */
+  readonly lateUs: number;
   /** For a packet that it sends: when the CPU is done with it, and when it arrives. */
   readonly sent: Interval | null;
 }
@@ -70,7 +72,8 @@ export function recordPathEvent(log: PathLog, ensemble: Ensemble): void {
   // One fsync serves a batch. Its cause is the batch's last transaction, which came by another path.
   const taken = isSyncInput ? (takenAt.get(node) ?? id) : id;
   const cause = taken < id ? taken : record.cause;
-  events.set(id, { at, node, thread, cause, awaited: isSyncInput ? 'queue' : findAwaited(ensemble), sent: findTransit(ensemble) });
+  const lateUs = notesOf(record).find((note) => note.type === 'workload-request')?.lateUs ?? 0;
+  events.set(id, { at, node, thread, cause, lateUs, awaited: isSyncInput ? 'queue' : findAwaited(ensemble), sent: findTransit(ensemble) });
 }
 
 /** Returns pieces that cover the whole span, and the nodes on the path. */
@@ -100,8 +103,8 @@ function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: Path
   if (step.to <= step.from) return [];
   if (awaited === 'disk') return [{ ...step, use: 'disk', place: `on ${nameOf(ensemble, node)}` }];
   // A single request can wait behind another one, but not for the time at which that one is due.
-  if (awaited === 'timer' || (awaited === 'rate' && log.span.request === null))
-    return atThread(log, ensemble, step, event, classifyTimer(log, ensemble, event));
+  const isDueLater = awaited === 'rate' && log.span.request === null && event.at - event.lateUs > step.from;
+  if (awaited === 'timer' || isDueLater) return atThread(log, ensemble, step, event, classifyTimer(log, ensemble, event));
   if (awaited === 'queue' || awaited === 'rate') return atThread(log, ensemble, step, event);
   const place = describeLink(ensemble, cause?.node ?? -1, node);
   const sent = awaited === 'packet' ? cause?.sent : null;

@@ -8,9 +8,21 @@ import type { OutagePhase } from '../../view/live/outage-parts.ts';
  * other-client: it belonged to another client, such as a lock's holder.
  * reconnect: the client had no connection.
  * no-server: it had none, and every server that it knows was down.
+ * unanswered: it had a connection, but never got an answer.
  * other: the run doesn't show what the wait was for.
  */
-export type TimeUse = OutagePhase | 'network' | 'disk' | 'queue' | 'timer' | 'session' | 'other-client' | 'paused' | 'no-server' | 'other';
+export type TimeUse =
+  | OutagePhase
+  | 'network'
+  | 'disk'
+  | 'queue'
+  | 'timer'
+  | 'session'
+  | 'other-client'
+  | 'paused'
+  | 'no-server'
+  | 'unanswered'
+  | 'other';
 
 /** Virtual microseconds. */
 export interface Interval {

@@ -17,6 +17,7 @@ const USE_TEXT: Readonly<Record<TimeUse, string>> = {
   election: 'in the election and synchronization',
   reconnect: 'without a connection',
   'no-server': 'with no server to connect to',
+  unanswered: 'on a connection that brought no answer',
   other: "waiting for something that the run doesn't show",
 };
 

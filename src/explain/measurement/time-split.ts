@@ -18,7 +18,7 @@ import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault
 import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { followCriticalPath, makePathLog, recordPathEvent, type Span } from './critical-path.ts';
-import { clip, cover, totalUs, track, type Interval, type Piece } from './pieces.ts';
+import { clip, cover, totalUs, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
 
 export interface TimeSplit {
   /** They cover the span exactly once, in no particular order. */
@@ -69,10 +69,16 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const awaited = leaderless.filter(({ to }) => span.endEvent === null || to <= span.to).map((each) => clip(each, span));
   const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
   const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / totalUs([loadPeriod]) };
-  return { pieces: coverWithOutages(pieces, awaited, outages), busiest };
+  const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
+  return { pieces: coverWithOutages(pieces, awaited, outages, unexplained), busiest };
 }
 
-function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[], { actions, steps, timeouts }: OutageLog): Piece[] {
+function coverWithOutages(
+  pieces: readonly Piece[],
+  leaderless: readonly Piece[],
+  { actions, steps, timeouts }: OutageLog,
+  unexplained: TimeUse,
+): Piece[] {
   const phases = leaderless
     .flatMap((each) => outageSpans(each, actions, steps, timeouts))
     .flatMap(({ from, to, phase }): Piece[] =>
@@ -84,7 +90,7 @@ function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[]
   // If an election mostly waits for a snapshot or a distant site, that's the better answer.
   const overTransfers = totalUs(transfers) > totalUs(elections) / 2 ? phases.filter(({ use }) => use !== 'election') : phases;
   return pieces
-    .flatMap((piece) => (piece.use === 'other' ? cover(piece, leaderless) : piece))
+    .flatMap((piece) => (piece.use === 'other' ? cover({ ...piece, use: unexplained }, leaderless) : piece))
     .flatMap((piece) => cover(piece, isTransfer(piece) ? overTransfers : phases));
 }
 

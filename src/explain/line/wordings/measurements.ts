@@ -54,12 +54,14 @@ export const MEASUREMENT_WORDINGS = {
     const load = f.saturated && `${f.saturated.resource} was busy for ${Math.floor(100 * f.saturated.share)}% of the time around then`;
     return `${began} and ${f.isFinished ? 'took' : 'was still unfinished after'} ${total}${parts}${joined('. ', load)}${joined('. At the end, ', because)}`;
   },
-  'own-rate': (f: { rate: number }) => `the limit is the workload's own rate, ${formatAmount('per-second', f.rate)} in all`,
+  'own-rate': (f: { rate: number }, { because }: Context) =>
+    `the workload's own rate is only ${formatAmount('per-second', f.rate)} in all${joined('. Besides, ', because)}`,
   'busy-resource': (f: { resource: string }, { because }: Context) => `the limit is ${f.resource}${joined(', and ', because)}`,
   'few-in-flight': (f: { count: number }, { because }: Context) =>
     `the workload keeps only ${pluralize(f.count, 'request')} in flight${joined(', and ', because)}`,
   'request-counts': ({ workload, total, succeeded, errors, waiting }: RequestCounts) => {
     if (total === 0) return `${workload} made no request`;
+    if (succeeded?.count === total && succeeded.lost === 0) return `${workload} made ${pluralize(total, 'request')}, and none failed`;
     const others = errors.slice(ERRORS_MAX).reduce((sum, { count }) => sum + count, 0);
     const lost = succeeded === null || succeeded.lost === 0 ? '' : ` (${formatCount(succeeded.lost)} of them lost later)`;
     const clauses = [
