@@ -106,7 +106,8 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the editor has help for a verb, but none over its line’s result', async () => {
     const page = await openAt(100, 'basics/first-steps', LAPTOP);
-    await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
+    // The waits leave room for the help above the line.
+    await dropText(page, `name: Unmet\nscript:\n${'  - wait: 100ms\n'.repeat(8)}  - check: s1 is LEADING\n`);
     await titled(page, 'Unmet').waitFor();
     await button(page, 'Edit scenario').click();
     const why = page.locator('.cm-why summary');
