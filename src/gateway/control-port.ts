@@ -13,6 +13,7 @@ import type { ServedEnsemble } from './start-serving.ts';
 import { buildEnsembleStatus } from './status.ts';
 import { listRefusedActions } from './script-player.ts';
 import { Sweep } from './sweep/sweep.ts';
+import { withOwnForLine } from '../simulation/parse-line.ts';
 
 export interface ControlPort {
   readonly url: string;
@@ -152,7 +153,7 @@ async function readBody(request: IncomingMessage): Promise<string | null> {
 }
 
 async function handleFault({ sweep }: ControlState, serving: ServedEnsemble, body: string, gone: AbortSignal): Promise<ControlResponse> {
-  const text = body.trim();
+  const text = withOwnForLine(body.trim());
   if (text === '') return errorResponse(400, `The body is empty. ${USAGE_HINT}`);
   const done = isScript(text) ? await serving.play(text, { signal: gone }) : serving.act(text);
   sweep?.noteRefusals(listRefusedActions(done));

@@ -152,5 +152,5 @@ function bySubject(observations: readonly Observation[]): Map<string, Observatio
 function isVisibleFromOutside(expectation: string): boolean {
   const condition = expectation.replace(/^(until|check): /, '');
   if (/^(trace:|order:|holds |violates |I-[A-Z]+\b)/.test(condition) || parseThreshold(condition) !== null) return false;
-  return parseCondition(condition)?.is !== 'metric';
+  return parseCondition(condition.replace(/^not /, ''))?.is !== 'metric';
 }

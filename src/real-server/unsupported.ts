@@ -4,7 +4,7 @@ import { establishedLeader, resolveServerRefs } from '../actions/server-ref.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { threadNameOf } from '../ensemble/thread-names.ts';
 import type { Violation } from '../properties/catalog.ts';
-import { parseCondition } from '../scenario/condition.ts';
+import { affirmed, parseCondition } from '../scenario/condition.ts';
 import { groupSettingsOf } from '../scenario/settings/quorum-groups.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { isReasonNote } from '../scenario/note-names.ts';
@@ -92,7 +92,7 @@ export function findUnsupportedStep(ensemble: Ensemble, { lines }: Scenario, nod
   const line = lines[entered?.type === 'script' ? entered.line : phase === 'enter' ? index - 1 : index];
   if (line === undefined) return null;
   if (line.verb === 'until') return findUnsupportedWait(ensemble, line, node);
-  if (acted === undefined) return null;
+  if (acted === undefined || acted.isEnding === true) return null;
   const { action } = acted;
   if (action.type === 'stop' && action.node === node && acted.upshot === 'done')
     return { ...unsupportedLine(line, 'its process has no clean shutdown'), isStop: true };
@@ -129,7 +129,8 @@ export function isUnobservableViolation({ property, kind, operands }: Violation,
 const VISIBLE_STEPS = /^(QuorumPeer enqueue log|CommitProcessor commit)\(/;
 
 function findUnsupportedWait(ensemble: Ensemble, line: Extract<ScriptLine, { verb: 'until' }>, node: number): UnsupportedStep | null {
-  const condition = parseCondition(line.value);
+  const parsed = parseCondition(line.value);
+  const condition = parsed === null ? null : affirmed(parsed);
   const isHidden =
     (condition?.is === 'did' && !VISIBLE_STEPS.test(`${condition.thread} ${condition.label}`)) ||
     (condition?.is === 'noted' && isReasonNote(condition.match['note'] ?? '')) ||

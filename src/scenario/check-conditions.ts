@@ -5,6 +5,10 @@ import { NOTE_TYPES } from '../text/narration/narrate.ts';
 import { parseLessonForm, parseStepConditions } from './lesson/step-condition.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import {
+  affirmed,
+  ANY_EVENT,
+  CONDITION_SEPARATOR,
+  NOBODY,
   parseCondition,
   WATCH_EVENT_NAMES,
   SEPARATOR_ADVICE,
@@ -28,6 +32,9 @@ import { clientRefKind, isOwnerRef } from '../actions/client-ref.ts';
 import { formatServerRefs } from '../actions/server-ref.ts';
 import { parseRunCondition, splitConditions, isMomentary, parseConditions } from './run-condition.ts';
 import { fail, checkKnownName, checkClientRefs, checkRefs, checkNamesOf, type Scope } from './name-scope.ts';
+import { replacePathNames } from '../actions/named-paths.ts';
+import { parseDuration } from '../base/duration.ts';
+import { formatFlowYaml } from './click.ts';
 
 /** Checks a step's conditions. Rejects those that hold only during a single event, unless they follow `once` or `never`. */
 export function checkState(text: string, scope: Scope): void {
@@ -56,7 +63,9 @@ export function checkRule(text: string, scope: Scope): void {
 
 export function checkConditionOrThreshold(text: string, scope: Scope): void {
   const threshold = parseThreshold(text);
-  if (threshold === null) return checkCondition(text, scope);
+  // Without a workload, `app has expired below 1` is a condition on app's sessions.
+  if (threshold === null || (!scope.measurements.has(threshold.name) && parseCondition(text)?.is === 'expired'))
+    return checkCondition(text, scope);
   const problem = thresholdProblem(threshold, scope.measurements);
   if (problem !== null) fail(scope, problem.message, { value: problem.example });
 }
@@ -68,16 +77,48 @@ export function checkCondition(text: string, outer: Scope): void {
   if (error === null) return;
   const parsed = parseCondition(text);
   // A misspelled state is parsed as a name.
-  if (error !== UNKNOWN_FORM && parsed !== null && parsed.is !== 'same') throw error;
+  if (error !== UNKNOWN_FORM && parsed !== null && affirmed(parsed).is !== 'same' && error.example !== null) throw error;
   const forms = listWordForms({
     servers: [...scope.servers, ...scope.sites, ...scope.bound],
     clients: [...scope.groups, ...scope.clients, ...scope.bound],
     paths: [],
   });
-  const near = correctCondition(text, forms, (each) => findConditionError(each, scope) === null);
+  const isValid = (each: string): boolean => findConditionError(each, scope) === null;
+  const withDollars = text.replace(/^((?:not |owner of )*)([\w-]+)(?=[ /])/, (whole, start: string, name: string) =>
+    scope.pathNames?.includes(name) === true ? `${start}$${name}` : whole,
+  );
+  const near = correctCondition(withDollars, forms, isValid);
   if (near !== null) fail(scope, `unknown condition "${text}". Did you mean "${near}"?`, { swap: [text, near] });
+  if (error === UNKNOWN_FORM || error.example === null) explainUnsayable(text, scope, isValid);
   if (error !== UNKNOWN_FORM) throw error;
   fail(scope, `unknown condition "${text}"`, { choices: ['Write it in one of these forms:', ...listNearestForms(text, forms)] });
+}
+
+/** Throws if the text asks for something that a single condition can't say. */
+function explainUnsayable(text: string, scope: Scope, isValid: (text: string) => boolean): void {
+  const parts = text.split(/ (?:&&|and) /);
+  if (parts.length > 1 && (text.includes(CONDITION_SEPARATOR) || parts.every(isValid))) {
+    const message = text.includes(CONDITION_SEPARATOR) ? SEPARATOR_ADVICE : `"and" doesn't join conditions, so give each its own line`;
+    fail(scope, message, scope.path.at(-1) === 'check' && parts.every(isValid) ? { value: parts } : {});
+  }
+  if (text.split(/ (?:\|\||or) /).filter(isValid).length > 1)
+    fail(scope, `conditions can't be joined with "or". To count, write "1 of s1, s2 are LEADING"`);
+  if (/^no (?:data|writes?|updates?)(?: (?:is|are|was|were))? (?:lost|loss)$/.test(text))
+    fail(
+      scope,
+      `"${text}" needs no line, because every run fails if a committed write is lost (I-LOSS). To test one znode, write "PATH = DATA on all"`,
+    );
+  const [, path, not, word] = /^([/$]\S*) is (not )?(\S+)(?: on .+)?$/.exec(text) ?? [];
+  const comparison = `${path} ${not === undefined ? '=' : '!='} ${word} on all`;
+  if (path !== undefined && isValid(comparison))
+    fail(scope, `"${word}" isn't a client, a client's state, ephemeral, or persistent. To compare data, write "${comparison}"`);
+  if (scope.path.at(-1) === 'until' && parseDuration(text) !== null)
+    fail(scope, `"until" waits for a condition, but "${text}" is a duration`, { key: 'wait' });
+  const [, condition = '', key, time = ''] = /^(.+) (within|for|after) (\d.*)$/.exec(text) ?? [];
+  if (parseDuration(time) === null || !isValid(condition)) return;
+  if (key === 'within' && scope.path[0] === 'script' && typeof scope.path.at(-1) === 'string')
+    fail(scope, '"within" is a key of its own, beside "until"', { key: 'until', value: condition, beside: { within: time } });
+  fail(scope, `a condition has no time of its own. Put "wait: ${time}" before it, or list it under "always" to check it after every event`);
 }
 
 const UNKNOWN_FORM = 'unknown-form';
@@ -86,10 +127,9 @@ function findConditionError(text: string, scope: Scope): InputError | typeof UNK
   try {
     checkNotThreshold(text, scope);
     const parsed = parseCondition(text);
-    const [first = '', second] = splitConditions(text);
-    if (parsed === null && second !== undefined) fail(scope, SEPARATOR_ADVICE, { swap: [text, first] });
-    if (parsed === null) return UNKNOWN_FORM;
-    checkNamesInCondition(parsed, scope);
+    if (parsed === null || hasWordsInPath(affirmed(parsed), scope)) return UNKNOWN_FORM;
+    if (parsed.is === 'not') checkDeniable(parsed.what, scope);
+    checkNamesInCondition(affirmed(parsed), scope);
     return null;
   } catch (error) {
     if (error instanceof InputError) return error;
@@ -97,7 +137,29 @@ function findConditionError(text: string, scope: Scope): InputError | typeof UNK
   }
 }
 
+/** A path may have spaces, so `received` would take "/k once" for one. That's only meant if the script creates such paths. */
+function hasWordsInPath(condition: Condition, { paths }: Scope): boolean {
+  if (condition.is !== 'received' || !condition.path.includes(' ')) return false;
+  return paths === null ? / (?:once|twice|times?)$/.test(condition.path) : !paths.some((path) => path.includes(' '));
+}
+
+function checkDeniable(what: Condition, scope: Scope): void {
+  if (!isMomentary(what)) return;
+  const match = what.is === 'noted' ? { note: what.match['note'], ...what.match, at: formatServerRefs(what.nodes) } : null;
+  const entry = { trace: match ?? { note: 'NOTE' }, times: '0' };
+  const advice = `To say that it never happens, put ${formatFlowYaml(entry)} under "expect"`;
+  const isEntry = match !== null && scope.path[0] === 'expect' && scope.path.length === 2;
+  fail(
+    scope,
+    `"not" can't deny a condition that's true for only one event, because nearly every moment would pass. ${advice}`,
+    isEntry ? { value: entry } : {},
+  );
+}
+
 function checkNotThreshold(text: string, scope: Scope): void {
+  if (text.startsWith('not ') && scope.measurements.has(parseThreshold(text.slice('not '.length))?.name ?? ''))
+    fail(scope, `a limit can't follow "not". Use "above" or "below" for the other side`);
+  if (parseCondition(text)?.is === 'expired' && !scope.measurements.has(parseThreshold(text)?.name ?? '')) return;
   if (scope.measurements.has(parseThreshold(text)?.name ?? ''))
     fail(scope, `"${text}" compares a measurement, which only works in "check", in "eventually", or as a plain entry of "expect"`);
   const [, workload = '', measure = ''] = /^(\S+) (?:has )?(\S+) (?:above|below) /.exec(text) ?? [];
@@ -111,14 +173,35 @@ function checkNotThreshold(text: string, scope: Scope): void {
 
 function checkNamesInCondition(parsed: Condition, scope: Scope): void {
   const names = [...scope.servers, ...scope.sites, ...scope.bound];
-  const condition = preferNames(parsed, (word) => names.includes(word));
+  const clients = [...scope.clients, ...scope.groups, ...scope.realClients.named];
+  const condition = preferNames(parsed, (word, mayBeClient) => names.includes(word) || (mayBeClient && clients.includes(word)));
   if ('servers' in condition) checkSubjects(condition, scope);
   const problem = realClientConditionProblem(condition, scope.realClients);
   if (problem !== null) fail(scope, problem);
-  // A real client can also be named by its address, its session, or an ephemeral znode.
-  if ('client' in condition && (scope.outside.length === 0 || clientRefKind(condition.client) === 'name'))
-    checkClientRefs(condition.client, { ...scope, clients: [...scope.clients, ...scope.realClients.named] });
+  if ('client' in condition) checkClients(condition.client, scope);
+  if ('path' in condition && condition.path.startsWith('$')) checkPathName(condition.path, scope);
   checkOperands(condition, scope);
+}
+
+/** A real client can also be named by its address, its session, or an ephemeral znode. */
+function checkClients(text: string, scope: Scope): void {
+  if (scope.outside.length === 0 || clientRefKind(text) === 'name')
+    checkClientRefs(text, { ...scope, clients: [...scope.clients, ...scope.realClients.named] });
+}
+
+function checkPathName(path: string, scope: Scope): void {
+  const { pathNames = [] } = scope;
+  if (replacePathNames(path, pathNames, () => '/').startsWith('/')) return;
+  const [name = ''] = /[\w-]+/.exec(path) ?? [];
+  const near = nearestName(name, pathNames);
+  fail(scope, `no earlier create has "as: ${name}", so ${path} isn't a path`, near === null ? {} : { swap: [`$${name}`, `$${near}`] });
+}
+
+function checkPathIsCreated(path: string, scope: Scope): void {
+  if (scope.paths === null || replacePathNames(path, scope.pathNames ?? [], () => '') !== path) return;
+  if (isKnownPath(path, scope.paths)) return;
+  const better = nearestName(path, scope.paths);
+  fail(scope, `no script line creates ${path}`, better === null ? {} : { swap: [path, better.replace(/\*$/, '0000000000')] });
 }
 
 export function checkNote(match: NoteMatch, scope: Scope): void {
@@ -157,7 +240,7 @@ function checkOperands(condition: Condition, scope: Scope): void {
       for (const refs of [condition.from, condition.to]) checkNamesOf(refs, scope, true);
       return;
     case 'received':
-      return checkKnownName('watch event', condition.event, WATCH_EVENT_NAMES, scope);
+      return condition.event === ANY_EVENT ? undefined : checkKnownName('watch event', condition.event, WATCH_EVENT_NAMES, scope);
     case 'did':
       return checkKnownName('thread', condition.thread, THREAD_NAMES, scope);
     case 'reports':
@@ -168,14 +251,12 @@ function checkOperands(condition: Condition, scope: Scope): void {
       checkNote(condition.match, scope);
       return checkNamesOf(condition.nodes, scope, true);
     case 'node':
-      if (condition.exists && scope.paths !== null && !isKnownPath(condition.path, scope.paths))
-        throwUnknownPath(condition.path, scope.paths, scope);
-      break;
+      return condition.exists ? checkPathIsCreated(condition.path, scope) : undefined;
+    case 'fact':
+      if ('clients' in condition.fact && condition.fact.clients !== NOBODY) checkClients(condition.fact.clients, scope);
+      return checkPathIsCreated(condition.path, scope);
+    case 'expired':
+      return condition.clients === null ? undefined : checkClients(condition.clients, scope);
     default:
   }
-}
-
-function throwUnknownPath(path: string, created: readonly string[], scope: Scope): never {
-  const better = nearestName(path, created);
-  return fail(scope, `no script line creates ${path}`, better === null ? {} : { swap: [path, better.replace(/\*$/, '0000000000')] });
 }

@@ -62,7 +62,9 @@ export interface EditorHint {
 
 const SUGGESTED_MEMBERS_MAX = 5;
 const CURSOR_MARKER = 'zablabmark';
-const WORD = /[\w./-]*$/;
+const WORD = /\$?[\w./-]*$/;
+/** The `as` of a create, in the same line of the script. */
+const NAMED_CREATE = /\bcreate .*(?:\n +[a-z].*)*?(?:, |\n +)as: +([\w-]+)/g;
 
 /** Returns the suggestions at a cursor position; null for none. `scenarios` holds the names that the key `next` may list. */
 export function suggestionsAt(text: string, offset: number, scenarios: readonly string[] = []): SuggestionList | null {
@@ -98,9 +100,9 @@ function conditionOptions(typed: string, text: string): Suggestion[] {
   const { servers, clients, groups } = namesOf(text);
   const captured = (pattern: RegExp): string[] => [...text.matchAll(pattern)].flatMap(([, word]) => word ?? []);
   const forms = listWordForms({
-    servers: [...servers, ...siteNamesIn(text), ...captured(/\bas: +([\w-]+)/g)],
+    servers: [...servers, ...siteNamesIn(text), ...captured(/\bas: +([\w-]+)/g).filter((name) => !captured(NAMED_CREATE).includes(name))],
     clients: [...groups, ...clients],
-    paths: captured(/\bcreate(?: -\w+)* (\/[\w./-]+)/g),
+    paths: [...captured(/\bcreate(?: -\w+)* (\/[\w./-]+)/g), ...captured(NAMED_CREATE).map((name) => `$${name}`)],
   });
   const common = ['leader elected', 'new leader', 'all serving', 'no leader', 'same tree on all'];
   const whole = typed === '' ? [...common, ...clients.map((name) => `${name} is connected`)] : [];

@@ -1,6 +1,7 @@
 /** Corrects a condition that's nearly right. A correction keeps every word that carries meaning, and never adds one. */
 import { closestMatch } from '../base/text.ts';
 import { countFittingWords, isNameSlot, splitWords, type WordForm, type WordSlot } from './condition-words.ts';
+import { reword } from './condition-rewordings.ts';
 
 interface Correction {
   readonly words: readonly string[];
@@ -31,32 +32,16 @@ const FILLERS: readonly string[] = [
   'servers',
 ];
 
-const EQUALS = /(?<=^\/\S*) *(?:==?|equals) */;
-
-/** Other ways to say a form's words. Spelling alone would take "disconnected" for "connected". */
-const REWORDINGS: readonly (readonly [RegExp, string])[] = [
-  [/ (?:isn't|aren't)(?= )/, ' is not'],
-  [/ (?:does not exist|doesn't exist|not exists?|deleted|gone|absent)(?= |$)/, ' missing'],
-  [/ (?:created|present)(?= |$)/, ' exists'],
-  [/(?<! not) (?:dis|un)connected$/, ' not connected'],
-  [/ expired$/, ' closed'],
-  [/(?<! not) (?:up|running|alive)$/, ' not down'],
-  [/ (?:dead|stopped|killed|crashed)$/, ' down'],
-  [/ leads$/, ' LEADING'],
-  [/ follows$/, ' FOLLOWING'],
-  [/ serves$/, ' serving'],
-  [/ >(?= \d)/, ' above'],
-  [/ <(?= \d)/, ' below'],
-];
-
 /** Returns the valid condition that's closest to the text; null if none is close, or if several are equally close. */
 export function correctCondition(text: string, forms: readonly WordForm[], isValid: (condition: string) => boolean): string | null {
   const typed = splitWords(text);
   if (typed.length > WORDS_MAX || text.length > LENGTH_MAX) return null;
   const plain = typed.join(' ');
-  // What follows an equals sign is the user's data.
-  const rewordings = EQUALS.test(plain) ? [[EQUALS, ' = '] as const] : REWORDINGS;
-  const reworded = splitWords(rewordings.reduce((sofar, [from, to]) => sofar.replace(from, to), plain));
+  const denied = /^not (.+)$/.exec(plain)?.[1];
+  const affirmative = denied === undefined ? null : correctCondition(denied, forms, (each) => isValid(`not ${each}`));
+  if (affirmative !== null) return `not ${affirmative}`;
+  const reworded = splitWords(reword(plain));
+  if (isValid(reworded.join(' '))) return reworded.join(' ');
   const found = forms.flatMap(({ slots }) => fitWords(reworded, slots, EDITS_MAX));
   for (let edits = 0; edits <= EDITS_MAX; edits++) {
     const texts = new Set(found.flatMap((each) => (each.edits === edits ? each.words.join(' ') : [])));
@@ -69,7 +54,9 @@ export function correctCondition(text: string, forms: readonly WordForm[], isVal
 /** Lists the forms that fit the most words at the start of the text. That's all of them if the first word fits none. */
 export function listNearestForms(text: string, forms: readonly WordForm[]): string[] {
   const words = splitWords(text);
-  const counts = forms.map((form) => countFittingWords(form, words));
+  const counts = forms.map((form) =>
+    Math.max(countFittingWords(form, words), countFittingWords(form, words[0] === 'not' ? words.slice(1) : [])),
+  );
   const most = Math.max(...counts);
   return [...new Set(forms.flatMap(({ written }, i) => (counts[i] === most ? written : [])))];
 }
@@ -85,7 +72,8 @@ function fitWords(words: readonly string[], slots: readonly WordSlot[], budget: 
           words: [...written, ...rest.words],
           edits: edits + rest.edits,
         }));
-  const dropped = word !== undefined && FILLERS.includes(word) && slot?.label !== 'DATA' ? step([], 1, 0, 1) : [];
+  const dropped =
+    word !== undefined && FILLERS.includes(word) && slot?.label !== 'DATA' && slot?.label !== 'NAMES' ? step([], 1, 0, 1) : [];
   if (slot === undefined) return dropped;
   const added = FILLERS.includes(slot.label) ? step([slot.label], 0, 1, 1) : [];
   if (word === undefined) return slot.label === 'on' ? step(['on', 'all'], 0, 2, 1) : added;

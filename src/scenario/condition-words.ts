@@ -29,14 +29,18 @@ export interface ConditionNames {
 }
 
 const FREE_WORDS: Readonly<Record<string, (word: string) => boolean>> = {
-  PATH: (word) => word.startsWith('/'),
+  PATH: (word) => /^[/$]/.test(word),
   ZXID: (word) => parseZxid(word) !== null,
   N: (word) => /^\d/.test(word),
   DATA: () => true,
   NAME: () => true,
+  NAMES: () => true,
   VALUE: () => true,
   EFFECT: () => true,
 };
+
+/** The forms that are about one event, or about invariants, and so can't follow `not`. */
+const UNDENIABLE = / (?:noted|did) | (?:changes|changed|violated)$/;
 
 /** Stands between the names of a list. */
 const LIST_JOINT = /\s*,\s*|\s+except\s+/;
@@ -97,6 +101,10 @@ export function listNextWords(forms: readonly WordForm[], typed: string): string
   const words = splitWords(typed);
   const isInList = /(?:,| except)$/.test(words.at(-1) ?? '');
   if (isInList) words.pop();
-  const slots = forms.flatMap((form) => (countFittingWords(form, words) === words.length ? (form.slots[words.length] ?? []) : []));
-  return [...new Set(slots.flatMap((slot) => (isInList && !isNameSlot(slot) ? [] : slot.options)))];
+  const slotsAfter = (start: readonly string[], among: readonly WordForm[]): WordSlot[] =>
+    among.flatMap((form) => (countFittingWords(form, start) === start.length ? (form.slots[start.length] ?? []) : []));
+  const lasting = forms.filter(({ written }) => !UNDENIABLE.test(written));
+  const slots = [...slotsAfter(words, forms), ...(words[0] === 'not' ? slotsAfter(words.slice(1), lasting) : [])];
+  const options = slots.flatMap((slot) => (isInList && !isNameSlot(slot) ? [] : slot.options));
+  return [...new Set(words.length === 0 && !isInList ? [...options, 'not'] : options)];
 }

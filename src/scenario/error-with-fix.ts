@@ -11,6 +11,8 @@ export interface SuggestedFix {
   readonly key?: string;
   /** A better value, as plain data. */
   readonly value?: unknown;
+  /** With `key`, more keys for the same mapping. */
+  readonly beside?: Readonly<Record<string, unknown>>;
   /** A misspelled word in the value, and its correction. */
   readonly swap?: readonly [string, string];
   /** Set if the entry should be removed from its mapping. */
@@ -30,8 +32,16 @@ export function inputErrorAt(yaml: ParsedYaml, path: YamlPath, message: string, 
   return new InputError(fix.place ?? yaml.placeOf(path), message, fix.choices, buildExample(yaml, fix.at ?? path, fix));
 }
 
-function buildExample(yaml: ParsedYaml, path: YamlPath, { key, value, swap, isUnwanted, skipsDefault }: SuggestedFix): FixExample | null {
+function buildExample(
+  yaml: ParsedYaml,
+  path: YamlPath,
+  { key, value, beside, swap, isUnwanted, skipsDefault }: SuggestedFix,
+): FixExample | null {
   const found = valueAt(yaml.plain, path);
+  const parent = valueAt(yaml.plain, path.slice(0, -1));
+  const others = isRecord(parent) ? Object.fromEntries(Object.entries(parent).filter(([name]) => name !== path.at(-1))) : null;
+  if (key !== undefined && beside !== undefined)
+    return replacementExample(yaml, path.slice(0, -1), { [key]: value ?? found, ...beside, ...others });
   if (key !== undefined) {
     const text = `${scalarText(key)}: ${flowYaml(value ?? found)}`;
     if (value !== undefined || text.length <= REPEATED_VALUE_LENGTH_MAX) return { text, insert: text, ...yaml.rangeOf(path) };
@@ -42,9 +52,7 @@ function buildExample(yaml: ParsedYaml, path: YamlPath, { key, value, swap, isUn
   // The word may come from `$it` or from a group's count, and then the file doesn't have it.
   const swapped = swap === undefined ? found : replaceWord(found, swap);
   if (JSON.stringify(swapped) !== JSON.stringify(found)) return replacementExample(yaml, path, swapped);
-  const parent = valueAt(yaml.plain, path.slice(0, -1));
-  if (isUnwanted === true && isRecord(parent))
-    return replacementExample(yaml, path.slice(0, -1), Object.fromEntries(Object.entries(parent).filter(([name]) => name !== path.at(-1))));
+  if (isUnwanted === true && others !== null) return replacementExample(yaml, path.slice(0, -1), others);
   if (skipsDefault === true) return null;
   const names = extractNodeNames(yaml.plain);
   for (let at = path; at.length > 0; at = at.slice(0, -1)) {
@@ -100,7 +108,7 @@ function entryText(value: unknown): string {
 }
 
 function scalarText(text: string): string {
-  return /^(?:[\w/.]|-\d)[\w/.<>%=?+&' -]*(?<! )$/.test(text) ? text : JSON.stringify(text);
+  return /^(?:[\w/.$]|-\d)[\w/.<>%=?+&'$!* -]*(?<! )$/.test(text) ? text : JSON.stringify(text);
 }
 
 /** Names of the servers and clients in plain data that may be invalid. */

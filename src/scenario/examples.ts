@@ -65,6 +65,8 @@ const KEY_EXAMPLES: Readonly<Record<string, string>> = {
   script: '[until: all serving, kill: leader]',
   'script[]': 'kill: leader',
   'script[].as': 'old',
+  'script[].for': '10s',
+  'script[].size': '1KB',
   'script[].repeat': '3',
   'script[].do': '[wait: 1s]',
   'script[].measure': 'recovery',

@@ -7,9 +7,10 @@
 import * as z from 'zod/mini';
 import type { ValueShape } from '../actions/value-shape.ts';
 import { isVerb, KILL_ALIAS, VERBS_BY_NAME, VERB_NAMES, type VerbName } from '../actions/catalog.ts';
-import { CONDITION_FORMS } from './condition.ts';
+import { CONDITION_FORMS, NEGATED_FORM } from './condition.ts';
 import { scenarioDocumentSchema } from './document.ts';
 import {
+  actionModifiersOf,
   CLICK_MODIFIERS,
   ALL_MODIFIERS,
   modifierSchema,
@@ -24,7 +25,7 @@ import { BARE_VERBS, verbSchema } from './verb-schema.ts';
 
 type Json = Record<string, unknown>;
 
-/** A script line without modifiers, as allowed in beats and `try`. */
+/** A script line without the modifiers that wait or check, as allowed in beats and `try`. */
 const LINE_REF: Json = { $ref: '#/definitions/line' };
 const SCRIPT_LINE_REF: Json = { $ref: '#/definitions/step' };
 const LINE_OR_LIST_REF: Json = { $ref: '#/definitions/deed' };
@@ -45,14 +46,20 @@ export function buildScenarioJsonSchema(): Json {
       properties: {
         ...properties,
         script: { ...recordOf(script), items: SCRIPT_LINE_REF },
-        clicks: { ...recordOf(clicks), items: { ...anyLineSchema(() => CLICK_MODIFIERS, CLICK_MODIFIERS), required: ['at'] } },
+        clicks: {
+          ...recordOf(clicks),
+          items: {
+            ...anyLineSchema((verb) => [...CLICK_MODIFIERS, ...actionModifiersOf(verb)], [...CLICK_MODIFIERS, ...actionModifiersOf(null)]),
+            required: ['at'],
+          },
+        },
         beats: beatsSchema(recordOf(beats)),
         try: { ...recordOf(tries), additionalProperties: LINE_OR_LIST_REF },
       },
     },
     definitions: {
       step: anyLineSchema(modifiersOf, OPERATION_MODIFIERS, [repeatSchema(), { enum: BARE_VERBS }]),
-      line: anyLineSchema(() => [], [], [{ enum: BARE_VERBS }]),
+      line: anyLineSchema(actionModifiersOf, actionModifiersOf(null), [{ enum: BARE_VERBS }]),
       deed: { anyOf: [LINE_REF, { type: 'array', minItems: 1, items: LINE_REF }] },
     },
   };
@@ -116,7 +123,7 @@ function verbLineSchema(verb: VerbName, beside: readonly LineModifier[], key: st
 
 function descriptionOf(verb: VerbName): string {
   const { does, takes } = VERBS_BY_NAME[verb];
-  return 'names' in takes && takes.names === 'condition' ? `${does}\n${CONDITION_FORMS.join('\n')}` : does;
+  return 'names' in takes && takes.names === 'condition' ? `${does}\n${[...CONDITION_FORMS, NEGATED_FORM].join('\n')}` : does;
 }
 
 /** Schema of a line with a client's name and its operation. */
@@ -131,11 +138,17 @@ function operationSchema(beside: readonly LineModifier[]): Json {
     description: 'An operation in zkCli syntax.',
     examples: ['create /a hello', 'set -v 0 /a there', 'get -w /a', 'ls /'],
   };
-  return lineSchema(modifierFields(beside), {
-    patternProperties: { [`^(?!(?:${words})$)${NAME_PATTERN}$`]: operation },
-    // Requires at least one key that is not a modifier.
-    not: { propertyNames: { enum: ALL_MODIFIERS.filter(isReserved) } },
-  });
+  // A client may be named "size".
+  const { size, ...fields } = modifierFields(beside);
+  const { description, examples } = recordOf(size);
+  return lineSchema(
+    { ...fields, size: { type: 'string', description, examples } },
+    {
+      patternProperties: { [`^(?!(?:${words})$)${NAME_PATTERN}$`]: operation },
+      // Requires at least one key that is not a modifier.
+      not: { propertyNames: { enum: ALL_MODIFIERS.filter(isReserved) } },
+    },
+  );
 }
 
 function lineSchema(properties: Json, rest: Json): Json {

@@ -1,9 +1,8 @@
-/** Errors for script lines whose verb or operation isn't recognized. They guess what the author meant. */
+/** Errors for script lines whose verb isn't recognized. They guess what the author meant. */
 import { closestMatch } from '../base/text.ts';
-import { CommandError } from '../zookeeper/client/command-error.ts';
-import { parseCommand } from '../zookeeper/client/zkcli.ts';
 import { isVerb, VERB_NAMES } from '../actions/catalog.ts';
-import { OPERATION_EXAMPLES } from './examples.ts';
+import { parseCondition } from './condition.ts';
+import { isOperation } from './operation-error.ts';
 import { inputErrorAt } from './error-with-fix.ts';
 import { unknownNameMessage, type InputError } from './input-error.ts';
 import { NAME_PATTERN } from './scalars.ts';
@@ -19,6 +18,21 @@ const SYNONYMS = new Map([
   ['freeze', 'pause'],
   ['timeout', 'within'],
   ['time', 'at'],
+  ['duration', 'for'],
+  ['verify', 'check'],
+  ['eventually', 'until'],
+  ['wait-for', 'until'],
+  ['wait-until', 'until'],
+  ['unpause', 'resume'],
+]);
+
+/** Keys that have no single counterpart, with what to write instead. */
+const UNSAYABLE = new Map([
+  ['retry', 'A client never retries a request. Wait with "until: CLIENT is connected", and write the line again'],
+  ['slow', 'Say what is slow: "link: { from: s1, to: all, latency: 100ms }", "disk: { server: s1, slow: 10 }", or "pause: s1" with "for"'],
+  ['always', 'Put "always" at the top level, beside "script"'],
+  ['never', 'Put "always: [not CONDITION]" at the top level, beside "script"'],
+  ['times', 'To run a line several times, put it under "do" in a "repeat"'],
 ]);
 
 /** `path` ends in the unknown key. `modifiers` are those that the line may have. */
@@ -33,6 +47,11 @@ export function unknownVerbOrClientError(
   const line = path.slice(0, -1);
   const place = yaml.keyPlaceOf(path);
   const text = typeof value === 'string' ? value : '';
+  const instead = UNSAYABLE.get(key.replace('retries', 'retry'));
+  if (instead !== undefined && !isOperation(text))
+    return inputErrorAt(yaml, path, `a line can't have "${key}". ${instead}`, { place, skipsDefault: true });
+  if (key === 'not' && parseCondition(`not ${text}`) !== null)
+    return inputErrorAt(yaml, path, '"not" is part of a condition', { place, key: 'check', value: `not ${text}` });
   if (key === 'repeat') return inputErrorAt(yaml, path, '"repeat" only works under "script"', { place, at: line });
   if (isGroup(yaml, key)) {
     const message = `"${key}" is a group, and a group can run an operation only under "script"`;
@@ -51,7 +70,7 @@ export function unknownVerbOrClientError(
   }
   const near = SYNONYMS.get(key) ?? closestMatch(key, isOperation(text) ? clients : [...VERB_NAMES, 'repeat', ...clients, ...modifiers]);
   if (near === null)
-    return inputErrorAt(yaml, path, unknownNameMessage('verb or client', key, [...clients, ...VERB_NAMES]), { place, at: line });
+    return inputErrorAt(yaml, path, unknownNameMessage('verb or client', key, [...clients, ...VERB_NAMES]), { place, skipsDefault: true });
   const what = isVerb(near) || near === 'repeat' ? 'verb' : clients.includes(near) ? 'client' : 'option';
   const better = near === 'partition' && text !== '' ? { value: [text.split(/,\s*/)] } : {};
   return inputErrorAt(yaml, path, `unknown ${what} "${key}". Did you mean ${near}?`, { place, key: near, ...better });
@@ -65,31 +84,7 @@ function isGroup({ plain }: ParsedYaml, name: string): boolean {
 /** Corrects a script line that was written as plain text, such as `kill s1`; undefined if its first word is neither a verb nor a client. */
 export function guessLineFromText(text: string, clients: readonly string[]): unknown {
   const [, actor = '', rest = ''] = /^([\w-]+)[:\s]*(.*)$/.exec(text) ?? [];
+  if (parseCondition(text) !== null) return { check: text };
   if (isVerb(actor) || clients.includes(actor)) return { [actor]: rest === '' ? 'all' : rest };
   return clients[0] !== undefined && isOperation(text) ? { [clients[0]]: text } : undefined;
-}
-
-export function operationError(yaml: ParsedYaml, path: YamlPath, text: string, error: CommandError): InputError {
-  const { column, found, nearest: near } = error.fault;
-  const before = text.slice(0, column - 1);
-  const after = text.slice(column - 1);
-  const corrected = near === null ? text : before + after.replace(found, () => near);
-  const guesses = [corrected, `${before}/${after}`, text.replace(/\/+(?=\/|\s|$)/g, ''), `${text} hello`];
-  const usual = OPERATION_EXAMPLES.find((example) => example.split(' ')[0] === corrected.split(' ')[0]) ?? OPERATION_EXAMPLES[0];
-  const quoted = text.replace(/^(\w+ (?:-\w )*\/\S* )([^"']+)$/, "$1'$2'");
-  const message = `"${text.trim()}" isn't a valid zkCli command: ${error.message.replace(/^column \d+: /, '')}`;
-  return inputErrorAt(yaml, path, message, {
-    place: yaml.placeInside(path, column - 1),
-    value: [...guesses, quoted].find(isOperation) ?? usual,
-  });
-}
-
-function isOperation(text: string): boolean {
-  try {
-    parseCommand(text);
-    return true;
-  } catch (error) {
-    if (error instanceof CommandError) return false;
-    throw error;
-  }
 }

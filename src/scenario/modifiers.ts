@@ -1,7 +1,16 @@
 /** Modifiers: the additional keys of a script line beside its verb or operation, such as `at` and `within`. */
 import * as z from 'zod/mini';
 import { isVerb, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
-import { withSchemaMetadata, durationSchema, booleanSchema, nameSchema, optionalSchema, textListSchema, integerSchema } from './scalars.ts';
+import {
+  withSchemaMetadata,
+  dataSizeSchema,
+  durationSchema,
+  booleanSchema,
+  nameSchema,
+  optionalSchema,
+  textListSchema,
+  integerSchema,
+} from './scalars.ts';
 
 const accepted = withSchemaMetadata(textListSchema, {
   description:
@@ -11,7 +20,9 @@ const accepted = withSchemaMetadata(textListSchema, {
 const modifiers = {
   at: optionalSchema(durationSchema, 'Runs the line no earlier than this time.'),
   within: optionalSchema(durationSchema, 'How long to wait for the condition or the reply. Default: 60s.'),
-  as: optionalSchema(nameSchema, "Gives this line's servers a name that later lines can use."),
+  as: optionalSchema(nameSchema, "Names this line's servers, or the path that its create returns. Later lines write that path as $name."),
+  for: optionalSchema(durationSchema, 'Undoes the fault after this time. The script continues meanwhile.'),
+  size: optionalSchema(dataSizeSchema, "Pads the operation's data to this size."),
   expect: optionalSchema(accepted),
   async: optionalSchema(booleanSchema, 'Continues with the next line without waiting for the reply.'),
   measure: optionalSchema(
@@ -27,6 +38,8 @@ export const ALL_MODIFIERS = [
   'at',
   'within',
   'as',
+  'for',
+  'size',
   'expect',
   'async',
   'measure',
@@ -53,12 +66,21 @@ export function actorKey(keys: readonly string[]): string | undefined {
 
 export const modifierSchema = z.strictObject(modifiers);
 
-export const OPERATION_MODIFIERS: readonly LineModifier[] = ['at', 'within', 'expect', 'async', 'off'];
+export const OPERATION_MODIFIERS: readonly LineModifier[] = ['at', 'within', 'as', 'size', 'expect', 'async', 'off'];
 /** Modifiers that some line of a script may have. */
 export const LINE_MODIFIERS: readonly LineModifier[] = ALL_MODIFIERS.filter((modifier) => modifier !== 'after');
 /** Modifiers that every manual action (a line under `clicks`) may have. */
 export const CLICK_MODIFIERS: readonly LineModifier[] = ['at', 'after', 'off'];
 
+/** The modifiers that are part of a line's action, so they also work outside a script. Null stands for an operation. */
+export function actionModifiersOf(verb: VerbName | null): readonly LineModifier[] {
+  return verb === null ? ['size'] : modifiersOf(verb).filter((modifier) => modifier === 'for');
+}
+
 export function modifiersOf(verb: VerbName): readonly LineModifier[] {
   return ['at', 'off', ...(VERBS_BY_NAME[verb].beside ?? [])];
+}
+
+export function takesFor(key: string): boolean {
+  return isVerb(key) && modifiersOf(key).includes('for');
 }

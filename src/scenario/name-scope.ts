@@ -9,6 +9,8 @@ import type { YamlPath } from './yaml-text.ts';
 import { STATE_SELECTORS } from '../actions/server-states.ts';
 import { isOwnerRef } from '../actions/client-ref.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
+import { parseDuration } from '../base/duration.ts';
+import { takesFor } from './modifiers.ts';
 
 export interface KnownNames {
   readonly servers: readonly string[];
@@ -21,6 +23,8 @@ export interface KnownNames {
   readonly presets: readonly string[];
   readonly mutations: readonly string[];
   readonly properties: readonly string[];
+  /** The names that `as` has given to paths. */
+  readonly pathNames?: readonly string[];
 }
 
 /** The known names, and the path of the value being checked. */
@@ -47,7 +51,7 @@ export function checkKnownName(what: string, name: string, known: readonly strin
       `"${name}" ${scope.groups.includes(name) ? 'is a group of clients' : 'is a client'}, but this needs a server. Use a server's name, or a verb for clients, such as "kill: ${name}" or "cut-off: ${name}"`,
     );
   const better = nearestName(name, known);
-  fail(scope, unknownNameMessage(what, name, known), better === null || name === '' ? {} : { swap: [name, better] });
+  fail(scope, unknownNameMessage(what, name, known), better === null || name === '' ? { skipsDefault: true } : { swap: [name, better] });
 }
 
 export function checkClientRefs(text: string, scope: Scope, what = 'client'): void {
@@ -58,12 +62,34 @@ export function checkClientRefs(text: string, scope: Scope, what = 'client'): vo
 
 export function checkRefs(text: string, scope: Scope, orClient: boolean): void {
   const refs = parseServerRefs(text) ?? (scope.realClients.apps.includes(text) || isOwnerRef(text) ? [{ name: text, except: [] }] : null);
-  if (refs === null) fail(scope, `"${text}" doesn't name any servers. Use a name, a role such as leader, or "all except NAME"`);
+  if (refs === null) failForNoServers(text, scope);
   // A client may have a state's name, and the list in an error message shouldn't have every state.
   const isState = (name: string): boolean => STATE_SELECTORS.includes(name) && ![...scope.clients, ...scope.groups].includes(name);
   const used = refs.flatMap(({ name, except }) => [name, ...except]).map((name) => name.toLowerCase());
   const states = STATE_SELECTORS.filter((name) => isState(name) && used.includes(name.toLowerCase()));
   checkNamesOf(refs, { ...scope, bound: [...scope.bound, ...states] }, orClient);
+}
+
+function failForNoServers(text: string, scope: Scope): never {
+  const [, who = '', time = ''] = /^(.+) for (\d.*)$/.exec(text) ?? [];
+  const verb = String(scope.path.at(-1));
+  if (parseDuration(time) !== null && takesFor(verb))
+    fail(scope, '"for" is a key of its own', { key: verb, value: who, beside: { for: time } });
+  const count = Number(/^(\d+) followers?$/.exec(text)?.[1]);
+  if (count === 1) fail(scope, `a line can't count servers, but "follower" is one of them`, { swap: [text, 'follower'] });
+  if (count > 1) {
+    const advice = `"followers" is all of them. For fewer, write a line with "follower" for each, or name them with "pick" and "as"`;
+    fail(scope, `a line can't count servers. ${advice}`, {
+      skipsDefault: true,
+      ...(count === scope.servers.length - 1 && { swap: [text, 'followers'] }),
+    });
+  }
+  const listed = text
+    .replace(/^the /, '')
+    .replace(/^(?=\d+$)/, 's')
+    .replace(/,? and /, ', ');
+  const fix: SuggestedFix = text === '' ? {} : parseServerRefs(listed) === null ? { skipsDefault: true } : { swap: [text, listed] };
+  return fail(scope, `"${text}" doesn't name any servers. Use a name, a role such as leader, or "all except NAME"`, fix);
 }
 
 export function checkNamesOf(refs: ServerRefList, scope: Scope, orClient: boolean, what = orClient ? 'server or client' : 'server'): void {

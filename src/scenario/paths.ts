@@ -20,8 +20,9 @@ export function literalPaths(lines: readonly ScriptLine[]): string[] {
   return listCreations(lines).flatMap(({ path, isSequential }) => (!isSequential && isPathPattern(path) ? path : []));
 }
 
-/** A workload's paths can depend on its clients and its counter, so they aren't listed. */
+/** A workload's paths can depend on its clients and its counter, and a name from `as` on the run, so those aren't listed. */
 export function mayCreateAnyPath(line: ScriptLine): boolean {
+  if (line.verb === 'operation') return line.pathNames !== undefined && createdBy(line.operation).some(({ path }) => path.includes('$'));
   return line.verb === 'workload' && (line.value.do ?? []).some((command) => command.includes('create'));
 }
 

@@ -6,6 +6,8 @@ import type { Submission } from '../zookeeper/client/items.ts';
 import { errorOf, type OperationResult, type SequenceOutcome } from '../zookeeper/client/sequence.ts';
 import { formatAcl } from '../zookeeper/client/zkcli-acl.ts';
 import { STAT_FIELDS, type ErrorCode, type Result } from '../zookeeper/server/protocol.ts';
+import { parseCondition } from './condition.ts';
+import { withoutPadding } from '../text/narration/operations.ts';
 
 /** All error codes. Omitting one is a compile error. */
 const ERRORS: Readonly<Record<ErrorCode, true>> = {
@@ -76,6 +78,16 @@ export function choicesIfImpossibleResult({ op }: Submission, text: string): rea
   return choices.includes(text) ? null : choices;
 }
 
+/** What to write instead of an expected result that's probably not meant as data; null for any other. */
+export function adviseOnExpectedResult(text: string): { readonly text: string; readonly result?: string } | null {
+  const denied = /^(?:not|!=|no) (.+)$/.exec(text)?.[1];
+  if (/^(?:success|succeeds|exists)$/.test(text) || (denied !== undefined && denied !== 'OK' && (denied in ERRORS || denied === 'error')))
+    return { text: 'To expect success, write "expect: ok"', result: 'ok' };
+  if (/^(?:error|fails?|failure|not ok|missing)$/i.test(text)) return { text: 'Name the error, such as NONODE, or list several' };
+  if (denied !== undefined) return { text: `"expect" can't be negated, but a condition can, as in "check: /a != ${denied} on all"` };
+  return /^[/$]/.test(text) && parseCondition(text) !== null ? { text: `A condition needs a line of its own: "check: ${text}"` } : null;
+}
+
 /** Whether a result meets the expectation: `ok`, an error code, the printed text, or a field of the Stat such as `version = 3`. */
 export function matchesResult(text: string, answer: OperationResult): boolean {
   const error = errorOf(answer);
@@ -110,7 +122,7 @@ function statField(result: Result, field: string): string | null {
 /** Describes the actual result, for the message of a failed expectation. */
 export function describeResult(answer: OperationResult): string {
   const error = errorOf(answer);
-  return error === 'OK' ? (resultText(answer.result) ?? 'ok') : error;
+  return error === 'OK' ? withoutPadding(resultText(answer.result) ?? 'ok') : error;
 }
 
 export function describeSequenceResult({ error, output }: SequenceOutcome): string {

@@ -2,7 +2,8 @@
 import { joinWithAnd } from '../base/english.ts';
 import { closestMatch } from '../base/text.ts';
 import type * as z from 'zod/mini';
-import { exampleForPath } from './examples.ts';
+import { isConditionText } from './modifier-error.ts';
+import { takesFor } from './modifiers.ts';
 import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-fix.ts';
 import { InputError, nearestName, unknownNameMessage } from './input-error.ts';
 import { guessLineFromText } from './line-error.ts';
@@ -23,6 +24,21 @@ export function schemaError(error: z.core.$ZodError, schema: Schema, path: YamlP
   if (issue.code === 'invalid_key') return invalidKey(yaml, at, issue);
   const value = valueAt(yaml.plain, at);
   if (value === undefined) return inputErrorAt(yaml, at, `${describePath(at)} is missing`, suggestFix(issue, at, value, yaml));
+  if (at.at(-1) === 'wait' && typeof value === 'string' && isConditionText(value))
+    return inputErrorAt(yaml, at, `"wait" takes a duration, but "${value}" is a condition`, { key: 'until' });
+  if (at.join() === 'until' && isConditionText(value))
+    return inputErrorAt(
+      yaml,
+      at,
+      'at the top level, "until" is the time at which the run ends. To wait for a condition, put the line under "script"',
+      { skipsDefault: true },
+    );
+  if (isRecord(value) && Object.keys(value).length === 2 && 'for' in value && 'server' in value && takesFor(String(at.at(-1))))
+    return inputErrorAt(yaml, at, '"for" is a key of its own', {
+      key: String(at.at(-1)),
+      value: value['server'],
+      beside: { for: value['for'] },
+    });
   const rule = ruleAt(at) ?? `be ${describeExpected(issue)}`;
   return inputErrorAt(
     yaml,
@@ -68,7 +84,7 @@ function suggestFix(issue: Issue, path: YamlPath, value: unknown, yaml: ParsedYa
   if (key === 'expect' && path.length === 1 && text !== '') return { value: [text] };
   if (key === 'partition' && /^[\w\s,|]+$/.test(text)) {
     const groups = text.split('|').map((group) => group.trim().split(/[\s,]+/));
-    return { value: groups.length === 1 ? [...groups, 'rest'] : groups };
+    return { value: groups };
   }
   if (key === 'clients' && /^[a-z]\w*(?:[\s,]+[a-z]\w*)*$/i.test(text)) return { value: text.split(/[\s,]+/) };
   if (issue.code === 'invalid_value') return { value: closestMatch(text, choicesOf(issue)) ?? choicesOf(issue)[0] };
@@ -87,6 +103,9 @@ const SYNONYMS = new Map([
   ['size', 'servers'],
   ['delay', 'latency'],
   ['duration', 'until'],
+  ['version', 'preset'],
+  ['release', 'preset'],
+  ['assert', 'expect'],
 ]);
 
 /** `inner` is the path of the mapping within the schema. */
@@ -98,6 +117,8 @@ function unknownKey(yaml: ParsedYaml, at: YamlPath, key: string, schema: Schema,
     const { from } = yaml.rangeOf(path);
     return new InputError(place, 'a dash needs a space after it', [], { text: `- ${key.slice(1)}:`, insert: '- ', from, to: from + 1 });
   }
+  const misplaced = misplacedKeyError(yaml, path);
+  if (misplaced !== null) return misplaced;
   const unusable = at.join() === 'ensemble' ? describeUnusableSetting(key) : null;
   if (unusable !== null) return new InputError(place, unusable);
   if ((at.at(-1) === 'restart' || at.at(-1) === 'add') && describeUnusableSetting(key) !== null)
@@ -120,9 +141,30 @@ function unknownKey(yaml: ParsedYaml, at: YamlPath, key: string, schema: Schema,
     at.join() === 'ensemble'
       ? `unknown key "${key}": expected servers, observers, or a setting from \`zablab list settings\``
       : unknownNameMessage('key', key, known);
-  if (at.length > 0) return inputErrorAt(yaml, path, message, { place, at });
-  const other = ['name', 'about', 'seed', 'traceVersion'].find((each) => unused.includes(each)) ?? 'about';
-  return inputErrorAt(yaml, path, message, { place, key: other, value: exampleForPath([other], extractNodeNames(yaml.plain)) });
+  return inputErrorAt(yaml, path, message, { place, skipsDefault: true });
+}
+
+/** Null unless the key at the end of the path is right somewhere else. */
+function misplacedKeyError(yaml: ParsedYaml, path: YamlPath): InputError | null {
+  const [key, outer] = [path.at(-1), path.slice(0, -1)];
+  const [value, mapping] = [valueAt(yaml.plain, path), valueAt(yaml.plain, outer)];
+  const place = yaml.keyPlaceOf(path);
+  const verb = String(outer.at(-1));
+  if (key === 'for' && isRecord(mapping) && takesFor(verb)) {
+    const { for: _, ...own } = mapping;
+    return inputErrorAt(yaml, path, `"for" goes beside "${verb}", outside its braces`, {
+      place,
+      at: outer,
+      key: verb,
+      value: own,
+      beside: { for: value },
+    });
+  }
+  if (path[0] === 'expect' && path.length === 3 && (key === 'check' || key === 'assert') && typeof value === 'string')
+    return inputErrorAt(yaml, path, `under "expect", a condition needs no "${key}"`, { place, at: outer, value });
+  if (outer.join() === 'ensemble' && (key === 'version' || key === 'preset') && /^\d+\.\d/.test(String(value)))
+    return inputErrorAt(yaml, path, `a release goes at the top level, as "preset: ${String(value)}"`, { place, skipsDefault: true });
+  return null;
 }
 
 /**

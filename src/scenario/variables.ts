@@ -41,7 +41,7 @@ export interface ScenarioYaml extends ParsedYaml {
 export const EXPERIMENT_KEYS: readonly string[] = ['vary', 'seeds', 'show'];
 
 /** Variables that workloads and `repeat` replace later. */
-const BUILT_IN_VARIABLES: readonly string[] = ['client', 'n', 'it'];
+export const BUILT_IN_VARIABLES: readonly string[] = ['client', 'n', 'it'];
 
 /** Matches `$name`, `${name}`, and `$$`, which is a literal dollar sign. */
 const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\}|\$)/g;
@@ -204,11 +204,21 @@ function substituteText({ written, variables, uses }: Substitution, text: string
     if (BUILT_IN_VARIABLES.includes(name)) return reference;
     const place = isKey ? written.keyPlaceOf(path) : written.placeInside(path, offset);
     const value = variables.find((variable) => variable.name === name)?.values[0];
+    if (value === undefined && isPathName(written.plain, text.slice(offset))) return reference;
     if (value === undefined) throw new InputError(place, describeUndefined(name, variables));
     if (path.length === 1 && path[0] === 'seed') throw new InputError(place, `"seed" can't be a variable. Write \`seeds: 1..20\` instead`);
     uses.push({ name, path, isKey, isWhole: reference === text });
     return value;
   });
+}
+
+/** Whether the text starts with a name that `as` gives to a created path. Only the run can replace that. */
+function isPathName(value: unknown, text: string): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  const parts = Object.values(value);
+  const as = valueAt(value, ['as']);
+  const stem = typeof as === 'string' && parts.some((each) => /^create2? /.test(String(each))) ? /^[\w-]+/.exec(as)?.[0] : undefined;
+  return (stem !== undefined && text.replace(/^\$\{?/, '').startsWith(stem)) || parts.some((each) => isPathName(each, text));
 }
 
 function describeUndefined(name: string, variables: readonly Variable[]): string {

@@ -52,7 +52,7 @@ export function makeLineObserver(lines: readonly ScriptLine[]): LineObserver {
       if (note.what === 'entered') progress.set(line, { status: statusOnEntry(ensemble, line), startedAt: at, at, reply: null });
       else if (note.what === 'timed-out') advance(line, 'waiting', { status: 'timed-out', at });
       else if (note.what === 'reached' && line.verb === 'until') advance(line, 'waiting', { status: 'done', at });
-    } else if (note.type === 'acted' && record.actor === 'driver' && current !== undefined) {
+    } else if (note.type === 'acted' && record.actor === 'driver' && note.isEnding !== true && current !== undefined) {
       if (note.action.type === 'invoke') calls.set(note.action.call, current);
       else if (note.applied) advance(current, 'no-effect', { status: 'done', at });
     } else if (note.type === 'client-returned' || note.type === 'client-sequence-done') {

@@ -8,7 +8,7 @@ import type { ActionNote } from '../actions/note.ts';
 import { resolveAllRefs, type NameBindings } from '../actions/server-ref.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
-import type { Condition } from '../scenario/condition.ts';
+import { affirmed, type Condition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { nodesInCondition, scriptStateOf } from './driver.ts';
 import { conditionHolds, type ConditionScope } from './conditions/evaluate-condition.ts';
@@ -86,7 +86,7 @@ export class LiveScript implements ConditionScope {
 
   /** Returns a function that tells whether the condition holds. */
   testOf(condition: Condition): () => boolean {
-    if (condition.is === 'new-leader') this.oldEpoch = this.#epochToExceed();
+    if (affirmed(condition).is === 'new-leader') this.oldEpoch = this.#epochToExceed();
     const { oldEpoch } = this;
     return () => conditionHolds(this.#ensemble, condition, { bindings: this.bindings, oldEpoch });
   }
@@ -108,8 +108,8 @@ export class LiveScript implements ConditionScope {
     return this.bindings.some(([name]) => new RegExp(`\\b${name}(?!\\w)`).test(text));
   }
 
-  #bind({ as }: ScriptLine, nodes: readonly number[]): void {
-    if (as !== undefined) this.bindings = [...this.bindings.filter(([name]) => name !== as), [as, nodes]];
+  #bind({ as, verb }: ScriptLine, nodes: readonly number[]): void {
+    if (as !== undefined && verb !== 'operation') this.bindings = [...this.bindings.filter(([name]) => name !== as), [as, nodes]];
   }
 }
 

@@ -13,7 +13,7 @@ import { siteNames } from '../ensemble/sites.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario, type ScriptLine } from '../scenario/parse-scenario.ts';
 import { groupNames } from '../scenario/workloads/client-groups.ts';
-import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
+import { parseLimit } from '../scenario/workloads/measurement-names.ts';
 import { describeOwnRequests, type RealClientNames } from '../scenario/real-clients/check-real-client.ts';
 import { isRecord, readYaml } from '../scenario/yaml-text.ts';
 import type { RunInput } from './entry.ts';
@@ -21,6 +21,7 @@ import type { RunOptions } from './run-scenario.ts';
 import { describeKnownClients, resolveClientRef, resolveSessionRefs, describeNobody, isOwnerRef } from '../actions/client-ref.ts';
 import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
 import type { NameBindings } from '../actions/server-ref.ts';
+import { listPathNames } from '../actions/named-paths.ts';
 
 /**
  * Parses a line and checks its names against the ensemble; returns null for a disabled line. `file` is the name used in error messages. Throws
@@ -30,8 +31,20 @@ export function parseScriptLine(ensemble: Ensemble, text: string, file: string, 
   return withUsersPlaces(true, () => checkedLine(ensemble, withBoundNames(readLine(ensemble, text, file), bindings), []));
 }
 
+/** A line without braces may end in its `for`, as in `pause: leader, for: 5s`. */
+const TRAILING_FOR = /^(?!\s*\{)(.*?[^,\s])[,\s]+(for: [\w. ]+)$/;
+
+/** Moves such a `for` to a line of its own, which makes the text valid YAML. */
+export function withOwnForLine(text: string): string {
+  return text.includes('\n') ? text : text.replace(TRAILING_FOR, '$1\n$2');
+}
+
 function readLine(ensemble: Ensemble, text: string, file: string): Scenario {
-  const parsed = readScript(ensemble, `${headOf(ensemble)}\n- ${text.replaceAll('\n', ' ')}\n`, file);
+  const parsed = readScript(
+    ensemble,
+    `${headOf(ensemble)}\n- ${withOwnForLine(text.trimEnd().replaceAll('\n', ' ')).replace('\n', '\n  ')}\n`,
+    file,
+  );
   if (parsed.document.script?.length === 1 && parsed.lines.length <= 1) return parsed;
   throw new InputError({ file, line: 0, column: 0 }, `"${text}" must be a single script line, such as { kill: leader }`);
 }
@@ -109,7 +122,7 @@ function checkedLine(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
 
 function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly ScriptLine[]): void {
   const measured = parsed.lines.find(
-    (line) => line.measure !== undefined || (line.verb === 'check' && line.value.some((text) => parseThreshold(text) !== null)),
+    (line) => line.measure !== undefined || (line.verb === 'check' && line.value.some((text) => parseLimit(text, parsed) !== null)),
   );
   if (measured !== undefined)
     throw new InputError(measured.place, "measurements only work in a scenario's own script, not in lines that are added to a run");
@@ -130,6 +143,7 @@ function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
       presets: RELEASE_PRESETS,
       mutations: [],
       properties: [],
+      pathNames: listPathNames(ensemble.world),
     },
     false,
   );

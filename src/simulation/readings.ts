@@ -12,7 +12,8 @@ import type { MeasurementState } from '../measurements/state.ts';
 import { reportedValue } from '../programs/state.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames, type NumberSource, type Reading } from '../scenario/readings.ts';
-import { conditionHolds, dataAt, existingPaths, metricAt } from './conditions/evaluate-condition.ts';
+import { conditionHolds, metricAt } from './conditions/evaluate-condition.ts';
+import { dataAt, existingPaths } from './conditions/znode-facts.ts';
 import { reportedNumber } from './conditions/reports.ts';
 import { scriptStateOf } from './driver.ts';
 

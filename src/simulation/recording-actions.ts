@@ -96,12 +96,22 @@ const FIELDS: Fields = {
   'move-session': { session: connect.shape.session, server: node },
   'remove-rule': { rule: count },
   packets: { match, action: packetAction, skip: count.default(0), times: count },
-  invoke: { node, call: count, operation: submission, showsStat: z.literal(true).optional() },
+  invoke: {
+    node,
+    call: count,
+    operation: submission,
+    showsStat: z.literal(true).optional(),
+    as: z
+      .string()
+      .regex(/^[\w-]+$/)
+      .optional(),
+  },
 };
 
+const lastsUs = count.optional();
 const [first, ...others] = [
-  ...Object.entries(FIELDS).map(([type, fields]) => z.strictObject({ type: z.literal(type), ...fields })),
-  ...VERB_DEFINED_ACTION_TYPES.map((type) => z.strictObject({ type: z.literal(type), ...ACTION_RECORDS[type].fields })),
+  ...Object.entries(FIELDS).map(([type, fields]) => z.strictObject({ type: z.literal(type), ...fields, lastsUs })),
+  ...VERB_DEFINED_ACTION_TYPES.map((type) => z.strictObject({ type: z.literal(type), ...ACTION_RECORDS[type].fields, lastsUs })),
 ];
 assert(first !== undefined, 'there are actions');
 const sessionAction = z.discriminatedUnion('type', [first, ...others]);

@@ -65,7 +65,12 @@ export function makeScenarioChecker(
   };
 }
 
-function endOf({ events, lastEntry, quietSince }: ExpectationState, hasPendingWork: boolean, tailEvents: number | null): number {
+function endOf(
+  { events, lastEntry, quietSince, faultsEndAt }: ExpectationState,
+  hasPendingWork: boolean,
+  tailEvents: number | null,
+): number {
   if (tailEvents !== null) return hasPendingWork || events < lastEntry + tailEvents ? Infinity : -Infinity;
-  return hasPendingWork || quietSince === null ? DURATION_DEFAULTS.runUs : quietSince + DURATION_DEFAULTS.tailUs;
+  if (hasPendingWork || quietSince === null) return DURATION_DEFAULTS.runUs;
+  return Math.max(quietSince, Math.min(faultsEndAt, DURATION_DEFAULTS.runUs)) + DURATION_DEFAULTS.tailUs;
 }

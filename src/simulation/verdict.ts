@@ -16,7 +16,7 @@ import {
   type ExpectationState,
 } from './outcome.ts';
 import type { Measurement } from '../measurements/measure.ts';
-import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
+import { parseLimit } from '../scenario/workloads/measurement-names.ts';
 import type { Mutation } from '../mutations/mutation.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import type { Run } from './run-scenario.ts';
@@ -45,7 +45,7 @@ export function finalExpectationResults(
   (document.expect ?? []).forEach((expectation, i) => {
     const place = placeOf(['expect', i]);
     const text = expectedCondition(expectation) ?? '';
-    const threshold = parseThreshold(text);
+    const threshold = parseLimit(text, scenario);
     const result =
       threshold === null
         ? decide(expectation, i, outcome, ensemble, properties, isMutated, place)

@@ -116,3 +116,13 @@ test("a script's start waits for its stop", async () => {
   const { did, missed } = await ensemble.script([{ stop: 's1' }, { start: 's1' }, { until: 's1 serving' }]);
   expect([did[1], missed]).toEqual(['s1 is started', []]);
 });
+
+test.for(['{"pause": "s1", "for": "300ms"}', 'pause: s1, for: 300ms', 'pause: s1\nfor: 300ms'])(
+  'the control API ends the fault %j by itself',
+  async (line) => {
+    const { control } = await serve();
+    const post = async (body: string): Promise<unknown> => (await fetch(`${control.url}/fault`, { method: 'POST', body })).json();
+    expect(await post(line)).toMatchObject({ did: [expect.stringMatching(/^s1 is paused \(for /)], applied: true });
+    expect(await post('{ until: not s1 is paused, within: 20s }')).toMatchObject({ missed: [] });
+  },
+);

@@ -36,11 +36,11 @@ describe('suggestions', () => {
     const verbs = suggested('name: x\nscript:\n  - |\n');
     for (const verb of VERB_NAMES) expect(verbs).toContain(verb);
     expect(verbs).not.toContain('at');
-    expect(suggested('name: x\nscript:\n  - kill: s1\n    |\n')).toEqual(['at', 'off', 'as']);
+    expect(suggested('name: x\nscript:\n  - kill: s1\n    |\n')).toEqual(['at', 'off', 'as', 'for']);
     expect(suggested('name: x\nclients: [alice]\nscript:\n  - alice: ls /\n    |\n')).toEqual(
       expect.arrayContaining(['at', 'expect', 'async']),
     );
-    expect(suggested('name: x\nclicks:\n  - kill: s1\n    |\n')).toEqual(['at', 'after', 'off']);
+    expect(suggested('name: x\nclicks:\n  - kill: s1\n    |\n')).toEqual(['at', 'after', 'off', 'for']);
   });
 
   test("offer the keys of a verb's argument", () => {

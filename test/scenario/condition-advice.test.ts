@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { suggestionsAt } from '../../src/scenario/completion.ts';
+import { CONDITION_FORMS } from '../../src/scenario/condition.ts';
 import { InputError } from '../../src/scenario/input-error.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun } from '../../src/simulation/run-scenario.ts';
@@ -41,6 +42,10 @@ const CONDITIONS = [
   'alice received NodeDeleted /k',
   'session of alice unknown on all',
   'PROPOSAL from s1 to s2 in flight',
+  '/k has version 2',
+  'owner of /k is alice',
+  'not alice holds /k',
+  'session of alice not expired',
 ];
 
 /** Leaves out each small word, and doubles a letter in each long one. */
@@ -74,6 +79,20 @@ test.for([
   ['/k=v', '/k = v on all'],
   ['/k = stopped', '/k = stopped on all'],
   ['/k exists at s1', '/k exists on s1'],
+  ['/k!=v', '/k != v on all'],
+  ['not /k exists', 'not /k exists on all'],
+  ['alice not received NodeDeleted /k', 'alice received NodeDeleted /k 0 times'],
+  ["alice didn't receive any events", 'alice received no events'],
+  ['alice received NodeDeleted /k once', 'alice received NodeDeleted /k exactly 1 times'],
+  ['alice received 2 events', 'alice received exactly 2 events'],
+  ['/k has children 2', '/k has 2 children'],
+  ['/k is owned by alice', 'owner of /k is alice'],
+  ['alice does not hold /k', 'not alice holds /k'],
+  ['alice is expired', 'session of alice expired'],
+  ["alice's session hasn't expired", 'session of alice not expired'],
+  ['old is a follower', 'old is FOLLOWING'],
+  ['quorum', 'leader elected'],
+  ['s1 serving and s2 serving', 's1, s2 serving'],
 ])('"%s" is corrected to "%s"', ([slip, meant]) => {
   expect(errorOf(PLACES[0]! + slip)?.what).toBe(`unknown condition "${slip}". Did you mean "${meant}"?`);
 });
@@ -90,7 +109,38 @@ test.for([
 ])('"%s" gets no fix, because any would be a guess', (text) => expect(errorOf(PLACES[2]! + text)?.example).toBeNull());
 
 test('an error lists only the forms that start as the condition does', () => {
-  expect(errorOf(`${PLACES[0]}/k`)?.choices.slice(1)).toEqual(['PATH exists|missing on SERVER', 'PATH = DATA on SERVER']);
+  expect(errorOf(`${PLACES[0]}/k`)?.choices.slice(1)).toEqual(CONDITION_FORMS.filter((form) => form.startsWith('PATH')));
+});
+
+test.for([
+  ['expect: /k = v on all', 'check: /k = v on all'],
+  ['until: 5s', 'wait: 5s'],
+  ['wait: leader elected', 'until: leader elected'],
+  ['check: s1 serving && /k exists on all', 'check: [s1 serving, /k exists on all]'],
+  ['kill: leader for 10s', '{ kill: leader, for: 10s }'],
+  ['disk: { server: s1, full: true, for: 1s }', '{ disk: { server: s1, full: true }, for: 1s }'],
+  ['{ stall: { server: s1, thread: SyncThread }, for: 1s }', 'stall: { server: s1, thread: SyncThread, for: 1s }'],
+  ['kill: 2 followers', 'kill: followers'],
+  ['{ alice: stat /k, expect: not NONODE }', '{ alice: stat /k, expect: ok }'],
+  ['{ alice: create -s /n, as: mine }\n- alice: delete mine', '{ alice: create -s /n, as: mine }\n- alice: delete $mine'],
+  ['wait: 1s\nversion: 3.8.4', 'wait: 1s\npreset: 3.8.4'],
+  ['wait: 1s\nexpect:\n- not s1 noted committed', 'wait: 1s\nexpect:\n- { trace: { note: committed, at: s1 }, times: 0 }'],
+])('the line "%s" becomes "%s"', ([line, meant]) => {
+  expect(applyFix(`${HEAD}- ${line}`)).toBe(`${HEAD}- ${meant}`);
+  expect(errorOf(`${HEAD}- ${meant}`)).toBeNull();
+});
+
+test.for([
+  ['alice: create -p /a/b', '"create /a", "create /a/b"'],
+  ['{ expire: alice, for: 1s }', 'nothing to undo'],
+  ['{ alice: get /k, retry: 3 }', 'never retries'],
+  ['slow: { server: s1, by: 100ms }', 'latency: 100ms'],
+  ['check: no data lost', 'I-LOSS'],
+  ['until: s1 serving && /k exists on all', 'its own line'],
+  ['until: not owner of /k changes', 'times: 0'],
+  ['check: /k != a on all && /k != b on all or s1 serving', 'its own line'],
+])('the line "%s" gets advice, but no fix', ([line, advice]) => {
+  expect(errorOf(`${HEAD}- ${line}`)).toMatchObject({ example: null, what: expect.stringContaining(advice!) });
 });
 
 test('a fix in a list changes only its own entry', () => {
@@ -110,8 +160,19 @@ test('completion offers each word of a condition after those before it', () => {
 
 test('completion opens by itself only while the condition needs another word', () => {
   const after = (typed: string) => suggestionsAt(PLACES[0] + typed, (PLACES[0] + typed).length);
-  expect(after('/k ')).toMatchObject({ isNeeded: true, options: [{ label: 'exists' }, { label: 'missing' }, { label: '=' }] });
+  expect(after('/k ')).toMatchObject({
+    isNeeded: true,
+    options: ['exists', 'missing', '=', '!=', 'has', 'is'].map((label) => ({ label })),
+  });
   expect(after('alice is connected ')?.isNeeded).toBeUndefined();
+});
+
+test('completion offers the names of paths', () => {
+  const text = `${HEAD}- alice: create -s /n\n  as: mine\n- until: not $m`;
+  expect(suggestionsAt(text, text.length)).toMatchObject({
+    from: text.length - 2,
+    options: expect.arrayContaining([expect.objectContaining({ label: '$mine' })]),
+  });
 });
 
 test('completion offers only names inside a list', () => {

@@ -46,6 +46,9 @@ const SENTENCES = [
   'session of alice known on s1',
   'session of alice unknown on all',
   'PROPOSAL from s3 to followers in flight',
+  'not /a exists on all',
+  '/a != words on a tree on s1',
+  'session of alice not expired',
   's1 noted committed',
   's1 SyncThread did append txn(1.2)',
   's1 noted sync-plan sid=old row=SYNC-04',
@@ -53,6 +56,10 @@ const SENTENCES = [
 
 /** The inverse of `parseCondition`. It proves that parsing loses nothing. */
 function formatCondition(condition: Condition): string {
+  if (condition.is === 'not') return `not ${formatCondition(condition.what)}`;
+  if (condition.is === 'expired') return `session of ${condition.clients} ${condition.count === null ? '' : 'not '}expired`;
+  if (condition.is === 'fact')
+    return `${condition.path} != ${'data' in condition.fact ? condition.fact.data : ''} on ${formatServerRefs(condition.servers)}`;
   const not = 'not' in condition && condition.not ? 'not ' : '';
   const servers = 'servers' in condition ? formatServerRefs(condition.servers) : '';
   switch (condition.is) {
@@ -123,8 +130,8 @@ describe.for(SENTENCES)('%s', (sentence) => {
 
 test('every supported condition form has an example in this file', () => {
   const kinds = new Set(SENTENCES.map((sentence) => parseCondition(sentence)!.is));
-  expect(kinds.size).toBe(21);
-  expect(CONDITION_FORMS).toHaveLength(25);
+  expect(kinds.size).toBe(24);
+  expect(CONDITION_FORMS).toHaveLength(37);
 });
 
 test.for([

@@ -30,6 +30,8 @@ const head = 'name: x\nclients: [alice]\nscript:\n';
 
 test('the schema allows one verb or client name per line, plus its modifiers', () => {
   const good = [
+    'pause: s1\n    for: 1s',
+    'alice: create -s /a\n    as: mine\n    size: 1KB',
     'wait: 1s',
     'kill: leader\n    as: old\n    at: 3s',
     'kill: [s1, s2]',
@@ -44,7 +46,8 @@ test('the schema allows one verb or client name per line, plus its modifiers', (
     'at: 3s',
     'kill: s1\n    start: s1',
     'wait: 1s\n    as: old',
-    'alice: get /a\n    as: old',
+    'alice: get /a\n    after: 1',
+    'wipe: s1\n    for: 1s',
     'alice: get /a\n    start: s1',
     'alice: { get: /a }',
     'kill: { server: s1 }',

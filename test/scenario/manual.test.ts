@@ -24,8 +24,8 @@ test('every documented condition parses, and every form has an example', () => {
       .filter((text) => text !== ''),
   );
   expect(shown.filter((text) => parseCondition(text) === null)).toEqual([]);
-  expect(new Set(shown.map((text) => parseCondition(text)?.is)).size).toBe(21);
-  expect(CONDITION_FORMS).toHaveLength(25);
+  expect(new Set(shown.map((text) => parseCondition(text)?.is)).size).toBe(24);
+  expect(CONDITION_FORMS).toHaveLength(37);
 });
 
 test('every documented kind of expectation parses', () => {

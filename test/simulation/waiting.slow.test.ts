@@ -51,6 +51,18 @@ const CONDITIONS = [
   '2.2 in log of s3',
   '/a exists on s1',
   '/a = hello on s3',
+  '/a has version 0',
+  '/ has 2 children on s1',
+  '/a has no children',
+  '/ has child a',
+  '/a is ephemeral on s3',
+  'owner of /a is alice',
+  'alice holds /a on s1',
+  'alice received no events',
+  'alice received exactly 1 event',
+  'not session of alice expired',
+  'no sessions expired',
+  'alice has expired below 1',
   'owner of /a changes',
   'same tree on all',
   'different trees on s1, s2',
@@ -156,7 +168,7 @@ test('a search stops when the last of several conditions becomes true', () => {
 });
 
 test('a script says that "&&" joins nothing there', () => {
-  expect(() => open(scenarioWith('until: s1 serving && s2 serving'))).toThrow(`"&&" doesn't join`);
+  expect(() => open(scenarioWith('until: s1 serving && s2 is LEADING'))).toThrow(`"&&" doesn't join`);
   const { expectations } = runToEnd(open(scenarioWith('check: /a = 1 on s1 && /b = 2 on s1')));
   expect(expectations.at(-1)?.found).toContain(`the expected data is "1 on s1 && /b = 2". "&&" doesn't join`);
 });

@@ -10,7 +10,7 @@ export const cutOffVerb = defineActionVerb({
   does: "Silently blocks all of a client's traffic, including its calls to and from other clients.",
   example: 'alice',
   takes: ANY_CLIENT_SHAPE,
-  beside: ['as'],
+  beside: ['as', 'for'],
   fields: { client: CLIENT_NAME_SCHEMA },
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,

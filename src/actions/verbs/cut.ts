@@ -11,6 +11,7 @@ export const cutVerb = defineActionVerb({
   example: 's1 <> s2',
   takes: TEXT_LIST_SHAPE,
   fields: { from: NODE_INDEX_SCHEMA, to: NODE_INDEX_SCHEMA },
+  beside: ['for'],
   effect: { delaysTimeouts: false, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,
   affectsSessions: true,

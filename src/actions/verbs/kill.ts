@@ -9,7 +9,7 @@ export const killVerb = defineActionVerb({
   does: 'Kills processes, like kill -9. Unsynced data survives in the page cache. Alias: crash.',
   example: 'all except s2',
   takes: NODE_LIST_SHAPE,
-  beside: ['as'],
+  beside: ['as', 'for'],
   fields: { node: NODE_INDEX_SCHEMA },
   effect: { delaysTimeouts: false, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,

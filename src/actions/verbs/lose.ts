@@ -2,12 +2,14 @@
 import { PACKET_COUNT_FIELDS, PACKET_LINES, REQUEST_FIELDS, RESULT_FIELD, requestMatches } from './packets.ts';
 import type { ParsedValue } from '../value-shape.ts';
 import { defineMultiActionVerb, type ActionOfType, type VerbContext } from '../verb.ts';
+import { EVERY_PACKET } from '../fault-settings.ts';
 
 const REPLY_SELECTOR = { is: 'map', short: 'client', fields: { ...REQUEST_FIELDS, ...RESULT_FIELD, ...PACKET_COUNT_FIELDS } } as const;
 
 export const loseReplyVerb = defineMultiActionVerb({
   does: 'Lets the server handle the next matching request, and then breaks the connection instead of replying.',
   takes: REPLY_SELECTOR,
+  beside: ['for'],
   isListedAsFault: true,
   actions: (selector, scene) => resetRules('REPLY', selector, scene),
   lines: PACKET_LINES,
@@ -16,6 +18,7 @@ export const loseReplyVerb = defineMultiActionVerb({
 export const loseRequestVerb = defineMultiActionVerb({
   does: 'Breaks the connection when a client sends the next matching request, so that the server never gets it.',
   takes: { is: 'map', short: 'client', fields: { ...REQUEST_FIELDS, ...PACKET_COUNT_FIELDS } },
+  beside: ['for'],
   isListedAsFault: true,
   actions: (selector, scene) => resetRules('OP', selector, scene),
   lines: PACKET_LINES,
@@ -26,7 +29,7 @@ function resetRules(
   selector: ParsedValue<typeof REPLY_SELECTOR>,
   scene: VerbContext,
 ): ActionOfType<'message-rule' | 'packets'>[] {
-  const { skip = 0, times = 1 } = selector;
+  const { skip = 0, times = scene.isTimed ? EVERY_PACKET : 1 } = selector;
   return requestMatches(selector, scene).map(({ content = {} }) => ({
     type: 'message-rule',
     match: { packet, content },

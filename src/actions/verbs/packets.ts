@@ -21,6 +21,7 @@ import {
   type VerbContext,
   type RawScriptLine,
 } from '../verb.ts';
+import { EVERY_PACKET } from '../fault-settings.ts';
 
 export const REQUEST_FIELDS = {
   client: optionalField(ANY_CLIENT_SHAPE, "Matches only this client's requests, replies, and watch events, but not its pings."),
@@ -37,7 +38,7 @@ export const RESULT_FIELD = {
 
 export const PACKET_COUNT_FIELDS = {
   skip: optionalField(integerShape(0, 1_000_000), 'How many matching packets to let through first.'),
-  times: optionalField(integerShape(1, 1_000_000), 'How many matching packets to affect. Defaults to 1.'),
+  times: optionalField(integerShape(1, 1_000_000), 'How many matching packets to affect. Defaults to 1, or with `for`, to all.'),
   optional: optionalField(BOOLEAN_SHAPE, "In a scenario's script, leaves out the warning if no packet ever matches."),
 } as const;
 
@@ -99,9 +100,12 @@ function packetVerb(verb: PacketVerb, does: string) {
     does,
     takes: SELECTOR,
     isListedAsFault: verb !== 'release',
-    flaw: ({ by, resend, inFlight }) => {
+    beside: verb === 'release' || verb === 'deliver' ? [] : ['for'],
+    flaw: ({ by, resend, inFlight }, beside) => {
       if (resend === true && (verb !== 'drop' || inFlight !== true))
         return '"resend" only works with "drop", on a packet in flight. For example: drop: { type: ACK, inFlight: true, resend: true }';
+      if (inFlight === true && beside.for !== undefined)
+        return '"for" applies to the packets that are sent in that time, so it can\'t go with "inFlight"';
       if ((verb === 'delay') === (by !== undefined)) return null;
       return verb === 'delay'
         ? '"delay" needs a duration in "by". For example: delay: { type: ACK, by: 100ms }'
@@ -114,7 +118,7 @@ function packetVerb(verb: PacketVerb, does: string) {
 
 /** Returns one action for each pair of servers that the selector matches. */
 function packetActions(verb: PacketVerb, selector: Selector, scene: VerbContext): ActionOfType<PacketAction>[] {
-  const { type, port, zxid, skip = 0, times = 1, inFlight = false, resend = false, by = 0 } = selector;
+  const { type, port, zxid, skip = 0, times = scene.isTimed ? EVERY_PACKET : 1, inFlight = false, resend = false, by = 0 } = selector;
   const parsed = zxid === undefined ? null : parseZxid(zxid);
   const ways = requestMatches(selector, scene).flatMap((request) =>
     matchingDirections(selector, scene).map((way) => ({ ...way, ...request })),
@@ -157,7 +161,8 @@ function matchingDirections({ from, to }: Selector, { endpoints, pairs }: VerbCo
   return to === undefined ? [{}] : endpoints(to).map((b) => ({ to: b }));
 }
 
-function actionToSelector({ match, skip, times }: ActionOfType<PacketAction>, nameOf: NodeNameLookup): RawScriptLine {
+function actionToSelector(action: ActionOfType<PacketAction>, nameOf: NodeNameLookup): RawScriptLine {
+  const { match, skip, times } = action;
   const { from, to, port, packet, zxid, content } = match;
   return {
     ...(packet === undefined ? {} : { type: packet }),
@@ -167,6 +172,6 @@ function actionToSelector({ match, skip, times }: ActionOfType<PacketAction>, na
     ...(zxid === undefined ? {} : { zxid: zxidText(zxid) }),
     ...content,
     ...(skip > 0 ? { skip } : {}),
-    ...(times > 1 ? { times } : {}),
+    ...(times > 1 || 'lastsUs' in action ? { times } : {}),
   };
 }

@@ -14,6 +14,7 @@ export const partitionVerb = defineActionVerb({
   example: '[[s1, alice], s2]',
   takes: { is: 'list', of: ENDPOINT_LIST_SHAPE },
   fields: { groups: z.array(z.array(NODE_INDEX_SCHEMA)) },
+  beside: ['for'],
   effect: { delaysTimeouts: false, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,
   affectsSessions: true,

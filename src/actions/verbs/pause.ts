@@ -9,7 +9,7 @@ export const pauseVerb = defineActionVerb({
   does: 'Pauses processes, like a long GC pause. Their connections stay open.',
   example: '[s1, alice]',
   takes: NODE_LIST_SHAPE,
-  beside: ['as'],
+  beside: ['as', 'for'],
   fields: { node: NODE_INDEX_SCHEMA },
   effect: { delaysTimeouts: true, stopsGracefully: false, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,

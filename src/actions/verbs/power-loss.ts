@@ -22,7 +22,7 @@ export const powerLossVerb = defineActionVerb({
       middle: optionalField(BOOLEAN_SHAPE, 'With torn, damages the middle of that record instead of its end.'),
     },
   },
-  beside: ['as'],
+  beside: ['as', 'for'],
   fields: {
     node: NODE_INDEX_SCHEMA,
     keep: z.union([z.enum(['none', 'all', 'drawn']), z.array(z.tuple([z.string(), COUNT_SCHEMA]))]),

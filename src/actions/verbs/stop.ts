@@ -16,7 +16,7 @@ export const stopVerb = defineActionVerb({
   does: 'Begins a clean shutdown of servers. A later start, wipe, or calm waits until they are down.',
   example: 's1',
   takes: SERVER_LIST_SHAPE,
-  beside: ['as'],
+  beside: ['as', 'for'],
   fields: { node: NODE_INDEX_SCHEMA },
   effect: { delaysTimeouts: false, stopsGracefully: true, affectsDisk: false, timelineLabel: null },
   damagesDisk: false,

@@ -85,7 +85,7 @@ export function addFault(program: ZablabCommand, terminal: Terminal, finish: Exi
   program
     .command('fault')
     .description('inject a fault into a running `zablab serve`, or show its status')
-    .argument('[line...]', 'a script step, such as "kill: leader" (default: status)')
+    .argument('[line...]', 'a script step, such as "kill: leader" or "pause: s1, for: 5s" (default: status)')
     .option('--control <url>', 'the control API address or port that `zablab serve` printed (default: http://127.0.0.1:8180)')
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet'))

@@ -9,7 +9,7 @@ import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { describeStatField, matchesResult, matchesSequenceResult, RESULT_NAMES } from '../../scenario/result-match.ts';
-import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
+import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
 import { describeActualState } from '../../simulation/conditions/actual-state.ts';
 import { conditionHolds, mayHoldAfter } from '../../simulation/conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
@@ -98,8 +98,8 @@ export function* examineLine(
   const { place } = first;
   const entry = expectationAt(scenario, place);
   const texts = listConditionTexts(scenario, place);
-  const conditions = parseStateConditions(texts);
-  const thresholds = texts.flatMap((text) => parseThreshold(text) ?? []);
+  const conditions = parseStateConditions(texts, scenario);
+  const thresholds = texts.flatMap((text) => parseLimit(text, scenario) ?? []);
   // Only a traced run notes the votes, and why a server closed a connection.
   const run = openRun(scenario, { ...options, traced: true });
   const { measurements } = run.monitor;
@@ -160,8 +160,8 @@ function describeOtherLines(others: readonly ExpectationResult[], first: SourceL
 }
 
 /** A limit on a count would also parse as a condition on a server's metric. */
-function parseStateConditions(texts: readonly string[]): Condition[] {
-  return texts.flatMap((text) => (parseThreshold(text) === null ? (parseCondition(text) ?? []) : []));
+function parseStateConditions(texts: readonly string[], scenario: Scenario): Condition[] {
+  return texts.flatMap((text) => (parseLimit(text, scenario) === null ? (parseCondition(text) ?? []) : []));
 }
 
 function makeTurnFollower(
@@ -205,7 +205,7 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { line, entry, result } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
   const scope = scriptStateOf(ensemble.world);
-  const conditions = line === undefined ? failure.conditions : parseStateConditions(conditionTexts(line));
+  const conditions = line === undefined ? failure.conditions : conditionTexts(line).flatMap((text) => parseCondition(text) ?? []);
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;
   if (isTimed && failure.held !== null) {

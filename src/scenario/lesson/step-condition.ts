@@ -19,7 +19,7 @@ export interface PastCondition {
   readonly after?: readonly StepCondition[];
 }
 
-/** `what` is false now. `key` is its text. */
+/** Only lessons can say that an invariant hasn't been violated. `key` is the text of `what`. */
 interface NegatedCondition {
   readonly is: 'not';
   readonly key: string;

@@ -6,6 +6,7 @@ import type { MeasurementUnit } from '../../text/measurements.ts';
 import type { Scenario, ScriptLine } from '../parse-scenario.ts';
 import { listMeasuredNames } from '../programs/client-programs.ts';
 import { parseQuantity, splitQuantity } from '../../base/quantity.ts';
+import { parseCondition } from '../condition.ts';
 
 export interface Threshold {
   /** Name of the measurement, such as `app outage`. */
@@ -34,6 +35,12 @@ export function parseThreshold(text: string): Threshold | null {
 }
 
 type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;
+
+/** Like `parseThreshold`, but null for `app has expired below 1` without a workload, because that's then a condition on app's sessions. */
+export function parseLimit(text: string, scenario: Lines): Threshold | null {
+  const threshold = parseThreshold(text);
+  return threshold !== null && parseCondition(text)?.is === 'expired' && !measurementUnits(scenario).has(threshold.name) ? null : threshold;
+}
 
 /** Maps each name to its unit, in the order of a run's result. */
 export function measurementUnits({ lines, clicks, beatLines, document }: Lines): ReadonlyMap<string, MeasurementUnit> {

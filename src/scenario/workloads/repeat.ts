@@ -74,6 +74,10 @@ function linesOfMembers(line: UnrolledLine, found: unknown, { groups, members }:
   if (!isRecord(found) || group === undefined || !groups.includes(group) || isVerb(resolveVerbAlias(group, []))) return [line];
   const { yaml, path } = line;
   const { [group]: command, ...modifiers } = found;
+  if ('as' in modifiers)
+    throw inputErrorAt(yaml, [...path, 'as'], `"as" names one path, but each member of ${group} runs this line. Write a line for each`, {
+      skipsDefault: true,
+    });
   return (members.get(group) ?? []).map((member) => {
     const own = { [member]: typeof command === 'string' ? command.replace(CLIENT, member) : command, ...modifiers };
     const written = (at: YamlPath): YamlPath => (at[path.length] === member ? at.with(path.length, group) : at);

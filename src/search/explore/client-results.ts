@@ -1,5 +1,5 @@
 /** The results of an exploration as its clients see them. */
-import { parseCondition, type Condition } from '../../scenario/condition.ts';
+import { affirmed, parseCondition, type Condition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/document.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { describeExpectedReply, evaluateStateExpectation } from '../../simulation/outcome.ts';
@@ -28,7 +28,7 @@ export function listZnodeExpectations({ document, lines }: Scenario, prefix: num
   return (document.expect ?? []).flatMap((expected) => {
     const text = 'state' in expected && !('before' in expected) ? expectedCondition(expected) : null;
     const condition = text === null ? null : parseCondition(text);
-    return text !== null && condition?.is === 'node' ? { text, condition } : [];
+    return text !== null && condition !== null && ['node', 'fact'].includes(affirmed(condition).is) ? { text, condition } : [];
   });
 }
 

@@ -107,7 +107,8 @@ function joinAt(document: PlainMapping, i: number): PlainMapping | null {
   const next = lines[i + 1];
   if (line === undefined || next === undefined) return null;
   const verb = lineVerb(line);
-  if (!MULTI_SERVER_VERBS.includes(verb) || lineVerb(next) !== verb || 'as' in line || 'as' in next) return null;
+  if (!MULTI_SERVER_VERBS.includes(verb) || lineVerb(next) !== verb || 'as' in line || 'as' in next || line['for'] !== next['for'])
+    return null;
   const names = [...parseNameList(line[verb]), ...parseNameList(next[verb])];
   const joined = { ...line, [verb]: [...new Set(names)].join(', ') };
   return withScriptLines(document, [...lines.slice(0, i), joined, ...lines.slice(i + 2)]);
@@ -146,7 +147,7 @@ function* simplerVariants(line: PlainMapping): Generator<PlainMapping> {
     for (const key of Object.keys(value)) if (!REQUIRED_OPTIONS.includes(key)) yield { ...line, [verb]: withKey(value, key, null) };
   if (verb === 'break' && isPlainMapping(value) && Object.keys(value).length === 1)
     yield { ...line, [verb]: parseNameList(value['between']).join(' - ') };
-  for (const key of ['expect', 'within']) if (key in line) yield withKey(line, key, null);
+  for (const key of ['expect', 'within', 'for', 'size']) if (key in line && key !== verb) yield withKey(line, key, null);
 }
 
 /** Options that a line cannot omit. */

@@ -107,12 +107,12 @@ export function* roundDurations(shrinking: ShrinkState): Generator<void> {
   }
 }
 
-/** Returns the paths of all durations in a line: `at`, `within`, `wait`, and the options `for` and `by`. */
+/** Returns the paths of all durations in a line: `at`, `within`, `wait`, `for`, and the options `for` and `by`. */
 function durationPaths(line: PlainMapping): (readonly string[])[] {
   const verb = lineVerb(line);
   const value = line[verb];
   const inner = isPlainMapping(value) ? ['for', 'by'].filter((key) => key in value).map((key) => [verb, key]) : [];
-  return [...['at', 'within', 'wait'].filter((key) => key in line).map((key) => [key]), ...inner];
+  return [...['at', 'within', 'wait', 'for'].filter((key) => key in line).map((key) => [key]), ...inner];
 }
 
 function valueAt(value: unknown, path: readonly string[]): unknown {

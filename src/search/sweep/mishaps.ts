@@ -33,7 +33,7 @@ export function watchScript({ lines }: Scenario): ScriptWatcher {
         current = lines[note.line];
         if (current !== undefined && note.what !== 'entered' && note.what !== 'reached')
           mishaps.push({ line: current, kind: note.what === 'timed-out' ? 'timeout' : 'no-target', error: null });
-      } else if (note.type === 'acted' && record.actor === 'driver' && current !== undefined) {
+      } else if (note.type === 'acted' && record.actor === 'driver' && note.isEnding !== true && current !== undefined) {
         if (note.applied) effective.add(current);
         if (note.action.type === 'invoke') calls.set(note.action.call, current);
       } else if ((note.type === 'client-returned' || note.type === 'client-sequence-done') && note.error !== 'OK') {

@@ -2,7 +2,8 @@
 import { compareText } from '../../base/text.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import type { ZnodesCondition } from '../../scenario/lesson/step-condition.ts';
-import { dataAt, existingPaths, serversOf } from '../conditions/evaluate-condition.ts';
+import { serversOf } from '../conditions/evaluate-condition.ts';
+import { dataAt, existingPaths } from '../conditions/znode-facts.ts';
 import { runConditionHolds, type RunContext } from '../conditions/run-conditions.ts';
 
 export function znodesConditionHolds(context: RunContext, { what, count, needsSameData }: ZnodesCondition): boolean {

@@ -12,9 +12,10 @@ import type { StepCondition } from '../../scenario/lesson/step-condition.ts';
 import { allVoters } from '../../zookeeper/zab/quorum-config.ts';
 import { describeActualState } from '../conditions/actual-state.ts';
 import { clientFacts } from '../conditions/client-state.ts';
-import { dataAt, existingPaths, serversOf } from '../conditions/evaluate-condition.ts';
+import { serversOf } from '../conditions/evaluate-condition.ts';
 import type { RunContext } from '../conditions/run-conditions.ts';
 import type { LastCommand, StepHistory } from './step-history.ts';
+import { dataAt, existingPaths } from '../conditions/znode-facts.ts';
 
 const ROLES = { LOOKING: 'looking for a leader', FOLLOWING: 'following', LEADING: 'leading', OBSERVING: 'observing' } as const;
 

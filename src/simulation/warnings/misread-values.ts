@@ -6,8 +6,11 @@ import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { programFilesOf } from '../../scenario/programs/client-programs.ts';
 import { readScenarioYaml, type ScenarioYaml } from '../../scenario/variables.ts';
-import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
+import { isRecord, siblingPath, valueAt, type ParsedYaml, type YamlPath } from '../../scenario/yaml-text.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
+import { replacePathNames } from '../../actions/named-paths.ts';
+import { adviseOnExpectedResult } from '../../scenario/result-match.ts';
+import { expectedCondition } from '../../scenario/document.ts';
 
 /** A number with commas, such as 1,000, where commas separate a list's entries. In `100,200,300`, they're meant to. */
 const SPLIT_NUMBER = /(?<![\w.,"'])(?:\d{1,3}(?:,\d{3})*,0\d\d|\d,\d{3})(?:,\d{3})*(?!\d|,\d)|(?<=,)\d{1,3}(?:,000)+/;
@@ -19,7 +22,14 @@ const SHORT_TIMES: readonly unknown[] = ['latency', 'between', 'fsync', 'tickTim
 const misread = (text: string, place: SourceLocation): RunWarning => ({ kind: 'misread', text, place });
 
 export function misreadValues(scenario: Scenario): RunWarning[] {
-  return [...unreplacedVariables(scenario), ...misreadText(scenario), ...unusedOptions(scenario), ...truthyOptions(scenario)];
+  return [
+    ...unreplacedVariables(scenario),
+    ...misreadResults(scenario),
+    ...misreadConditions(scenario),
+    ...misreadText(scenario),
+    ...unusedOptions(scenario),
+    ...truthyOptions(scenario),
+  ];
 }
 
 export function misreadSeed({ document, placeOf }: Scenario, seed: string): RunWarning[] {
@@ -34,7 +44,8 @@ function unreplacedVariables({ lines, source }: Scenario): RunWarning[] {
   return lines.flatMap((line) => {
     if (line.verb !== 'workload' && line.verb !== 'operation') return [];
     const known = line.verb === 'workload' ? ['client', 'n'] : [];
-    const references = [...line.text.matchAll(/\$(?:([A-Za-z_]\w*)|\{(\w+)\})/g)];
+    const text = line.verb === 'operation' ? replacePathNames(line.text, line.pathNames ?? [], () => '') : line.text;
+    const references = [...text.matchAll(/\$(?:([A-Za-z_]\w*)|\{(\w+)\})/g)];
     const [reference, bare = ''] =
       references.find(([whole, name, braced]) => !known.includes(name ?? braced ?? '') && !source.includes(`$${whole}`)) ?? [];
     if (reference === undefined) return [];
@@ -45,6 +56,39 @@ function unreplacedVariables({ lines, source }: Scenario): RunWarning[] {
       `${reference} isn't a variable here, so it was sent as it is${guess === null ? '' : `. Did you mean ${guess}?`}`,
       line.place,
     );
+  });
+}
+
+/** An operation's `expect` is always data, even if it reads like a condition. It's meant as data if the script writes it. */
+function misreadResults({ lines, placeOf }: Scenario): RunWarning[] {
+  return lines.flatMap(({ expect = [], path }) =>
+    expect.flatMap((text) => {
+      const advice = adviseOnExpectedResult(text);
+      if (advice === null || lines.some((line) => (line.verb === 'operation' || line.verb === 'workload') && line.text.includes(text)))
+        return [];
+      return misread(`"expect: ${text}" was compared with the result as plain text. ${advice.text}`, placeOf(siblingPath(path, 'expect')));
+    }),
+  );
+}
+
+function misreadConditions({ lines, document, placeOf }: Scenario): RunWarning[] {
+  const written = [
+    ...lines.flatMap((line) =>
+      line.verb === 'until' || line.verb === 'check' ? [line.value].flat().map((text) => ({ text, place: placeOf(line.path) })) : [],
+    ),
+    ...(document.expect ?? []).map((each, i) => ({ text: expectedCondition(each) ?? '', place: placeOf(['expect', i]) })),
+  ];
+  return written.flatMap(({ text, place }) => {
+    const [, role] = /^(?:not )?[\w-]+ is (?:not )?(follower|observer)$/.exec(text) ?? [];
+    if (role !== undefined)
+      return misread(
+        `"${role}" is only the first ${role}. To ask for a server's role, write ${role === 'follower' ? 'FOLLOWING' : 'OBSERVING'}`,
+        place,
+      );
+    const [, quoted] = /^(?:not )?[/$]\S* = ("[^"]*"|'[^']*') on /.exec(text) ?? [];
+    // zkCli removes one pair of quotes, so data that keeps them has another pair around them.
+    if (quoted === undefined || lines.some((line) => line.text.includes(`'${quoted}'`) || line.text.includes(`"${quoted}"`))) return [];
+    return misread(`the quotes in ${quoted} count as part of the data. Leave them out`, place);
   });
 }
 

@@ -14,9 +14,10 @@ import { sessionHex } from '../../zookeeper/server/session-id.ts';
 import { describeHandshake, describeSaslRequest } from './authentication.ts';
 import { operationText, describeResult } from './operations.ts';
 import { describeReasonCode, type NarrationTable } from './zab.ts';
-import { timeoutText } from '../time.ts';
+import { timeoutText, timeSpanText } from '../time.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { thereIsNo } from '../../base/english.ts';
+import { EVERY_PACKET } from '../../actions/fault-settings.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   const parts = [match.packet ?? 'packet'];
@@ -31,11 +32,13 @@ function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   return parts.join(' ');
 }
 
-function describeMessageRule({ action, match, skip, times }: Extract<Action, { type: 'message-rule' }>, w: NameLookup): string {
-  if (action !== 'reset') return `the network will ${action} the next ${describeMessageMatch(match, w)}`;
+function describeMessageRule({ action, match, skip, times, lastsUs }: Extract<Action, { type: 'message-rule' }>, w: NameLookup): string {
+  const isEvery = lastsUs !== undefined && times === EVERY_PACKET;
+  const which = isEvery ? 'every' : 'the next';
+  if (action !== 'reset') return `the network will ${action} ${which} ${describeMessageMatch(match, w)}`;
   const packet = describeMessageMatch(match, w).replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
-  const counts = [...(skip === 0 ? [] : [`after letting ${skip} through`]), ...(times === 1 ? [] : [`${times} times`])];
-  return `the network will lose the next ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
+  const counts = [...(skip === 0 ? [] : [`after letting ${skip} through`]), ...(times === 1 || isEvery ? [] : [`${times} times`])];
+  return `the network will lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
 }
 
 const PACKET_ACTION_TEXT = {
@@ -82,7 +85,7 @@ export function describeAction(action: Action, w: NameLookup): string {
     case 'move-session':
       return `${w.holder(action.session)} is made to reconnect to ${w.node(action.server)}`;
     case 'remove-rule':
-      return `message rule ${action.rule} is removed`;
+      return `the fault on packets ends (rule ${action.rule})`;
     case 'packet':
     case 'packets':
       return `${action.type === 'packets' ? `the in-flight ${describeMessageMatch(action.match, w)}` : 'an in-flight packet'} ${describePacketAction(action.action)}`;
@@ -148,13 +151,14 @@ const CONNECTION_LOSS_TEXT = {
 /** Describes a performed action and its result. */
 export function describeActionNote({ action, upshot: result, packets }: ActionNote, w: NameLookup): string {
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
-  const words = describeAction(action, w);
+  const words = `${describeAction(action, w)}${action.lastsUs === undefined ? '' : ` (for ${timeSpanText(action.lastsUs)})`}`;
   if (result === 'already' && action.type === 'move-session')
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
   if (result === 'already' && action.type !== 'recover')
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
   if (packets === undefined || action.type !== 'packets') return words;
-  const some = action.times === 1 ? '' : ` (${packets.done} of up to ${action.times})`;
+  const some =
+    action.times === 1 ? '' : action.times === EVERY_PACKET ? ` (${packets.done} in all)` : ` (${packets.done} of up to ${action.times})`;
   return `${words}${some}${packets.held === 0 ? '' : `, but a partition still blocks ${packets.held === 1 ? 'it' : `${packets.held} of them`}`}`;
 }
 

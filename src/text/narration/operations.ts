@@ -8,6 +8,7 @@ import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
 import { formatOperation, isClientOperation } from '../../zookeeper/client/zkcli-print.ts';
 import type { Operation, Result } from '../../zookeeper/server/protocol.ts';
 import { describeSaslResult, saslStepText } from './authentication.ts';
+import { byteSizeText } from '../byte-size.ts';
 
 /** Cached because a multi can have thousands of operations, and the web app describes it again on every view update. */
 const multiTexts = new WeakMap<Operation, string>();
@@ -15,13 +16,13 @@ const multiTexts = new WeakMap<Operation, string>();
 /** Returns the operation as a zkCli command, or its name if zkCli has no such command. */
 export function operationText(operation: Operation | Submission): string {
   if (operation.op === 'multi') {
-    const text = multiTexts.get(operation) ?? formatOperation(operation);
+    const text = multiTexts.get(operation) ?? withoutPadding(formatOperation(operation));
     multiTexts.set(operation, text);
     return text;
   }
   if (operation.op === 'sasl') return saslStepText(operation.outcome);
   if (operation.op === 'auth' && operation.digestId !== undefined) return `addauth digest ${operation.digestId.replace(/:[^:]*$/, '')}:***`;
-  if (isSequence(operation) || isClientOperation(operation)) return formatOperation(operation);
+  if (isSequence(operation) || isClientOperation(operation)) return withoutPadding(formatOperation(operation));
   return 'path' in operation && operation.path !== null ? `${operation.op} ${operation.path}` : operation.op;
 }
 
@@ -64,7 +65,12 @@ export function describeResult(error: string, result: Result | null): string {
 }
 
 function dataText(data: Bytes): string {
-  return `"${utf8OfBytes(data)}"`;
+  return `"${withoutPadding(utf8OfBytes(data))}"`;
+}
+
+/** `size` pads data with up to millions of dots. */
+export function withoutPadding(text: string): string {
+  return text.replace(/\.{80}\.*/g, (dots) => `...(${byteSizeText(dots.length)} of padding)`);
 }
 
 /** Lists the results of a multi's operations. If one failed, the `ok` of those before it only means that they were rolled back. */

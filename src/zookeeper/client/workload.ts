@@ -61,7 +61,7 @@ export function workloadOperation(command: string, client: string, n: number, si
   return size === 0 ? operation : withPaddedData(operation, size);
 }
 
-function withPaddedData<T extends Submission | Operation>(operation: T, size: number): T {
+export function withPaddedData<T extends Submission | Operation>(operation: T, size: number): T {
   if (operation.op === 'multi') return { ...operation, ops: operation.ops.map((each) => withPaddedData(each, size)) };
   if (!('data' in operation)) return operation;
   return { ...operation, data: (typeof operation.data === 'string' ? operation.data : '').padEnd(size, '.') };

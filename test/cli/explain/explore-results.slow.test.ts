@@ -96,6 +96,18 @@ test('the list waits for a client that connects later in another placement', asy
   expect([complete, texts]).toEqual([true, [expect.stringContaining('"old"')]]);
 });
 
+test('a line below a wait for a watch event runs only after that event', async () => {
+  const setup = [{ until: 'all serving' }, { bob: 'addWatch /' }, { alice: 'create /x 0' }, { wait: '10ms' }, { say: 'Go' }];
+  const results = async (event: string): Promise<string[]> => {
+    const script = [...setup, { alice: 'set /x 1' }, { until: `bob received ${event} /x` }, { bob: 'get /x' }];
+    return (await explore(scenarioOf([], { clients: APART, script }))).texts;
+  };
+  expect(await results('NodeDataChanged')).toEqual([expect.stringMatching(/bob: event .*"1"/)]);
+  // This one came before the exploration began.
+  expect(await results('NodeCreated')).toHaveLength(2);
+  expect(await results('NodeDeleted')).toEqual([expect.stringContaining('not sent')]);
+});
+
 test("a znode's data can't send control characters to the terminal", async () => {
   const stdin = scenarioOf([{ alice: 'set /x \u001B[31m' }, { alice: 'get /x' }], { clients: APART });
   expect((await zablab(['explore', '-'], { stdin })).out).toContain('get /x → "\\x1b[31m"');
@@ -108,6 +120,8 @@ test('an unanswered call or an early stop makes the list incomplete', async () =
   expect(out).toContain('at most 1 crash');
   const short = await explore(scenarioOf(READ_AFTER), '--states', '400');
   expect(short).toMatchObject({ complete: false, warnings: [expect.stringContaining('Raise --states')] });
+  const cut = await zablab(['explore', '-', '--states', '400'], { stdin: scenarioOf(READ_AFTER) });
+  expect(cut.out).toMatch(/^Search incomplete: .* placement/);
   const fine = await zablab(['explore', 'models/ready-flag', '--mode', 'fine', '--states', '100', '--seed', '2']);
   expect(fine.out).toContain('zablab explore models/ready-flag --states 100 --seed 2 --mode coarse\n');
 });

@@ -78,7 +78,7 @@ function performedActions({ simulation }: Branch, { ensemble: { world } }: Curso
     const { record } = state.ensemble.world;
     if (record.actor !== 'driver' && record.actor !== 'input') after += 1;
     for (const note of notesOf(record)) {
-      const line = note.type === 'acted' && affectsRun(note) ? actionToScriptLine(note.action, names) : null;
+      const line = note.type === 'acted' && affectsRun(note) && note.isEnding !== true ? actionToScriptLine(note.action, names) : null;
       if (line !== null) clicks.push({ at: formatDuration(record.at), after: after++, ...withKey(line, 'async', null) });
     }
   }

@@ -116,6 +116,8 @@ export const CLIENT_WORDINGS = {
 
   'too-few-triggers': describeTriggers,
   'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path}`,
+  'fired-watch': (f: Client & { request: string; watchEvent: string }) =>
+    `${f.client} had a watch from ${f.request}, and received ${f.watchEvent} for it`,
   'no-such-watch': (f: Client & { path: string }) => `${f.client} had no such watch on ${f.path}`,
   'watch-refused': (f: Client & { request: string; error: string }) =>
     `${f.client}'s ${f.request} failed with ${f.error}, so it set no watch`,

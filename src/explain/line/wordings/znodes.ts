@@ -43,6 +43,8 @@ export const ZNODE_WORDINGS = {
     `${f.path} needs its parent${because === null ? ', which was missing' : `, but ${because}`}`,
   'recipe-needs-parent': (f: Znode & { recipe: string }, { because }: Context) =>
     because && `${f.recipe} creates a child of ${f.path}, but ${because}`,
+  created: (f: Change) => `${f.path} was created by ${f.client}'s ${f.write}`,
+  childless: (f: Znode) => `nothing had created a child of ${f.path}`,
   initial: (f: Znode) => `${f.path} had existed from the start`,
   persistent: (f: Znode & { client: string }) => `${f.client} had created ${f.path} as a persistent znode, and nothing had deleted it`,
   unreaped: (f: Znode & { isTtl: boolean }) =>
@@ -58,6 +60,8 @@ export const ZNODE_WORDINGS = {
   unwritten: (f: Znode) => `nothing had written to ${f.path}`,
   'last-write': (f: Change & { isLagging: boolean }) =>
     `the last write to ${f.path}${f.isLagging ? ' that the server had applied' : ''} was ${f.client}'s ${f.write}`,
+  'set-count': (f: Change & { sets: number }) =>
+    `${f.sets === 0 ? `nothing had set ${f.path} since` : `${f.path} had been set ${pluralize(f.sets, 'time')}, last by`} ${f.client}'s ${f.write}`,
   overwritten: (f: Change & { replaced: string }) => `${f.client}'s ${f.write} came later, and replaced "${f.replaced}"`,
   overtaken: (f: Change & { reader: string; zxid: string }) => `${f.client}'s ${f.write} was committed only after ${f.reader} had asked`,
   version: (f: Znode & { version: number }) =>

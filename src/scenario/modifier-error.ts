@@ -1,0 +1,76 @@
+/** Errors for script lines whose keys are known, but don't go together. Dropping a key would change the line's meaning, so no example does that. */
+import { joinWithAnd } from '../base/english.ts';
+import { parseCondition } from './condition.ts';
+import { inputErrorAt, type SuggestedFix } from './error-with-fix.ts';
+import type { InputError } from './input-error.ts';
+import { parseThreshold } from './workloads/measurement-names.ts';
+import { isRecord, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
+
+const LASTING_DISCONNECTION = 'To keep a client away for a time, use "cut-off"';
+
+/** What to write instead of `for` beside a verb that has nothing to undo. */
+const INSTEAD_OF_FOR = new Map([
+  ['restart', 'To keep a server down for a time, use "stop" or "kill"'],
+  ['disconnect', LASTING_DISCONNECTION],
+  ['close', LASTING_DISCONNECTION],
+  ['expire', LASTING_DISCONNECTION],
+  ['break', 'To block a link for a time, use "cut"'],
+  ['until', `To limit the wait, use "within". To see that a condition lasts, list it under "always"`],
+  ['check', 'Put a "wait" before it, or list the condition under "always" to check it after every event'],
+]);
+
+export function isConditionText(value: unknown): boolean {
+  const texts: readonly unknown[] = [value].flat();
+  return texts.length > 0 && texts.every((text) => typeof text === 'string' && (parseCondition(text) ?? parseThreshold(text)) !== null);
+}
+
+/** `path` is that of the line. */
+export function missingActorError(yaml: ParsedYaml, path: YamlPath): InputError {
+  const at = [...path, 'expect'];
+  if (isConditionText(valueAt(yaml.plain, at)))
+    return inputErrorAt(yaml, at, `in a script, a condition goes under "check". "expect" is for an operation's result`, {
+      place: yaml.keyPlaceOf(at),
+      key: 'check',
+    });
+  return inputErrorAt(yaml, path, 'this line has no verb or client. If it continues the line above, remove its dash', {
+    skipsDefault: true,
+  });
+}
+
+export function secondActorError(yaml: ParsedYaml, path: YamlPath, first: string, second: string): InputError {
+  const at = [...path, second];
+  const message = `this line has both "${first}" and "${second}". Give each its own line, starting with a dash`;
+  return inputErrorAt(yaml, at, message, { place: yaml.keyPlaceOf(at), skipsDefault: true });
+}
+
+/** `path` ends in the modifier, which isn't among those `allowed` beside `verb`. */
+export function unwantedModifierError(yaml: ParsedYaml, path: YamlPath, verb: string, allowed: readonly string[]): InputError {
+  const key = String(path.at(-1));
+  const line = path.slice(0, -1);
+  const [value, own] = [valueAt(yaml.plain, path), valueAt(yaml.plain, [...line, verb])];
+  const refuse = (message: string, fix: SuggestedFix = {}): InputError =>
+    inputErrorAt(yaml, path, message, { place: yaml.keyPlaceOf(path), skipsDefault: true, ...fix });
+  const hasField = verb === 'workload' ? ['for', 'size', 'as'].includes(key) : verb === 'stall' && key === 'for';
+  if (hasField && isRecord(own)) {
+    const others = Object.entries(valueAt(yaml.plain, line) ?? {}).filter(([name]) => name !== key);
+    return refuse(`"${key}" goes inside the braces of "${verb}"`, {
+      at: line,
+      value: { ...Object.fromEntries(others), [verb]: { ...own, [key]: value } },
+    });
+  }
+  if (key === 'for' && verb === 'chaos') return refuse('"chaos" doesn\'t take "for". To end it, write a "wait" and then "calm: all"');
+  if (key === 'for') {
+    const instead = INSTEAD_OF_FOR.get(verb);
+    return refuse(`"${verb}" doesn't take "for", because it leaves nothing to undo${instead === undefined ? '' : `. ${instead}`}`);
+  }
+  if (key === 'within' && verb === 'check' && typeof own === 'string')
+    return refuse('"check" never waits, so it doesn\'t take "within". Use "until"', { at: [...line, verb], key: 'until' });
+  if (key === 'expect' && isConditionText(value))
+    return refuse(`"${verb}" doesn't take "expect". Give the condition its own line, as in "- check: ${[value].flat().join(', ')}"`);
+  const choices = allowed.length === 0 ? ' here' : `. It takes only ${joinWithAnd(allowed.map((each) => `"${each}"`))}`;
+  // A verb that takes neither of these doesn't wait, so the line means the same without them.
+  return refuse(
+    `"${verb}" doesn't take "${key}"${choices}`,
+    key === 'async' || (key === 'within' && verb !== 'check') ? { isUnwanted: true } : {},
+  );
+}

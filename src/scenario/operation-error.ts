@@ -1,0 +1,68 @@
+/** The error for a client's line that isn't a zkCli command. Its example is a correction of that line, or absent. */
+import { replacePathNames, placeholderFor } from '../actions/named-paths.ts';
+import { CommandError } from '../zookeeper/client/command-error.ts';
+import { parseCommand } from '../zookeeper/client/zkcli.ts';
+import { inputErrorAt, type SuggestedFix } from './error-with-fix.ts';
+import type { InputError } from './input-error.ts';
+import type { ParsedYaml, YamlPath } from './yaml-text.ts';
+
+/** Verbs that an author may take for a client's command. */
+const CLIENT_VERBS: readonly string[] = ['disconnect', 'expire', 'kill', 'crash', 'pause', 'resume', 'start', 'open'];
+
+/** `error` is about `text` with placeholders for the `pathNames`. */
+export function operationError(
+  yaml: ParsedYaml,
+  path: YamlPath,
+  text: string,
+  error: CommandError,
+  pathNames: readonly string[],
+): InputError {
+  const { column, found, nearest: near, expected } = error.fault;
+  const parsed = replacePathNames(text, pathNames, placeholderFor);
+  const refuse = (problem: string, fix: SuggestedFix = {}): InputError =>
+    inputErrorAt(yaml, path, `"${text.trim()}" isn't a valid zkCli command: ${problem}`, {
+      place: yaml.placeInside(path, parsed === text ? column - 1 : 0),
+      skipsDefault: true,
+      ...fix,
+    });
+  if (CLIENT_VERBS.includes(text.trim()))
+    return refuse(`"${text.trim()}" is a verb of the script`, { key: text.trim(), value: path.at(-1) });
+  if (/^create(?: -\w+)* (?:-p|--parents)\b/.test(text))
+    return refuse(`create has no -p. ${describeLevels(/\/\S+/.exec(text)?.[0] ?? '/')}`);
+  if (expected === 'command' && found === 'watch')
+    return refuse('"get -w", "stat -w", and "ls -w" set a watch that fires once, and "addWatch" sets one that stays');
+  if (expected === 'leading-slash' && found.startsWith('$')) return refuse(`no earlier create names ${found} with "as"`);
+  const [before, after] = [parsed.slice(0, column - 1), parsed.slice(column - 1)];
+  const guesses = [
+    ...(near === null ? [] : [before + after.replace(found, () => near)]),
+    ...(expected === 'leading-slash' && !found.startsWith('-')
+      ? [`${before}${pathNames.includes(found) ? placeholderFor(found) : `/${found}`}${after.slice(found.length)}`]
+      : []),
+    parsed.replace(/\/+(?=\/|\s|$)/g, ''),
+    // Only data with spaces is quoted, and not an ACL or what was meant as an option.
+    parsed.replace(
+      /^((?:create|set) (?:-\w )*\/\S* )(?!.*(?:\w:| -\w| (?:as|for|size|version|ephemeral|sequential)\b))([^"']+)$/,
+      "$1'$2'",
+    ),
+  ];
+  const value = pathNames.reduce((sofar, name) => sofar?.replaceAll(placeholderFor(name), () => `$${name}`), guesses.find(isOperation));
+  return refuse(error.message.replace(/^column \d+: /, ''), { value });
+}
+
+function describeLevels(path: string): string {
+  const levels = path
+    .split('/')
+    .slice(1)
+    .map((_, i, names) => `"create /${names.slice(0, i + 1).join('/')}"`);
+  return `Write a line for each level: ${levels.join(', ')}`;
+}
+
+export function isOperation(text: string): boolean {
+  try {
+    parseCommand(text);
+    return true;
+  } catch (error) {
+    if (error instanceof CommandError) return false;
+    throw error;
+  }
+}
