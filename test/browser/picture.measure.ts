@@ -1,16 +1,31 @@
 // Retakes the README's animation and the manual's pictures of the workbench, with `npm run picture`.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { COURSE_MAX_MS } from '../../src/view/live/course.ts';
 import { suite } from '../support/suites.ts';
 import { animatedPng, type TimedScreenshot } from './apng.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, confirmedWrites, region, runCommand, workbench } from './workbench.ts';
 
 const FRAME_MS = 500;
-const TICK_MS = 100;
+const MOTION_FRAME_MS = 120;
+const TICK_MS = 60;
 const BYTES_MAX = 1_500_000;
+
+async function stopClock(page: Page): Promise<void> {
+  await page.mouse.move(0, 0);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
+}
+
+/** The worker answers in real time, so it gets some between two ticks. */
+async function advance(page: Page, totalMs: number): Promise<void> {
+  for (let ms = 0; ms < totalMs; ms += TICK_MS) {
+    await page.clock.runFor(TICK_MS);
+    await page.waitForTimeout(80);
+  }
+}
 
 /** Numbers the panes as docs/workbench.md does. */
 async function saveLabeled(page: Page, path: string): Promise<void> {
@@ -31,67 +46,71 @@ async function saveLabeled(page: Page, path: string): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('five servers are split and healed', { timeout: 1_200_000 }, async () => {
-    const page = await bench.browser.newPage({ viewport: { width: 1366, height: 650 } });
+  /** Screenshots take a while, so the page's clock advances only between them. */
+  async function openWithClock(fragment: string, viewport: { width: number; height: number }): Promise<Page> {
+    const page = await bench.browser.newPage({ viewport });
     page.setDefaultTimeout(120_000);
-    // Screenshots take a while, so the page's clock advances only between them.
     await page.clock.install();
-    await page.goto(`${bench.address}#s=basics/live-ensemble`);
-    await region(page, 'Znodes').getByRole('tree').waitFor();
-    await runCommand(page, '5 servers');
-    await page.getByRole('button', { name: 'Split the network' }).waitFor();
-    await page.mouse.move(0, 0);
-    await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 5000);
-    const advance = async (): Promise<void> => {
-      for (let ms = 0; ms < FRAME_MS; ms += TICK_MS) {
-        await page.clock.runFor(TICK_MS);
-        await page.waitForTimeout(40);
-      }
-    };
+    await page.goto(bench.address + fragment);
+    await page.locator('.scene').waitFor();
+    return page;
+  }
+
+  test('a write is followed by a failover', { timeout: 1_200_000 }, async () => {
+    const page = await openWithClock('#s=basics/one-write', { width: 1100, height: 560 });
+    await runCommand(page, 'Present');
+    const sentence = page.locator('.present h1');
+    await sentence.waitFor();
+    await stopClock(page);
     const frames: TimedScreenshot[] = [];
-    const record = async (ms = FRAME_MS): Promise<void> => {
-      await advance();
-      // The caption and the playhead catch up with the worker's last reply in the next animation frame.
-      await page.waitForTimeout(200);
-      await page.clock.runFor(20);
-      frames.push({ png: await page.screenshot({ animations: 'disabled' }), ms });
+    const record = async (ms: number): Promise<void> => {
+      await advance(page, MOTION_FRAME_MS);
+      const png = await page.screenshot({ animations: 'disabled' });
+      if (frames.at(-1)?.png.equals(png) !== true) frames.push({ png, ms });
     };
-    const caption = async (): Promise<string> => (await page.locator('.timeline-caption').textContent()) ?? '';
-    // Timeouts play at four times their speed, and steps at their own.
-    const recordUntil = async (isDone: () => Promise<boolean>): Promise<void> => {
-      while (!(await isDone())) {
-        const isStep = (await page.getByText('Slow motion').count()) > 0;
-        await advance();
-        await record(isStep ? 2 * FRAME_MS : FRAME_MS / 2);
+    const rest = (ms: number): number => frames.push({ ...frames.pop()!, ms });
+    const followUntil = async (words: string): Promise<void> => {
+      while (!(await sentence.textContent())!.includes(words)) {
+        await page.keyboard.press('n');
+        for (let ms = 0; ms <= COURSE_MAX_MS + 2 * MOTION_FRAME_MS; ms += MOTION_FRAME_MS) await record(MOTION_FRAME_MS);
+        rest(1600);
       }
     };
-    const hasCard = async (): Promise<boolean> => (await region(page, 'Result').count()) > 0;
-    while ((await confirmedWrites(page)) < 12) await advance();
-    await record(1500);
-    await page.getByRole('button', { name: 'Split the network' }).dispatchEvent('click');
-    await record(1500);
-    await recordUntil(async () => (await caption()).includes('switches its vote'));
-    await saveLabeled(page, 'docs/images/workbench.png');
-    await recordUntil(hasCard);
-    await record(2500);
-    await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
-    await recordUntil(async () => (await caption()).includes('discard'));
-    await recordUntil(async () => (await region(page, 'Result').getByText('discarded').count()) > 0);
-    await recordUntil(
-      async () =>
-        (await page
-          .locator('.result-body')
-          .getByText(/^From .* to /)
-          .count()) === 0,
-    );
-    await record(6000);
-    writeFileSync('docs/images/workbench-healed.png', frames.at(-1)!.png);
+    await followUntil('so it confirms');
+    await page.getByRole('button', { name: 'Kill the leader' }).dispatchEvent('click');
+    await record(MOTION_FRAME_MS);
+    await record(MOTION_FRAME_MS);
+    rest(1600);
+    await followUntil('now leads epoch 2');
+    rest(5000);
 
     const animation = animatedPng(frames);
     // The web UI embeds everything in docs/images, so the animation has its own folder.
     mkdirSync('docs/animations', { recursive: true });
-    writeFileSync('docs/animations/partition.png', animation);
+    writeFileSync('docs/animations/write-and-failover.png', animation);
     expect(animation.length).toBeLessThan(BYTES_MAX);
+  });
+
+  test('five servers are split and healed', { timeout: 1_200_000 }, async () => {
+    const page = await openWithClock('#s=basics/live-ensemble', { width: 1366, height: 650 });
+    await region(page, 'Znodes').getByRole('tree').waitFor();
+    await runCommand(page, '5 servers');
+    await page.getByRole('button', { name: 'Split the network' }).waitFor();
+    await stopClock(page);
+    const playUntil = async (isDone: () => Promise<boolean>): Promise<void> => {
+      while (!(await isDone())) await advance(page, FRAME_MS);
+    };
+    const shows = (locator: Locator) => async (): Promise<boolean> => (await locator.count()) > 0;
+    await playUntil(async () => (await confirmedWrites(page)) >= 12);
+    await page.getByRole('button', { name: 'Split the network' }).dispatchEvent('click');
+    await playUntil(shows(page.locator('.timeline-caption, [aria-current=step]').getByText('switches its vote')));
+    await advance(page, FRAME_MS);
+    await saveLabeled(page, 'docs/images/workbench.png');
+    await playUntil(shows(region(page, 'Result')));
+    await page.getByRole('button', { name: 'Heal the partition' }).dispatchEvent('click', { detail: 1 });
+    await playUntil(shows(region(page, 'Result').getByText('discarded')));
+    await playUntil(async () => !(await shows(page.locator('.result-body').getByText(/^From .* to /))()));
+    await page.screenshot({ path: 'docs/images/workbench-healed.png', animations: 'disabled' });
   });
 
   test('a link is made lossy', { timeout: 300_000 }, async () => {

@@ -36,7 +36,7 @@ suite('browser', findChromium(), (chromium) => {
     await steps(page).getByText('hears from the leader 400 ms late').waitFor();
     await page.getByRole('button', { name: 'Next step' }).click();
     await marked(page).getByText('bob sends').waitFor();
-    await advance(page, 5);
+    await advance(page, 8);
     await marked(page).getByText('That’s stale').waitFor();
     expect(await page.locator('.timeline-caption').textContent()).toBe('');
     await server(page, 's1').and(page.locator('.is-chosen')).waitFor();
@@ -49,7 +49,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '[data-pane=now]')).toEqual([]);
     const stale = await eventOf(page);
     await page.getByRole('textbox', { name: /alice/ }).focus();
-    await advance(page, 5, 'Enter');
+    await advance(page, 7, 'Enter');
     const row = steps(page).getByRole('button', { name: /stale It missed bob’s write, 1\.4/ });
     await expect.poll(() => isInView(row)).toBe(true);
     await row.click();
@@ -79,7 +79,45 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Kill the leader' }).click();
     await page.getByText('You killed s3').first().waitFor();
     await runCommand(page, '10s');
-    await page.locator('.now-story[data-brief]').getByText('Its outcome is unknown').waitFor();
+    await page.locator('.now-story[data-brief]').getByText('It survived, because s2 had 1.3').waitFor();
+  });
+
+  test('Next moves the messages that lead to a step, and rests with its own, while another press skips ahead', async () => {
+    const page = await open('#s=basics/one-write', { viewport: LAPTOP.viewport });
+    await page.locator('.now-hint').waitFor();
+    const places = await page.evaluateHandle(() => {
+      const seen = new Map<string, Set<string>>();
+      const look = (): void => {
+        for (const { title, style } of document.querySelectorAll<HTMLElement>('.scene-message'))
+          seen.set(title, (seen.get(title) ?? new Set()).add(style.translate));
+        requestAnimationFrame(look);
+      };
+      look();
+      return seen;
+    });
+    const message = (name: string): Locator => page.locator('.scene').getByRole('button', { name });
+    await page.keyboard.press('n');
+    await message('set /flag green, alice → s1').getByText('set /flag green').waitFor();
+    await page.keyboard.press('n');
+    await atEvent(page, 520);
+    await message('PROPOSAL 1.3, s3 → s2').getByText('PROPOSAL 1.3').waitFor();
+    await server(page, 's3', '.*0 of 2 acks').waitFor();
+    expect(await places.evaluate((seen) => seen.get('REQUEST, s1 → s3')?.size)).toBeGreaterThan(1);
+    for (let i = 0; i < 4; i++) await page.keyboard.press('n');
+    await marked(page).getByText('so it confirms').waitFor();
+    await page.locator('.scene-client', { hasText: 'ok (version 1)' }).waitFor();
+    expect(await accessibilityViolations(page, '.scene')).toEqual([]);
+    await page.keyboard.press('p');
+    await message('REPLY 1.3, s1 → alice').getByText('ok (version 1)').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('maximizing the ensemble enlarges it', async () => {
+    const page = await openAt(900, 'basics/live-ensemble', LAPTOP);
+    const width = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+    const before = await width();
+    await page.getByRole('button', { name: 'Maximize Ensemble' }).click();
+    await expect.poll(width).toBeGreaterThan(1.15 * before);
   });
 
   test('a scenario without a guide opens with its description', async () => {

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
-import { isShown, messagesOfStep } from '../../src/view/live/shown-steps.ts';
+import { isShown } from '../../src/view/live/shown-steps.ts';
 import type { Step } from '../../src/view/live/steps.ts';
 import { stepText } from '../../web/text/steps.ts';
 import { frameAt } from '../../web/worker/frame.ts';
@@ -38,7 +38,7 @@ function isPictured(session: Session, step: Step): boolean {
   moveTo(session, { event: step.event });
   const { stage, logs } = frameAt(session, { ...NOTHING, logs: { room: 5, limit: 1000, cuts: [], pinned: [] } });
   const { facts } = step;
-  const messages = messagesOfStep(stage, step);
+  const messages = stage.messages.filter(({ isFollowed }) => isFollowed);
   if (facts.kind === 'trigger') return stage.servers.some(({ name, role }) => name === facts.server && role === 'looking');
   if (facts.kind === 'winner') return stage.servers.some(({ name, role }) => name === facts.server && role === 'leading');
   if (facts.kind === 'epoch') return messages.some(({ newEpoch }) => newEpoch === facts.epoch);

@@ -130,14 +130,16 @@ test('between two steps, the caption keeps the last one', () => {
   expect([...captions]).toEqual([
     expect.stringMatching(/^alice sends/),
     expect.stringMatching(/proposes alice’s write/),
+    expect.stringMatching(/sends the leader an ACK/),
     expect.stringMatching(/fsynced and acked/),
+    expect.stringMatching(/sends alice its reply/),
     expect.stringMatching(/confirms alice’s/),
   ]);
 });
 
 test('a stale read marks its server, the write that it missed, and its znode', () => {
   const session = open('basics/stale-read');
-  pressNext(session, 6);
+  pressNext(session, 9);
   expect(stepFocus({ ...stateOf(session), isPlaying: false })).toEqual({ node: 0, zxid: parseZxid('1.4'), path: '/flag' });
 });
 
@@ -160,6 +162,7 @@ test('an expiry among traffic is one story, with the name of its client', () => 
   expect(pressNext(session)).toEqual([
     'The leader, s3, hasn’t heard from alice for a whole session timeout, so it expires the session.',
     expect.stringMatching(/^s3 commits 1\.\d+, which ends alice’s session and deletes its ephemeral znode \/owner\.$/),
+    'bob is watching at s2, so s2 sends a notification: NodeDeleted for /owner.',
     'bob’s watch fires: NodeDeleted for /owner. That uses up the watch.',
   ]);
 });
@@ -187,6 +190,56 @@ test('a request folds the card, and a branch keeps the requests that were open',
   moveTo(session, { nextStep: -1 });
   expect(performClick(session, '{"kill":"bob"}', session.time)).toBe(true);
   expect(foldedRows(session).slice(-2)).toEqual(['bob set /bob x → no answer', 'You killed bob.']);
+});
+
+test('a write’s drops are among its steps, in order, starting with that of its request', () => {
+  const session = open('basics/live-ensemble', '8');
+  moveTo(session, { time: 3e6 });
+  for (const line of [{ network: { loss: '30%' } }, { alice: 'create /x 1' }]) performClick(session, JSON.stringify(line), session.time);
+  moveTo(session, { time: 6e6 });
+  const { rows } = stateOf(session).live.progress;
+  const told = rows.flatMap(({ steps }) => steps.map(({ facts, sequence }) => `${sequence.topic}: ${stepText(facts, false)}`));
+  expect(told.slice(told.findIndex((line) => line.includes('create /x')))).toMatchInlineSnapshot(`
+    [
+      "request: alice sends “create /x 1” to s1.",
+      "request: s1 sends REQUEST to s3, but the network drops it once, so TCP will retransmit it.",
+      "request: The leader, s3, proposes alice’s write as transaction 1.11.",
+      "request: s2 sends ACK 1.11 to s3, but the network drops it once, so TCP will retransmit it.",
+      "request: s1 and s3 fsynced and acked 1.11. That’s a quorum, so s3 commits it.",
+      "request: s3 sends COMMIT 1.11 to s2, but the network drops it once, so TCP will retransmit it.",
+      "request: s3 sends COMMIT 1.11 to s1, but the network drops it twice, so TCP will retransmit it.",
+      "request: s1 sends alice its reply.",
+      "request: s1 has applied 1.11, so it confirms alice’s “create /x 1”: created /x.",
+    ]
+  `);
+  expect(foldedRows(session).at(-1)).toBe('alice create /x 1 → created /x');
+});
+
+test.for([
+  [1, { kill: 'leader' }, 'It had no effect, because it was lost before a leader proposed it.'],
+  [2, { kill: 'leader' }, 'It survived, because s2 had 1.3 when it became the leader.'],
+  [2, { partition: [['leader']] }, 'It is gone, because s2 didn’t have 1.3 when it became the leader. Only s3 had logged it.'],
+  [5, { 'cut-off': 'alice' }, 'It took effect, because s3 committed it as 1.3.'],
+] as const)('a write gets its ending if, after %i presses, there is a %j', ([presses, fault, ending]) => {
+  const session = open('basics/one-write');
+  pressNext(session, presses);
+  performClick(session, JSON.stringify(fault), session.time);
+  expect(pressNext(session).filter((caption) => caption.startsWith('alice can’t know it'))).toHaveLength(1);
+  expect(foldedRows(session)[0]).toBe(`alice set /flag green → CONNECTIONLOSS ${ending}`);
+});
+
+test('a lost ACK commits 200 ms late if the quorum needs it, and not otherwise', () => {
+  const commitTimes = [[], [{ kill: 's2' }]].map((faults) => {
+    const session = open('basics/one-write');
+    for (const fault of faults) performClick(session, JSON.stringify(fault), session.time);
+    while (stateOf(session).live.progress.current?.facts.kind !== 'ack') pressNext(session, 1);
+    const { stage, cursor } = stateOf(session);
+    expect(stage.messages.filter(({ isFollowed }) => isFollowed).map(({ title }) => title)).toEqual(['ACK 1.3']);
+    performClick(session, JSON.stringify({ drop: { type: 'ACK', inFlight: 'true', resend: 'true' } }), session.time);
+    expect(pressNext(session, 1)).toEqual([expect.stringMatching(/commits it/)]);
+    return Math.round((session.time - cursor.time) / 100_000) * 100;
+  });
+  expect(commitTimes).toEqual([0, 200]);
 });
 
 test('under packet loss, the caption keeps one subject', () => {

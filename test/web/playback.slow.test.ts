@@ -11,7 +11,7 @@ import { clicksOf } from '../../web/worker/branches.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { resultCauses } from './why.ts';
-import { moveTo } from '../../web/worker/seek.ts';
+import { moveTo, planCourse } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
@@ -40,9 +40,13 @@ function watch(session: Session, isDone: (state: State) => boolean, slowUntil = 
   for (let state = stateOf(session, slowUntil); !isDone(state) && pacer.now < 120_000; state = stateOf(session, slowUntil)) {
     const move = nextClockMove(pacer, state, false);
     const steps = isSlowReplay(state) ? 'all' : 'shown';
-    if (move.kind !== 'hold')
-      moveTo(session, { time: move.kind === 'glide' ? move.time : session.time + move.factor * TICK_MS * 1000, steps });
-    const { key, text } = pacer.caption!;
+    if (move.kind === 'plan') {
+      move.take(planCourse(session, move.target));
+      continue;
+    }
+    if (move.kind === 'run') moveTo(session, { time: session.time + move.factor * TICK_MS * 1000, steps });
+    else if (move.kind !== 'hold') moveTo(session, move.kind === 'glide' ? { time: move.time } : { rest: move.end });
+    const { key, text } = pacer.caption ?? { key: 'none', text: currentCaption(state) };
     if (captions.at(-1)?.key !== key) captions.push({ key, text, ms: 0 });
     captions.at(-1)!.ms += TICK_MS;
     factors.add(move.pace.factor);

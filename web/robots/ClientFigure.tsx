@@ -3,6 +3,7 @@ import type { ComponentProps, ReactElement } from 'react';
 import type { ClientUpdate, ClientSession, LessonClient } from '../../src/view/lesson/client-activity.ts';
 import { CLIENT_TEXT, CLIENT_STATE_CAPTIONS, personName, SERVER_TEXT } from '../text/robots.ts';
 import { PersonFigure } from './Person.tsx';
+import { ClientBubble } from './Signs.tsx';
 import { CLIENT_ROWS, visibleClientUpdates, type StepFocus } from './visible-details.ts';
 
 interface Props extends Pick<ComponentProps<typeof PersonFigure>, 'at' | 'width' | 'className' | 'button'> {
@@ -47,9 +48,9 @@ export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIEN
         <ClientUpdateView key={news.event + news.kind + news.request} news={news} hasLatency={focus.draw.includes('latency')} />
       ))}
       {client.waiting.slice(0, rowsMax).map((request, i) => (
-        <p key={i} className="client-news" data-kind="waiting">
-          <small>{request}</small> <b>{CLIENT_TEXT.waiting}</b>
-        </p>
+        <ClientBubble key={i} kind="waiting" heading={request}>
+          {CLIENT_TEXT.waiting}
+        </ClientBubble>
       ))}
     </PersonFigure>
   );
@@ -62,7 +63,7 @@ function ClientUpdateView({
   readonly news: ClientUpdate;
   readonly hasLatency: boolean;
 }): ReactElement {
-  const [small, large] = {
+  const [small = '', large] = {
     ok: [request, CLIENT_TEXT.ok],
     read: [request, text || SERVER_TEXT.noData],
     listed: [request, CLIENT_TEXT.children(text)],
@@ -71,12 +72,9 @@ function ClientUpdateView({
     rewatch: [CLIENT_TEXT.rewatch, CLIENT_TEXT.lastZxid(text)],
   }[kind];
   return (
-    <p className="client-news" data-kind={kind}>
-      <small>{small}</small>{' '}
-      <b>
-        {large}
-        {hasLatency && latencyUs !== undefined && CLIENT_TEXT.took(latencyUs)}
-      </b>
-    </p>
+    <ClientBubble kind={kind} heading={small}>
+      {large}
+      {hasLatency && latencyUs !== undefined && CLIENT_TEXT.took(latencyUs)}
+    </ClientBubble>
   );
 }

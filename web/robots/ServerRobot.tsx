@@ -1,12 +1,12 @@
 /** A lesson's server: its znodes, the end of its log, its epoch and zxid, and what has just happened to it. */
 import type { ComponentProps, ReactElement } from 'react';
 import type { LessonServer } from '../../src/view/lesson/view-model.ts';
-import { VOTE_FIELDS, type AckCount, type ElectionCandidate, type LessonElection } from '../../src/view/lesson/milestones.ts';
+import { VOTE_FIELDS, type ElectionCandidate, type LessonElection } from '../../src/view/lesson/milestones.ts';
 import type { LogEntry, ZnodeCopy } from '../../src/view/lesson/server-data.ts';
-import { Icon } from '../browser/icons.tsx';
 import { LOG_ENTRY_STATE_LABELS, personName, ROLE_CAPTIONS, SERVER_TEXT, VOTE_FIELD_LABELS } from '../text/robots.ts';
 import { visibleAcks, visibleLogEntries, visibleRefusal, visibleSync, type StepFocus } from './visible-details.ts';
 import { RobotFigure } from './Robot.tsx';
+import { AckSign, WatchFlag, ZnodeCard } from './Signs.tsx';
 import { ValueCard } from './ValueCard.tsx';
 
 interface Props extends Pick<ComponentProps<typeof RobotFigure>, 'at' | 'width' | 'looksAt' | 'className' | 'button'> {
@@ -43,7 +43,7 @@ export function ServerRobot({ server, focus, election, hiddenZnodes, rowsMax, ..
       power={isRunning ? 'on' : role}
       isLeader={role === 'leader' && !isProspectiveLeader(server)}
       isProspective={isProspectiveLeader(server)}
-      sign={acks === null ? ballot : <Acks acks={acks} isStressed={focus.stress.includes('acks')} />}
+      sign={acks === null ? ballot : <AckSign acks={acks} isStressed={focus.stress.includes('acks')} />}
       remarks={statusLabels(server, focus, candidate)}
     >
       {hasLog && <small className="robot-part">{SERVER_TEXT.memory}</small>}
@@ -88,17 +88,8 @@ function Znodes({ server: { znodes, queue }, isRunning }: { readonly server: Les
   return (
     <>
       {queue.length > 0 && <Queue queue={queue} />}
-      {znodes.map(({ path, value, isStale, owner, watchers }) => (
-        <ValueCard
-          key={path}
-          look={value === null ? 'missing' : isStale ? 'stale' : 'committed'}
-          text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}
-        >
-          <b>{path}</b>
-          {owner !== null && <span>{SERVER_TEXT.owner(owner)}</span>}
-          {owner === null && value !== null && (isStale || !isRunning) && <span>{isRunning ? SERVER_TEXT.stale : SERVER_TEXT.onDisk}</span>}
-          <Watch watchers={watchers} />
-        </ValueCard>
+      {znodes.map((znode) => (
+        <ZnodeCard key={znode.path} znode={znode} isRunning={isRunning} nameOf={personName} />
       ))}
     </>
   );
@@ -115,22 +106,11 @@ function Queue({ queue }: { readonly queue: readonly ZnodeCopy[] }): ReactElemen
             <b>{Number(path.slice(-10))}</b> {owner === null ? value : personName(owner.client)}
           </small>
           <small>
-            <Watch watchers={watchers} />
+            <WatchFlag watchers={watchers.map(personName)} />
           </small>
         </div>
       ))}
     </div>
-  );
-}
-
-function Watch({ watchers }: { readonly watchers: readonly string[] }): ReactElement | null {
-  if (watchers.length === 0) return null;
-  return (
-    <span className="robot-watch">
-      <Icon name="flag" />
-      <span className="hidden">{SERVER_TEXT.watch} </span>
-      {SERVER_TEXT.watchedBy(watchers)}
-    </span>
   );
 }
 
@@ -193,24 +173,6 @@ function Ballot({ candidate, election: { decision }, focus }: BallotProps): Reac
           <small>{VOTE_FIELD_LABELS[field]}</small> <b>{candidate[field]}</b>
         </span>
       ))}
-    </p>
-  );
-}
-
-function Acks({
-  acks: { zxid, from, needed, committedAt },
-  isStressed,
-}: {
-  readonly acks: AckCount;
-  readonly isStressed: boolean;
-}): ReactElement {
-  return (
-    <p className={isStressed ? 'robot-acks is-stressed' : 'robot-acks'}>
-      <b>
-        {SERVER_TEXT.acks(from.length, needed)}
-        {committedAt !== null && ' ✓'}
-      </b>
-      <small>{SERVER_TEXT.acksFor(zxid, from)}</small>
     </p>
   );
 }

@@ -9,13 +9,13 @@ import type { CursorDestination } from '../protocol/protocol.ts';
 import { eventCaption } from '../text/captions.ts';
 import { writeAddress } from './address-bar.ts';
 import { prefersReducedMotion, startPlaybackLoop, shownTime, showTime } from './clock.ts';
-import { sendExclusive, cancelSearch, isBusy, pause } from './controller.ts';
+import { sendExclusive, cancelSearch, isBusy, pause, sendQuery, stopFollowing } from './controller.ts';
 import { beatDestination } from './first-beat.ts';
 import { clampToOutline } from './outline.ts';
 import { buildFrameRequest } from './frame-request.ts';
 import { frameSubscribers } from './playback/frame-queries.ts';
 import { advancePlayback, shouldHoldPlayback } from './playback/pace.ts';
-import { isAtStep, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from './playback/pacer.ts';
+import { isAtStep, isSlowReplay, leaveCourse, makePacer, nextClockMove, offerCaption, passUserAction } from './playback/pacer.ts';
 
 /** Milliseconds between two frames at real time or faster. The clock, the cursor, and the pulses move in between. */
 const FRAME_EVERY_MS = 100;
@@ -36,6 +36,7 @@ let frameCostMs: number | null = 0;
 
 export function play(): void {
   cancelSearch();
+  stopFollowing();
   const { phase, cursor, guide, isPlaying } = getState();
   if (phase !== 'ready') return;
   if (!isPlaying) pacer = makePacer();
@@ -60,7 +61,7 @@ export function play(): void {
 export function playOutAction(): void {
   const { isPlaying, isPaused, guide } = getState();
   if (guide === null && !isPlaying && !isPaused) play();
-  pacer.glide = null;
+  leaveCourse(pacer);
   if (guide === null) passUserAction(pacer, getState());
 }
 
@@ -107,13 +108,19 @@ function publish(wanted: Pace): void {
 
 function playPaced(state: State, now: number): void {
   const move = nextClockMove(pacer, state, prefersReducedMotion());
-  const steps = isSlowReplay(state) ? 'all' : 'shown';
   publish(move.pace);
-  if (move.kind === 'run') return playSteadily(state, move.factor * REAL_TIME, now, steps);
+  if (move.kind === 'run') return playSteadily(state, move.factor * REAL_TIME, now, isSlowReplay(state) ? 'all' : 'shown');
   owedMs = 0;
-  if (move.kind === 'hold') return;
-  if (move.isDone || (move.time >= (state.cursor.nextAt ?? Infinity) && isFrameDue(now, 0))) void playTo(move.time, now, steps);
-  else showTime(move.time);
+  if (move.kind === 'plan') void sendQuery('course', move.target).then((course) => move.take(course ?? null));
+  else if (move.kind === 'glide') glideTo(move.time, now);
+  else if (move.kind === 'arrive') void requestFrame({ rest: move.end }, now);
+}
+
+/** Shows a time on a course, while no request is running. Once it's past the next event, it takes a new frame. */
+export function glideTo(time: number, now: number): void {
+  frameCostMs ??= now - lastRequest;
+  if (time >= (getState().cursor.nextAt ?? Infinity) && isFrameDue(now, 0)) void playTo(time, now);
+  else showTime(time);
 }
 
 function isFrameDue(now: number, everyMs: number): boolean {
@@ -142,16 +149,17 @@ function playAtSpeed(state: State, speed: number, now: number): void {
   else showTime(time);
 }
 
-async function playTo(wanted: number, now: number, steps?: 'shown' | 'all'): Promise<void> {
+function playTo(wanted: number, now: number, steps?: 'shown' | 'all'): Promise<void> {
+  return requestFrame(destinationOf(getState(), wanted, steps), now);
+}
+
+async function requestFrame(to: CursorDestination, now: number): Promise<void> {
   const state = getState();
   const subscribers = frameSubscribers();
   lastRequest = now;
   frameCostMs = null;
   const queries = subscribers.map(({ query }) => query());
-  const reply = await sendExclusive(
-    { type: 'frame', to: destinationOf(state, wanted, steps), frameRequest: buildFrameRequest(state), queries },
-    false,
-  );
+  const reply = await sendExclusive({ type: 'frame', to, frameRequest: buildFrameRequest(state), queries }, false);
   if (reply?.type === 'frame') for (const [i, result] of (reply.results ?? []).entries()) subscribers[i]?.onResult(result);
 }
 

@@ -2,7 +2,8 @@
 import type { State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { prefersReducedMotion } from './clock.ts';
-import { sendRequest, stepNarration } from './controller.ts';
+import { sendRequest } from './controller.ts';
+import { stepNarration } from './next-step.ts';
 import { play } from './play.ts';
 import { buildFrameRequest } from './frame-request.ts';
 

@@ -1,7 +1,7 @@
 /** The slides of presentation mode: the scenario's question, the run itself, its violation, and the answers. */
 import type { State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
-import { stepNarration } from './controller.ts';
+import { stepNarration } from './next-step.ts';
 import { scriptPhase } from './outline.ts';
 
 export type Slide = 'question' | 'run' | 'violation' | 'answers' | 'lesson';

@@ -1,7 +1,8 @@
 /** Keyboard shortcuts of the page. Keys that the focused element needs are left to it. */
 import { hasLeftoverFocus, isKeyHandledByFocus, returnFocus, takeFocus, watchFocus } from '../browser/focus.ts';
 import { maximize, showPane, showPage, showPopup, togglePresentation } from '../run/navigate.ts';
-import { step, stepNarration } from '../run/controller.ts';
+import { step } from '../run/controller.ts';
+import { stepNarration } from '../run/next-step.ts';
 import { stepSlide } from '../run/slides.ts';
 import { copyLink } from '../run/copy-link.ts';
 import { changeSpeed, togglePlay } from '../run/play.ts';

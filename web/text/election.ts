@@ -26,6 +26,21 @@ export const VOTE_FIELD_LABELS = { epoch: 'Epoch', zxid: 'Last zxid', sid: 'Serv
 const REASONS = { epoch: 'the higher epoch', zxid: 'the newer zxid', sid: 'the higher server ID' } as const;
 const TIES = { epoch: '', zxid: 'The epochs are equal. ', sid: 'The epochs and zxids are equal. ' } as const;
 
+export const BALLOT_TEXT = {
+  vote: 'votes for',
+  count: (agree: number, needed: number | null): string => (needed === null ? `${agree} in favor` : `${agree} of ${needed} needed`),
+} as const;
+
+/** What decided a server's latest comparison. A short one leaves out the candidates. */
+export function comparisonTag(comparison: VoteComparison, isShort: boolean): string {
+  const { isAdopted, mine, theirs, field, isByOrder } = comparison;
+  const [winner, loser] = isAdopted ? [theirs, mine] : [mine, theirs];
+  const choice = `${winner.candidate} beats ${loser.candidate}`;
+  const reason = `${{ epoch: 'epoch', zxid: 'zxid', sid: 'ID' }[field]} ${winner[field]} > ${loser[field]}`;
+  if (!isByOrder) return choice;
+  return isShort ? reason : `${choice}: ${reason}`;
+}
+
 export const roundText = (round: number): string => `round ${round}`;
 export const electionCaption = (round: number): string => `Election, round ${round}`;
 export const votesToWinText = (needed: number): string => `${needed} to win`;

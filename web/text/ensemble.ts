@@ -5,6 +5,11 @@ import { carriesHistory } from '../../src/view/stage/message-identity.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
 import type { ClientViewModel, DisplayRole, ServerViewModel } from '../../src/view/stage/nodes.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
+import type { ClientSubject, ServerSubject } from '../../src/view/stage/subject.ts';
+import { truncateText } from '../../src/base/text.ts';
+import type { VoteComparison } from '../../src/view/stage/election.ts';
+import { comparisonTag } from './election.ts';
+import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
 
 const ROLES: Readonly<Record<DisplayRole, string>> = {
   leading: 'Leader',
@@ -40,9 +45,38 @@ export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check', string>>
 export const RECORD_STATE_LABELS = {
   logged: 'logged, not yet fsynced',
   fsynced: 'fsynced, not committed',
+  unapplied: 'committed, but not applied here yet',
   committed: 'committed',
   snapshot: 'in a snapshot',
 } as const;
+
+export const WRITE_STAGE_LABELS = { fsynced: 'fsynced', sent: 'ACK sent', acked: 'acked', applied: 'applied' } as const;
+
+/** What a server shows of the current step, for its accessible name. */
+export function subjectRemarks(subject: ServerSubject | undefined, comparison?: VoteComparison): string[] {
+  const { znode = null, write = null, acks = null } = subject ?? {};
+  const stages = write && [
+    ...(write.isFsynced ? [WRITE_STAGE_LABELS.fsynced] : []),
+    ...(write.ack === 'none' ? [] : [WRITE_STAGE_LABELS[write.ack === 'sent' ? 'sent' : 'acked']]),
+    ...(write.isApplied ? [WRITE_STAGE_LABELS.applied] : []),
+  ];
+  return [
+    znode === null ? '' : `${znode.path} ${znode.value === null ? SERVER_TEXT.missing : `is ${truncateText(znode.value, 40) || 'empty'}`}`,
+    znode?.isStale === true ? SERVER_TEXT.stale : '',
+    znode !== null && znode.watchers.length > 0 ? `${SERVER_TEXT.watch} ${znode.watchers.join(', ')}` : '',
+    write === null ? '' : `${write.zxid} ${stages?.join(' and ') || 'not fsynced'}`,
+    acks === null ? '' : SERVER_TEXT.acks(acks.from.length, acks.needed),
+    comparison === undefined ? '' : comparisonTag(comparison, false),
+  ].filter((remark) => remark !== '');
+}
+
+/** The two lines of a client's bubble. */
+export function clientSubjectText(subject: ClientSubject): readonly [heading: string, text: string] {
+  if (subject.kind === 'expiring' || subject.kind === 'expired') return ['Session', subject.kind];
+  if (subject.kind === 'notified') return [CLIENT_TEXT.notified(subject.path), subject.event];
+  if (subject.kind === 'waiting') return [subject.command, CLIENT_TEXT.waiting];
+  return [subject.command, subject.kind === 'stale' ? `stale: ${subject.result}` : subject.result];
+}
 
 const PHASES: Readonly<Record<string, string>> = { ELECTION: 'just elected', DISCOVERY: 'discovery', SYNCHRONIZATION: 'syncing' };
 
@@ -155,6 +189,8 @@ export const MESSAGES_IN_FLIGHT_LABEL = 'Messages in flight';
 /** The label on the stage. LEADERINFO's zxid only carries the new epoch, and that of a DIFF or a SNAP would pass for its content. */
 export function messageLabel(message: MessageViewModel): string {
   if (message.newEpoch !== undefined) return `epoch ${message.newEpoch}`;
+  if (message.vote !== null) return `vote ${messageName(message)}`;
+  if (message.content !== '') return message.content;
   return carriesHistory(message) ? message.type : messageName(message);
 }
 

@@ -4,7 +4,7 @@ import type { StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { expiryText } from './application.ts';
 import { stepText } from './steps.ts';
-import { missedWriteText } from './client-steps.ts';
+import { fateText, missedWriteText } from './client-steps.ts';
 import { leadsEpochText, wonElectionText } from './election.ts';
 
 export const NOW_TEXT = {
@@ -51,10 +51,12 @@ export interface RequestSummary {
 
 /** Returns null if the row isn't a request's. */
 export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
-  const { facts } = steps.at(-1) ?? steps[0];
+  const { facts } = steps.findLast((step) => step.facts.kind !== 'drop' && step.facts.kind !== 'fate') ?? steps[0];
   if (!('command' in facts)) return null;
+  const fate = steps.map((step) => step.facts).find((each) => each.kind === 'fate');
+  const ending = fate === undefined ? null : `It ${fateText(fate)}.`;
   const summary = { client: facts.client, command: facts.command, result: null, isStale: false, remark: '' };
-  if (facts.kind === 'abandoned') return { ...summary, result: 'no answer' };
+  if (facts.kind === 'abandoned') return { ...summary, result: 'no answer', remark: ending ?? '' };
   if (facts.kind !== 'reply') return summary;
   const { answer, result, outcome, isRead, blocker, watch } = facts;
   if (answer?.to === 'read' && answer.missed !== null)
@@ -62,7 +64,7 @@ export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
   if (answer?.to === 'reconfig' && answer.needed !== null)
     return { ...summary, result, remark: `A quorum is now ${answer.needed} of ${answer.voters.length}.` };
   if (answer?.to === 'read' && watch !== null) return { ...summary, result, remark: 'It set a watch.' };
-  if (outcome === 'unknown' && !isRead) return { ...summary, result, remark: 'Its outcome is unknown.' };
+  if (outcome === 'unknown' && !isRead) return { ...summary, result, remark: ending ?? 'Its outcome is unknown.' };
   return { ...summary, result, remark: answer === null && blocker !== null ? `It waited behind “${blocker.command}”.` : '' };
 }
 

@@ -9,6 +9,9 @@ import type { LogEntryState } from '../../src/view/lesson/server-data.ts';
 /** Capitalizes a client's name, because prose says Alice where a script says `alice`. */
 export const personName = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
+/** How a client's name is written. */
+export type NameStyle = (name: string) => string;
+
 export const ROLE_CAPTIONS: Readonly<Record<ServerRole, string>> = {
   leader: 'is the leader',
   follower: 'is a follower',
@@ -47,8 +50,7 @@ export const SERVER_TEXT = {
   deleted: (path: string) => `delete ${path}`,
   byDiff: 'arrived in a DIFF',
   more: (count: number) => `and ${count} more`,
-  owner: ({ client, number }: SessionOwner) => `${personName(client)}’s session ${number}`,
-  watchedBy: (clients: readonly string[]) => clients.map(personName).join(', '),
+  owner: ({ client, number }: SessionOwner, nameOf: NameStyle) => `${nameOf(client)}’s session ${number}`,
   watch: 'watched by',
   epoch: 'epoch',
   acceptedEpoch: 'acceptedEpoch',

@@ -31,6 +31,8 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
       return `The script has gone off course: “${facts.line}” ${facts.hasTimedOut ? 'timed out' : 'was skipped'}.`;
     case 'trigger':
       return triggerText(facts);
+    case 'latecomer':
+      return `${facts.server} joins the election, and first votes for itself.`;
     case 'vote':
       return voteText(facts);
     case 'winner':

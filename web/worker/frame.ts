@@ -26,7 +26,6 @@ import { buildFrame, type Frame, type KnownRun, type FrameInput, type FrameReque
 import { EVENTS_MAX, type BeatInfo, type ScriptLineInfo, type NodeInfo, type RecordingInfo, type RunInfo } from '../protocol/protocol.ts';
 import { previewBranch } from './preview.ts';
 import { activeBranch, isAtHead, isStuck, eventCount, type Session } from './session.ts';
-import { nextStepTime } from './live/steps.ts';
 import { invariantReports } from './violation.ts';
 import { runsPrograms } from '../../src/scenario/programs/client-programs.ts';
 
@@ -50,7 +49,6 @@ function frameInputAtCursor(session: Session): FrameInput {
     nextAt: next === Infinity ? null : next,
     head: head.events,
     headTime: head.now,
-    nextStepAt: nextStepTime(session),
     scriptWaitUs: scriptWait(run.scenario, ensemble),
     known: knownRun(session),
     isLesson: run.scenario.document.beats !== undefined,

@@ -8,7 +8,7 @@ import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
 import { filterHighlights, highlightsSinceLastCrash, type LessonHighlight } from '../record/highlights.ts';
 import { findLoggedTxn, type LogHistory } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
-import { configsKnownToServer } from '../stage/membership.ts';
+import { configsKnownToServer, quorumSize } from '../stage/membership.ts';
 import { sessionOwner } from './client-activity.ts';
 
 /** The fields of a vote, in the order in which they're compared. */
@@ -88,12 +88,12 @@ export function ackCount(
 ): AckCount | null {
   const { power, state, currentEpoch } = serverView(ensemble, server.node);
   if (power !== 'up' || state !== 'LEADING') return null;
-  const { voters, groups } = configsKnownToServer(ensemble, server).current.verifier;
+  const { voters } = configsKnownToServer(ensemble, server).current.verifier;
   const count = (zxid: number, sids: readonly number[], committedAt: number | null): AckCount => ({
     committedAt,
     zxid: zxidText(zxid),
     from: sids.filter((sid) => voters.includes(sid)).map((sid) => nameOfSid(ensemble, sid)),
-    needed: groups === undefined ? Math.floor(voters.length / 2) + 1 : null,
+    needed: quorumSize(ensemble, server),
   });
   const open = peek(ensemble.world.parts, server.refs.leader).outstandingProposals.findLast(({ txn }) => znodeChangesOf(txn).length > 0);
   if (open !== undefined) return count(open.txn.zxid, open.acks, null);

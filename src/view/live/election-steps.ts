@@ -16,6 +16,7 @@ import { findSentPacket, type Sync } from './syncs.ts';
 const INDEXES = { departure: 0, trigger: 1, vote: 2, winner: 3, epoch: 4, sync: 5, established: 6 } as const;
 /** An election that keeps failing stops showing its attempts after this many steps. */
 const STEPS_MAX = 9;
+const TOGETHER_US = 50_000;
 const ELECTION_NOTES: ReadonlySet<EventNote['type']> = new Set([
   'left-role',
   'election-started',
@@ -46,6 +47,8 @@ export function electionStep(steps: readonly Step[], ensemble: Ensemble, note: E
   const sequence = isDragging ? { ...last.sequence, isBrief: true } : last.sequence;
   if (note.type === 'election-started' && index === INDEXES.departure && facts.kind === 'trigger' && facts.server === server.name)
     return { sequence, index: INDEXES.trigger, facts };
+  if (note.type === 'election-started' && index === INDEXES.trigger && isLatecomer(last, ensemble, server))
+    return { sequence, index, facts: { kind: 'latecomer', server: server.name }, isQuiet: true };
   if (note.type === 'vote-adopted') {
     const vote = describeVoteSwitch(ensemble, server.name, note);
     const isRepeat = facts.kind === 'vote' && facts.candidate === vote.candidate;
@@ -66,18 +69,23 @@ export function electionStep(steps: readonly Step[], ensemble: Ensemble, note: E
   return leader === undefined ? null : { sequence: { ...sequence, count: 1 }, index: 1, facts: { kind: 'called-off', leader } };
 }
 
+/** The servers that start an election together share its first step. The first to come later gets one too, because they may have waited for it. */
+function isLatecomer({ facts, at }: Step, ensemble: Ensemble, { name, node }: ServerHandle): boolean {
+  const isLate = facts.kind === 'trigger' && facts.server !== name && ensemble.world.now - at > TOGETHER_US;
+  return isLate && isParticipant(serverContextOf(ensemble, node));
+}
+
 /** The steps in which the winner's first LEADERINFO, and then its first synchronization, set out. */
 export function winnerPacketStep(steps: readonly Step[], ensemble: Ensemble, sync: Sync | null): NextStep | null {
   const sent = findSentPacket(ensemble, [sync?.mode ?? 'LEADERINFO']);
   const last = sent === null ? undefined : findOpenStep(steps);
   if (sent === null || last === undefined) return null;
   const { sequence, facts } = last;
-  const { arrivesAt, zxid } = sent;
   const server = makeNameLookup(ensemble).node(ensemble.world.record.node);
   if (sync === null && facts.kind === 'winner' && facts.server === server)
-    return { sequence, index: INDEXES.epoch, arrivesAt, facts: { kind: 'epoch', server, epoch: epochOf(zxid) } };
+    return { sequence, index: INDEXES.epoch, facts: { kind: 'epoch', server, epoch: epochOf(sent.zxid) } };
   if (sync !== null && facts.kind === 'epoch' && facts.server === server)
-    return { sequence, index: INDEXES.sync, arrivesAt, facts: { kind: 'sync', sync } };
+    return { sequence, index: INDEXES.sync, facts: { kind: 'sync', sync } };
   return null;
 }
 

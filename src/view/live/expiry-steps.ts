@@ -24,12 +24,7 @@ export type ExpiryFacts = { readonly client: string; readonly old: OldSession } 
 /** Playback pauses once for the sessions that expire within this time. */
 const TOGETHER_US = 100_000;
 
-export function expiryStep(
-  { steps, isChaosOn }: StepHistory,
-  ensemble: Ensemble,
-  note: EventNote,
-  eventLog: EventLog | null,
-): NextStep | null {
+export function expiryStep({ steps, isChaosOn }: StepHistory, ensemble: Ensemble, note: EventNote, eventLog: EventLog): NextStep | null {
   if (note.type !== 'session-expired' && note.type !== 'committed') return null;
   const { id, at, node } = ensemble.world.record;
   const isFirstOf = (kind: ExpiryFacts['kind']): boolean =>
@@ -39,7 +34,7 @@ export function expiryStep(
     const hasQuorum = findWorkingQuorum(ensemble)?.leader.node === node;
     const { session } = note;
     const names = makeNameLookup(ensemble);
-    const owner = eventLog?.sessionOwners.get(session);
+    const owner = eventLog.sessionOwners.get(session);
     const client = owner === undefined ? sessionOwnerName(ensemble, session) : names.node(owner);
     const old = eventLog === null || owner === undefined ? null : findWhyOld(eventLog, ensemble, owner, session);
     return {

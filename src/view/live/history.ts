@@ -5,6 +5,7 @@ import type { EventLog, RunChecks } from '../record/event-log.ts';
 import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
 import { makeRequestHistory, recordRequests, requestHistoryUpTo, type RequestHistory, type RequestRecord } from './requests.ts';
 import { recordFaultStep } from './event-steps.ts';
+import { followedHistoryUpTo, makeFollowedHistory } from './followed.ts';
 import { foldLastStep, makeStepHistory, recordSteps, type StepHistory } from './steps.ts';
 import { applicationHistoryUpTo, makeApplicationHistory, recordApplication, type ApplicationHistory } from '../application/history.ts';
 import { applicationFacts, type ApplicationFacts } from '../application/steps.ts';
@@ -29,7 +30,7 @@ export interface LiveHistory extends StepHistory {
 export function makeLiveHistory(): LiveHistory {
   return {
     requests: makeRequestHistory(),
-    ...makeStepHistory([], [], 0),
+    ...makeStepHistory({ steps: [], followed: makeFollowedHistory(), syncs: [], begin: 0 }),
     faults: makeFaultHistory(),
     application: makeApplicationHistory(),
     departures: new Map(),
@@ -40,10 +41,15 @@ export function makeLiveHistory(): LiveHistory {
 }
 
 export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
-  const { requests, steps, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
+  const { requests, steps, followed, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
   return {
     requests: requestHistoryUpTo(requests, id),
-    ...makeStepHistory(steps.slice(0, countUpToEvent(steps, id)), syncsUpTo(syncs, id), begin <= id ? begin : Infinity),
+    ...makeStepHistory({
+      steps: steps.slice(0, countUpToEvent(steps, id)),
+      followed: followedHistoryUpTo(followed, id),
+      syncs: syncsUpTo(syncs, id),
+      begin: begin <= id ? begin : Infinity,
+    }),
     faults: faultHistoryUpTo(faults, id),
     application: applicationHistoryUpTo(application, id),
     departures: new Map([...departures].map(([node, own]) => [node, own.slice(0, countUpToEvent(own, id))])),
@@ -70,6 +76,6 @@ export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks
 /** Records the latest event's step. An event without notes can have one too, if it sends a packet. */
 export function recordPlayback(eventLog: EventLog, ensemble: Ensemble, what: ApplicationFacts | null): void {
   const { live } = eventLog;
-  recordSteps(live, ensemble, eventLog, what);
+  recordSteps(eventLog, ensemble, what);
   if (live.steps.at(-1)?.event === ensemble.world.record.id && isLoopEvent(live, ensemble)) foldLastStep(live.steps);
 }

@@ -30,7 +30,7 @@ const STUCK_US = 1_500_000;
 /** A sequence's last step stays current while its effects spread. */
 const LINGER_US = 100_000;
 const ROWS_MAX = 30;
-const ROW_STEPS_MAX = 9;
+const ROW_STEPS_MAX = 14;
 /** These limit the work per frame. */
 const RECENT_STEPS_MAX = 2000;
 const RECENT_SYNCS_MAX = 200;

@@ -21,7 +21,7 @@ export function syncStep(steps: readonly Step[], syncs: readonly Sync[], ensembl
   const { end } = sync;
   if (end === null) {
     const sent = alike.length === 0 ? findSentPacket(ensemble, [sync.mode]) : null;
-    return sent === null ? null : { sequence, index: 1, arrivesAt: sent.arrivesAt, facts: { kind: 'sync', sync } };
+    return sent === null ? null : { sequence, index: 1, facts: { kind: 'sync', sync } };
   }
   const last = alike.at(-1);
   const begun = last?.sequence.topic === 'sync' && last.index === 1 ? last.sequence : null;

@@ -69,8 +69,8 @@ const SNAP_REASONS: Readonly<Record<string, SyncReason>> = {
   'SYNC-17': 'unsafe',
 };
 
-/** Records the latest event, and returns the synchronization that it sent or ended. A look ahead has no event log, and finds no discards. */
-export function recordSyncs(syncs: Sync[], ensemble: Ensemble, eventLog: EventLog | null): Sync | null {
+/** Records the latest event, and returns the synchronization that it sent or ended. */
+export function recordSyncs(syncs: Sync[], ensemble: Ensemble, eventLog: EventLog): Sync | null {
   const { record } = ensemble.world;
   for (const note of notesOf(record)) {
     if (note.type === 'sync-plan') syncs.push(...plannedSync(ensemble, note));
@@ -134,9 +134,8 @@ function findReason({ mode, row, proposals, peerLastZxid, maxCommittedLog }: Pla
 }
 
 /** These are the cells that the Logs pane strikes out. A proposal of the leader's own epoch doesn't count, because it's sent again. */
-function findDiscards(ensemble: Ensemble, eventLog: EventLog | null, { node, event, epoch, mode, snapshot }: Sync): Omit<SyncEnd, 'event'> {
-  if (eventLog === null || mode === 'DIFF')
-    return { discarded: [], clients: [], paths: [], isOnlySessionEnds: false, hasLostCommit: false };
+function findDiscards(ensemble: Ensemble, eventLog: EventLog, { node, event, epoch, mode, snapshot }: Sync): Omit<SyncEnd, 'event'> {
+  if (mode === 'DIFF') return { discarded: [], clients: [], paths: [], isOnlySessionEnds: false, hasLostCommit: false };
   const committed = committedUpTo(eventLog, ensemble.world.events);
   const { losses } = eventLog.logs;
   const log = readServerLog(ensemble, node, losses.slice(countUpToEvent(losses, event)));

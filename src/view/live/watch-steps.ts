@@ -1,4 +1,4 @@
-/** The step in which a client gets a notification, for a watch that one of its own steps set. A persistent watch's notifications share a row. */
+/** The steps in which a notification leaves and arrives, for a watch that one of its own steps set. A persistent watch's notifications share a row. */
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -18,6 +18,12 @@ export interface WatchFacts extends Pick<Notification, 'event' | 'path' | 'consu
   readonly times: number;
 }
 
+export interface NotifyingFacts extends Pick<Notification, 'event' | 'path'> {
+  readonly kind: 'notifying';
+  readonly server: string;
+  readonly client: string;
+}
+
 export function watchSetBy({ operation, error }: Extract<EventNote, { readonly type: 'client-returned' }>): Watch | null {
   // Only `exists` can watch a znode that's missing.
   if (error !== 'OK' && !(error === 'NONODE' && operation.op === 'exists')) return null;
@@ -25,17 +31,46 @@ export function watchSetBy({ operation, error }: Extract<EventNote, { readonly t
   return 'watch' in operation && operation.watch ? { path: operation.path, mode: 'once' } : null;
 }
 
+/** The step that set the watch for which a server sends this notification to the client at `node`. */
+export function findWatchSetter(steps: readonly Step[], node: number, { path }: Pick<Notification, 'path'>): Step | undefined {
+  return findOneTimeWatch(steps, node, path, () => true) ?? findLastingWatch(steps, node, path);
+}
+
+/** Only a watch's first notification has this step. */
+export function notifyingStep(
+  steps: readonly Step[],
+  ensemble: Ensemble,
+  node: number,
+  { event, path }: Pick<Notification, 'event' | 'path'>,
+): NextStep | null {
+  const setBy = findWatchSetter(steps, node, { path })?.event;
+  if (setBy === undefined || findLastOfWatch(steps, setBy) !== undefined) return null;
+  const { id, node: server } = ensemble.world.record;
+  const names = makeNameLookup(ensemble);
+  return {
+    sequence: { topic: 'watch', first: id, count: 1, isBrief: false, node, setBy },
+    index: 1,
+    facts: { kind: 'notifying', server: names.node(server), client: names.node(node), event, path },
+    focus: { node: server, path },
+    isQuiet: true,
+  };
+}
+
+function findLastOfWatch(steps: readonly Step[], setBy: number): Step | undefined {
+  const last = steps.findLast(({ sequence, event }) => event <= setBy || (sequence.topic === 'watch' && sequence.setBy === setBy));
+  return last !== undefined && last.event > setBy ? last : undefined;
+}
+
 export function watchStep(steps: readonly Step[], ensemble: Ensemble, note: Notification): NextStep | null {
   const { id, node } = ensemble.world.record;
-  const setter = (note.consumed.length > 0 ? findOneTimeWatch(steps, node, note) : undefined) ?? findLastingWatch(steps, node, note);
-  if (setter === undefined) return null;
   const { event, path, consumed, zxid } = note;
+  const oneTime = consumed.length > 0 ? findOneTimeWatch(steps, node, path, (table) => consumed.includes(table)) : undefined;
+  const setter = oneTime ?? findLastingWatch(steps, node, path);
+  if (setter === undefined) return null;
   const setBy = setter.event;
-  const isRepeatable = consumed.length === 0;
-  const last = isRepeatable
-    ? steps.findLast(({ sequence, event: at }) => at <= setBy || (sequence.topic === 'watch' && sequence.setBy === setBy))
-    : undefined;
-  const earlier = last?.facts.kind === 'watch' ? { sequence: last.sequence, times: last.facts.times } : null;
+  const last = findLastOfWatch(steps, setBy);
+  const earlier = last?.facts.kind === 'watch' && consumed.length === 0 ? { sequence: last.sequence, times: last.facts.times } : null;
+  const begun = last?.facts.kind === 'notifying' ? last.sequence : undefined;
   const facts = {
     kind: 'watch',
     client: makeNameLookup(ensemble).node(node),
@@ -45,7 +80,7 @@ export function watchStep(steps: readonly Step[], ensemble: Ensemble, note: Noti
     times: (earlier?.times ?? 0) + 1,
   } as const;
   return {
-    sequence: earlier?.sequence ?? { topic: 'watch', first: id, count: 1, isBrief: false, node, setBy },
+    sequence: earlier?.sequence ?? begun ?? { topic: 'watch', first: id, count: 1, isBrief: false, node, setBy },
     index: 1,
     facts,
     focus: { node, path, ...(zxid > 0 && { zxid }) },
@@ -58,21 +93,21 @@ function watchOf({ sequence, facts }: Step, node: number): Watch | null {
 }
 
 /** A workload may watch the same znode, so the step counts only until its watch is used up. */
-function findOneTimeWatch(steps: readonly Step[], node: number, { path, consumed }: Notification): Step | undefined {
+function findOneTimeWatch(
+  steps: readonly Step[],
+  node: number,
+  path: string,
+  isSameKind: (table: Notification['consumed'][number]) => boolean,
+): Step | undefined {
   const last = steps.findLast((step) => {
     const { sequence, facts } = step;
     if (facts.kind !== 'watch') return watchOf(step, node)?.mode === 'once' && watchOf(step, node)?.path === path;
-    return (
-      sequence.topic === 'watch' &&
-      sequence.node === node &&
-      facts.path === path &&
-      facts.consumed.some((table) => consumed.includes(table))
-    );
+    return sequence.topic === 'watch' && sequence.node === node && facts.path === path && facts.consumed.some(isSameKind);
   });
   return last?.facts.kind === 'watch' ? undefined : last;
 }
 
-function findLastingWatch(steps: readonly Step[], node: number, { path }: Notification): Step | undefined {
+function findLastingWatch(steps: readonly Step[], node: number, path: string): Step | undefined {
   return steps.findLast((step) => {
     const watch = watchOf(step, node);
     if (watch === null || watch.mode === 'once') return false;

@@ -140,7 +140,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordConnectivity(eventLog, ensemble);
   recordMetrics(eventLog.figures, ensemble);
   if (record.notes.length === 0 && !record.isExit && !isLastEvent(ensemble)) {
-    if (record.effect?.type === 'send') recordPlayback(eventLog, ensemble, null);
+    if (record.effect?.type === 'send' || eventLog.live.unsettled.size > 0) recordPlayback(eventLog, ensemble, null);
     return;
   }
   recordQuorumRounds(eventLog.agreementEvents, ensemble);

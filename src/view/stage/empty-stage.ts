@@ -20,5 +20,6 @@ export const EMPTY_STAGE: StageViewModel = {
   faults: [],
   incidents: [],
   application: null,
+  subject: null,
   election: { ballots: [], comparisons: [] },
 };

@@ -48,3 +48,9 @@ export function membershipIn({ servers }: Pick<QuorumConfig, 'servers'>, sid: nu
 export function formatConfigVersion(version: Zxid): string {
   return version === 0 ? '' : zxidText(version);
 }
+
+/** How many servers this one counts as a quorum; null with weights, groups, or a second configuration, because then no single number is enough. */
+export function quorumSize(ensemble: Ensemble, server: Pick<ServerHandle, 'node'>): number | null {
+  const { current, next } = configsKnownToServer(ensemble, server);
+  return current.verifier.groups === undefined && next === null ? Math.floor(current.verifier.voters.length / 2) + 1 : null;
+}

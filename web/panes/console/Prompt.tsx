@@ -3,7 +3,8 @@ import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } fro
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { performAction } from '../../run/perform-action.ts';
-import { sendQuery, pause, stepNarration } from '../../run/controller.ts';
+import { sendQuery, pause } from '../../run/controller.ts';
+import { stepNarration } from '../../run/next-step.ts';
 import { play } from '../../run/play.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { isInChallenge } from '../../store/current-step.ts';

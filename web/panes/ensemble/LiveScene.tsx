@@ -1,7 +1,6 @@
 /** The scene of the open run, with its menus, its selection, and the marks of a violation. */
 import { useCallback, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
 import { zxidText } from '../../../src/base/zxid.ts';
-import { messagesOfStep } from '../../../src/view/live/shown-steps.ts';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { useMediaQuery } from '../../browser/use-media.ts';
 import { onTick, shownTime } from '../../run/clock.ts';
@@ -60,7 +59,12 @@ function CurrentScene(): ReactElement {
   const reached = useStore(countLabeledSteps);
   const whole = useStore((state) => state.stage);
   const pace = useStore((state) => (state.isPlaying && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
-  const stage = useMemo(() => (pace === null ? whole : { ...whole, messages: messagesOfStep(whole, pace.step) }), [whole, pace]);
+  const isFollowing = useStore((state) => state.isFollowing) || (pace !== null && pace.step !== null);
+  const stage = useMemo(() => {
+    if (pace === null && !isFollowing) return whole;
+    // Background traffic is too fast to follow, and so is everything in real time.
+    return { ...whole, messages: whole.messages.filter(({ isFollowed, held }) => held === 'rule' || (isFollowing && isFollowed)) };
+  }, [whole, pace, isFollowing]);
   const live = useStore((state) => state.live);
   const chosen = useStore((state) => state.selection);
   const group = useStore((state) => state.marked);

@@ -2,7 +2,7 @@
 import { Fragment, useEffect, useState, type ReactElement, type ReactNode, type RefObject } from 'react';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
-import { stepNarration } from '../../run/controller.ts';
+import { stepNarration } from '../../run/next-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { mayChangeLinks, mayPerform } from '../../store/current-step.ts';
 import { isPaneVisible } from '../../store/visible-panes.ts';

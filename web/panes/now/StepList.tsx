@@ -5,7 +5,7 @@ import type { Step } from '../../../src/view/live/steps.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { useSize } from '../../browser/use-size.ts';
-import { goTo } from '../../run/controller.ts';
+import { goToStep } from '../../run/next-step.ts';
 import { useStore } from '../../store/store.ts';
 import { secondsText } from '../../text/captions.ts';
 import { stepText } from '../../text/steps.ts';
@@ -115,7 +115,7 @@ const Row = memo(({ row, isLatest, isNewest, isCurrent }: RowProps): ReactElemen
         className="now-summary"
         tabIndex={isNewest ? 0 : -1}
         aria-current={isCurrent && !isOpen ? 'step' : undefined}
-        onClick={() => goTo(target.event)}
+        onClick={() => goToStep(target.event)}
       >
         <time>{time}</time>{' '}
         {request === null ? (
@@ -148,7 +148,7 @@ const Row = memo(({ row, isLatest, isNewest, isCurrent }: RowProps): ReactElemen
                 type="button"
                 tabIndex={-1}
                 aria-current={isCurrent && step === last ? 'step' : undefined}
-                onClick={() => goTo(step.event)}
+                onClick={() => goToStep(step.event)}
               >
                 {stepText(step.facts, false, run)}
               </button>

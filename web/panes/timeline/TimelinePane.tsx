@@ -1,10 +1,11 @@
 /** The Timeline pane: playback controls, the clock, the caption, and the lanes. */
 import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
-import { pause, step, stepNarration } from '../../run/controller.ts';
+import { pause, step } from '../../run/controller.ts';
+import { stepNarration } from '../../run/next-step.ts';
 import { togglePlay } from '../../run/play.ts';
 import { useStore } from '../../store/store.ts';
-import { showsDemonstration } from '../../store/visible-panes.ts';
+import { showsPictureFirst } from '../../store/visible-panes.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
 import { TIMELINE_TEXT } from '../../text/timeline.ts';
 import { Caption } from './Caption.tsx';
@@ -16,7 +17,7 @@ import './timeline.css';
 export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   const longJumpTo = useStore((state) => state.longJumpTo);
-  const hasLanes = useStore((state) => !showsDemonstration(state) || state.isEditing || state.route.page === 'compare');
+  const hasLanes = useStore((state) => !showsPictureFirst(state) || state.isEditing || state.route.page === 'compare');
   return (
     <div className="timeline" data-narrow={isNarrow || undefined}>
       <Buttons isNarrow={isNarrow} />

@@ -21,7 +21,7 @@ export function currentCaption(state: State): string {
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
   const isUnplayed = !isPlaying && cursor.event === cursor.head;
   const isOver = light.first === null && (isAtEnd || (cursor.nextAt === null && bug === null));
-  if (step !== null && isAtStep(cursor, step) && (!isOver || step.facts.kind !== 'fault')) {
+  if (step !== null && (isAtStep(cursor, step) || state.isFollowing) && (!isOver || step.facts.kind !== 'fault')) {
     const { text } = stepCaption(step, state, true);
     return isUnplayed && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;
   }

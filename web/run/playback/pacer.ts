@@ -1,25 +1,20 @@
 /**
- * Paces playback for reading. Traffic and timeouts run in real time. At each step, the clock holds for as long as the caption takes to read, and
- * then glides to the next step of the same sequence. It reads no clock and no store, so tests can play a run without a browser.
+ * Paces playback for reading. Traffic and timeouts run in real time. At each step, the clock rests for as long as the caption takes to read, and
+ * then takes the course to the next step, as Next does. It reads no clock and no store, so tests can play a run without a browser.
  */
 import type { Cursor } from '../../../src/view/frame.ts';
+import { timeOnCourse, type Course, type Position } from '../../../src/view/live/course.ts';
 import { isShown, type Pace } from '../../../src/view/live/shown-steps.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
+import type { CourseTarget } from '../../protocol/protocol.ts';
 import type { State } from '../../store/state.ts';
 import { statusCaptions, type Caption } from '../../text/captions.ts';
 import { actionsText, stepCaption } from '../../text/steps.ts';
 
 export type PacedView = Pick<State, 'cursor' | 'live' | 'narration' | 'light' | 'run' | 'slowUntil'>;
 
-interface Glide {
-  readonly step: Step;
-  readonly from: number;
-  readonly to: number;
-  readonly since: number;
-  readonly lengthMs: number;
-  /** Where the clock glides next; null if real time resumes. */
-  readonly onward: number | null;
-}
+/** A course that the clock is on. It's `planned` until the worker has answered, and `over` once its end has been requested. */
+type Glide = { readonly phase: 'planned' } | { readonly phase: 'moving' | 'over'; readonly course: Course; readonly since: number };
 
 export interface Pacer {
   /** Milliseconds of playback so far. They don't pass while the tab is hidden. */
@@ -30,24 +25,26 @@ export interface Pacer {
   textSince: number;
   /** The caption that's waiting to be shown, and since when. */
   waiting: { readonly key: string; readonly since: number } | null;
-  /** Event of the last step whose hold is over. */
+  /** Event of the last step that has had its caption. */
   passed: number;
+  /** That step, until the clock runs in real time again. */
+  step: Step | null;
+  /** When the clock may leave that step; null once it has looked for the next one. */
+  leavesAt: number | null;
   glide: Glide | null;
 }
 
-/** What the clock does next: stay, be at a time, or run at a multiple of real time. */
+/** What the clock does next: stay, wait for a course, be at a time on it or at its end, or run at a multiple of real time. */
 export type ClockMove = { readonly pace: Pace } & (
   | { readonly kind: 'hold' }
-  | { readonly kind: 'glide'; readonly time: number; readonly isDone: boolean }
+  | { readonly kind: 'plan'; readonly target: CourseTarget; readonly take: (course: Course | null) => void }
+  | { readonly kind: 'glide'; readonly time: number }
+  | { readonly kind: 'arrive'; readonly end: Position }
   | { readonly kind: 'run'; readonly factor: number }
 );
 
 export const CAPTION_MIN_MS = 1500;
 const MS_PER_WORD = 200;
-/** Time that the clock takes to move from one step to the next. Requests take longer, so that their messages can be followed. */
-const GLIDE_MS = { election: 600, sync: 600, request: 900, expiry: 600, watch: 0, connection: 0, event: 0 } as const;
-/** A step's packet travels while its caption is read, unless it's held up for longer than this. */
-const FLIGHT_MAX_US = 1_000_000;
 /** A state must last this long to replace a caption that's still true, so that passing states don't flash up. */
 const STEADY_MS = 400;
 /** Minimum time between updates of a caption in which only a number changes, unless it's a countdown. */
@@ -57,7 +54,7 @@ const WAIT_MAX_US = 20_000_000;
 const FACTOR_MAX = 60;
 
 export function makePacer(): Pacer {
-  return { now: 0, caption: null, captionSince: 0, textSince: 0, waiting: null, passed: 0, glide: null };
+  return { now: 0, caption: null, captionSince: 0, textSince: 0, waiting: null, passed: 0, step: null, leavesAt: 0, glide: null };
 }
 
 /**
@@ -96,47 +93,70 @@ export function isSlowReplay({ cursor, slowUntil }: Pick<PacedView, 'cursor' | '
   return cursor.event < slowUntil;
 }
 
+/** An action may have put off the step that the clock was heading for. */
+export function leaveCourse(pacer: Pacer): void {
+  Object.assign(pacer, { glide: null, step: null, leavesAt: null });
+}
+
 /** With `isStill`, for reduced motion, the clock jumps instead of gliding. */
 export function nextClockMove(pacer: Pacer, view: PacedView, isStill: boolean): ClockMove {
   const { cursor, live } = view;
+  const { glide, now } = pacer;
   const isSlow = isSlowReplay(view);
-  const { step } = live;
-  if (step !== null && isAtStep(cursor, step) && isShown(step, isSlow) && pacer.passed !== step.event) {
-    const caption = stepCaption(step, view, isSlow);
+  const paceOf = (step: Step | null): Pace => ({ factor: 0, step: step && shownAs(step, isSlow) });
+  const reached = findReachedStep(glide, view);
+  if (reached !== null && reached.event !== pacer.passed) {
+    const caption = stepCaption(reached, view, isSlow);
+    if (!offerCaption(pacer, view, caption)) return { kind: 'hold', pace: paceOf(reached) };
     const holdMs = Math.max(CAPTION_MIN_MS, MS_PER_WORD * caption.text.split(' ').length);
-    pacer.glide = null;
-    const { at, arrivesAt = Infinity } = step;
-    const isTraveling = !isStill && arrivesAt - at <= FLIGHT_MAX_US;
-    if (!offerCaption(pacer, view, caption) || (!isTraveling && pacer.now - pacer.captionSince < holdMs))
-      return { kind: 'hold', pace: stepPace(step, isSlow) };
-    pacer.passed = step.event;
-    pacer.glide = isTraveling
-      ? { step, from: at, to: arrivesAt, since: pacer.now, lengthMs: holdMs, onward: cursor.nextStepAt }
-      : glideToNextStep(pacer, step, at, cursor.nextStepAt);
+    Object.assign(pacer, { passed: reached.event, step: reached, leavesAt: now + holdMs });
+    if (glide === null) return plan(pacer, 'current', paceOf(reached));
   }
-  while (pacer.glide !== null) {
-    const { step: left, from, to, since, lengthMs, onward } = pacer.glide;
-    const share = isStill ? 1 : Math.min(1, (pacer.now - since) / lengthMs);
-    // An action during the glide may have put off the step that it was heading for.
-    if (share < 1 || cursor.time < to || cursor.nextAt === to)
-      return { kind: 'glide', time: from + share * (to - from), isDone: share === 1, pace: stepPace(left, isSlow) };
-    pacer.glide = glideToNextStep(pacer, left, to, onward);
+  const pace = paceOf(pacer.step ?? live.progress.current);
+  if (glide?.phase === 'planned') return { kind: 'hold', pace };
+  if (glide?.phase === 'moving') {
+    const time = isStill ? null : timeOnCourse(glide.course, now - glide.since);
+    if (time !== null) return { kind: 'glide', time, pace };
+    pacer.glide = { ...glide, phase: 'over' };
+    return { kind: 'arrive', end: glide.course.end, pace };
   }
+  pacer.glide = null;
+  if (pacer.leavesAt !== null) {
+    if (now < pacer.leavesAt) return { kind: 'hold', pace };
+    pacer.leavesAt = null;
+    if (live.progress.current !== null) return plan(pacer, isSlow ? 'all' : 'shown', pace);
+  }
+  pacer.step = null;
   offerCaption(pacer, view, null);
   const waitUs = live.countdowns[0]?.lengthUs ?? (live.flow === 'none' ? cursor.scriptWaitUs : 0);
   const factor = Math.min(FACTOR_MAX, Math.max(1, Math.ceil(waitUs / WAIT_MAX_US)));
   return { kind: 'run', factor, pace: { factor, step: null } };
 }
 
-function glideToNextStep({ now }: Pacer, step: Step, from: number, to: number | null): Glide | null {
-  return to === null || to < from ? null : { step, from, to, since: now, lengthMs: GLIDE_MS[step.sequence.topic], onward: null };
+/** The step whose caption is due: the one that the course has passed, or the one at which the worker stopped. */
+function findReachedStep(glide: Glide | null, view: PacedView): Step | null {
+  const { cursor, live } = view;
+  if (glide !== null) return glide.phase !== 'planned' && cursor.event >= glide.course.step.event ? glide.course.step : null;
+  return live.step !== null && isAtStep(cursor, live.step) && isShown(live.step, isSlowReplay(view)) ? live.step : null;
+}
+
+/** A course without messages is left to real time. */
+function plan(pacer: Pacer, target: CourseTarget, pace: Pace): ClockMove {
+  const planned = { phase: 'planned' } as const;
+  pacer.glide = planned;
+  const take = (course: Course | null): void => {
+    if (pacer.glide !== planned) return;
+    pacer.glide = course?.legs.some(({ hasMessages }) => hasMessages) === true ? { phase: 'moving', course, since: pacer.now } : null;
+  };
+  return { kind: 'plan', target, take, pace };
 }
 
 export function isAtStep({ event, time }: Cursor, step: Step): boolean {
   return step.event === event && step.at === time;
 }
 
-function stepPace(step: Step, isSlow: boolean): Pace {
+/** The last step of a brief sequence stands alone. */
+function shownAs(step: Step, isSlow: boolean): Step {
   const { sequence } = step;
-  return { factor: 0, step: sequence.isBrief && !isSlow ? { ...step, index: 1, sequence: { ...sequence, count: 1 } } : step };
+  return sequence.isBrief && !isSlow ? { ...step, index: 1, sequence: { ...sequence, count: 1 } } : step;
 }

@@ -3,7 +3,8 @@ import { canRedo, chooseBranch, redo, undo, undoHint } from '../../run/branches.
 import { setSelection } from '../../run/select.ts';
 import type { PaletteCommand } from '../../run/command.ts';
 import { changeSeed, randomSeed } from '../../run/compare.ts';
-import { goTo, step, stepNarration } from '../../run/controller.ts';
+import { goTo, step } from '../../run/controller.ts';
+import { stepNarration } from '../../run/next-step.ts';
 import { copyLink } from '../../run/copy-link.ts';
 import { closeEditor, maximize, showPage, showPane, showPopup, togglePresentation } from '../../run/navigate.ts';
 import { openWorkbench } from '../../run/open-run.ts';

@@ -3,6 +3,7 @@ import { parseZxid, zxidText } from '../../../../src/base/zxid.ts';
 import type { ServerViewModel } from '../../../../src/view/stage/nodes.ts';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import { RECORD_STATE_LABELS } from '../../../text/ensemble.ts';
+import { isStopped } from '../lookups.ts';
 
 export interface CardRecord {
   readonly zxid: string;
@@ -14,9 +15,13 @@ const orderOf = ({ zxid }: Pick<CardRecord, 'zxid'>): number => parseZxid(zxid) 
 const widthOf = ({ zxid }: CardRecord): number => Math.max(34, 11 + 7 * zxid.length);
 
 /** `room` is in pixels. At least one record is returned if the server has any. */
-export function selectCardRecords({ node, disk }: ServerViewModel, marks: readonly ViolationMark[], room: number): CardRecord[] {
+export function selectCardRecords(server: ServerViewModel, marks: readonly ViolationMark[], room: number): CardRecord[] {
+  const { node, disk } = server;
   const plain = (zxid: string, state: keyof typeof RECORD_STATE_LABELS): CardRecord => ({ zxid, state, hint: RECORD_STATE_LABELS[state] });
-  const logged = disk.tail.map(({ zxid, synced, committed }) => plain(zxid, committed ? 'committed' : synced ? 'fsynced' : 'logged'));
+  const logged = disk.tail.map(({ zxid, synced, committed, applied }) => {
+    if (committed) return plain(zxid, applied || isStopped(server) ? 'committed' : 'unapplied');
+    return plain(zxid, synced ? 'fsynced' : 'logged');
+  });
   // After a SNAP, the snapshot is newer than the log.
   const snapshot = disk.snapshot === null || disk.snapshot.endsWith('.0') ? null : plain(disk.snapshot, 'snapshot');
   const own = snapshot !== null && logged.every((record) => orderOf(record) < orderOf(snapshot)) ? [snapshot] : logged;

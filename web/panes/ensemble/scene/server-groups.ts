@@ -5,8 +5,6 @@ import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { faultWords, GROUP_TEXT, roleName, serverTags, shownEpoch } from '../../../text/ensemble.ts';
 import { isStopped, serverFaults, tallyVotes } from '../lookups.ts';
 
-/** Larger ensembles are grouped instead of drawn as a ring. */
-export const RING_SERVERS_MAX = 15;
 const CANDIDATES_MAX = 3;
 const ROLE_ORDER: readonly DisplayRole[] = ['leading', 'looking', 'down', 'off', 'starting', 'following', 'observing'];
 

@@ -1,0 +1,105 @@
+/** The last step of a write whose client never got an answer. It says whether the write took effect, once nothing can change that. */
+import { peek } from '../../base/parts.ts';
+import { zxidText } from '../../base/zxid.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
+import { makeNameLookup } from '../../ensemble/names.ts';
+import { packetsInFlight } from '../../kernel/network-faults.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
+import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { committedUpTo, isCommitted } from '../record/commits.ts';
+import type { EventLog } from '../record/event-log.ts';
+import { eventThatLogged } from '../record/log-history.ts';
+import { messageCategory } from '../stage/messages.ts';
+import type { FollowedCall, FollowedWrite } from './followed.ts';
+import { rejectionIn, type RequestStep } from './request-steps.ts';
+import type { NextStep } from './steps.ts';
+
+export type Fate =
+  /** The request was lost on its way to a proposal. */
+  | { readonly is: 'unproposed' }
+  | { readonly is: 'rejected'; readonly leader: string; readonly error: ErrorCode }
+  /** `leader` committed it, or took over with it in its history. */
+  | { readonly is: 'committed' | 'kept'; readonly leader: string; readonly zxid: string }
+  /** `leader` took over without it. `loggers` are the servers that had logged it. */
+  | { readonly is: 'dropped'; readonly leader: string; readonly zxid: string; readonly loggers: readonly string[] };
+
+/** If a write's leader is gone, the next one decides what survives. A commit is only told without one after this long. */
+const SUCCESSOR_US = 2_000_000;
+/** Requests are nested this deep in a thread's effects at most. */
+const DEPTH_MAX = 6;
+
+/** Returns the fate of the first unsettled write that has one by now. */
+export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
+  const { unsettled, followed } = eventLog.live;
+  for (const last of unsettled.values()) {
+    const { sequence, index, facts, focus, isQuiet } = last;
+    const call = followed.calls.findLast((each) => each.sequence === sequence);
+    const write = followed.writes.findLast((each) => each.sequence === sequence);
+    const successor = followed.leaders.find(({ event }) => event > (call?.event ?? Infinity));
+    const fate =
+      write === undefined ? findLoss(ensemble, call, successor !== undefined) : findOutcome(eventLog, ensemble, last, write, successor);
+    if (fate === null) continue;
+    const node = successor?.node ?? write?.leader ?? sequence.node;
+    return {
+      sequence,
+      index,
+      facts: { kind: 'fate', isStandalone: ensemble.servers.length === 1, client: facts.client, command: facts.command, fate },
+      focus: { ...focus, node, ...(write !== undefined && { zxid: write.txn.zxid }) },
+      ...(isQuiet === true && facts.kind !== 'abandoned' && { isQuiet }),
+    };
+  }
+  return null;
+}
+
+function findOutcome(
+  eventLog: EventLog,
+  ensemble: Ensemble,
+  last: RequestStep,
+  { txn, leader }: FollowedWrite,
+  successor: EventLog['live']['followed']['leaders'][number] | undefined,
+): Fate | null {
+  const { events, now } = ensemble.world;
+  const names = makeNameLookup(ensemble);
+  const error = rejectionIn(txn);
+  if (error !== null) return { is: 'rejected', leader: names.node(leader), error };
+  const zxid = zxidText(txn.zxid);
+  const hasCommit = isCommitted(committedUpTo(eventLog, events), txn.zxid);
+  if (successor === undefined) {
+    const isFinal = hasCommit && (now - last.at > SUCCESSOR_US || findWorkingQuorum(ensemble)?.leader.node === leader);
+    return isFinal ? { is: 'committed', leader: names.node(leader), zxid } : null;
+  }
+  if (hasCommit && txn.zxid <= successor.history) return { is: 'kept', leader: names.node(successor.node), zxid };
+  const loggers = ensemble.servers.filter(({ node }) => eventThatLogged(eventLog.logs, node, txn.zxid, events) > 0).map(({ name }) => name);
+  return { is: 'dropped', leader: names.node(successor.node), zxid, loggers };
+}
+
+/** No server carries a request over into the next epoch. Until then it can still be proposed, for as long as a link or a thread has it. */
+function findLoss(ensemble: Ensemble, call: FollowedCall | undefined, hasSuccessor: boolean): Fate | null {
+  if (call === undefined || hasSuccessor) return { is: 'unproposed' };
+  // The search is slow, so it waits for a heartbeat, a vote, or a new connection.
+  const { effect } = ensemble.world.record;
+  const isDue =
+    effect?.type === 'send' && (effect.packet.type === 'CONNECT' || ['ping', 'election'].includes(messageCategory(effect.packet)));
+  return isDue && !isUnderWay(ensemble, call) ? { is: 'unproposed' } : null;
+}
+
+function isUnderWay({ world, servers }: Ensemble, call: FollowedCall): boolean {
+  const isInFlight = packetsInFlight(world).some(
+    ({ to, packet }) => (to === call.server && 'xid' in packet && packet.xid === call.xid) || containsRequest(packet, call, DEPTH_MAX),
+  );
+  const threads = servers.flatMap(({ node }) => [...peek(world.parts, nodeOf(world, node).part).threads.values()]);
+  return (
+    isInFlight ||
+    threads.some((thread) => {
+      const { mailbox, todo } = peek(world.parts, thread);
+      return containsRequest([mailbox.items.slice(mailbox.head), todo], call, DEPTH_MAX + 2);
+    })
+  );
+}
+
+function containsRequest(value: unknown, call: FollowedCall, depth: number): boolean {
+  if (typeof value !== 'object' || value === null || depth === 0) return false;
+  if ('cxid' in value && 'session' in value) return value.cxid === call.xid && value.session === call.session;
+  return Object.values(value).some((part) => containsRequest(part, call, depth - 1));
+}

@@ -1,0 +1,75 @@
+/** What the lessons and the workbench both draw on servers and clients: a znode, a count toward a quorum, and a request with its answer. */
+import type { ReactElement, ReactNode } from 'react';
+import type { AckCount } from '../../src/view/lesson/milestones.ts';
+import type { ZnodeCopy } from '../../src/view/lesson/server-data.ts';
+import { Icon } from '../browser/icons.tsx';
+import { SERVER_TEXT, type NameStyle } from '../text/robots.ts';
+import { ValueCard } from './ValueCard.tsx';
+import './signs.css';
+
+interface ZnodeProps {
+  readonly znode: ZnodeCopy;
+  readonly isRunning: boolean;
+  readonly nameOf: NameStyle;
+  /** Whether there's room to say what a watch's flag means. */
+  readonly explainsWatch?: boolean;
+}
+
+export function ZnodeCard({ znode, isRunning, nameOf, explainsWatch = false }: ZnodeProps): ReactElement {
+  const { path, value, isStale, owner, watchers } = znode;
+  return (
+    <ValueCard
+      look={value === null ? 'missing' : isStale ? 'stale' : 'committed'}
+      text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}
+    >
+      <b>{path}</b>
+      {owner !== null && <span>{SERVER_TEXT.owner(owner, nameOf)}</span>}
+      {owner === null && value !== null && (isStale || !isRunning) && <span>{isRunning ? SERVER_TEXT.stale : SERVER_TEXT.onDisk}</span>}
+      <WatchFlag watchers={watchers.map(nameOf)} isExplained={explainsWatch} />
+    </ValueCard>
+  );
+}
+
+interface WatchProps {
+  readonly watchers: readonly string[];
+  readonly isExplained?: boolean;
+}
+
+export function WatchFlag({ watchers, isExplained = false }: WatchProps): ReactElement | null {
+  if (watchers.length === 0) return null;
+  return (
+    <span className="robot-watch">
+      <Icon name="flag" />
+      <span className={isExplained ? undefined : 'hidden'}>{SERVER_TEXT.watch} </span>
+      {watchers.join(', ')}
+    </span>
+  );
+}
+
+export function AckSign({ acks, isStressed }: { readonly acks: AckCount; readonly isStressed: boolean }): ReactElement {
+  const { zxid, from, needed, committedAt } = acks;
+  return (
+    <span className={isStressed ? 'robot-acks is-stressed' : 'robot-acks'}>
+      <b>
+        {SERVER_TEXT.acks(from.length, needed)}
+        {committedAt !== null && ' ✓'}
+      </b>
+      <small>{SERVER_TEXT.acksFor(zxid, from)}</small>
+    </span>
+  );
+}
+
+interface BubbleProps {
+  readonly kind: string;
+  /** The request, in small print above its answer. */
+  readonly heading: string;
+  readonly children: ReactNode;
+}
+
+export function ClientBubble({ kind, heading, children }: BubbleProps): ReactElement {
+  return (
+    <span className="client-news" data-kind={kind}>
+      <small>{heading}</small> <b>{children}</b>
+    </span>
+  );
+}
