@@ -36,7 +36,20 @@ function generate(servers: number, hasSites: boolean, seed: string): SceneNodes 
   };
 }
 
-const CASES = SIZES.flatMap((size) =>
+/** A demonstration's stage on a laptop and a phone, and the ordinary workbench's, while a request is followed. */
+const FOLLOWED_CASES = [
+  { width: 850, height: 370 },
+  { width: 390, height: 400 },
+  { width: 580, height: 290 },
+].flatMap((size) =>
+  [3, 4, 5].map((servers) => {
+    const clients = [0, 1].map((home) => ({ node: servers + home, home, side: 0, site: -1 }));
+    const nodes: SceneNodes = { servers: range(servers), sides: [], sites: [], clients, hasZnode: true, hasRequests: true };
+    return { name: `${size.width} px, ${servers} servers with a znode`, size, nodes, layout: computeSceneLayout(nodes, size) };
+  }),
+);
+
+const GENERATED_CASES = SIZES.flatMap((size) =>
   range(15, 1).flatMap((servers) =>
     [false, true].map((hasSites) => {
       const nodes = generate(servers, hasSites, `${size.width} ${process.env['ZABLAB_SEED'] ?? 1}`);
@@ -45,6 +58,8 @@ const CASES = SIZES.flatMap((size) =>
     }),
   ),
 );
+
+const CASES = [...GENERATED_CASES, ...FOLLOWED_CASES];
 
 const failures = (breaks: (layout: SceneLayout, nodes: SceneNodes) => boolean): string[] =>
   CASES.filter(({ layout, nodes }) => breaks(layout, nodes)).map(({ name }) => name);
@@ -155,7 +170,7 @@ test('labels of messages and links, and the card of a transfer, are whole and co
     const marks = placeSiteLinkLabels(layout, () => ['60 ms round trip', '60 ms']).map(({ box }) => box);
     const messages = servers
       .slice(1)
-      .map((to) => ({ from: 0, to, title: 'PROPOSAL 1.2', vote: null, held: null, sentAt: 0, arriveAt: 100, retriesAt: [] }));
+      .map((to) => ({ from: 0, to, title: 'PROPOSAL 1.2', content: '', vote: null, held: null, sentAt: 0, arriveAt: 100, retriesAt: [] }));
     const card = findFreeRoom(layout, { width: 214, height: 112 }, { x: 0, y: 0 }, [], marks);
     return [0, 50, 100].some((time) => {
       const placed = placeMessages({ layout, selection: null }, messages as unknown as MessageViewModel[], marks, time, false);
@@ -167,6 +182,30 @@ test('labels of messages and links, and the card of a transfer, are whole and co
   });
   expect(failed).toEqual([]);
   expect(shown).toBeGreaterThan(CASES.length);
+});
+
+test('a demonstration has room for three servers’ details and both requests, and each proposal has a label', () => {
+  for (const { name, nodes, size, layout } of FOLLOWED_CASES) {
+    const proposal = {
+      from: 2,
+      title: 'PROPOSAL 1.2',
+      content: '',
+      isFollowed: true,
+      vote: null,
+      held: null,
+      sentAt: 0,
+      arriveAt: 100,
+      retriesAt: [],
+    };
+    const messages = nodes.servers.filter((to) => to !== 2).map((to) => Object.assign({ to }, proposal));
+    const placed = placeMessages({ layout, selection: null }, messages as unknown as MessageViewModel[], [], 50, false);
+    expect(
+      placed.map(({ label }) => label),
+      name,
+    ).toEqual(messages.map(({ title }) => title));
+    if (size.height < 300 || (nodes.servers.length > 3 && size.width < 400)) continue;
+    expect([layout.card.hasDetails, ...layout.groups.map(({ figure }) => figure.hasBubble)], name).toEqual([true, true, true]);
+  }
 });
 
 test('long names keep the part that tells them apart, and fit', () => {
