@@ -10,6 +10,8 @@ import { dropText, eventOf, runCommand, server, titled, workbench } from './work
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 const PHONE = { viewport: { width: 390, height: 760 }, hasTouch: true, reducedMotion: 'reduce' } as const;
 const PRESSES_MAX = 30;
+/** Well above the editor's delay before it shows help. */
+const HOVER_MS = 800;
 
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name });
 /** The current sentence, wherever it's shown. */
@@ -113,12 +115,16 @@ suite('browser', findChromium(), (chromium) => {
     const why = page.locator('.cm-why summary');
     await why.waitFor();
     const verb = page.locator('.cm-line').getByText('check', { exact: true });
-    const [{ x, width }, { y, height }] = [(await verb.boundingBox())!, (await why.boundingBox())!];
     const help = page.locator('.cm-tooltip-hover');
     await verb.hover();
     await help.waitFor();
     expect((await help.boundingBox())?.height).toBeLessThan(180);
-    await page.mouse.move(x + width / 2, y + height / 2);
-    await help.waitFor({ state: 'hidden' });
+    for (const result of [why, page.locator('.cm-step').last()]) {
+      await result.hover();
+      await help.waitFor({ state: 'hidden' });
+      // Nothing signals that help isn't coming.
+      await page.waitForTimeout(HOVER_MS);
+      expect(await help.count()).toBe(0);
+    }
   });
 });

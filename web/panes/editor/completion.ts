@@ -65,7 +65,7 @@ function insertExample(view: EditorView): boolean {
 async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null> {
   const hint = await fetchHoverHint(view.state.doc.toString(), pos);
   // The editor takes a result for part of its line.
-  if (hint === null || view.dom.querySelector('.cm-notice:hover') !== null) return null;
+  if (hint === null || view.dom.querySelector(':is(.cm-notice, .cm-step):hover') !== null) return null;
   const { from, to, title, text, form } = hint;
   // A condition's forms follow the description, and are too many to show at once.
   const [description = '', ...details] = `${text}\n${form}`.trim().split('\n');
