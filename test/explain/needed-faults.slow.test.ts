@@ -70,7 +70,7 @@ test("an application's steps have room for more than four needed faults", async 
 test("a recipe's bug shows the stale reply that it acted on", async () => {
   const lock = `export async function acquire(zk, root) {
       for (;;) {
-        try { return await zk.create(root + '/n-', '', { ephemeral: true, sequential: true }); } catch {}
+        try { return await zk.create(root + '/' + zk.name + '-', '', { ephemeral: true, sequential: true }); } catch {}
         const [own] = await zk.children(root);
         if (own !== undefined) return root + '/' + own;
       }
