@@ -1,7 +1,8 @@
-/** Follows what each line of a script does, for experiments, the editor's margin, and the narration. */
+/** Follows what each line of a script does, for experiments, sweeps, explanations, the editor's margin, and the narration. */
 import { isControlVerb } from '../actions/catalog.ts';
 import { notesOf, type EventNote } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
+import type { EventRecord } from '../kernel/world.ts';
 import { endingOf } from '../measurements/requests.ts';
 import { parseCondition } from '../scenario/condition.ts';
 import type { ScriptLine } from '../scenario/parse-scenario.ts';
@@ -35,37 +36,57 @@ export interface LineObserver {
   readonly calls: ReadonlyMap<number, ScriptLine>;
 }
 
+/** What a line did: a step of the script, one of its actions, or the reply that ends its call. */
+type LineNote = Extract<EventNote, { readonly type: 'script' | 'acted' }> | ReplyNote;
+
+/** Returns a function that must see every event. It passes on the notes that belong to a line, and fills `calls` with the line that made each call. */
+export function followLines(
+  lines: readonly ScriptLine[],
+  onNote: (line: ScriptLine, note: LineNote, record: EventRecord) => void,
+  calls = new Map<number, ScriptLine>(),
+): (record: EventRecord) => void {
+  let current: ScriptLine | undefined;
+  return (record) => {
+    for (const note of notesOf(record)) {
+      if (note.type === 'script') {
+        const line = lines[note.line];
+        if (note.what === 'entered' || note.what === 'done') current = line;
+        if (line !== undefined) onNote(line, note, record);
+      } else if (note.type === 'acted' && record.actor === 'driver' && note.isEnding !== true && current !== undefined) {
+        if (note.action.type === 'invoke') calls.set(note.action.call, current);
+        onNote(current, note, record);
+      } else if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
+        const line = calls.get(note.call);
+        if (line?.verb === 'operation' && isSequence(line.operation) === (note.type === 'client-sequence-done')) onNote(line, note, record);
+      }
+    }
+  };
+}
+
 export function makeLineObserver(lines: readonly ScriptLine[]): LineObserver {
   const progress = new Map<ScriptLine, LineProgress>();
   const calls = new Map<number, ScriptLine>();
-  let current: ScriptLine | undefined;
+  let observed: Ensemble;
   const advance = (line: ScriptLine, from: LineStatus, change: Pick<LineProgress, 'status' | 'at'> & Partial<LineProgress>): void => {
     const before = progress.get(line);
     if (before?.status === from) progress.set(line, { ...before, ...change });
   };
-  const onNote = (ensemble: Ensemble, note: EventNote): void => {
-    const { now: at, record } = ensemble.world;
+  const onNote = (line: ScriptLine, note: LineNote): void => {
+    const at = observed.world.now;
     if (note.type === 'script') {
-      const line = lines[note.line];
-      if (note.what === 'entered' || note.what === 'done') current = line;
-      if (line === undefined) return;
-      if (note.what === 'entered') progress.set(line, { status: statusOnEntry(ensemble, line), startedAt: at, at, reply: null });
+      if (note.what === 'entered') progress.set(line, { status: statusOnEntry(observed, line), startedAt: at, at, reply: null });
       else if (note.what === 'timed-out') advance(line, 'waiting', { status: 'timed-out', at });
       else if (note.what === 'reached' && line.verb === 'until') advance(line, 'waiting', { status: 'done', at });
-    } else if (note.type === 'acted' && record.actor === 'driver' && note.isEnding !== true && current !== undefined) {
-      if (note.action.type === 'invoke') calls.set(note.action.call, current);
-      else if (note.applied) advance(current, 'no-effect', { status: 'done', at });
-    } else if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
-      const line = calls.get(note.call);
-      if (line?.verb !== 'operation' || isSequence(line.operation) !== (note.type === 'client-sequence-done')) return;
-      advance(line, 'waiting', { status: REPLY_STATUS[endingOf(note, true).outcome], at, reply: note });
-    }
+    } else if (note.type !== 'acted') advance(line, 'waiting', { status: REPLY_STATUS[endingOf(note, true).outcome], at, reply: note });
+    else if (note.applied && note.action.type !== 'invoke') advance(line, 'no-effect', { status: 'done', at });
   };
+  const follow = followLines(lines, onNote, calls);
   return {
     progress,
     calls,
     onEvent: (ensemble) => {
-      for (const note of notesOf(ensemble.world.record)) onNote(ensemble, note);
+      observed = ensemble;
+      follow(ensemble.world.record);
     },
   };
 }

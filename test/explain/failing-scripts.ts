@@ -1,8 +1,9 @@
 // Scripts that fail for ordinary reasons, each with words that its cause must contain, or null if the history proves none.
 
 import { parse, stringify } from 'yaml';
+import { ROWS_BY_KIND } from './failing-scripts-by-kind.ts';
 
-type Row = readonly [title: string, head: string, script: string, cause: string | null];
+export type Row = readonly [title: string, head: string, script: string, cause: string | null];
 
 const ROWS: readonly Row[] = [
   [
@@ -404,7 +405,7 @@ const ROWS: readonly Row[] = [
 ];
 
 /** Each script line starts a line of the text, so that a line number identifies it. */
-export const FAILING_SCRIPTS = ROWS.map(([title, head, script, cause]) => {
+export const FAILING_SCRIPTS = [...ROWS, ...ROWS_BY_KIND].map(([title, head, script, cause]) => {
   const lines = (parse(`[${script}]`) as unknown[]).map((line) => `  - ${stringify(line, { collectionStyle: 'flow', lineWidth: 0 })}`);
   return { title, cause, text: `name: t\n${head}\nscript:\n${lines.join('')}` };
 });

@@ -1,7 +1,9 @@
 /** What the history of a line's subject says, and the steps that all subjects share. */
 import { faultEffectOf } from '../../actions/action-effect.ts';
+import type { Action } from '../../actions/action.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { truncateText } from '../../base/text.ts';
+import { isBlocked } from '../../kernel/link-path.ts';
 import type { FaultKind } from '../../text/narration/network.ts';
 import { causalStep, type CausalStep } from '../../view/causes/evidence.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
@@ -44,6 +46,17 @@ export function stepsWhere(scene: Scene, isWanted: (note: EventNote, place: Omit
 export function faultsOn({ evidence }: Scene, node: number, kinds: readonly FaultKind[]): number[] {
   const active = evidence.faultSnapshots.at(-1)?.active ?? [];
   return active.flatMap(({ kind, nodes, event }) => (kinds.includes(kind) && nodes.includes(node) ? event : []));
+}
+
+/** The latest action of one of these types up to an event, as a list of at most one event. */
+export function lastFault({ evidence }: Scene, types: readonly Action['type'][], upTo: number): number[] {
+  const snapshot = evidence.faultSnapshots.findLast(({ event, action }) => event <= upTo && action !== null && types.includes(action.type));
+  return snapshot === undefined ? [] : [snapshot.event];
+}
+
+/** Whether the network blocks either direction. A machine without power is just as silent, but it isn't cut off. */
+export function isCut({ ensemble: { world } }: Scene, a: number, b: number): boolean {
+  return isBlocked(world, a, b) || isBlocked(world, b, a);
 }
 
 /** The events of the faults that block messages between any two of these nodes. */

@@ -25,8 +25,10 @@ export interface Prospect {
 
 interface Links {
   readonly because: Cause | null;
-  /** The events of the faults that brought these facts about. If the line fails the same way without all of them, the cause is dropped. */
+  /** The events of the faults that brought these facts about. If the line fails the same way without them, the cause is dropped. */
   readonly blames: readonly number[];
+  /** How many of them the facts can do without and still explain the result. Null if any one of them is enough. */
+  readonly spare: number | null;
   /** The events of the faults that should have satisfied the line, but didn't. It fails without them too, which says nothing new. */
   readonly despite: readonly number[];
   readonly prospect: Prospect | null;
@@ -41,7 +43,7 @@ export type Outlook = ReadonlyMap<Cause, number>;
 const WORDINGS: { readonly [Kind in CauseKind]: (facts: Facts[Kind], context: Context) => string | null } = TABLES;
 
 export function causeOf<Kind extends CauseKind>(kind: Kind, facts: Facts[Kind], links: Partial<Links> = {}): Cause {
-  return { kind, facts, because: null, blames: [], despite: [], prospect: null, ...links };
+  return { kind, facts, because: null, blames: [], spare: null, despite: [], prospect: null, ...links };
 }
 
 /** The cause, its own cause, and so on. */
@@ -55,8 +57,8 @@ export function asConcession(cause: Cause | null): Cause | null {
 }
 
 /** Whether the replays contradict the cause. `cleared` are the events of the faults that the line didn't need. */
-export function isRefuted({ blames }: Cause, cleared: readonly number[]): boolean {
-  return blames.length > 0 && blames.every((event) => cleared.includes(event));
+export function isRefuted({ blames, spare }: Cause, cleared: readonly number[]): boolean {
+  return blames.length > 0 && blames.filter((event) => cleared.includes(event)).length > Math.min(spare ?? Infinity, blames.length - 1);
 }
 
 /** Returns a clause that ends before the first refuted cause; null if nothing is left to say. */

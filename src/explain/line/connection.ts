@@ -1,18 +1,17 @@
 /** Explains what happened to a client's connection. */
 import { isServing } from '../../actions/server-states.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
-import { canRoundTrip } from '../../kernel/link-path.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { truncateText } from '../../base/text.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
-import { cutsAmong, faultsAmong, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
+import { cutsAmong, faultsAmong, isCut, lastFault, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { Reply } from './changes.ts';
 import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainOutage, explainStopped, quorumHistory } from './servers.ts';
-import { accountForSessionEnd, sessionFacts } from './session.ts';
+import { accountForSessionEnd, hasSessionEnded, sessionFacts } from './session.ts';
 
 const REFUSALS: readonly string[] = ['connect-refused-newer-zxid', 'too-many-connections', 'request-too-long', 'session-moved'];
 
@@ -38,6 +37,11 @@ export function accountForConnection(scene: Scene, node: number): Account {
   const ended = closed?.session ?? session;
   if (closed?.why === 'closed') return { cause: causeOf('session-closed', sessionFacts(scene, ended)), steps };
   if (scene.expiries.some((each) => each.session === ended)) return withSteps(accountForSessionEnd(scene, ended), steps);
+  const asked = scene.evidence.hearings.findLast(({ learner, sessions }) => learner === -1 && sessions.includes(ended))?.node;
+  if (closed?.why === 'session-expired' && asked !== undefined && !hasSessionEnded(scene, ended)) {
+    const cause = causeOf('told-expired', { client, session: ended, server: scene.names.node(asked) });
+    return { cause, steps: [...steps, ...quorumHistory(scene, [asked])] };
+  }
   if (closed?.why !== 'session-timeout') return { cause: null, steps };
   const cause = causeOf('session-given-up', { ...sessionFacts(scene, ended), client });
   return { cause, steps: [...steps, ...faultsAmong(scene, [node, ...scene.ensemble.servers.map((each) => each.node)])] };
@@ -46,7 +50,7 @@ export function accountForConnection(scene: Scene, node: number): Account {
 function accountForUselessConnection(scene: Scene, node: number, server: number): Account {
   const { ensemble, names } = scene;
   const ends = { client: names.node(node), server: names.node(server) };
-  if (!canRoundTrip(ensemble.world, node, server)) {
+  if (isCut(scene, node, server)) {
     const isOver = (later: typeof ensemble): boolean => clientView(later, node).state !== 'CONNECTED';
     return {
       cause: causeOf('unaware-client', ends, { blames: cutsAmong(scene, [node, server]), prospect: { from: ensemble, isOver } }),
@@ -62,7 +66,7 @@ function accountForConnecting(scene: Scene, node: number): Account {
   const known = listKnownServers(ensemble, node);
   const client = names.node(node);
   const steps = faultsAmong(scene, [node, ...known]);
-  const reachable = known.filter((server) => canRoundTrip(ensemble.world, node, server));
+  const reachable = known.filter((server) => !isCut(scene, node, server));
   const running = reachable.filter((server) => explainStopped(scene, [server]) === null);
   if (ensemble.servers.some((each) => running.includes(each.node) && isServing(ensemble, each) && explainOutage(scene, each.node) === null))
     return { cause: null, steps };
@@ -76,7 +80,10 @@ function accountForConnecting(scene: Scene, node: number): Account {
     { client, servers: isLimited ? known.map(names.node) : [] },
     { blames: known.flatMap((each) => cutsAmong(scene, [node, each])) },
   );
-  const because = reachable.length === 0 ? cutOff : explainUnusable(scene, client, reachable, running);
+  const unusable = reachable.length === 0 ? cutOff : explainUnusable(scene, client, reachable, running);
+  const isConfined = reachable.length > 0 && reachable.length < known.length && unusable?.kind !== explainNoQuorum(scene)?.kind;
+  const because =
+    unusable && isConfined ? causeOf('reaches-only', { client, servers: reachable.map(names.node) }, { because: unusable }) : unusable;
   // Without a quorum, knowing more servers wouldn't help.
   const isNarrow = isLimited && because?.kind !== explainNoQuorum(scene)?.kind;
   const cause = isNarrow
@@ -91,6 +98,9 @@ function explainUnusable(scene: Scene, client: string, reachable: readonly numbe
   const noQuorum = explainNoQuorum(scene);
   if (reachable.length === 1) return reasons[0] ?? null;
   if (running.length > 0 && noQuorum !== null) return noQuorum;
+  const stopped = explainStopped(scene, reachable);
+  const isShared = stopped !== null && 'names' in stopped.facts && stopped.facts.names.length === reachable.length;
+  if (isShared) return stopped;
   if (reasons.includes(null)) return null;
   return causeOf('none-serving', { client }, { blames: reasons.flatMap((each) => each?.blames ?? []) });
 }
@@ -110,7 +120,7 @@ export function accountForUnsent(scene: Scene, { node, event, note }: Reply, isN
 }
 
 /** Why the connection ended with this reply. It starts from the reason that the client recorded. */
-export function accountForDisconnect(now: Scene, { node, event, note: reply }: Reply): Account {
+export function accountForDisconnect(now: Scene, { node, event }: Reply): Account {
   const scene = rewindScene(now, event);
   const states = findNotes(scene ?? now, 'client-state', node);
   const lost = states.find((each) => each.event === event && each.note.state !== 'CONNECTED');
@@ -121,13 +131,16 @@ export function accountForDisconnect(now: Scene, { node, event, note: reply }: R
   const steps = connectionHistory(scene, node, since);
   const ends = { client: scene.names.node(node), server: scene.names.node(server) };
   const { why, session } = lost.note;
-  if (why === 'disconnected' || why === 'moved') return { cause: causeOf('told-to-disconnect', ends), steps };
+  if (why === 'disconnected' || why === 'moved')
+    return { cause: causeOf('told-to-disconnect', ends, { blames: lastFault(scene, ['disconnect-client'], event) }), steps };
   if (why !== 'eof' && why !== 'reset' && why !== 'read-timeout' && why !== 'reply-too-long')
     return withSteps(accountForConnection(scene, node), steps);
   const loss = why === 'reply-too-long' ? undefined : scene.activity.losses.get(event);
-  if (loss?.reason.why === 'expired' && scene.expiries.some((each) => each.session === session))
-    return withSteps(accountForSessionEnd(scene, session), steps);
   const lostBecause = (because: Cause | null): Cause => causeOf('connection-lost', { ...ends, event, why }, { because });
+  if (loss?.reason.why === 'expired' && scene.expiries.some((each) => each.session === session)) {
+    const end = accountForSessionEnd(scene, session);
+    return { cause: lostBecause(end.cause), steps: [...end.steps, ...steps] };
+  }
   if (loss?.reason.why === 'cut-off')
     return { cause: lostBecause(causeOf('cut-off', { client: ends.client, servers: [] }, { blames: loss.faults })), steps };
   if (loss !== undefined && loss.reason.why !== 'left-quorum')
@@ -135,8 +148,9 @@ export function accountForDisconnect(now: Scene, { node, event, note: reply }: R
   const outage = explainOutage(scene, server);
   const context = [...steps, ...quorumHistory(scene, [server], since)];
   if (loss !== undefined) return { cause: lostBecause(explainLeaving(ends, loss, outage)), steps: context };
-  // A read doesn't wait for the leader.
-  const needsLeader = why === 'read-timeout' && (isWrite(reply.operation) || reply.operation.op === 'sync');
+  // A read waits for the leader only behind a write of its session.
+  const unanswered = findNotes(scene, 'client-returned', node).filter((each) => each.event === event);
+  const needsLeader = why === 'read-timeout' && unanswered.some(({ note: { operation } }) => isWrite(operation) || operation.op === 'sync');
   return { cause: lostBecause(needsLeader && outage !== null ? causeOf('timed-out', ends, { because: outage }) : null), steps: context };
 }
 

@@ -6,7 +6,7 @@ import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { timeSpanText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { decisive } from './account.ts';
-import { causeOf, describeCause } from './cause.ts';
+import { causeOf, chainOf, describeCause, isRefuted } from './cause.ts';
 import { examineLine, type LineFindings } from './history.ts';
 import { replayFailedLine, type LineReplays } from './replays.ts';
 import { shortenHistory } from './shorten.ts';
@@ -42,12 +42,14 @@ export function concludeLine(findings: LineFindings, { cleared, needed, sentence
     ...account.steps.map((step) => (cleared.includes(step.event) ? { ...step, isDecisive: false } : step)),
     ...faultSteps.filter((step) => needed.includes(step.event)).map(decisive),
   ];
+  // What the replays have cleared must not come back as a remark.
+  const isStateCleared = (cleared.length > 0 && needed.length === 0) || chainOf(account.cause).some((each) => isRefuted(each, cleared));
   const remarks = [
     ...(lateUs === null
       ? []
       : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, line ${place.line} would have passed.`]),
     ...(runLimit === null || lateUs === null ? [] : [`The run ended first, because ${describeRunLimit(runLimit)}.`]),
-    ...(cause === null ? state : []),
+    ...(cause === null && !isStateCleared ? state : []),
     ...sentences,
   ];
   return {

@@ -1,18 +1,21 @@
 /** Repeats a run up to its first failed line, and tells the history of what that line is about. */
+import type { Action } from '../../actions/action.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { followEveryCall } from '../../measurements/state.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
 import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { describeStatField, matchesResult, matchesSequenceResult, RESULT_NAMES } from '../../scenario/result-match.ts';
+import { describeStatField, matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
 import { describeActualState } from '../../simulation/conditions/actual-state.ts';
 import { conditionHolds, mayHoldAfter } from '../../simulation/conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
+import { followLines } from '../../simulation/line-observer.ts';
 import { expectedNotePatterns } from '../../simulation/note-match.ts';
 import type { ExpectationResult } from '../../simulation/outcome.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
@@ -30,11 +33,11 @@ import { capitalizeSentence } from '../steps/candidate.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
-import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
+import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict, quoteResult } from './failure.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
-import { accountForOutage, quorumHistory } from './servers.ts';
+import { accountForOutage, explainStopped, quorumHistory } from './servers.ts';
 import { accountForConnection } from './connection.ts';
 import type { RunLimit } from './wordings/lines.ts';
 
@@ -174,19 +177,16 @@ function makeTurnFollower(
   const [condition] = conditions;
   const isTimed = entry !== undefined && 'before' in entry;
   const isFollowed = condition !== undefined && (isTimed || MOMENTARY.includes(condition.is));
-  let isCurrent = false;
+  const follow = followLines(lines, (line, note, { at }) => {
+    if (!isSamePlace(line.place, place)) return;
+    if (note.type === 'script' && note.what === 'entered') Object.assign(turn, { line, enteredAt: at });
+    else if (note.type === 'acted' && note.action.type === 'invoke') turn.calls.set(note.action.call, note.action.node);
+  });
   return (ensemble: Ensemble): void => {
     const { record } = ensemble.world;
     const mayHold = isFollowed && !(isTimed && turn.held !== null) && mayHoldAfter(record, condition);
     if (mayHold && conditionHolds(ensemble, condition, scriptStateOf(ensemble.world))) turn.held = { event: record.id, at: record.at };
-    if (record.actor !== 'driver') return;
-    for (const note of notesOf(record)) {
-      if (note.type === 'script' && note.what === 'entered') {
-        const line = lines[note.line];
-        isCurrent = line !== undefined && isSamePlace(line.place, place);
-        if (isCurrent) Object.assign(turn, { line, enteredAt: record.at });
-      } else if (isCurrent && note.type === 'acted' && note.action.type === 'invoke') turn.calls.set(note.action.call, note.action.node);
-    }
+    follow(record);
   };
 }
 
@@ -271,15 +271,13 @@ function diagnoseRequest(
   };
 }
 
-function quoteResult(text: string): string {
-  return RESULT_NAMES.includes(text) ? text : `"${truncateText(text, 80)}"`;
-}
-
 /** For a pattern of notes, or an action that found no target. */
 function accountForOther(scene: Scene, { entry, line }: Failure): Account {
   const { ensemble } = scene;
   const isUnmatched = notesOf(ensemble.world.record).some((note) => note.type === 'script' && note.what === 'nobody');
   if (line !== undefined && isUnmatched) return accountForOutage(scene);
+  const [idle] = notesOf(ensemble.world.record).flatMap((note) => (note.type === 'acted' && !note.applied ? note.action : []));
+  if (line !== undefined && idle !== undefined) return accountForNoEffect(scene, idle);
   const types = entry === undefined ? [] : expectedNotePatterns(entry).map(({ note }) => note);
   const notes = stepsWhere(scene, ({ type }) => types.includes(type) || type === 'session-expired');
   const everyone = [...ensemble.servers, ...ensemble.clients].map(({ node }) => node);
@@ -288,6 +286,14 @@ function accountForOther(scene: Scene, { entry, line }: Failure): Account {
   const errors = findNotes(scene, 'client-returned').filter(({ note }) => note.error !== 'OK');
   const examples = [...new Map(errors.toReversed().map((each) => [each.note.error, each])).values()].map((each) => stepOf(scene, each));
   return { cause: null, steps: [...quorumHistory(scene, servers), ...faultsAmong(scene, everyone), ...notes, ...examples] };
+}
+
+function accountForNoEffect(scene: Scene, action: Action): Account {
+  if ('node' in action) return { cause: explainStopped(scene, [action.node]), steps: faultsAmong(scene, [action.node]) };
+  if (action.type === 'expire' && findWorkingQuorum(scene.ensemble) === null) return accountForOutage(scene);
+  return 'client' in action && 'node' in action.client
+    ? accountForConnection(scene, action.client.node)
+    : { cause: null, steps: quorumHistory(scene) };
 }
 
 function describeState({ ensemble, monitor }: ScenarioSimulation): string[] {

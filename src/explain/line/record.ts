@@ -1,4 +1,5 @@
 /** What a run must remember to explain a failed line. The commits and the lost connections are those of a client's history. */
+import type { Action } from '../../actions/action.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
@@ -8,7 +9,7 @@ import type { CauseEvidence } from '../../view/causes/evidence.ts';
 import { makeClientActivityLog, recordClientActivity, type ClientActivityLog } from '../../view/client/activity-log.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
 import { commitRecordUpTo, type CommitRecord } from '../../view/record/commits.ts';
-import { errorOf } from '../../zookeeper/client/sequence.ts';
+import { errorOf, isSequence } from '../../zookeeper/client/sequence.ts';
 import type { RecordedNote } from '../steps/history.ts';
 
 export interface Moment {
@@ -35,6 +36,8 @@ export interface LineRecord {
   readonly expiries: Expiry[];
   /** Clients' attempts to connect, which aren't narrated. */
   readonly failedConnects: RecordedNote[];
+  /** The script's calls that their clients haven't taken up yet, by number. */
+  readonly submitted: Map<number, RecordedNote<NoteOf<'client-invoked'>>>;
   /** The ensemble at the latest errors and expiries, by event. A cause may have to describe one of those moments. */
   readonly pasts: Map<number, Ensemble>;
 }
@@ -50,7 +53,7 @@ const PASTS_MAX = 200;
 export function makeLineRecord(): LineRecord {
   const activity = makeClientActivityLog();
   const { memory: evidence, commits } = activity;
-  return { activity, evidence, commits, owners: new Map(), expiries: [], failedConnects: [], pasts: new Map() };
+  return { activity, evidence, commits, owners: new Map(), expiries: [], failedConnects: [], submitted: new Map(), pasts: new Map() };
 }
 
 export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
@@ -86,11 +89,19 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
   if (ensemble.world.record.isExit) recordExit(record, { event, at }, node);
   for (const note of notesOf(ensemble.world.record)) {
     if (note.type === 'client-session') record.owners.set(note.session, { node, timeoutMs: note.timeoutMs });
+    else if (note.type === 'acted' && note.applied) recordSubmission(record, { event, at }, note.action);
+    else if (note.type === 'client-invoked' && record.submitted.get(note.call)?.node === node) record.submitted.delete(note.call);
     else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
     else if (note.type === 'session-expired')
       record.expiries.push({ event, at, node, session: note.session, isForced: note.isForced === true });
     if (note.type === 'session-expired' || (note.type === 'client-returned' && errorOf(note) !== 'OK')) keepPast(record, ensemble);
   }
+}
+
+function recordSubmission({ submitted }: LineRecord, moment: Moment, action: Action): void {
+  if (action.type !== 'invoke' || isSequence(action.operation)) return;
+  const { node, call, operation } = action;
+  submitted.set(call, { ...moment, node, note: { type: 'client-invoked', call, operation } });
 }
 
 function keepPast({ pasts, expiries }: LineRecord, ensemble: Ensemble): void {

@@ -7,9 +7,9 @@ import { expectedCondition } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
-import { combineBugs } from '../../search/hunt/required-mutations.ts';
-import { deltaDebug } from '../../search/shrink/delta-debugging.ts';
-import { makeLineObserver, type LineObserver } from '../../simulation/line-observer.ts';
+import { findSufficientBugs } from '../../search/hunt/responsible-bugs.ts';
+import { makeLineObserver, type LineStatus } from '../../simulation/line-observer.ts';
+import { describeExpectedReply, type ExpectationResult } from '../../simulation/outcome.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
@@ -19,7 +19,7 @@ import { addObserver, isScriptLine } from '../replay/replay.ts';
 import { DOUBTS, makeBudget, type Budget, type Inquiry } from '../replay/replayer.ts';
 import { faultsUpTo, isSamePlace, lineOfSuspect, listTurns, type Suspect } from '../replay/suspects.ts';
 import { chainOf } from './cause.ts';
-import { expectationAt, listConditionTexts, playToVerdict } from './failure.ts';
+import { expectationAt, listConditionTexts, playToVerdict, quoteResult } from './failure.ts';
 import type { LineFindings } from './history.ts';
 
 export interface LineReplays {
@@ -39,7 +39,7 @@ export interface LineReplays {
 interface LineOutcome {
   readonly found: string | null;
   readonly manner: string | null;
-  /** False if the line limits a wait that never began or never ended. */
+  /** False if the line limits a wait that never began or never ended, or if a fault that did nothing took the place of one that's left out. */
   readonly isEvidence: boolean;
 }
 
@@ -56,27 +56,37 @@ export function* replayFailedLine(
   const run = openRun(scenario, options);
   const budget = makeBudget(eventsMax);
   const measured = listMeasuredLines(scenario, history.place);
+  const own = scenario.lines.find(({ place }) => isSamePlace(place, history.place));
+  let idle: readonly ScriptLine[] | undefined;
   const inquiry: Inquiry<LineOutcome> = {
     scenario,
     options,
     budget,
     start: openSimulation(run),
     faultsOf: faultsUpTo(history.event),
-    regroup: (suspects) => putBlamedFirst(groupByPlace(scenario, suspects, history.place), history),
+    regroup: (suspects) => arrangeSuspects(groupByPlace(scenario, suspects, history.place), history),
     keepsIdleFaults: true,
     *play(simulation, last) {
       const observer = makeLineObserver(scenario.lines);
       addObserver(simulation, observer.onEvent);
       const failure = yield* playToVerdict(run, simulation, history.place, last);
       if (failure === undefined) return 'off-course';
-      const isEvidence = hasWholeWaits(measured, observer);
-      return { found: failure?.found ?? null, manner: failure && mannerOf(failure.found, run, history), isEvidence };
+      const statusOf = (line: ScriptLine): LineStatus | undefined => observer.progress.get(line)?.status;
+      // The first run is the unchanged one.
+      idle ??= scenario.lines.filter((line) => statusOf(line) === 'no-effect' && !isSamePlace(line.place, history.place));
+      const isReplaced = failure !== null && idle.some((line) => statusOf(line) === 'done');
+      const isEvidence = !isReplaced && measured.every((line) => statusOf(line) === 'done' || statusOf(line) === 'rejected');
+      return { found: failure && describeFailure(failure, own), manner: failure && mannerOf(failure.found, run, history), isEvidence };
     },
     reproduces: (replayed, actual) => replayed.isEvidence && replayed.manner === actual.manner,
   };
   const isTooLong = 2 * history.event > budget.events;
   const faults = !history.hasFaults ? null : isTooLong ? 'budget' : yield* findNeededFaultsOverSeeds(inquiry, run.seed);
-  const bugs = yield* findLineBugs(run, options, history, budget);
+  const bugs = yield* findSufficientBugs(
+    run.mutations,
+    () => false,
+    (only) => failsWith(scenario, { ...options, ...only }, history, budget),
+  );
   const isComplete = faults !== 'budget' && bugs !== null;
   const doubt = typeof faults === 'string' && (faults !== 'budget' || eventsMax === undefined) ? faults : null;
   const found = faults === null || typeof faults === 'string' ? null : faults;
@@ -107,11 +117,19 @@ function inOrder(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => a.actions[0].event - b.actions[0].event);
 }
 
-/** The replays leave out the last faults first. If either of two is enough, the one that the cause names should be the one that stays. */
-function putBlamedFirst(suspects: readonly Suspect[], { account }: LineFindings): Suspect[] {
-  const blamed = chainOf(account.cause).flatMap(({ blames }) => blames);
-  const isBlamed = ({ actions }: Suspect): boolean => actions.some(({ event }) => blamed.includes(event));
-  return [...suspects.filter(isBlamed), ...suspects.filter((each) => !isBlamed(each))];
+/**
+ * The replays leave out the last faults first. If either of two is enough, the one that the cause blames should be the one that stays.
+ * A fault that the line counts on stays in as well, or leaving it out would clear those that kept it from working.
+ */
+function arrangeSuspects(suspects: readonly Suspect[], { account }: LineFindings): Suspect[] {
+  const chain = chainOf(account.cause);
+  const blamed = suspects.filter((suspect) => chain.some(({ blames }) => isAmong(suspect, blames)));
+  const isPremise = (suspect: Suspect): boolean => blamed.length > 0 && chain.some(({ despite }) => isAmong(suspect, despite));
+  return [...blamed, ...suspects.filter((each) => !blamed.includes(each) && !isPremise(each))];
+}
+
+function isAmong({ actions }: Suspect, events: readonly number[]): boolean {
+  return actions.some(({ event }) => events.includes(event));
 }
 
 /** The lines whose waits the failed line limits. */
@@ -120,17 +138,18 @@ function listMeasuredLines(scenario: Scenario, place: SourceLocation): ScriptLin
   return scenario.lines.filter(({ measure }) => measure !== undefined && names.includes(measure));
 }
 
-function hasWholeWaits(measured: readonly ScriptLine[], { progress }: LineObserver): boolean {
-  return measured.every((line) => {
-    const status = progress.get(line)?.status;
-    return status === 'done' || status === 'rejected';
-  });
+/** A reply is quoted, since it may be a single letter, or empty. */
+function describeFailure({ found, text }: ExpectationResult, line: ScriptLine | undefined): string {
+  return line !== undefined && text === describeExpectedReply(line) ? `it gets ${quoteResult(found)}` : found;
+}
+
+function isReplyLine({ lines }: Scenario, place: SourceLocation): boolean {
+  return lines.some((line) => line.verb === 'operation' && isSamePlace(line.place, place));
 }
 
 /** Without a fault, other servers have the roles, and the figures change. Only a reply has to be exactly the same. */
 function mannerOf(found: string, { ensemble, scenario }: Run, { place }: LineFindings): string {
-  const isReply = scenario.lines.some((line) => line.verb === 'operation' && isSamePlace(line.place, place));
-  if (isReply) return found;
+  if (isReplyLine(scenario, place)) return found;
   const condition = expectationAt(scenario, place);
   if (condition !== undefined && parseCondition(expectedCondition(condition) ?? '') === null) return 'failed';
   const servers = new Set(ensemble.servers.map(({ name }) => name));
@@ -153,25 +172,20 @@ function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed:
   return grouped;
 }
 
-/** Empty if the line also fails with all fixes. Null if the budget doesn't allow to find out. */
-function* findLineBugs(
-  { scenario, mutations }: Run,
+/** Whether the line also fails with these bugs. Null if the budget doesn't allow to find out. */
+function* failsWith(
+  scenario: Scenario,
   options: RunOptions,
-  history: LineFindings,
+  { event, place }: LineFindings,
   budget: Budget,
-): Generator<void, string[] | null> {
-  let hasGivenUp = false;
-  const needed = yield* deltaDebug(mutations, function* (bugs) {
-    hasGivenUp ||= history.event > budget.events;
-    if (hasGivenUp || combineBugs(bugs) === null) return false;
-    const run = openRun(scenario, { ...options, preset: 'fixed', mutations: bugs.map(({ id }) => id) });
-    const failure = yield* playToVerdict(run, openSimulation(run), history.place, budget.events);
-    budget.events -= run.ensemble.world.events;
-    hasGivenUp ||= budget.events <= 0;
-    // Unless the line passes with all fixes, no bug is to blame.
-    return bugs.length === 0 ? failure !== null : failure !== null && failure !== undefined;
-  });
-  return hasGivenUp ? null : needed.map(({ id }) => id);
+): Generator<void, boolean | null> {
+  if (event > budget.events) return null;
+  const run = openRun(scenario, options);
+  const failure = yield* playToVerdict(run, openSimulation(run), place, budget.events);
+  budget.events -= run.ensemble.world.events;
+  if (budget.events <= 0) return null;
+  // Unless the line passes with all fixes, no bug is to blame.
+  return failure === undefined ? run.mutations.length === 0 : failure !== null;
 }
 
 function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {
@@ -195,21 +209,22 @@ function describeFaults(
 ): string[] {
   const { omitted, isRetimed } = reduced;
   const despite = chainOf(account.cause).flatMap((each) => each.despite);
-  if (needed.length === 0 && omitted.every(({ actions }) => actions.some(({ event }) => despite.includes(event)))) return [];
+  if (needed.length === 0 && omitted.every((suspect) => isAmong(suspect, despite))) return [];
   const without = (suspects: readonly Suspect[]): string => {
     const labels = inOrder(suspects).map(labelOf);
     const subject = labels.length > 2 ? `any one of ${joinWithAnd(labels)}` : labels.join(' or ');
     return omitted.length === 0 ? `without ${subject}` : `if ${subject} is removed too`;
   };
   const telling = needed.filter((each) => each.without.outcome.isEvidence);
-  const saving = telling.flatMap(({ suspect, without: { outcome } }) => (outcome.found === null ? suspect : []));
+  const leadingTo = (found: string | null): Suspect[] =>
+    telling.flatMap((each) => (each.without.outcome.found === found ? each.suspect : []));
+  const saving = leadingTo(null);
+  const otherFailures = new Set(telling.flatMap((each) => each.without.outcome.found ?? []));
   const timing = isRetimed ? ', if the other lines keep their timing' : '';
   const clauses = [
     ...(omitted.length === 0 ? [] : [`still fails without ${joinFirstFew(inOrder(omitted).map(labelOf))}${timing}`]),
     ...(saving.length === 0 ? [] : [`passes ${without(saving)}`]),
-    ...telling.flatMap(({ suspect, without: { outcome } }) =>
-      outcome.found === null ? [] : `fails in another way ${without([suspect])}: ${truncateText(outcome.found, 100)}`,
-    ),
+    ...[...otherFailures].map((found) => `fails in another way ${without(leadingTo(found))}: ${truncateText(found, 100)}`),
   ];
   return [
     ...(faultlessSeed === undefined ? [] : [`Line ${place.line} also fails without any fault, with seed ${faultlessSeed}.`]),

@@ -17,7 +17,7 @@ import { znodeHistory, type Change, type PathTest, type Reply } from './changes.
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, type Scene } from './record.ts';
 import { listFellowVoters, quorumHistory } from './servers.ts';
-import { accountForLiveSession, accountForSessionEnd, sessionFacts } from './session.ts';
+import { accountForLiveSession, accountForSessionEnd, explainSurvival } from './session.ts';
 import { accountForCreation, accountForData, accountForExisting, accountForLag, accountForMissing } from './znode.ts';
 import { listLiving, visibleChanges, type Viewpoint } from './znode.ts';
 
@@ -50,10 +50,6 @@ const ERROR_ACCOUNTS: Partial<Record<ErrorCode, (view: Answered) => Account>> = 
     steps: [],
   }),
   INVALIDACL: accountForInvalidAcl,
-  NOWATCHER: (view) => ({
-    cause: causeOf('no-such-watch', { client: view.client, path: view.path }),
-    steps: stepsWhere(view, (note, { node }) => node === view.reply.node && note.type === 'client-event' && note.path === view.path),
-  }),
   RECONFIGDISABLED: () => ({ cause: causeOf('setting-off', { setting: 'reconfigEnabled' }), steps: [] }),
   NEWCONFIGNOQUORUM: (view) => ({ cause: causeOf('new-voters-absent', {}), steps: quorumHistory(view) }),
 };
@@ -73,6 +69,8 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   if (error === 'CONNECTIONLOSS') return accountForUnsent(scene, reply, false);
   if (error === 'SESSIONEXPIRED' && scene.expiries.some(({ session }) => session === note.session))
     return withSteps(accountForSessionEnd(scene, note.session), connectionHistory(scene, node));
+  // The client refuses this by itself.
+  if (error === 'NOWATCHER') return accountForNoWatcher(scene, reply);
   if (note.server === null || note.zxid < 0 || error === 'SESSIONEXPIRED') return accountForConnection(scene, node);
   const operation = failedPartOf(reply);
   const path = pathOf(operation) ?? '/';
@@ -87,6 +85,12 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   const account = accountForOwnPart(view) ?? ERROR_ACCOUNTS[error]?.(view) ?? { cause: null, steps: znodeHistory(view, isRead) };
   if (operation === note.operation || account.cause === null) return account;
   return { ...account, cause: causeOf('multi-part', { request: truncateText(operationText(operation)) }, { because: account.cause }) };
+}
+
+function accountForNoWatcher(scene: Scene, { node, note }: Reply): Account {
+  const path = pathOf(note.operation) ?? '/';
+  const steps = stepsWhere(scene, (each, place) => place.node === node && each.type === 'client-event' && each.path === path);
+  return { cause: causeOf('no-such-watch', { client: scene.names.node(node), path }), steps };
 }
 
 function pathOf(operation: Operation | Submission): string | null {
@@ -321,7 +325,7 @@ function accountForSurvival(view: Answered): Account {
     const { cause: because, steps } = accountForSessionEnd(view, session);
     return { cause: causeOf('unaware-of-expiry', { name: view.names.node(view.server), hasAnswered: true }, { because }), steps };
   }
-  return { cause: causeOf('session-survived', sessionFacts(view, session)), steps: connectionHistory(view, view.reply.node) };
+  return { cause: explainSurvival(view, session), steps: connectionHistory(view, view.reply.node) };
 }
 
 /** For a request that was expected to fail for lack of a server. */

@@ -11,7 +11,7 @@ import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';
 import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
-import { cutsAmong, decisive, faultsAmong, faultsOn, stepOf, stepsWhere, type Account } from './account.ts';
+import { cutsAmong, decisive, faultsAmong, faultsOn, isCut, stepOf, stepsWhere, type Account } from './account.ts';
 import { asConcession, causeOf, type Cause, type Prospect } from './cause.ts';
 import { findNotes, type Scene } from './record.ts';
 import type { Stop } from './wordings/servers.ts';
@@ -52,7 +52,11 @@ export function explainNoQuorum(scene: Scene): Cause | null {
   const up = voting.filter((each) => running.includes(each)).length;
   const size = { voters: voters.length, quorum: Math.floor(voters.length / 2) + 1 };
   if (up >= size.quorum) return causeOf('split', size, { blames: cuts });
-  return causeOf('too-few-voters', { ...size, running: up, hasObservers: running.length > up }, { blames: stops(voting) });
+  return causeOf(
+    'too-few-voters',
+    { ...size, running: up, hasObservers: running.length > up },
+    { blames: stops(voting), spare: size.quorum - 1 - up },
+  );
 }
 
 /** Enough servers are in contact, so either something else is in their way, or it's a matter of time. */
@@ -92,9 +96,10 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   const leader = ensemble.servers.findLast(({ sid }) => sid === peek(world.parts, refs.learner).leader);
   if (state !== 'FOLLOWING' || !serving || leader === undefined) return null;
   const { power, paused } = serverView(ensemble, leader.node);
-  if (power === 'down' || (power !== 'off' && !paused && canRoundTrip(world, node, leader.node))) return null;
-  const how = power === 'off' ? 'off' : paused ? 'paused' : 'cut-off';
-  const blames = how === 'cut-off' ? cutsAmong(scene, [node, leader.node]) : faultsOn(scene, leader.node, [how]);
+  // A killed leader's connections are closed at once, unless the network hides that.
+  if (power !== 'off' && !paused && canRoundTrip(world, node, leader.node)) return null;
+  const how = power === 'off' || power === 'down' ? power : paused ? 'paused' : 'cut-off';
+  const blames = [...faultsOn(scene, leader.node, ['down', 'off', 'paused']), ...cutsAmong(scene, [node, leader.node])];
   const facts = { leader: leader.name, follower: name, how, syncLimitUs: syncLimitOf(ensemble, node) } as const;
   return causeOf('silent-leader', facts, { blames, prospect: untilRoleEnds(ensemble, node) });
 }
@@ -177,7 +182,7 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
 function explainLoneliness(scene: Scene, { name, node }: ServerHandle): Cause | null {
   const { ensemble } = scene;
   const others = currentServers(ensemble).filter((each) => each.node !== node);
-  if (others.length === 0 || others.some((each) => canRoundTrip(ensemble.world, node, each.node))) return null;
+  if (others.length === 0 || !others.every((each) => isCut(scene, node, each.node))) return null;
   return causeOf('alone', { server: name }, { blames: others.flatMap((each) => cutsAmong(scene, [node, each.node])) });
 }
 

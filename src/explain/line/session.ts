@@ -5,7 +5,7 @@ import { isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
 import { findRollback } from '../../view/record/commits.ts';
-import { cutsAmong, decisive, faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
+import { cutsAmong, decisive, faultsAmong, lastFault, stepOf, stepsWhere, type Account } from './account.ts';
 import { asConcession, causeOf, type Cause } from './cause.ts';
 import { findNotes, listKnownServers, ownerName, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainStopped, quorumHistory } from './servers.ts';
@@ -18,6 +18,13 @@ export function sessionFacts(scene: Scene, session: string): Session {
   if (grantedMs === undefined) return { client, session, timeout: null };
   const askedMs = scene.ensemble.spec.clients.find(({ name }) => name === client)?.sessionTimeoutMs ?? grantedMs;
   return { client, session, timeout: { grantedMs, askedMs } };
+}
+
+/** For a line that expects the session to have ended. */
+export function explainSurvival(scene: Scene, session: string): Cause {
+  const node = scene.owners.get(session)?.node;
+  const isRenewed = findNotes(scene, 'client-session').some((each) => each.node === node && each.note.session !== session);
+  return causeOf('session-survived', { ...sessionFacts(scene, session), isRenewed });
 }
 
 export function hasSessionEnded({ commits }: Scene, session: string): boolean {
@@ -55,7 +62,11 @@ export function accountForSessionEnd(scene: Scene, session: string): Account {
     scene,
     (note, { event }) => event === expiry.event && note.type === 'session-expired' && note.session === session,
   );
-  if (expiry.isForced) return { cause: causeOf('session-killed', facts), steps: proposal.map(decisive) };
+  if (expiry.isForced)
+    return {
+      cause: causeOf('session-killed', facts, { blames: lastFault(scene, ['expire'], expiry.event) }),
+      steps: proposal.map(decisive),
+    };
   const reasons = explainExpiry(ensemble, expiry, evidence, names).steps;
   const node = owners.get(session)?.node ?? -1;
   const own = faultsAmong(scene, [node], reasons[0]?.event ?? expiry.event).filter(({ event }) => event < expiry.event);
@@ -80,7 +91,10 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
   // Before its timeout, it wouldn't have expired with a quorum either.
   const noQuorum = (hinderedUs ?? 0) > owner.timeoutMs * 1000 ? explainNoQuorum(scene) : null;
   if (noQuorum !== null)
-    return { cause: causeOf('session-stuck', facts, { because: noQuorum }), steps: [...faults, ...quorumHistory(scene)] };
+    return {
+      cause: causeOf('session-stuck', facts, { because: noQuorum, despite: hindrance.blames }),
+      steps: [...faults, ...quorumHistory(scene)],
+    };
   // A new leader gives every session a full timeout.
   const election = findNotes(scene, 'established')
     .slice(1)

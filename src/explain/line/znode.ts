@@ -120,7 +120,10 @@ function accountForDeletion(view: Viewpoint, deletion: Change): Account {
   const steps = [decisive(changeStep(view, deletion))];
   if (body === null) {
     const end = accountForSessionEnd(view, txn.session);
-    return { cause: causeOf('deleted-with-session', { path }, { because: end.cause }), steps: [...steps, ...end.steps] };
+    return {
+      cause: causeOf('deleted-with-session', { path, client: ownerName(view, txn.session) }, { because: end.cause }),
+      steps: [...steps, ...end.steps],
+    };
   }
   if (body.type !== 'deleteContainer') return { cause: causeOf('deleted', { path, client: ownerName(view, txn.session) }), steps };
   const created = visibleChanges(view, (each) => each === path).findLast(({ kind }) => kind === 'create')?.body;

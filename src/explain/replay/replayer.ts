@@ -79,7 +79,7 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
   }
   const original = forkSimulation(start);
   const logged = logSuspects(original, scenario.lines, faultsOf);
-  const actualWaits = logWaits(original);
+  const actualWaits = logWaits(original, scenario);
   const played = yield* play(original, []);
   if (typeof played === 'string') return played;
   const actual = played;
@@ -110,7 +110,7 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
     // Either timing is enough to show the harm: as the script is written, or as it actually ran.
     const asWritten = open(scenario);
     if (asWritten === null) return 'off-course';
-    const waits = logWaits(asWritten);
+    const waits = logWaits(asWritten, scenario);
     const first = yield* attempt(asWritten, false);
     const isSettled = typeof first === 'string' ? first === 'budget' : first.hasSameHarm;
     const timed = isSettled || !isScripted || options !== undefined ? null : withActualWaits(scenario, actualWaits, waits);

@@ -2,11 +2,13 @@
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { advanceSimulation, hasPendingWork, openSimulation } from '../../simulation/simulation.ts';
 import { deltaDebug } from '../shrink/delta-debugging.ts';
 import { isWantedViolation } from '../shrink/oracle.ts';
 import { combineBugs } from './required-mutations.ts';
+
+type Bug = Run['mutations'][number];
 
 /** The search gives up after this many events in all, which take a few seconds. */
 const EVENTS_MAX = 2_000_000;
@@ -24,19 +26,34 @@ export function* findResponsibleBugs(
   options: RunOptions,
   violation: Violation,
 ): Generator<void, readonly string[] | null> {
-  const { mutations: all } = openRun(scenario, options);
   let spent = 0;
-  let hasGivenUp = false;
-  function* isEnough(bugs: typeof all): Generator<void, boolean> {
-    hasGivenUp ||= spent > EVENTS_MAX;
-    if (hasGivenUp || combineBugs(bugs) === null) return false;
+  // One bug is usually enough, and it's usually known to violate this invariant.
+  const isSuspect = ({ properties }: Bug): boolean => properties.includes(violation.property);
+  return yield* findSufficientBugs(openRun(scenario, options).mutations, isSuspect, function* (only) {
+    if (spent > EVENTS_MAX) return null;
     spent += violation.event;
-    return yield* repeatsViolation(scenario, { ...options, preset: 'fixed', mutations: bugs.map(({ id }) => id) }, violation);
+    return yield* repeatsViolation(scenario, { ...options, ...only }, violation);
+  });
+}
+
+/**
+ * The search behind that, for any harm. `isHarmed` repeats the run with these options, and returns null to give up.
+ * The bugs that `isSuspect` picks are first tried alone.
+ */
+export function* findSufficientBugs(
+  all: readonly Bug[],
+  isSuspect: (bug: Bug) => boolean,
+  isHarmed: (only: RunOptions) => Generator<void, boolean | null>,
+): Generator<void, readonly string[] | null> {
+  let hasGivenUp = false;
+  function* isEnough(bugs: readonly Bug[]): Generator<void, boolean> {
+    if (hasGivenUp || combineBugs(bugs) === null) return false;
+    const result = yield* isHarmed({ preset: 'fixed', mutations: bugs.map(({ id }) => id) });
+    hasGivenUp = result === null;
+    return result === true;
   }
   if (all.length === 0 || (yield* isEnough([]))) return [];
-  // One bug is usually enough, and it's usually known to violate this invariant.
-  const suspects = all.length === 1 ? [] : all.filter(({ properties }) => properties.includes(violation.property));
-  for (const bug of suspects) if (yield* isEnough([bug])) return [bug.id];
+  for (const bug of all.length === 1 ? [] : all.filter(isSuspect)) if (yield* isEnough([bug])) return [bug.id];
   const needed = yield* deltaDebug(all, function* (bugs) {
     return bugs.length > 0 && (yield* isEnough(bugs));
   });

@@ -1,9 +1,8 @@
 /** Notices the script lines that don't do their work, and why. */
-import { notesOf } from '../../actions/note.ts';
 import type { World } from '../../kernel/world.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
-import { isSequence } from '../../zookeeper/client/sequence.ts';
+import { followLines } from '../../simulation/line-observer.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 
 export interface Mishap {
@@ -25,23 +24,14 @@ const CONNECTION_ERRORS: readonly ErrorCode[] = ['CONNECTIONLOSS', 'SESSIONEXPIR
 export function watchScript({ lines }: Scenario): ScriptWatcher {
   const mishaps: Mishap[] = [];
   const effective = new Set<ScriptLine>();
-  const calls = new Map<number, ScriptLine>();
-  let current: ScriptLine | undefined;
-  const onEvent = ({ record }: World): void => {
-    for (const note of notesOf(record)) {
-      if (note.type === 'script') {
-        current = lines[note.line];
-        if (current !== undefined && note.what !== 'entered' && note.what !== 'reached')
-          mishaps.push({ line: current, kind: note.what === 'timed-out' ? 'timeout' : 'no-target', error: null });
-      } else if (note.type === 'acted' && record.actor === 'driver' && note.isEnding !== true && current !== undefined) {
-        if (note.applied) effective.add(current);
-        if (note.action.type === 'invoke') calls.set(note.action.call, current);
-      } else if ((note.type === 'client-returned' || note.type === 'client-sequence-done') && note.error !== 'OK') {
-        const line = calls.get(note.call);
-        if (line?.verb === 'operation' && isSequence(line.operation) === (note.type === 'client-sequence-done'))
-          mishaps.push({ line, kind: CONNECTION_ERRORS.includes(note.error) ? 'connection-error' : 'rejected', error: note.error });
-      }
-    }
-  };
-  return { mishaps, effective, onEvent };
+  const follow = followLines(lines, (line, note) => {
+    if (note.type === 'acted') {
+      if (note.applied) effective.add(line);
+    } else if (note.type === 'script') {
+      if (note.what !== 'entered' && note.what !== 'reached')
+        mishaps.push({ line, kind: note.what === 'timed-out' ? 'timeout' : 'no-target', error: null });
+    } else if (note.error !== 'OK')
+      mishaps.push({ line, kind: CONNECTION_ERRORS.includes(note.error) ? 'connection-error' : 'rejected', error: note.error });
+  });
+  return { mishaps, effective, onEvent: ({ record }) => follow(record) };
 }

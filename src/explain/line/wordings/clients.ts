@@ -70,11 +70,15 @@ export const CLIENT_WORDINGS = {
   'never-read-only': (f: Client) => `${f.client} doesn't allow read-only connections`,
   'unfit-server': (f: Connection, { because }: Context) => because && `${f.client} was connected to ${f.server}, but ${because}`,
   'unaware-client': (f: Connection, { yet }: Context) => `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
+  'unaware-of-server': (f: Connection, { because, yet }: Context) => because && `${f.client} hadn't noticed${yet} that ${because}`,
   /** An empty list means all servers. */
   'cut-off': (f: Client & { servers: readonly string[] }) =>
     `${f.client} was cut off from ${f.servers.length === 0 ? 'every server' : joinFirstFew(f.servers)}`,
   'knows-only': (f: Client & { servers: readonly string[] }, { because }: Context) =>
-    `${f.client} knows only ${joinFirstFew(f.servers)}${joined(', and ', because)}`,
+    because && `${f.client} knows only ${joinFirstFew(f.servers)}, and ${because}`,
+  'reaches-only': (f: Client & { servers: readonly string[] }, { because }: Context) =>
+    because && `it could reach only ${joinFirstFew(f.servers)}, and ${because}`,
+  'unknown-server': (f: Client & { servers: readonly string[] }) => `${f.client} knows only ${joinFirstFew(f.servers)}`,
   connecting: (f: Client, { because }: Context) => because && `${f.client} couldn't connect, because ${because}`,
   'none-serving': (f: Client) => `no server that ${f.client} could reach was serving`,
   disconnected: (f: Client & { known: readonly string[] }) =>
@@ -91,7 +95,7 @@ export const CLIENT_WORDINGS = {
       unconnected: `${f.client} had never connected`,
       'no-server': 'no server had started serving',
     };
-    return `${f.request === null ? 'the request' : `${f.client}'s ${f.request}`} was never sent, because ${c.because ?? reasons[f.why]}`;
+    return `${f.request === null ? 'the request' : `${f.client}'s ${f.request}`} was never sent${c.because === null ? `, because ${reasons[f.why]}` : `: ${c.because}`}`;
   },
   'auth-failed': (f: Client) => `${f.client} had failed to authenticate`,
 
@@ -100,6 +104,8 @@ export const CLIENT_WORDINGS = {
   'session-expired': (f: Session & { event: number }, { because }: Context) => `${sessionText(f)} expired${joined(' while ', because)}`,
   'session-given-up': (f: Session) =>
     `${f.client} had given up on its session${timeoutClause(f)}, because ${DISCONNECT_REASONS['session-timeout']}`,
+  'told-expired': (f: Connection & { session: string }) =>
+    `${f.server} had told ${f.client} that its session had expired, although no leader had committed that`,
   'session-abandoned': (f: Client) => `${f.client} had stopped using it`,
   'unaware-of-expiry': (f: { name: string; hasAnswered: boolean }, { because, yet }: Context) =>
     because && `${because}, but ${f.name} ${f.hasAnswered ? 'had answered without knowing that' : `hadn't found out${yet}`}`,
@@ -112,7 +118,8 @@ export const CLIENT_WORDINGS = {
   'session-stuck': (f: Session, { because }: Context) =>
     `${f.client}'s session, which ${because === null ? "hadn't expired" : `couldn't expire because ${because}`}`,
   'session-known': (_: Client, { because }: Context) => because && `the servers still had ${because}`,
-  'session-survived': (f: Session) => `${sessionText(f)} was still alive`,
+  'session-survived': (f: Session & { isRenewed: boolean }) =>
+    f.isRenewed ? `${f.client} had opened a new session, which was still alive` : `${sessionText(f)} was still alive`,
 
   'too-few-triggers': describeTriggers,
   'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path}`,
@@ -127,10 +134,12 @@ export const CLIENT_WORDINGS = {
   'spent-watch': (f: Watched & { spender: string }) =>
     `a watch fires only once: ${f.spender} used up ${f.client}'s, and ${f.client} had set no other before ${f.write}`,
   'removed-watch': (f: Client) => `${f.client} had removed its watch`,
-  'expired-watch': (_: Client, { because }: Context) => because && `${because}, and its watches ended with it`,
+  'expired-watch': (f: Client, { because }: Context) => `${because ?? `${f.client}'s session had expired`}, and its watches ended with it`,
   'earlier-watch': (f: Client) => `${f.client} had set its watch in an earlier session`,
   'interrupted-watch': (f: Watched & { event: number; isOneTime: boolean }) =>
     `${f.client} was disconnected during ${f.write}, and ${f.isOneTime ? 'a restored watch sees only the state that it finds' : "a persistent watch doesn't report what it missed"}`,
+  'never-written': (f: Client & { path: string; reported: string; wanted: string }) =>
+    `${f.client} had reported the "${f.reported}" that it read from ${f.path}, and no committed write had set that znode to "${f.wanted}"`,
   unreported: (f: { names: readonly string[]; key: string }, { because }: Context) =>
     `${joinFirstFew(f.names)} had never reported "${f.key}"${joined(', and ', because)}`,
 };

@@ -38,9 +38,12 @@ export const SERVER_WORDINGS = {
   alone: (f: { server: string }) => `${f.server} was cut off from all the other servers`,
   'full-disks': ({ servers }: { servers: readonly string[] }) =>
     `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}, which left too few voters that could write`,
-  'silent-leader': (f: { leader: string; follower: string; how: 'off' | 'paused' | 'cut-off'; syncLimitUs: number }, { yet }: Context) => {
-    const how = { off: 'had lost power', paused: 'was paused', 'cut-off': `was cut off from ${f.follower}` }[f.how];
-    return `the leader, ${f.leader}, ${how}, but ${f.follower} hadn't timed out waiting for it${yet} (syncLimit is ${timeSpanText(f.syncLimitUs)})`;
+  'silent-leader': (
+    f: { leader: string; follower: string; how: 'down' | 'off' | 'paused' | 'cut-off'; syncLimitUs: number },
+    { yet }: Context,
+  ) => {
+    const how = { down: 'was down', off: 'had lost power', paused: 'was paused', 'cut-off': `was cut off from ${f.follower}` }[f.how];
+    return `the leader, ${f.leader}, ${how}, and ${f.follower} hadn't timed out waiting for it${yet} (syncLimit is ${timeSpanText(f.syncLimitUs)})`;
   },
   'failed-terms': (f: { server: string; times: number; reason: string }) =>
     `${f.server} had won ${f.times === 1 ? 'an election' : pluralize(f.times, 'election')}, but had stepped down${f.times === 1 ? '' : ' each time'} because ${f.reason}`,

@@ -31,8 +31,8 @@ export const ZNODE_WORDINGS = {
   'never-created': (f: Znode & { similar: string | null; isNumbered: boolean }) =>
     `nothing had created ${f.path}${joined(f.isNumbered ? ', because a sequential create appends a number, as in ' : ', only ', f.similar)}`,
   deleted: (f: Znode & { client: string }) => `${f.client} had deleted ${f.path}`,
-  'deleted-with-session': (f: Znode, { because }: Context) =>
-    `${because ?? 'its session ended'}, and that deleted the ephemeral znode ${f.path}`,
+  'deleted-with-session': (f: Znode & { client: string }, { because }: Context) =>
+    `${because ?? `${f.client}'s session had ended`}, and that deleted the ephemeral znode ${f.path}`,
   reaped: (f: Znode & { isTtl: boolean }) =>
     f.isTtl
       ? `the leader had removed ${f.path}, because its TTL had passed`

@@ -1,0 +1,30 @@
+// Checks each fact of a cause against the run, at the moment that the fact is about.
+
+import { chainOf, type Cause } from '../../src/explain/line/cause.ts';
+import { isWrite } from '../../src/zookeeper/server/protocol.ts';
+import { CAUSE_CHECKS, type View } from './cause-checks.ts';
+import { momentOf } from './trace-oracle.ts';
+
+/** The causes of missed measurements have their own test. */
+const CHECKS: Readonly<Record<string, ((facts: never, run: View) => boolean) | undefined>> = CAUSE_CHECKS;
+/** The cause of one of these is about the moment of its `event`. */
+export const REWINDING = ['connection-lost', 'unsent', 'session-expired', 'refused', 'dropped'];
+
+function viewOf(text: string, event: number): View {
+  const moment = momentOf(text, event);
+  const replies = moment.find('client-returned').filter((each) => each.event === event && each.note.zxid >= 0);
+  // A write doesn't meet its own effect.
+  const met = replies.map(({ note }) => (isWrite(note.operation) && note.error === 'OK' ? note.zxid - 1 : note.zxid));
+  const applied = moment.servers.map((name) => moment.server(name).lastProcessedZxid);
+  return { ...moment, zxids: met.length > 0 ? met : [...applied, moment.commits.at(-1)?.txn.zxid ?? 0] };
+}
+
+export function listFalseFacts(text: string, event: number, cause: Cause | null): string[] {
+  let view = viewOf(text, event);
+  return chainOf(cause).flatMap(({ kind, facts, blames }) => {
+    const faults = view.find('acted').map((each) => each.event);
+    const isTrue = (CHECKS[kind]?.(facts as never, view) ?? true) && blames.every((each) => faults.includes(each));
+    if (REWINDING.includes(kind) && 'event' in facts && facts.event !== event) view = viewOf(text, facts.event);
+    return isTrue ? [] : `${kind} ${JSON.stringify(facts)}`;
+  });
+}
