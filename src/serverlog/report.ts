@@ -1,7 +1,7 @@
 /** The incident report that the terminal and the browser both show. */
 import { pluralize } from '../base/english.ts';
 import { diagnose, type Diagnosis } from './diagnosis/diagnose.ts';
-import { formatDuration } from './diagnosis/finding.ts';
+import { roughDurationText } from './diagnosis/finding.ts';
 import type { LogFileSummary, ParsedLogs } from './log-reader.ts';
 import { formatTimeOfDay } from './read/timestamp.ts';
 import { fillTemplate } from './rules/match.ts';
@@ -60,7 +60,7 @@ function caveatsOf({ servers }: LogTimeline, omitted: number): string[] {
   return [
     ...clocks.map(
       ({ name, aheadMs }) =>
-        `${name}'s clock is ${formatDuration(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}. Its times are corrected here.`,
+        `${name}'s clock is ${roughDurationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}. Its times are corrected here.`,
     ),
     ...(omitted === 0
       ? []

@@ -13,6 +13,11 @@ export function shortTimeText(us: number): string {
   return `${Math.floor(ms / 1000)}.${String(ms % 1000).padStart(3, '0')} s`;
 }
 
+/** Formats seconds with one decimal, such as `5.0 s`, which stays steady as it counts down. */
+export function tenthsText(us: number): string {
+  return `${(Math.max(0, us) / 1_000_000).toFixed(1)} s`;
+}
+
 /** Formats a duration, such as `420 µs`, `1.5 ms` or `2 s`. */
 export function timeSpanText(us: number): string {
   if (us < 1000) return `${Math.round(us)} µs`;

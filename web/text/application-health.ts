@@ -2,15 +2,14 @@
 import type { HealthItem } from '../../src/view/application/health.ts';
 import { hasProblem } from '../../src/view/application/problem.ts';
 import type { ApplicationStatus } from '../../src/view/application/status.ts';
+import { tenthsText } from '../../src/text/time.ts';
 
 type Health = ApplicationStatus['health'];
 
 export const HEALTH_TEXT = { title: 'The application’s rules and progress', invariants: 'Show the invariants' } as const;
 
-const moment = (us: number): string => `${(us / 1_000_000).toFixed(1)} s`;
-
 export function healthItemText({ subject, state, since, isBroken }: HealthItem): string {
-  const time = moment(since);
+  const time = tenthsText(since);
   return {
     holding: `“${subject}” has held since ${time}.`,
     unmet: `“${subject}” hasn’t held yet.`,
@@ -24,15 +23,15 @@ export function healthItemText({ subject, state, since, isBroken }: HealthItem):
 
 /** The same for a broken item on a result card, which speaks of the past. */
 export function breakageText({ subject, state, since }: HealthItem): string {
-  if (state === 'lapsed') return `“${subject}” stopped holding at ${moment(since)}.`;
-  if (state === 'failing') return `Failures in ${subject} began at ${moment(since)}, and continued.`;
-  return `No process completed any ${subject} after ${moment(since)}.`;
+  if (state === 'lapsed') return `“${subject}” stopped holding at ${tenthsText(since)}.`;
+  if (state === 'failing') return `Failures in ${subject} began at ${tenthsText(since)}, and continued.`;
+  return `No process completed any ${subject} after ${tenthsText(since)}.`;
 }
 
 /** The run bar's label; null while nothing is wrong. */
 export function healthLabel({ items, excuse }: Health): string | null {
   const broken = items.find(({ isBroken }) => isBroken);
-  if (broken !== undefined) return `Broken since ${moment(broken.since)}`;
+  if (broken !== undefined) return `Broken since ${tenthsText(broken.since)}`;
   if (items.some(hasProblem)) return excuse === 'fault' ? 'Fault in effect' : 'Settling';
   return items.some(({ state }) => state === 'unmet') ? 'Rule not met yet' : null;
 }

@@ -1,7 +1,7 @@
 /** The sentence above the timeline. Each one is a claim about the run, so it's built only from the view model's facts. */
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { describeLeftRole } from '../../src/text/narration/zab.ts';
-import { timeSpanText } from '../../src/text/time.ts';
+import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
 import type { Absence } from '../../src/ensemble/health.ts';
@@ -40,9 +40,6 @@ export const CAPTION_TEXT = {
   nothingLeft: 'Nothing more can happen until you start a server or a client.',
   full: 'This run has reached its limit. You can still go back in it, or start over.',
 } as const;
-
-/** A remaining time with one decimal, which stays steady as it counts down. */
-export const secondsText = (us: number): string => `${(Math.max(0, us) / 1_000_000).toFixed(1)} s`;
 
 const NAMES_MAX = 3;
 const LED_CONDITIONS: readonly Condition['kind'][] = ['working', 'countdown', 'reconnecting'];
@@ -111,7 +108,7 @@ const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 export function conditionText(condition: Condition, time: number): string {
   switch (condition.kind) {
     case 'countdown':
-      return countdownText(condition, secondsText(condition.endsAt - time));
+      return countdownText(condition, tenthsText(condition.endsAt - time));
     case 'not-started':
       return 'The servers start.';
     case 'no-quorum':

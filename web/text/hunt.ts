@@ -167,7 +167,7 @@ export const abortedText = (aborted: AbortedRunGroup): string =>
   `${abortedGroupTitle(aborted)} (${aborted.seeds.length === 1 ? 'seed' : 'seeds'} ${aborted.seeds.join(', ')})`;
 export const workersText = (workers: number): string => `on ${pluralize(workers, 'core')}`;
 
-export function secondsText(ms: number): string {
+export function minutesAndSecondsText(ms: number): string {
   const seconds = ms / 1000;
   return seconds < 60 ? `${seconds.toFixed(1)} s` : `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`;
 }
@@ -184,7 +184,7 @@ export function causeText({ mutations, property }: HuntCounterexample, preset: s
   return `No known bug in "${presetName(preset)}" explains it.`;
 }
 export const foundAfterText = (seed: number, runs: number, ms: number): string =>
-  `Seed ${seed} found it after ${pluralize(runs, 'run')} (${secondsText(ms)}).`;
+  `Seed ${seed} found it after ${pluralize(runs, 'run')} (${minutesAndSecondsText(ms)}).`;
 
 /** `progress` is 'waits' before the work starts, and null when it's done. */
 export function refinementText(

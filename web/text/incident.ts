@@ -1,6 +1,6 @@
 /** Text of the page for logs and data directories of real servers. */
 import { pluralize } from '../../src/base/english.ts';
-import { formatDuration } from '../../src/serverlog/diagnosis/finding.ts';
+import { roughDurationText } from '../../src/serverlog/diagnosis/finding.ts';
 import type { TimeSpan } from '../../src/serverlog/source.ts';
 import type { IncidentLane } from '../../src/view/incident.ts';
 
@@ -52,8 +52,8 @@ const STATES = { leading: 'Leader', following: 'Follower', looking: 'Election', 
 export const roleBarText = ({ state, epoch }: IncidentLane['bars'][number]): string =>
   epoch === '' ? STATES[state] : `${STATES[state]}, epoch ${epoch}`;
 export const laneText = ({ name, bars }: IncidentLane): string => `${name}: ${bars.slice(0, 20).map(roleBarText).join('; ')}`;
-export const silentLeaderText = ({ fromMs, toMs }: TimeSpan): string => `Still leader, but silent for ${formatDuration(toMs - fromMs)}`;
-export const twoLeadersText = ({ fromMs, toMs }: TimeSpan): string => `Two leaders for ${formatDuration(toMs - fromMs)}`;
+export const silentLeaderText = ({ fromMs, toMs }: TimeSpan): string => `Still leader, but silent for ${roughDurationText(toMs - fromMs)}`;
+export const twoLeadersText = ({ fromMs, toMs }: TimeSpan): string => `Two leaders for ${roughDurationText(toMs - fromMs)}`;
 export const removeFileLabel = (name: string): string => `Remove ${name}`;
 export const moreFilesText = (count: number): string => `${count} more`;
 export const knownBugText = (id: string): string => `This release has ${id}, which can cause this`;

@@ -67,10 +67,10 @@ export const REQUEST_METRICS_TEXT = {
   outcomes: OUTCOME_NAMES,
   durations: { p50: 'p50', p99: 'p99', outageUs: 'Outage' },
   result: (outcome: keyof typeof OUTCOME_NAMES, us: number): string =>
-    `${OUTCOME_NAMES[outcome]} ${outcome === 'waiting' ? 'for' : outcome === 'lost' ? 'later, but confirmed after' : 'after'} ${formatDuration(us)}`,
+    `${OUTCOME_NAMES[outcome]} ${outcome === 'waiting' ? 'for' : outcome === 'lost' ? 'later, but confirmed after' : 'after'} ${latencyCell(us)}`,
   called: 'called',
   began: (kind: RequestKind): string => `began a ${kind}`,
-  at: (us: number): string => `at ${formatDuration(us)}.`,
+  at: (us: number): string => `at ${latencyCell(us)}.`,
   jump: 'Click to jump to this request.',
   during: (kind: RequestKind): string => `${KIND_NAMES[kind]} made during`,
   noFault: 'No fault',
@@ -84,7 +84,7 @@ export const REQUEST_METRICS_TEXT = {
     `${client ?? 'All clients'}, seed ${seed}. Each mark is a request, at the time it was made. Faults are shaded.`,
 } as const;
 
-export function formatDuration(us: number | null): string {
+export function latencyCell(us: number | null): string {
   return us === null ? METRICS_PANE_TEXT.none : formatAmount('us', us);
 }
 

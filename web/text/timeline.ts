@@ -4,9 +4,8 @@ import type { FaultEvent, LaneMark, OngoingFault } from '../../src/view/record/l
 import type { RoleSpan } from '../../src/view/timeline/view-model.ts';
 import type { CountdownKind } from '../../src/view/live/countdowns.ts';
 import type { RequestMark } from '../../src/view/timeline/request-marks.ts';
-import { timeSpanText } from '../../src/text/time.ts';
+import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Pace } from '../../src/view/live/shown-steps.ts';
-import { secondsText } from './captions.ts';
 
 export const TIMELINE_TEXT = {
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
@@ -66,7 +65,7 @@ export function paceText({ factor, step }: Pace): string {
 
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
 export function stallLabels(us: number, hasResumed: boolean): readonly string[] {
-  const length = `${hasResumed ? '' : 'at least '}${secondsText(us)}`;
+  const length = `${hasResumed ? '' : 'at least '}${tenthsText(us)}`;
   return [`No writes for ${length}`, length];
 }
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };

@@ -10,6 +10,7 @@ import { formatTable } from '../io/terminal.ts';
 import type { FindRateJson } from './bench-json.ts';
 import { cpuMs } from './measure.ts';
 import { singleBugSettings } from './hunts.ts';
+import { tenthsText } from '../../text/time.ts';
 
 /** Returns the bugs of real ZooKeeper releases that at least one invariant can detect. */
 export function detectableReleaseBugs(): Mutation[] {
@@ -46,6 +47,6 @@ export function* measureFindRate(mutation: Mutation, size: FindRateLimits): Gene
 }
 
 export function formatFindRateTable(rates: readonly FindRateJson[]): string {
-  const rows = rates.map(({ mutation, runs, finds, ms }) => [mutation, formatCount(runs), String(finds), `${(ms / 1000).toFixed(1)} s`]);
+  const rows = rates.map(({ mutation, runs, finds, ms }) => [mutation, formatCount(runs), String(finds), tenthsText(ms * 1000)]);
   return formatTable([['bug', 'runs', 'found', 'CPU time'], ...rows]);
 }

@@ -4,6 +4,7 @@ import { listBuiltInScenarios } from '../io/scenario-input.ts';
 import { formatTable } from '../io/terminal.ts';
 import type { BenchJson, HuntBenchJson } from './bench-json.ts';
 import { quantile } from './measure.ts';
+import { tenthsText } from '../../text/time.ts';
 
 export function formatHuntTable(bugs: readonly HuntBenchJson[]): string {
   return formatTable([headerRow(bugs), ...bugs.map((bug) => rowOf(bug, hasOneHuntPerBug(bugs)))]);
@@ -15,7 +16,7 @@ export function formatHuntSummary(bugs: readonly HuntBenchJson[]): string {
   const found = times.filter((ms) => ms < Infinity).length;
   const rules = bugs.flatMap(({ hunts }) => hunts.filter(({ harm }) => harm !== undefined));
   const missed = bugs.filter(({ hunts }) => hunts.every(({ property }) => property === null)).map(({ mutation }) => mutation);
-  const lines = [`${found} of ${times.length} hunts found their bug. Median CPU time per bug: ${secondsText(quantile(times, 0.5))}`];
+  const lines = [`${found} of ${times.length} hunts found their bug. Median CPU time per bug: ${timeCell(quantile(times, 0.5))}`];
   if (rules.length > 0)
     lines.push(
       `Found as a broken rule: ${rules.length}. Of those, extended into harm: ${rules.filter(({ harm }) => harm !== null).length}`,
@@ -65,14 +66,8 @@ function rowOf({ mutation, beside, difficulty, hunts, deviations }: HuntBenchJso
   const runs = sortedBy('runs');
   const middle = Math.floor((hunts.length - 1) / 2);
   const figures = single
-    ? [secondsText(ms[0]), runsText(runs[0])]
-    : [
-        `${found.length} of ${hunts.length}`,
-        secondsText(ms[middle]),
-        secondsText(ms.at(-1)),
-        runsText(runs[middle]),
-        runsText(runs.at(-1)),
-      ];
+    ? [timeCell(ms[0]), runsText(runs[0])]
+    : [`${found.length} of ${hunts.length}`, timeCell(ms[middle]), timeCell(ms.at(-1)), runsText(runs[middle]), runsText(runs.at(-1))];
   return [
     [mutation, ...beside].join(' + '),
     formatViolatedProperties(found),
@@ -82,9 +77,9 @@ function rowOf({ mutation, beside, difficulty, hunts, deviations }: HuntBenchJso
   ];
 }
 
-function secondsText(ms: number | undefined): string {
+function timeCell(ms: number | undefined): string {
   if (ms === undefined) return '';
-  return ms === Infinity ? 'timed out' : `${(ms / 1000).toFixed(1)} s`;
+  return ms === Infinity ? 'timed out' : tenthsText(ms * 1000);
 }
 
 function runsText(runs: number | undefined): string {

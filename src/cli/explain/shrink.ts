@@ -18,6 +18,7 @@ import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { keepOriginal } from '../io/overwrite.ts';
 import { withSeed } from '../../scenario/edit-entry.ts';
+import { tenthsText } from '../../text/time.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;
@@ -128,7 +129,7 @@ function formatShrinkResult({ shrunk, code, isComplete }: ShrinkOutcome, json: S
   const steps = countedStepsText(json.deviations, shrunk.scenario.document.schedule !== undefined);
   const answer =
     `${isComplete ? 'Minimized' : 'Interrupted after minimizing'} from ${json.deviationsBefore} to ${steps} in ${formatCount(json.runs)} runs, ` +
-    `${formatCount(json.events)} events, ${(json.wallMs / 1000).toFixed(1)} s\n`;
+    `${formatCount(json.events)} events, ${tenthsText(json.wallMs * 1000)}\n`;
   const lines = [
     `${json.property} is still violated: ${json.explanation}`,
     `  ${formatRunSettings(openRun(shrunk.scenario))}`,

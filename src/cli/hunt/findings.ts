@@ -15,7 +15,6 @@ import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
 import { carriedCodeLines } from '../io/carry-code.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
-import { formatWallTime } from '../io/format-numbers.ts';
 import { isDetailed } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
@@ -23,6 +22,7 @@ import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
 import { bugArguments, huntCommandText, unrequestedSeeds, type HuntRequest } from './request.ts';
+import { tenthsText } from '../../text/time.ts';
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   loss: 'A write was lost',
@@ -183,7 +183,7 @@ function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[
 
 function searchLines({ seed, strategy, runsToFind, wallMsToFind, brokenRule }: CounterexampleJson): string[] {
   return [
-    `Found with seed ${seed} (strategy ${strategy}) after ${pluralize(runsToFind, 'run')} and ${formatWallTime(wallMsToFind)}.`,
+    `Found with seed ${seed} (strategy ${strategy}) after ${pluralize(runsToFind, 'run')} and ${tenthsText(wallMsToFind * 1000)}.`,
     ...(brokenRule === null ? [] : [`That run violated ${brokenRule}, so the hunt looked for worse harm.`]),
   ];
 }

@@ -19,12 +19,12 @@ import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { DISTURBED_START } from '../../search/hunt/rare-states.ts';
-import { formatWallTime } from '../io/format-numbers.ts';
 import { formatFindings } from './findings.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, type HuntRequest } from './request.ts';
 import { nextSeedLines, testedLines } from './scope.ts';
 import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
+import { tenthsText } from '../../text/time.ts';
 
 /**
  * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed. `seeds` is null if none were
@@ -236,7 +236,7 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
   const extra = starts === undefined ? '' : ` (and ${formatCount(starts)} more with faults during the first start)`;
   const lines = [
     ...(found.length === 0 ? [] : ['']),
-    colors.dim(`${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${formatWallTime(json.wallMs)}`),
+    colors.dim(`${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${tenthsText(json.wallMs * 1000)}`),
     ...[...nextSeedLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),

@@ -9,8 +9,8 @@ import { buildRunResult, type RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
-import { formatSeconds } from '../io/format-numbers.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { shortTimeText } from '../../text/time.ts';
 
 /** Internal error that ended a run, with the event at which it occurred. */
 export class RunCrashedError extends Error {
@@ -26,7 +26,7 @@ export class RunCrashedError extends Error {
     super(`event ${world.record.id} threw`, { cause });
     this.run = run;
     this.named = named;
-    this.event = `event ${world.record.id} at ${formatSeconds(world.record.at)}: ${describeFailedEvent(world, world.record)}`;
+    this.event = `event ${world.record.id} at ${shortTimeText(world.record.at)}: ${describeFailedEvent(world, world.record)}`;
   }
 }
 
@@ -61,7 +61,7 @@ export async function executeRun(
   try {
     for (;;) {
       isComplete = advanceSimulation(simulation, { events: SLICE_EVENTS }) !== 'events';
-      progress.show(() => `${formatSeconds(world.now)} simulated, ${formatCount(world.events)} events`);
+      progress.show(() => `${shortTimeText(world.now)} simulated, ${formatCount(world.events)} events`);
       if (isComplete || (await terminal.breathe())) break;
     }
   } catch (error) {

@@ -4,9 +4,9 @@ import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
 import type { RecordedRun } from '../../simulation/recording-file.ts';
 import { findReplayDivergence } from '../../simulation/recording-run.ts';
-import { formatSeconds } from '../io/format-numbers.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { shortTimeText } from '../../text/time.ts';
 
 /** Output of `zablab replay --json` for a recorded session. */
 export interface SessionReplayJson {
@@ -53,7 +53,7 @@ export function formatSessionReplay(json: SessionReplayJson, { colors }: Termina
         : colors.red(formatDivergence(json));
   return {
     answer: `${verdict}\n`,
-    rest: `${formatCount(inputs)} inputs, ${formatCount(events)} events, ${formatSeconds(virtualMs * 1000)} simulated\ntrace ${traceHash}\n`,
+    rest: `${formatCount(inputs)} inputs, ${formatCount(events)} events, ${shortTimeText(virtualMs * 1000)} simulated\ntrace ${traceHash}\n`,
   };
 }
 

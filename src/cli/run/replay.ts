@@ -12,7 +12,6 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { formatSeconds } from '../io/format-numbers.ts';
 import { readRunInput } from '../io/run-input.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReplayJson } from './replay-json.ts';
@@ -23,6 +22,7 @@ import { parseChoice } from '../io/run-options.ts';
 import { violationSentence, formatReproducedMessage, formatRunSettings, violationsInEventOrder } from './run-report.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
+import { shortTimeText } from '../../text/time.ts';
 
 export interface ReplayFlags extends OutputFlags {
   readonly trace?: string;
@@ -63,7 +63,7 @@ export async function replayCommand(named: string, flags: ReplayFlags, terminal:
     ...(verdict.reproduces && verdict.sameTrace === false ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`] : []),
     ...violationsInEventOrder(played.result).map(
       (violation) =>
-        `${violation.property} violated at event ${violation.event} (${formatSeconds(violation.at)}): ${violationSentence(run, violation)}`,
+        `${violation.property} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`,
     ),
     `${escapeControlChars(scenario.document.name)}: ${formatRunSettings(run)}`,
     `trace ${played.result.traceHash}`,

@@ -9,7 +9,6 @@ import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeMeasurement } from '../../text/measurements.ts';
-import { formatSeconds } from '../io/format-numbers.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReleaseBugs } from './release-bugs.ts';
 import { reproduceCommand } from '../io/run-options.ts';
@@ -17,6 +16,7 @@ import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { isModelOnly, modelOnlyMark } from '../../text/bugs/model-only.ts';
+import { shortTimeText } from '../../text/time.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -71,7 +71,7 @@ export function formatRemainder(run: Run, result: RunResult, { colors }: Termina
 export function formatClosingLines(run: Run, named: string, { result, isComplete, wallMs }: ExecutedRun, { colors }: Terminal): string {
   const { ok, events, virtualUs, traceHash } = result;
   const verdict = !isComplete ? colors.yellow('INTERRUPTED') : ok ? colors.green(passedText(result)) : colors.red('FAILED');
-  const figures = `${pluralize(events, 'event')}, ${formatSeconds(virtualUs)} simulated in ${(wallMs / 1000).toFixed(2)} s, trace ${traceHash}`;
+  const figures = `${pluralize(events, 'event')}, ${shortTimeText(virtualUs)} simulated in ${(wallMs / 1000).toFixed(2)} s, trace ${traceHash}`;
   return `${colors.bold(verdict)}  ${figures}\n${colors.dim(`To rerun: ${reproduceCommand(run, named)}`)}\n`;
 }
 
@@ -188,7 +188,7 @@ function unmetExpectationText({ text, place, found, mayMiss }: ExpectationResult
 }
 
 function violatedText(run: Run, violation: Violation): string {
-  return `${violation.property} violated at event ${violation.event} (${formatSeconds(violation.at)}): ${violationSentence(run, violation)}`;
+  return `${violation.property} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`;
 }
 
 /** Returns all deviations from the scenario's expectations; empty if the run is ok. */

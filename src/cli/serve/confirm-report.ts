@@ -18,6 +18,7 @@ import type { Run } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { pluralize } from '../../base/english.ts';
+import { tenthsText } from '../../text/time.ts';
 
 const LABELS: Readonly<Record<RealServerVerdict, readonly [label: string, color: 'green' | 'red' | 'yellow']>> = {
   same: ['SAME', 'green'],
@@ -61,7 +62,7 @@ export function formatConfirmReport(
     ...notesOf(done).map((note) => `  note: ${note}`),
     ...(record === undefined ? [] : [colors.dim(`Replay it without Java: zablab replay ${record}`)]),
   ];
-  const answer = `${colors[color](label)}  ${describeVerdict(done)}, ${(wallMs / 1000).toFixed(1)} s\n`;
+  const answer = `${colors[color](label)}  ${describeVerdict(done)}, ${tenthsText(wallMs * 1000)}\n`;
   return { answer, rest: `\n${lines.join('\n')}\n` };
 }
 

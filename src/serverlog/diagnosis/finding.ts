@@ -47,7 +47,7 @@ export function occurrencesText({ count, similar = 0 }: Pick<Finding, 'count' | 
   return similar === 0 ? exact : `${exact}, and ${pluralize(similar, 'similar entry', 'similar entries')}`;
 }
 
-export function formatDuration(ms: number): string {
+export function roughDurationText(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`;
   return ms < 120_000 ? `${Math.round(ms / 100) / 10} s` : `${Math.round(ms / 60_000)} minutes`;
 }

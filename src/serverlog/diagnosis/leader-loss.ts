@@ -4,7 +4,7 @@ import { formatTimeOfDay } from '../read/timestamp.ts';
 import type { LogEvent, LogQuote } from '../source.ts';
 import { syncLimitMs } from '../states.ts';
 import { correctClockSkew, lastIndexAtOrBefore, periodAt, type LoggedServer, type LogTimeline } from '../timeline.ts';
-import { formatDuration, type Evidence, type Finding } from './finding.ts';
+import { roughDurationText, type Evidence, type Finding } from './finding.ts';
 
 interface LeaderLoss {
   readonly leader: LoggedServer;
@@ -70,7 +70,7 @@ function takeoverEvidence({ takeover, atMs }: LeaderLoss): Evidence[] {
   return [
     {
       server: takeover.server,
-      text: `${takeover.server} takes over ${formatDuration(takeover.atMs - atMs)} later.`,
+      text: `${takeover.server} takes over ${roughDurationText(takeover.atMs - atMs)} later.`,
       quotes: [toQuote(takeover)],
     },
   ];
@@ -94,7 +94,7 @@ function commonFindingFields(loss: LeaderLoss, summary: string) {
   const outcome =
     takeover === undefined
       ? 'These logs show no new leader afterward.'
-      : `${takeover.server} took over ${formatDuration(takeover.atMs - atMs)} later.`;
+      : `${takeover.server} took over ${roughDurationText(takeover.atMs - atMs)} later.`;
   return {
     weight: 'likely',
     summary: `${summary} ${outcome}`,
@@ -121,7 +121,7 @@ function stoppedLeaderFinding(loss: LeaderLoss): Finding | null {
       ? [{ server: name, text: `${name}'s log ends while that server is still the leader.`, quotes: [correctClockSkew(last, aheadMs)] }]
       : restart === undefined
         ? []
-        : [{ server: name, text: `${name} starts again ${formatDuration(restart.atMs - atMs)} later.`, quotes: [toQuote(restart)] }];
+        : [{ server: name, text: `${name} starts again ${roughDurationText(restart.atMs - atMs)} later.`, quotes: [toQuote(restart)] }];
   const refused: Evidence[] =
     refusal === undefined
       ? []
@@ -170,14 +170,14 @@ function pausedLeaderFinding(loss: LeaderLoss, servers: readonly LoggedServer[])
   const fromMs = silence.before.atMs;
   const toMs = silence.after.atMs;
   const seconds = Math.floor((toMs - Math.max(fromMs, atMs - (limitMs ?? 0))) / 1000);
-  const limits = `Review the failover timeout. Followers give up after ${formatDuration(limitMs ?? 0)} (tickTime=${settings?.get('tickTime')}, syncLimit=${settings?.get('syncLimit')}).`;
+  const limits = `Review the failover timeout. Followers give up after ${roughDurationText(limitMs ?? 0)} (tickTime=${settings?.get('tickTime')}, syncLimit=${settings?.get('syncLimit')}).`;
   return {
     ...commonFindingFields(loss, 'Its followers timed out and started an election.'),
     explains: [...CONSEQUENCE_RULE_IDS, ...(sessionsExpiredOnWaking(after, name, toMs) ? ['session-timed-out'] : [])],
     id: 'leader-frozen',
     title: `The leader, ${name}, froze for at least ${seconds} seconds`,
     evidence: [
-      { server: name, text: `${name} logs nothing for ${formatDuration(toMs - fromMs)}.`, quotes: [silence.before, silence.after] },
+      { server: name, text: `${name} logs nothing for ${roughDurationText(toMs - fromMs)}.`, quotes: [silence.before, silence.after] },
       reportEvidence({ ...loss, reports: timeouts }, 'a timeout while reading from it'),
       ...takeoverEvidence(loss),
       { server: name, text: `${name} resumes and steps down.`, quotes: [toQuote(stepsDown)] },

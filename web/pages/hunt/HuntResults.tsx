@@ -4,7 +4,7 @@ import { formatCount } from '../../../src/base/english.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { labProgramStore } from '../../store/lab-programs.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
-import { abortedText, canaryText, HUNT_TEXT, secondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
+import { abortedText, canaryText, HUNT_TEXT, minutesAndSecondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
 import { readChange } from './change-texts.ts';
 import { Counterexample } from './Counterexample.tsx';
 import { rankCards, type HuntViewState } from './hunt-store.ts';
@@ -71,7 +71,7 @@ function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
     [pace > 0 && pace < 1 ? pace.toFixed(1) : formatCount(Math.round(pace)), HUNT_TEXT.pace],
     [formatCount(events), HUNT_TEXT.events],
     [formatCount(coverage), HUNT_TEXT.states],
-    [secondsText(ms), workersText(workers)],
+    [minutesAndSecondsText(ms), workersText(workers)],
   ] as const;
   return (
     <div className="hunt-search">

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import type { RequestReport, RequestTotals } from '../../../src/view/live/request-totals.ts';
 import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
-import { formatDuration, formatOutage, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
+import { latencyCell, formatOutage, REQUEST_METRICS_TEXT as TEXT, summarizeRequests, type RequestKind } from '../../text/metrics.ts';
 
 const OUTCOMES = ['confirmed', 'failed', 'unknown', 'lost'] as const;
 const DURATIONS = ['p50', 'p99', 'outageUs'] as const;
@@ -72,7 +72,7 @@ function Row({ title, time, outcomes, totals }: RowProps): ReactElement {
       ))}
       {DURATIONS.map((name) => (
         <td key={name} data-duration={name}>
-          {name === 'outageUs' ? formatOutage(totals) : formatDuration(totals[name])}
+          {name === 'outageUs' ? formatOutage(totals) : latencyCell(totals[name])}
         </td>
       ))}
     </tr>

@@ -7,13 +7,13 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import { goToStep } from '../../run/next-step.ts';
 import { useStore } from '../../store/store.ts';
-import { secondsText } from '../../text/captions.ts';
 import { stepText } from '../../text/steps.ts';
 import { NOW_TEXT, rowText, rowTitle, summarizeRequest } from '../../text/now.ts';
 import { performEnsembleActions } from '../ensemble/actions.ts';
 import { isSending, trafficLines } from '../ensemble/traffic.ts';
 import { openResultOf } from '../result/ResultCards.tsx';
 import { DemonstrationOffer } from './Demonstrations.tsx';
+import { tenthsText } from '../../../src/text/time.ts';
 
 const OPEN_ROWS = 2;
 
@@ -107,7 +107,7 @@ const Row = memo(({ row, isLatest, isNewest, isCurrent }: RowProps): ReactElemen
   const request = summarizeRequest(row);
   const winner = row.steps.findLast(({ facts }) => facts.kind === 'winner');
   const target = winner ?? last;
-  const time = secondsText((winner ?? row.steps[0]).at);
+  const time = tenthsText((winner ?? row.steps[0]).at);
   return (
     <li className="now-row" data-current={isCurrent || undefined} data-newest={isNewest || undefined}>
       <button

@@ -4,10 +4,10 @@ import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts
 import type { ApplicationCard } from '../../../../src/view/application/stage.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { APPLICATION_TEXT, cardReport, cardState, cardTitle, STATUS_TEXT } from '../../../text/application.ts';
-import { secondsText } from '../../../text/captions.ts';
 import { classNames, Pressable } from '../scene/context.tsx';
 import { BarContent } from '../scene/Countdowns.tsx';
 import { clockOf, type AnimationClock } from '../scene/Traffic.tsx';
+import { tenthsText } from '../../../../src/text/time.ts';
 
 interface Props {
   readonly card: ApplicationCard;
@@ -73,7 +73,7 @@ function SessionTimeout({
   const leftUs = endsAt - useSyncExternalStore(clock.subscribe, () => Math.round(clock.now() / STEP_US) * STEP_US);
   return (
     <span className="countdown" aria-hidden="true">
-      <BarContent label={label} part={leftUs / lengthUs} value={secondsText(leftUs)} />
+      <BarContent label={label} part={leftUs / lengthUs} value={tenthsText(leftUs)} />
     </span>
   );
 }

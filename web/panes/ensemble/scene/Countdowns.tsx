@@ -2,12 +2,12 @@
 import { useSyncExternalStore, type ReactElement } from 'react';
 import type { Countdown } from '../../../../src/view/live/countdowns.ts';
 import type { Box } from '../../../robots/geometry.ts';
-import { secondsText } from '../../../text/captions.ts';
 import { COUNTDOWN_LABELS } from '../../../text/ensemble.ts';
 import { CHIP } from '../layout/clients.ts';
 import type { SceneLayout } from '../layout/layout.ts';
 import { classNames } from './context.tsx';
 import type { AnimationClock } from './Traffic.tsx';
+import { tenthsText } from '../../../../src/text/time.ts';
 import './live.css';
 
 interface Props {
@@ -23,7 +23,7 @@ export function Countdowns({ countdowns, layout, clock }: Props): ReactElement {
   const readingOf = ({ kind, peer, endsAt, lengthUs }: Countdown): Reading => ({
     label: COUNTDOWN_LABELS[kind === 'leader' && peer === '' ? 'check' : kind],
     part: (endsAt - time) / lengthUs,
-    value: secondsText(endsAt - time),
+    value: tenthsText(endsAt - time),
   });
   return (
     <>

@@ -2,7 +2,6 @@
 import { useMemo, useSyncExternalStore, type ReactElement } from 'react';
 import type { TransferViewModel } from '../../../../src/view/stage/transfers.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
-import { secondsText } from '../../../text/captions.ts';
 import { TRANSFER_TEXT, transferAmountText, transferOutlookText, transferTitle } from '../../../text/sites.ts';
 import { findFreeRoom } from '../layout/free-room.ts';
 import type { SceneLayout } from '../layout/layout.ts';
@@ -10,6 +9,7 @@ import { longTransfers, nodeName } from '../lookups.ts';
 import type { SceneView } from './context.tsx';
 import { ServerBar } from './Countdowns.tsx';
 import type { AnimationClock } from './Traffic.tsx';
+import { tenthsText } from '../../../../src/text/time.ts';
 
 const STEP_US = 100_000;
 const CARD_SIZES = [
@@ -49,7 +49,7 @@ export function Transfers({ view: { stage, layout }, clock, labels }: Props): Re
           node={leader}
           label={TRANSFER_TEXT.initLimit}
           part={waitsUs / snap.initLimitUs}
-          value={secondsText(waitsUs)}
+          value={tenthsText(waitsUs)}
         />
       )}
       {snap !== undefined && box !== null && (
