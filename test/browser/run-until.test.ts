@@ -47,6 +47,14 @@ describe('searching forward', () => {
     expect(frameAt(session, NOTHING).stage.servers.find(({ role }) => role === 'leading')?.name).not.toBe('s3');
   });
 
+  test('stops where a negated condition begins to hold', () => {
+    const session = sessionAt('failures/leader-crash', 0);
+    const event = find(session, 'not s3 is not down');
+    moveTo(session, { event: 0 });
+    expect(event).toBe(find(session, 's3 is down'));
+    expect(find(session, 'exactly 1 of all are LEADING')).toBeGreaterThan(event!);
+  });
+
   test('stops at each matching note in turn', () => {
     const session = sessionAt('failures/leader-crash', 0);
     const commits = [1, 2, 3].map(() => find(session, 'all noted committed'));

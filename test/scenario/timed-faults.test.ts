@@ -7,6 +7,10 @@ import { drawBelow, makeKey } from '../../src/base/random.ts';
 import type { Ensemble } from '../../src/ensemble/ensemble.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { runText } from '../support/run-text.ts';
+import { runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { explainLine } from '../../src/explain/line/explain-line.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 
 const HEAD = 'clients: [alice]';
 const run = (...lines: string[]) => runText(HEAD, ['until: all serving', ...lines]);
@@ -117,4 +121,15 @@ test('a click can have "for"', () => {
     'until: all serving',
   ]);
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
+});
+
+test("a failed line's replays leave out a fault together with its end", () => {
+  const lines = ['until: all serving', 'pause: s3, for: 1s', 'kill: s1, for: 9s', 'wait: 2s', 'check: not s1 is down'];
+  const scenario = parseScenario(`name: x\nscript:\n${lines.map((line) => `- { ${line} }`).join('\n')}`, 'x.yaml');
+  const history = runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations));
+  expect(history?.remarks.join('\n')).toMatchInlineSnapshot(`
+    "With 7 s more, and no further lines, line 7 would have passed.
+    With this seed, line 7 still fails without line 4 (pause).
+    Line 7 passes if line 5 (kill) is removed too."
+  `);
 });
