@@ -15,17 +15,22 @@ import { listFailures } from './generated-failures.ts';
 
 await loadPrograms('program: app.ts');
 
+/** The replays refute what the run itself suggests. That's too rare for a small sample. */
+const REFUTED_SEEDS = [104, 414, 456];
+
 const resultsOf = (text: string) => runToEnd(openRun(parseScenario(text, 't'), {})).expectations;
 const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
   runToCompletion(examineLine(parseScenario(text, 't'), {}, results))!;
 
 let generated: ReturnType<typeof examineGenerated> | undefined;
 function examineGenerated() {
-  return [...listFailures(repeats(300, 36))].map(({ seed, text, expectations }) => ({
-    title: `seed ${seed}`,
-    text,
-    findings: examine(text, expectations),
-  }));
+  return [...listFailures(repeats(300, 28)), ...REFUTED_SEEDS.flatMap((seed) => [...listFailures(1, seed)])].map(
+    ({ seed, text, expectations }) => ({
+      title: `seed ${seed}`,
+      text,
+      findings: examine(text, expectations),
+    }),
+  );
 }
 const failures = () => (generated ??= examineGenerated());
 
@@ -61,10 +66,12 @@ test('a condition is false "yet" only if a longer wait makes it true', { timeout
 
 test("a fault is blamed only if the line's result changes without it", { timeout: 600_000 }, () => {
   const blaming = failures().filter(({ findings }) => chainOf(findings.account.cause).some(({ blames }) => blames.length > 0));
+  let refutations = 0;
   const claims = blaming.flatMap(({ title, text, findings }) => {
     const replays = runToCompletion(replayFailedLine(parseScenario(text, 't'), {}, findings));
     const chain = chainOf(findings.account.cause);
     const refuted = chain.findIndex((each) => isRefuted(each, replays.cleared));
+    if (refuted !== -1) refutations += 1;
     const blamed = chain.slice(0, refuted === -1 ? undefined : refuted).flatMap(({ blames }) => blames);
     const removed = replays.faults.filter(({ event, isNeeded }) => blamed.includes(event) || !isNeeded);
     if (!removed.some(({ isNeeded }) => isNeeded))
@@ -77,4 +84,5 @@ test("a fault is blamed only if the line's result changes without it", { timeout
   });
   expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(claims.length).toBeGreaterThan(5);
+  expect(refutations).toBeGreaterThanOrEqual(REFUTED_SEEDS.length);
 });
