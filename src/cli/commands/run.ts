@@ -1,7 +1,7 @@
 /** Defines `zablab run` and its options. */
 import type { ExitCallback } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
-import type { RunSeveralFlags } from '../run/run-several.ts';
+import type { RunSeveralFlags } from '../run/run-files.ts';
 import { HELP_EXAMPLES } from './examples.ts';
 import { SCENARIO_HELP, sharedOption } from './shared-options.ts';
 import type { ZablabCommand } from './zablab-command.ts';

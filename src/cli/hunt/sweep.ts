@@ -20,7 +20,8 @@ import { flagName, parseRunOptions } from '../io/run-options.ts';
 import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
-import { DEFAULT_BUDGET_MS, parseBudget, parseIntegerFlag, requestedSeeds } from './options.ts';
+import { parseIntegerFlag } from '../io/integer-flag.ts';
+import { DEFAULT_BUDGET_MS, parseBudget, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
 import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
 

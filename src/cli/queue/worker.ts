@@ -8,7 +8,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
-import { parseIntegerFlag } from '../hunt/options.ts';
+import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { openGraderPool, type GraderPool } from '../workers/graders.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
