@@ -4,12 +4,14 @@ import { isDemonstration } from './demonstration.ts';
 
 /** Keys that describe or predict the run with the old size. */
 const SIZE_DEPENDENT_KEYS = ['about', 'expect', 'ask', 'answer', 'watch', 'beats', 'schedule', 'mark', 'clicks', 'explore'];
+/** Long enough for a server to connect to the earlier ones before the next starts, so their attempts don't collide. */
+const STAGGER = '3ms';
 
 /**
  * Keeps the settings, clients, and script, unless they name a server that no longer exists. In that case, and for text that isn't a scenario, the
- * result is an idle ensemble with two clients.
+ * result is an idle ensemble with two clients. `isStaggered` says whether the servers should start one after the other.
  */
-export function resizeEnsemble(text: string, oldNames: readonly string[], voters: number, observers: number): string {
+export function resizeEnsemble(text: string, oldNames: readonly string[], voters: number, observers: number, isStaggered = false): string {
   const document = parseDocument(text, { schema: 'failsafe', logLevel: 'silent' });
   if (document.errors.length === 0 && isMap(document.contents)) {
     // Starting in the middle of a run only makes sense if that skips its setup, or if it has no end to lead up to.
@@ -19,6 +21,8 @@ export function resizeEnsemble(text: string, oldNames: readonly string[], voters
     document.setIn(['ensemble', 'servers'], String(voters));
     if (observers > 0) document.setIn(['ensemble', 'observers'], String(observers));
     else document.deleteIn(['ensemble', 'observers']);
+    if (!isStaggered) document.delete('stagger');
+    else if (!document.has('stagger')) document.set('stagger', STAGGER);
     const names = Array.from({ length: voters + observers }, (_, i) => `s${i + 1}`);
     const lists = serverLists(document, oldNames);
     for (const { path } of lists) document.deleteIn(path);
@@ -36,7 +40,8 @@ export function resizeEnsemble(text: string, oldNames: readonly string[], voters
   }
   const ensemble = { servers: voters, ...(observers > 0 && { observers }) };
   const script = [{ until: 'all serving' }, { alice: 'create /greeting hello' }];
-  return stringify({ name: voters === 1 ? 'One server' : `${voters} servers`, ensemble, clients: ['alice', 'bob'], script });
+  const name = voters === 1 ? 'One server' : `${voters} servers`;
+  return stringify({ name, ensemble, ...(isStaggered && { stagger: STAGGER }), clients: ['alice', 'bob'], script });
 }
 
 /** Finds the clients that can choose among several servers. They learn of the new ones, and forget those that are gone. */

@@ -22,7 +22,7 @@ import { parseBudget } from '../hunt/options.ts';
 import { bugsToBenchmark, measureHunts, measureSecondsPerBug, type HuntBenchLimits } from './hunts.ts';
 import { readBenchResults, writeBenchResults } from './results-file.ts';
 import { measureLock, measureSeeds, measureWrites } from './library.ts';
-import { measureManyWrites, measureServers, measureZnodes } from './scale.ts';
+import { measureLargeEnsemble, measureManyWrites, measureServers, measureZnodes } from './scale.ts';
 import { findZooKeeper, JVM_FLAGS, type ZooKeeperInstallation } from './server-process.ts';
 import { measureCheckedRuns } from './checked-runs.ts';
 import { measureUncheckedThroughput, measureThroughput, measureTracedThroughput } from './throughput.ts';
@@ -66,6 +66,7 @@ function scaleSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
     { what: 'many znodes', measure: () => measureZnodes(isQuick ? 100 : 10_000) },
     { what: 'many writes', measure: () => [measureManyWrites(isQuick ? 100 : 10_000)] },
     { what: 'many servers', measure: () => [isQuick ? measureServers(3, 5) : measureServers(31, 99)] },
+    { what: 'large ensemble', measure: () => measureLargeEnsemble(isQuick ? 5 : 99) },
   ];
 }
 

@@ -91,6 +91,9 @@ export const BENCHMARKS = {
     target: '<= 2',
     peers: '',
   },
+  'large-start': { what: 'CPU time until 99 servers serve, started at once', mode: 'fine', unit: 's', target: '', peers: '' },
+  'large-staggered': { what: 'CPU time until 99 servers serve, started 3 ms apart', mode: 'fine', unit: 's', target: '', peers: '' },
+  'large-failover': { what: 'CPU time for a failover among those 99 servers', mode: 'fine', unit: 's', target: '', peers: '' },
   'lock-test': {
     what: 'CPU time for a lock test, 3 clients, 15 rounds',
     mode: 'fine',

@@ -1,5 +1,9 @@
 /** Measures scalability: memory and time per additional znode, write, or server, in a typical ensemble and in a large one. */
 import { makeEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { scriptStateOf } from '../../simulation/driver.ts';
+import { openRun } from '../../simulation/run-scenario.ts';
+import { advanceSimulation, openSimulation } from '../../simulation/simulation.ts';
 import { DEFAULT_WRITE_LOAD, writeLoadSpec } from '../../search/strategies/write-load.ts';
 import { warmUp } from './load.ts';
 import { makeBenchmarkResult, type BenchmarkResult } from './benchmarks.ts';
@@ -33,6 +37,23 @@ export function measureServers(usual: number, many: number): BenchmarkResult {
   };
   msOfEvent(usual); // warms up the JIT compiler
   return makeBenchmarkResult('server-growth', singleMeasurement(msOfEvent(many) / msOfEvent(usual)));
+}
+
+/** Measures a start in one instant, a staggered start, and the failover after that one, with the invariants on. */
+export function measureLargeEnsemble(servers: number): BenchmarkResult[] {
+  const script = '[until: all serving, kill: leader, until: new leader]';
+  const open = (stagger: string): ((line: number) => Measurement) => {
+    const text = `name: Large\nensemble: { servers: ${servers} }\nstagger: ${stagger}\nscript: ${script}`;
+    const simulation = openSimulation(openRun(parseScenario(text, 'bench')));
+    return (line) =>
+      singleMeasurement(cpuMs(() => advanceSimulation(simulation, { stops: ({ world }) => scriptStateOf(world).line >= line })) / 1000);
+  };
+  const runStaggeredTo = open('3ms');
+  return [
+    makeBenchmarkResult('large-start', open('0ms')(1)),
+    makeBenchmarkResult('large-staggered', runStaggeredTo(1)),
+    makeBenchmarkResult('large-failover', runStaggeredTo(3)),
+  ];
 }
 
 function makeWriteLoadEnsemble(servers: number, znodes: number): Ensemble {

@@ -25,7 +25,8 @@ export function recordFaultStep(live: LiveHistory, ensemble: Ensemble): void {
   // A reconfiguration has the steps of a request.
   if (action?.event !== id || action.verb === 'reconfig' || at === 0) return;
   const isClientStart = action.verb === 'start' && action.isOnClients;
-  if (isClientStart && action.ends.length === 0) return;
+  const isStaggeredStart = action.verb === 'start' && actor === 'driver' && ensemble.spec.staggerUs > 0;
+  if ((isClientStart || isStaggeredStart) && action.ends.length === 0) return;
   const last = live.steps.findLast((step) => step.at < at || step.facts.kind === 'fault');
   const earlier = last?.at === at && last.facts.kind === 'fault' ? { sequence: last.sequence, actions: last.facts.actions } : null;
   if (earlier?.actions[0].verb === action.verb) {
