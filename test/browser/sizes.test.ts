@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, openPanel, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+import { atEvent, dropText, openPanel, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -59,6 +59,39 @@ suite('browser', findChromium(), (chromium) => {
     await sign.waitFor();
     await page.evaluate(() => dispatchEvent(new Event('release')));
     await sign.waitFor({ state: 'detached' });
+  });
+
+  test('a large ensemble is drawn while it starts, and can be paused, undone, and redone', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    // The worker gets its second request to catch up only at `release`.
+    await page.evaluate(() => {
+      const send = Reflect.get(Worker.prototype, 'postMessage') as (this: Worker, message: unknown) => void;
+      let allowed = 1;
+      Worker.prototype.postMessage = function (message: { to?: object }): void {
+        if (message.to === undefined || !('catchUp' in message.to) || allowed-- > 0) return send.call(this, message);
+        const release = (): void => {
+          Worker.prototype.postMessage = send;
+          send.call(this, message);
+        };
+        document.body.dataset['held'] = '';
+        addEventListener('release', release, { once: true });
+      };
+    });
+    await page.getByRole('button', { name: '3 servers' }).click();
+    await page.getByRole('radio', { name: '31', exact: true }).click();
+    await page.locator('body[data-held]').waitFor();
+    await page.keyboard.press('Escape');
+    await page.locator('.grouped-headway', { hasText: /^s31 has \d+ of 31 votes/ }).waitFor();
+    await page.getByRole('progressbar', { name: 'Starting the ensemble' }).waitFor();
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.evaluate(() => dispatchEvent(new Event('release')));
+    await atEvent(page, 10_000);
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await page.keyboard.press('Control+z');
+    await atEvent(page, 1500);
+    await page.keyboard.press('Control+Shift+z');
+    await atEvent(page, 10_000);
+    await page.getByRole('progressbar').waitFor({ state: 'detached' });
   });
 
   test('many servers are grouped by side and role, and a long jump reaches its time unless it is stopped', async () => {

@@ -65,8 +65,11 @@ export function playOutAction(): void {
   if (guide === null) passUserAction(pacer, getState());
 }
 
+/** Whether there's something to pause. */
+export const isRunning = ({ isPlaying, catchingUpTo }: State): boolean => isPlaying || catchingUpTo !== null;
+
 export function togglePlay(): void {
-  if (getState().isPlaying) pause();
+  if (isRunning(getState())) pause();
   else play();
 }
 

@@ -12,9 +12,9 @@ interface StoredRun extends SavedRun {
 const STORAGE_NAME = 'run';
 
 /** Null if no run is open, or if it's a lesson, whose address holds its progress. */
-export function saveRun({ scenario, branches, cursor, isPlaying, run, guide }: State): SavedRun | null {
+export function saveRun({ scenario, branches, cursor, isPlaying, catchingUpTo, run, guide }: State): SavedRun | null {
   if (run === null || guide !== null) return null;
-  return { ...scenario, seed: run.seed, event: cursor.event, clicks: [], branches, plays: isPlaying };
+  return { ...scenario, seed: run.seed, event: cursor.event, clicks: [], branches, plays: isPlaying || catchingUpTo === 0 };
 }
 
 let beforeReload = EMBEDDED === null ? readStoredRun() : null;
@@ -43,8 +43,8 @@ export function saveRunWhenLeaving(): void {
     const state = getState();
     // A run that's still being restored has nothing to save yet.
     if (state.run === null && state.phase === 'opening') return;
-    // While another run opens, the address is already that run's.
-    const saved = state.run === null ? beforeReload : state.phase === 'ready' ? saveRun(state) : null;
+    // While another run opens or catches up, the address is already that run's.
+    const saved = state.run === null ? beforeReload : state.phase === 'ready' && state.catchingUpTo === null ? saveRun(state) : null;
     writeTabStorage(STORAGE_NAME, saved === null ? null : { ...saved, fragment: location.hash });
   };
   addEventListener('pagehide', store);

@@ -31,6 +31,8 @@ export const GROUP_TEXT = {
   noVote: 'no vote yet',
   otherVotes: 'voting for others',
   epoch: (epoch: number): string => `epoch ${epoch}`,
+  joined: (leader: string, count: number, total: number): string =>
+    `${count} of ${total} followers ${count === 1 ? 'has' : 'have'} joined ${leader}`,
   client: 'Client',
 } as const;
 

@@ -9,6 +9,7 @@ import type { Pace } from '../../src/view/live/shown-steps.ts';
 
 export const TIMELINE_TEXT = {
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
+  catchingUp: (event: number): string => (event === 0 ? 'Starting the ensemble' : `Running to event ${event.toLocaleString('en')}`),
   stopJump: 'Stop',
   controls: 'Playback',
   previousKey: 'Previous key event',

@@ -7,8 +7,8 @@ import { parseLiveLine } from '../../src/simulation/parse-line.ts';
 import { applyInput, hasPendingWork } from '../../src/simulation/simulation.ts';
 import type { Overrides } from '../protocol/protocol.ts';
 import { beginBranch } from './branches.ts';
+import { finishCatchingUp, type Progress } from './catch-up.ts';
 import { readRun } from './read-run.ts';
-import { setInitialCursor } from './seek.ts';
 import {
   activeBranch,
   beginSession,
@@ -30,20 +30,24 @@ export interface OpenSessionOptions {
   /** Clicks in addition to those in the file. */
   readonly clicks?: readonly ManualAction[];
   readonly event?: number | null;
+  /** Event up to which to run, if that's later than the one to show. */
+  readonly head?: number;
 }
-
-type Progress = (events: number, goal: number) => void;
 
 /** Opens a run and replays all of its clicks, whatever event is shown afterwards. Throws InputError if the scenario has an error. */
 export function openSession(opening: OpenSessionOptions, progress: Progress = () => undefined): Session {
-  const { text, file, seed = null, overrides = {}, clicks = [] } = opening;
+  const session = readSession(opening);
+  finishCatchingUp(session, progress);
+  return session;
+}
+
+/** Like `openSession`, but no event has happened yet, so the run still has to catch up. */
+export function readSession(opening: OpenSessionOptions): Session {
+  const { text, file, seed = null, overrides = {}, clicks = [], head = 0 } = opening;
   const { scenario, options, session: recorded } = readRun({ text, seed, overrides, clicks }, file);
   const hasNone = overrides.mutations === undefined && startsWithoutBugs(scenario.document.beats ?? []);
   const session = beginSession(scenario, hasNone ? { ...overrides, mutations: [] } : overrides, options, recorded);
-  const event = opening.event ?? scenario.document.mark?.event ?? null;
-  const goal = event ?? activeBranch(session).simulation.coming.at(-1)?.after ?? 0;
-  runScheduledEntries(session, (events) => progress(events, goal));
-  if (session.bug === null) setInitialCursor(session, event, goal, progress);
+  session.arrival = { event: opening.event ?? scenario.document.mark?.event ?? null, head };
   return session;
 }
 
@@ -53,7 +57,7 @@ export function openSession(opening: OpenSessionOptions, progress: Progress = ()
  */
 export function performClick(session: Session, line: string, time: number): boolean {
   if (session.bug !== null) return false;
-  const isBranching = !isAtHead(session);
+  const isBranching = hasFuture(session);
   const what = parseLiveLine(session.cursor.ensemble, line, 'click'); // throws on invalid input before anything changes
   if (isBranching) beginBranch(session);
   const { simulation, eventLog } = activeBranch(session);
@@ -65,12 +69,17 @@ export function performClick(session: Session, line: string, time: number): bool
   return isBranching;
 }
 
+/** A link whose replay was stopped still has clicks to come. They stay with its own branch. */
+function hasFuture(session: Session): boolean {
+  return !isAtHead(session) || hasPendingWork(activeBranch(session).simulation);
+}
+
 /** Delay before the first fault, in virtual microseconds. */
 const CHAOS_DELAY = 500_000;
 
 /** Switches chaos on or off from the cursor onward. In the past, that begins a branch. Returns whether it did. */
 export function setChaos(session: Session, settings: ChaosSettings | null): boolean {
-  const isBranching = session.bug === null && !isAtHead(session);
+  const isBranching = session.bug === null && hasFuture(session);
   if (isBranching) beginBranch(session);
   // Rounding makes the same clicks give the same faults even if their timing is a little off.
   const since = Math.ceil(session.time / CHAOS_DELAY + 1) * CHAOS_DELAY;

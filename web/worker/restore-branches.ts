@@ -3,7 +3,8 @@ import { readClicks } from '../../src/simulation/parse-line.ts';
 import { scheduleInputs } from '../../src/simulation/simulation.ts';
 import type { BranchInfo, BranchViewModel } from '../protocol/protocol.ts';
 import { beginBranch, chooseBranch, clicksOf } from './branches.ts';
-import { openSession, runScheduledEntries, setChaos } from './perform-action.ts';
+import type { Progress } from './catch-up.ts';
+import { openSession, readSession, runScheduledEntries, setChaos } from './perform-action.ts';
 import { runTo } from './seek.ts';
 import { activeBranch, eventCount, headEnsemble, type Session } from './session.ts';
 
@@ -13,14 +14,18 @@ interface SavedSource {
   readonly event: number | null;
 }
 
-type Progress = (events: number, goal: number) => void;
-
-/** Throws InputError if the scenario or a click has an error. */
+/** A run with a single branch is left to catch up, as a link is. Throws InputError if the scenario or a click has an error. */
 export function restoreSession({ text, file, event }: SavedSource, { branches, active }: BranchInfo, progress: Progress): Session {
   const openRoot = ({ seed, overrides, clicks, events }: BranchViewModel): Session =>
     openSession({ text, file, seed, overrides, clicks, event: events }, progress);
   const [first] = branches;
   if (first === undefined) throw new RangeError('a saved run has no branch');
+  if (branches.length === 1 && first.chaos === null) {
+    const { seed, overrides, clicks, events, name } = first;
+    const single = readSession({ text, file, seed, overrides, clicks, event: event ?? 0, head: events });
+    activeBranch(single).name = name;
+    return single;
+  }
   const session = openRoot(first);
   for (const [i, saved] of branches.entries()) {
     if (saved.parent !== -1) growFromParent(session, saved, progress);

@@ -6,6 +6,7 @@ import { processStatus, currentServers } from '../../ensemble/views.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { QuorumRoundEvent } from '../space-time/quorum-rounds.ts';
+import { isGrouped } from './sizes.ts';
 
 export interface VoteViewModel {
   readonly candidate: string;
@@ -37,8 +38,10 @@ export interface VoteTally {
   readonly name: string;
   readonly round: number;
   readonly candidate: string;
-  /** The candidate of each voter, by the voter's name. */
+  /** The candidate of each voter, by the voter's name; empty where servers are grouped. */
   readonly seen: Readonly<Record<string, string>>;
+  /** How many of those votes are for its own candidate. */
+  readonly agree: number;
   /** Whether it has seen a quorum and is waiting for a better vote. */
   readonly isFinalizing: boolean;
 }
@@ -62,12 +65,16 @@ export function voteViewModel({ leader, zxid, peerEpoch }: Vote, names: NameLook
 export function electionViewModel(ensemble: Ensemble, agreementEvents: readonly QuorumRoundEvent[]): ElectionViewModel {
   const { world } = ensemble;
   const names = makeNameLookup(ensemble);
-  const ballots = currentServers(ensemble).flatMap(({ node, name, refs }): VoteTally[] => {
+  const servers = currentServers(ensemble);
+  const ballots = servers.flatMap(({ node, name, refs }): VoteTally[] => {
     const { stage, proposal, recvset, logicalclock: round } = peek(world.parts, refs.election);
     if (processStatus(world, node) !== 'up' || peek(world.parts, refs.peer).state !== 'LOOKING' || stage === 'idle' || proposal.leader < 0)
       return [];
-    const seen = Object.fromEntries(recvset.map(({ sid, leader }) => [names.server(sid), names.server(leader)]));
-    return [{ node, name, round, candidate: names.server(proposal.leader), seen, isFinalizing: stage !== 'looking' }];
+    const seen = isGrouped({ servers })
+      ? {}
+      : Object.fromEntries(recvset.map(({ sid, leader }) => [names.server(sid), names.server(leader)]));
+    const agree = recvset.filter(({ leader }) => leader === proposal.leader).length;
+    return [{ node, name, round, candidate: names.server(proposal.leader), seen, agree, isFinalizing: stage !== 'looking' }];
   });
   return { ballots, comparisons: comparisonsUpTo(agreementEvents, world.events, ballots, names) };
 }

@@ -2,6 +2,7 @@
 import type { Zxid } from '../../base/zxid.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
 import { stallsSince } from '../live/requests.ts';
+import { groupByKey } from '../logs/collapse.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
@@ -102,6 +103,9 @@ export function timelineViewModel(
   const cellUs = (to - from) / cells;
   const window = { from, to, length, cellOf: (at: number): number => Math.floor(at / cellUs) };
   const marks = marksIn(eventLog.lanes.marks, window);
+  const faults = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each) }));
+  const faulty = new Set(faults.flatMap((each) => each.faults.map(({ node }) => node)));
+  const phases = new Map(groupByKey(eventLog.lanes.phases, ({ node }) => String(node)).map((own) => [own[0].node, own]));
   const stalls = stallsSince(history, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
     .map((stall) => ({ from: stall.from, to: stall.to, hasResumed: stall.hasResumed }));
@@ -114,19 +118,19 @@ export function timelineViewModel(
     lanes: source.servers.map(({ node, name }) => ({
       node,
       name,
-      phases: phasesOf(source, node, window),
+      phases: phasesOf(phases.get(node) ?? [], window),
       marks: marks.filter((mark) => mark.node === node),
-      faults: faultSpans(source, node, window),
+      faults: faulty.has(node) ? faultSpans(faults, node, window) : [],
     })),
     requests: history.requests.length === 0 ? null : requestMarks(history.requests, range, REQUEST_CELLS * cellUs, length, stalls, pinned),
     stalls,
     application: hasApplication(ensemble, eventLog.live.application)
       ? {
           lanes: applicationLanes(eventLog, ensemble, { from, to, length, slotUs: REQUEST_CELLS * cellUs }),
-          faults: joinedSpans(source, window, 'all'),
+          faults: joinedSpans(faults, window, 'all'),
         }
       : null,
-    network: joinedSpans(source, window, -1),
+    network: joinedSpans(faults, window, -1),
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
     violations: violations.map((violation) => ({ ...violation, at: timeOf(violation.event) })),
   };
@@ -149,8 +153,7 @@ function spansOf<T extends { readonly at: number }>(changes: readonly T[], windo
 }
 
 /** Of the roles that begin in one cell, only the first and the last are kept. */
-function phasesOf({ eventLog }: TimelineSource, node: number, window: Window): RoleSpan[] {
-  const changes = eventLog.lanes.phases.filter((phase) => phase.node === node);
+function phasesOf(changes: readonly EventLog['lanes']['phases'][number][], window: Window): RoleSpan[] {
   const spans = spansOf(changes, window);
   const cellAt = (i: number): number => window.cellOf(spans[i]?.from ?? NaN);
   return spans
@@ -181,14 +184,13 @@ function faultEventsIn(faultEvents: readonly FaultEvent[], window: Window): Faul
   return groups;
 }
 
+type FaultChanges = readonly { readonly at: number; readonly faults: readonly OngoingFault[] }[];
+
 const keyOf = ({ title, detail }: OngoingFault): string => `${title} ${detail}`;
 
 /** Joins the consecutive spans in which a lane has the same faults. */
-function joinedSpans({ eventLog }: TimelineSource, window: Window, node: number | 'all'): TimelineViewModel['network'] {
-  const all = eventLog.faultSnapshots.map((each) => ({
-    at: each.at,
-    faults: ongoingFaults(each).filter((fault) => node === 'all' || fault.node === node),
-  }));
+function joinedSpans(history: FaultChanges, window: Window, node: number | 'all'): TimelineViewModel['network'] {
+  const all = history.map(({ at, faults }) => ({ at, faults: faults.filter((fault) => node === 'all' || fault.node === node) }));
   const changes = all.filter(({ faults }, i) => faults.map(keyOf).join() !== all[i - 1]?.faults.map(keyOf).join());
   const spans = spansOf(changes, window).filter(({ faults }) => faults.length > 0);
   return spans
@@ -196,8 +198,8 @@ function joinedSpans({ eventLog }: TimelineSource, window: Window, node: number 
     .map(({ from, to, faults }) => ({ from, to, faults }));
 }
 
-function faultSpans(source: TimelineSource, node: number, window: Window): FaultSpan[] {
-  return joinedSpans(source, window, node).flatMap(({ from, to, faults }) => faults.slice(0, 1).map((fault) => ({ ...fault, from, to })));
+function faultSpans(history: FaultChanges, node: number, window: Window): FaultSpan[] {
+  return joinedSpans(history, window, node).flatMap(({ from, to, faults }) => faults.slice(0, 1).map((fault) => ({ ...fault, from, to })));
 }
 
 function timeTicks({ from, to }: AxisRange, cells: number): number[] {

@@ -2,6 +2,7 @@
 import type { ReactElement } from 'react';
 import type { VoteTally, VoteComparison } from '../../../src/view/stage/election.ts';
 import type { ServerViewModel } from '../../../src/view/stage/nodes.ts';
+import { isGrouped } from '../../../src/view/stage/sizes.ts';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { setSelection } from '../../run/select.ts';
 import { goTo } from '../../run/controller.ts';
@@ -51,7 +52,7 @@ function headline(ballots: readonly VoteTally[], picked: number, leader: ServerV
 
 function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly picked: number }): ReactElement {
   const { servers, election, quorum } = stage;
-  const voters = servers.filter(({ membership }) => membership === 'voter');
+  const voters = isGrouped(stage) ? [] : servers.filter(({ membership }) => membership === 'voter');
   const { candidate: favorite, votes } = tallyVotes(stage).at(0) ?? { candidate: '', votes: 0 };
   const knowing = election.ballots.flatMap(({ name, candidate, isFinalizing }) => (isFinalizing && candidate === favorite ? [name] : []));
   const rounds = [...new Set(election.ballots.map(({ round }) => round))];
@@ -80,7 +81,7 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
           </tr>
         </thead>
         <tbody>
-          {election.ballots.map(({ node, name, round, candidate, seen }) => (
+          {election.ballots.map(({ node, name, round, seen, agree }) => (
             <tr key={node} className={classNames(node === picked && 'is-chosen')}>
               <th scope="row">
                 {name} {rounds.length > 1 && <small>{words.roundText(round)}</small>}
@@ -93,7 +94,7 @@ function Ballots({ stage, picked }: { readonly stage: StageViewModel; readonly p
                   </td>
                 );
               })}
-              <td>{Object.values(seen).filter((vote) => vote === candidate).length}</td>
+              <td>{agree}</td>
             </tr>
           ))}
         </tbody>

@@ -1,4 +1,5 @@
 /** Carries out what the user picks in the Ensemble pane. */
+import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
 import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
 import { actOrNotify } from '../../run/perform-action.ts';
@@ -175,7 +176,7 @@ export async function setEnsembleSize(voters: number, observers: number): Promis
   const { resizeEnsemble } = await import('../../../src/scenario/resize.ts');
   const { scenario, run, stage } = getState();
   const names = stage.servers.map(({ name }) => name);
-  const text = resizeEnsemble(scenario.text, names, voters, observers);
+  const text = resizeEnsemble(scenario.text, names, voters, observers, voters + observers > RING_SERVERS_MAX);
   const options = { id: null, text, overrides: scenario.overrides, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
   await replaceOpenRun({ ...options, servers: voters + observers });
 }

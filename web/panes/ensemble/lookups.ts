@@ -38,7 +38,7 @@ export function areApart({ islands }: Pick<StageViewModel, 'islands'>, one: numb
 }
 
 export function isLinkCut(stage: StageViewModel, from: number, to: number): boolean {
-  return findLink(stage, from, to)?.[from < to ? 'cutAB' : 'cutBA'] === true;
+  return findLink(stage, from, to)?.[from < to ? 'cutAB' : 'cutBA'] ?? areApart(stage, from, to);
 }
 
 export function linkQuality({ network }: StageViewModel, from: number, to: number): LinkQualityViewModel {

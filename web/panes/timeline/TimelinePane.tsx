@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { pause, step } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
-import { togglePlay } from '../../run/play.ts';
+import { isRunning, togglePlay } from '../../run/play.ts';
 import { useStore } from '../../store/store.ts';
 import { showsPictureFirst } from '../../store/visible-panes.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
@@ -16,33 +16,39 @@ import './timeline.css';
 
 export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
-  const longJumpTo = useStore((state) => state.longJumpTo);
   const hasLanes = useStore((state) => !showsPictureFirst(state) || state.isEditing || state.route.page === 'compare');
   return (
     <div className="timeline" data-narrow={isNarrow || undefined}>
       <Buttons isNarrow={isNarrow} />
       <Clock />
-      {longJumpTo === null ? <Caption /> : <JumpProgress to={longJumpTo} />}
+      <CaptionOrProgress />
       <TimelineOptions hasLanes={hasLanes} />
       {hasLanes && <TimelineLanes />}
     </div>
   );
 }
 
-function JumpProgress({ to }: { readonly to: number }): ReactElement {
-  const time = useStore(({ cursor }) => cursor.time);
-  const label = TIMELINE_TEXT.jumping(to);
+function CaptionOrProgress(): ReactElement {
+  const time = useStore((state) => state.longJumpTo);
+  const event = useStore((state) => state.catchingUpTo);
+  if (event !== null) return <JumpProgress label={TIMELINE_TEXT.catchingUp(event)} unit="event" to={event} />;
+  return time === null ? <Caption /> : <JumpProgress label={TIMELINE_TEXT.jumping(time)} unit="time" to={time} />;
+}
+
+/** `to` is 0 if it's unknown. */
+function JumpProgress({ label, unit, to }: { readonly label: string; readonly unit: 'time' | 'event'; readonly to: number }): ReactElement {
+  const value = useStore(({ cursor }) => cursor[unit]);
   return (
     <div className="timeline-caption timeline-jump">
       {label}
-      <progress aria-label={label} value={time} max={to} />
+      <progress aria-label={label} {...(to > 0 && { value, max: to })} />
       <Button onPress={pause}>{TIMELINE_TEXT.stopJump}</Button>
     </div>
   );
 }
 
 function Buttons({ isNarrow }: { readonly isNarrow: boolean }): ReactElement {
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunning);
   const isDisabled = useStore((state) => state.phase !== 'ready');
   const plain = { variant: 'plain', isDisabled } as const;
   return (

@@ -4,9 +4,10 @@ import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts
 import { groupByKey } from '../../../../src/view/logs/collapse.ts';
 import { orderSides } from '../../../../src/view/stage/side-order.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
+import { votesToWinText } from '../../../text/election.ts';
 import { clientLabel, clientStatus, GROUP_TEXT, moreClientsText, partitionSideCaption, serverLabel } from '../../../text/ensemble.ts';
 import { classNames, Pressable, PressContext } from './context.tsx';
-import { groupServers } from './server-groups.ts';
+import { findHeadway, groupServers, type Headway } from './server-groups.ts';
 import { Barrier } from './Sides.tsx';
 import './grouped.css';
 
@@ -49,9 +50,12 @@ function Side({ stage, selected, marks, nodes }: Props & { readonly nodes: reado
       {name}
     </Pressable>
   );
+  const here = stage.servers.filter(isHere);
+  const headway = findHeadway(stage, here);
   return (
     <>
-      {groupServers(stage, stage.servers.filter(isHere)).map(({ traits, servers }) => (
+      {headway !== null && <HeadwayBar {...headway} />}
+      {groupServers(stage, here).map(({ traits, servers }) => (
         <Group key={traits.join()} kind={servers[0]?.role ?? ''} traits={traits} count={servers.length}>
           {servers.map((server) => chip(server.node, server.name, serverLabel(server, wrongAt(server.node))))}
         </Group>
@@ -67,6 +71,19 @@ function Side({ stage, selected, marks, nodes }: Props & { readonly nodes: reado
         </Group>
       ))}
     </>
+  );
+}
+
+function HeadwayBar({ text, count, total, needed }: Headway): ReactElement {
+  return (
+    <div className="grouped-headway">
+      <b>{text}</b>
+      <span className="grouped-bar" aria-hidden="true">
+        <i style={{ width: `${(100 * count) / total}%` }} />
+        {needed !== null && <i className="is-quorum" style={{ width: `${(100 * needed) / total}%` }} />}
+      </span>
+      {needed !== null && votesToWinText(needed)}
+    </div>
   );
 }
 

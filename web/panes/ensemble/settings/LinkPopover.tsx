@@ -1,5 +1,6 @@
 /** Loss, delay, and cuts of one link, for both directions together or for each on its own. */
 import { useState, type ReactElement, type RefObject } from 'react';
+import { isGrouped } from '../../../../src/view/stage/sizes.ts';
 import type { FaultEndingLine } from '../../../../src/view/stage/faults.ts';
 import type { LinkQualityViewModel, StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
@@ -72,7 +73,7 @@ export function LinkPopover({ a, b, triggerRef, onClose }: Props): ReactElement 
         <div className="settings-row">
           <Button
             icon="bolt"
-            isDisabled={(findLink(stage, a, b)?.kind ?? null) === null}
+            isDisabled={!isGrouped(stage) && (findLink(stage, a, b)?.kind ?? null) === null}
             onPress={() => void performEnsembleActions([['break', `${one} - ${other}`]])}
           >
             {LINK_SETTINGS_TEXT.reset}
