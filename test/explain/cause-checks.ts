@@ -107,7 +107,11 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
   'silent-leader': ({ leader, follower, how }, run) =>
     `s${run.find('elected', follower).at(-1)!.note.leader}` === leader &&
     run.server(follower).serving &&
-    (how === 'cut-off' ? !run.reaches(leader, follower) : how === 'paused' ? run.server(leader).paused : run.server(leader).power === how),
+    (how === 'cut-off'
+      ? !run.reaches(leader, follower)
+      : how === 'paused'
+        ? run.server(leader).paused
+        : run.server(leader).power === (how === 'removed' ? 'off' : how)),
   'failed-terms': ({ server, times }, run) => {
     const since = run.find('established').at(-1)?.event ?? 0;
     const wins = run.find('elected', server).filter(({ event, note }) => event > since && `s${note.leader}` === server);

@@ -98,7 +98,8 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
   const { power, paused } = serverView(ensemble, leader.node);
   // A killed leader's connections are closed at once, unless the network hides that.
   if (power !== 'off' && !paused && canRoundTrip(world, node, leader.node)) return null;
-  const how = power === 'off' || power === 'down' ? power : paused ? 'paused' : 'cut-off';
+  const silence = power === 'off' || power === 'down' ? power : paused ? 'paused' : 'cut-off';
+  const how = isRemoved(ensemble, leader.node) ? 'removed' : silence;
   const blames = [...faultsOn(scene, leader.node, ['down', 'off', 'paused']), ...cutsAmong(scene, [node, leader.node])];
   const facts = { leader: leader.name, follower: name, how, syncLimitUs: syncLimitOf(ensemble, node) } as const;
   return causeOf('silent-leader', facts, { blames, prospect: untilRoleEnds(ensemble, node) });

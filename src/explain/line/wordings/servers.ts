@@ -39,10 +39,16 @@ export const SERVER_WORDINGS = {
   'full-disks': ({ servers }: { servers: readonly string[] }) =>
     `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}, which left too few voters that could write`,
   'silent-leader': (
-    f: { leader: string; follower: string; how: 'down' | 'off' | 'paused' | 'cut-off'; syncLimitUs: number },
+    f: { leader: string; follower: string; how: 'removed' | 'down' | 'off' | 'paused' | 'cut-off'; syncLimitUs: number },
     { yet }: Context,
   ) => {
-    const how = { down: 'was down', off: 'had lost power', paused: 'was paused', 'cut-off': `was cut off from ${f.follower}` }[f.how];
+    const how = {
+      removed: 'had been removed',
+      down: 'was down',
+      off: 'had lost power',
+      paused: 'was paused',
+      'cut-off': `was cut off from ${f.follower}`,
+    }[f.how];
     return `the leader, ${f.leader}, ${how}, and ${f.follower} hadn't timed out waiting for it${yet} (syncLimit is ${timeSpanText(f.syncLimitUs)})`;
   },
   'failed-terms': (f: { server: string; times: number; reason: string }) =>
