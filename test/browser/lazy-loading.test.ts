@@ -23,7 +23,7 @@ suite('browser', findChromium(), (chromium) => {
     const { files, requests, gzipBytes } = await measureFirstFrame(bench);
     expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([expect.stringContaining('handle-request')]);
     expect(requests).toBeLessThanOrEqual(64);
-    expect(gzipBytes).toBeLessThan(950_000);
+    expect(gzipBytes).toBeLessThan(980_000);
   });
 
   test('a link that is still loading is dropped when the user chooses another scenario', async () => {

@@ -228,6 +228,34 @@ test.for([
   expect(foldedRows(session)[0]).toBe(`alice set /flag green → CONNECTIONLOSS ${ending}`);
 });
 
+function fatesOf(clients: string, lines: string): string[] {
+  const text = `clients: ${clients}\nscript: [{ until: all serving }, { until: alice is connected }, ${lines}, { wait: 30s }]`;
+  const session = openSession({ text, file: 'fates.yaml' });
+  moveTo(session, { end: true });
+  return activeBranch(session).eventLog.live.steps.flatMap(({ facts }) => (facts.kind === 'fate' ? facts.fate.is : []));
+}
+
+test('a write to a leader that’s already deposed gets its ending', () => {
+  const lines = '{ pause: s3 }, { wait: 13s }, { alice: create /a, async: true }, { wait: 100ms }, { resume: s3 }';
+  expect(fatesOf('[{ name: alice, servers: s3, timeout: 40s }]', lines)).toEqual(['dropped']);
+});
+
+test('each of many writes without a reply gets the right ending', () => {
+  const lines = '{ hold: { from: s1, to: alice, times: 500 } }, { repeat: 70, do: { alice: create /n$it, async: true } }';
+  expect(fatesOf('[{ name: alice, servers: s1 }]', lines)).toEqual(Array.from({ length: 70 }, () => 'committed'));
+});
+
+test('a new leader finishes an expiry, and the znode stays until then', () => {
+  const session = open('basics/ephemeral-znode');
+  while (stateOf(session).live.progress.current?.facts.kind !== 'expiry') pressNext(session, 1);
+  performClick(session, '{"kill":"leader"}', session.time);
+  const copies = (): unknown => stateOf(session).stage.subject!.servers.map(({ znode }) => znode!.value);
+  while (!pressNext(session, 1)[0]!.includes('now leads')) expect(copies()).toEqual(['alice', 'alice', 'alice']);
+  expect(pressNext(session, 1)).toEqual(['s2 commits 1.4, which ends alice’s session and deletes its ephemeral znode /owner.']);
+  expect(copies()).toEqual([null, null, 'alice']);
+  expect(stateOf(session).stage.subject!.clients[0]).toMatchObject({ kind: 'expired' });
+});
+
 test('a lost ACK commits 200 ms late if the quorum needs it, and not otherwise', () => {
   const commitTimes = [[], [{ kill: 's2' }]].map((faults) => {
     const session = open('basics/one-write');
@@ -236,7 +264,8 @@ test('a lost ACK commits 200 ms late if the quorum needs it, and not otherwise',
     const { stage, cursor } = stateOf(session);
     expect(stage.messages.filter(({ isFollowed }) => isFollowed).map(({ title }) => title)).toEqual(['ACK 1.3']);
     performClick(session, JSON.stringify({ drop: { type: 'ACK', inFlight: 'true', resend: 'true' } }), session.time);
-    expect(pressNext(session, 1)).toEqual([expect.stringMatching(/commits it/)]);
+    const sentence = faults.length === 0 ? /^s2 and s3 .* commits it/ : /^s1’s resent ACK arrives after 20\d ms\. s1 and s3 .* commits it/;
+    expect(pressNext(session, 1)).toEqual([expect.stringMatching(sentence)]);
     return Math.round((session.time - cursor.time) / 100_000) * 100;
   });
   expect(commitTimes).toEqual([0, 200]);

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { drawBelow, makeKey, streamOf } from '../../src/base/random.ts';
 import type { Item } from '../../src/base/step.ts';
-import { parseZxid, zxidText } from '../../src/base/zxid.ts';
+import { epochOf, parseZxid, zxidText } from '../../src/base/zxid.ts';
 import { logView, serverView } from '../../src/ensemble/views.ts';
 import type { Frame } from '../../src/view/frame.ts';
 import { COURSE_MAX_MS, timeOnCourse, type Course } from '../../src/view/live/course.ts';
@@ -187,12 +187,13 @@ test('each server shows what it has fsynced, acked, and applied, and the leader 
         const isCommitted =
           find('committed', event).some(({ note }) => note.zxid === zxid) ||
           find('established', event).some((each) => each.note.history >= zxid && logs.get(each.node)!.includes(zxid));
+        const isSuperseded = find('established', event).some(({ note }) => note.epoch > epochOf(zxid));
         const isReported = find('log-synced', event).some((each) => isOwn(each) && each.event > logged && each.note.zxid >= zxid);
         // A paused server's disk still finishes, but its thread can't say so.
         const hasDiskFinished = diskEvents.some((each) => isOwn(each) && logged < each.event && each.event <= event);
         const truth = {
           isFsynced: logs.get(node)!.includes(zxid) && (isReported || (write.isFsynced && hasDiskFinished)),
-          ack: isReceived ? 'received' : isSent ? 'sent' : 'none',
+          ack: isReceived ? 'received' : isSent && !isSuperseded ? 'sent' : 'none',
           isApplied:
             role !== 'down' &&
             role !== 'off' &&
@@ -236,6 +237,18 @@ test('a serving server shows a znode exactly if it has applied its create, and a
     }
   expect(wrong).toEqual([]);
   expect(answers).toBeGreaterThan(50);
+});
+
+test('a server’s znode doesn’t change while it’s down', () => {
+  const pairs = runs().flatMap(({ rests }) => rests.slice(1).map(({ frame }, i) => [rests[i]!.frame.stage, frame.stage]));
+  const copies = pairs.flatMap((stages) =>
+    stages[0]!.servers.flatMap((_, i) => {
+      const [before, after] = stages.map(({ servers, subject }) => (servers[i]!.role === 'down' ? subject?.servers[i]!.znode : null));
+      return before && after?.path === before.path ? { before: before.value, after: after.value } : [];
+    }),
+  );
+  expect(copies.filter(({ before, after }) => before !== after)).toEqual([]);
+  expect(copies.length).toBeGreaterThan(10);
 });
 
 test('a looking server shows its latest vote and comparison, and counts a quorum once it has seen one', () => {

@@ -16,18 +16,24 @@ interface ZnodeProps {
 }
 
 export function ZnodeCard({ znode, isRunning, nameOf, explainsWatch = false }: ZnodeProps): ReactElement {
-  const { path, value, isStale, owner, watchers } = znode;
+  const { path, value, isStale, watchers } = znode;
+  const remark = describeCopy(znode, isRunning, nameOf);
   return (
     <ValueCard
       look={value === null ? 'missing' : isStale ? 'stale' : 'committed'}
       text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}
     >
       <b>{path}</b>
-      {owner !== null && <span>{SERVER_TEXT.owner(owner, nameOf)}</span>}
-      {owner === null && value !== null && (isStale || !isRunning) && <span>{isRunning ? SERVER_TEXT.stale : SERVER_TEXT.onDisk}</span>}
+      {remark !== null && <span>{remark}</span>}
       <WatchFlag watchers={watchers.map(nameOf)} isExplained={explainsWatch} />
     </ValueCard>
   );
+}
+
+function describeCopy({ value, isStale, owner }: ZnodeCopy, isRunning: boolean, nameOf: NameStyle): string | null {
+  if (isStale && isRunning) return SERVER_TEXT.stale;
+  if (owner !== null) return SERVER_TEXT.owner(owner, nameOf);
+  return value === null || isRunning ? null : SERVER_TEXT.onDisk;
 }
 
 interface WatchProps {

@@ -94,6 +94,7 @@ function onAnimationFrame(now: number): boolean {
   if (state.guide !== null) playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
   else if (state.speed === null) playPaced(state, now);
   else {
+    leaveCourse(pacer);
     const isRecent = state.speed < REAL_TIME && state.cursor.time - (state.narration?.at ?? -Infinity) < 2 * state.speed;
     offerCaption(pacer, state, isRecent ? eventCaption(state) : null);
     publish({ factor: state.speed / REAL_TIME, step: null });

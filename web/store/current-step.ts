@@ -54,3 +54,8 @@ export function consoleStart({ guide, run }: LessonState): number {
   const [start] = guide?.begun ?? [];
   return start === undefined || run?.beats[0]?.panes.includes('console') === true ? 0 : start.event;
 }
+
+/** Whether Next goes by steps. Lessons have their own narration, and programs and real clients have few steps, so those go by key events. */
+export function followsSteps({ guide, run }: State): boolean {
+  return guide === null && run?.hasPrograms === false && run.recorded === null;
+}

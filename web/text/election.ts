@@ -28,7 +28,8 @@ const TIES = { epoch: '', zxid: 'The epochs are equal. ', sid: 'The epochs and z
 
 export const BALLOT_TEXT = {
   vote: 'votes for',
-  count: (agree: number, needed: number | null): string => (needed === null ? `${agree} in favor` : `${agree} of ${needed} needed`),
+  count: (agree: number, needed: number | null): string =>
+    needed === null ? `Votes: ${agree}` : `${agree} of ${needed} votes${agree >= needed ? ' ✓' : ''}`,
 } as const;
 
 /** What decided a server's latest comparison. A short one leaves out the candidates. */

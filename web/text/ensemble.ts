@@ -181,7 +181,7 @@ export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: b
 export const sceneLabel = ({ servers }: StageViewModel): string =>
   servers.map((server) => `${server.name}: ${roleName(server)}`).join(', ');
 
-export const LINK_MARK_LABELS = { cut: 'Cut', oneWay: 'One-way cut', reset: 'Connection reset' } as const;
+export const LINK_MARK_LABELS = { cut: 'Cut', oneWay: 'One-way cut', reset: 'Connection reset', resent: 'dropped, then resent' } as const;
 export const linkHint = (one: string, other: string): string => `Link ${one} ↔ ${other}: click to cut it or set its loss and delay`;
 export const dropCountText = (n: number): string => `dropped${n === 1 ? '' : n === 2 ? ' twice' : ` ${n} times`}`;
 export const retransmissionText = (n: number): string => `try ${n + 1}`;

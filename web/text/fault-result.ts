@@ -157,7 +157,8 @@ export function listRemarks(result: FaultResult): string[] {
     exited.length > 0 && `${listText(exited, 'server')} exited because of an error.`,
     unaware.length > 0 && `${listText(unaware, 'server')} hadn’t noticed being cut off.`,
     spared.length > 0 && !isRunning && `The expiry wasn’t committed for ${listText([...new Set(spared)], 'client')}.`,
-    lacksWrites(result) && 'No client kept writing, so the outage couldn’t be measured.',
+    lacksWrites(result) &&
+      `No client kept writing, so ${result.impact.kind === 'stopped' ? 'the outage’s end' : 'the outage'} couldn’t be measured.`,
   ];
   return remarks.filter((remark) => remark !== false);
 }

@@ -1,16 +1,19 @@
 /** The two steps of a session's expiry: the leader gives up on it, and then commits the transaction that deletes its ephemeral znodes. */
 import type { EventNote } from '../../actions/note.ts';
 import { peek } from '../../base/parts.ts';
+import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { committedTxn } from '../../text/narration/event-lines.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import type { Txn } from '../../zookeeper/zab/txn.ts';
+import { hasPrograms } from '../application/history.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { sessionOwnerName } from '../record/session-owners.ts';
-import { describeCommit, type CommitFacts } from './commit-step.ts';
-import type { NextStep, StepHistory } from './steps.ts';
+import type { NextStep, Step, StepHistory } from './steps.ts';
 
 /** Why a session is no longer its client's: the client declared it expired, or has opened another. Null if it still is. */
 export type OldSession = 'given-up' | 'replaced' | null;
@@ -18,7 +21,7 @@ export type OldSession = 'given-up' | 'replaced' | null;
 export type ExpiryFacts = { readonly client: string; readonly old: OldSession } & (
   | /** `isForced` is set if a script line or a click expired the session, instead of its timeout. */
     { readonly kind: 'expiry'; readonly server: string; readonly isForced: boolean; readonly hasQuorum: boolean }
-  | ({ readonly kind: 'session-end'; readonly deleted: readonly string[] } & CommitFacts)
+  | { readonly kind: 'session-end'; readonly deleted: readonly string[]; readonly leader: string; readonly zxid: string }
 );
 
 /** Playback pauses once for the sessions that expire within this time. */
@@ -36,7 +39,7 @@ export function expiryStep({ steps, isChaosOn }: StepHistory, ensemble: Ensemble
     const names = makeNameLookup(ensemble);
     const owner = eventLog.sessionOwners.get(session);
     const client = owner === undefined ? sessionOwnerName(ensemble, session) : names.node(owner);
-    const old = eventLog === null || owner === undefined ? null : findWhyOld(eventLog, ensemble, owner, session);
+    const old = owner === undefined ? null : findWhyOld(eventLog, ensemble, owner, session);
     return {
       sequence: { topic: 'expiry', first: id, count: 2, isBrief: false, session },
       index: 1,
@@ -46,18 +49,36 @@ export function expiryStep({ steps, isChaosOn }: StepHistory, ensemble: Ensemble
     };
   }
   const txn = committedTxn(ensemble);
-  const body = txn === null ? null : bodyOf(txn);
-  if (body?.type !== 'closeSession') return null;
-  const last = steps.findLast(({ sequence }) => sequence.topic === 'expiry' && sequence.session === txn?.session);
+  const step = txn && sessionEndStep(steps, txn, node, makeNameLookup(ensemble).node(node));
+  return step === null || isFirstOf('session-end') ? step : { ...step, isQuiet: true };
+}
+
+/** A new leader commits an expiry that its predecessor proposed. The event that establishes it has a step, so this one comes with an UPTODATE. */
+export function inheritedExpiryStep({ live, commits }: EventLog, ensemble: Ensemble): NextStep | null {
+  const { effect, node } = ensemble.world.record;
+  if (effect?.type !== 'send' || effect.packet.type !== 'UPTODATE' || hasPrograms(ensemble)) return null;
+  const established = live.followed.leaders.at(-1)?.event ?? 0;
+  const leader = makeNameLookup(ensemble).node(node);
+  for (const { txn } of commits.txns.slice(countUpToEvent(commits.txns, established - 1), countUpToEvent(commits.txns, established))) {
+    const step = sessionEndStep(live.steps, txn, node, leader);
+    if (step !== null) return { ...step, isQuiet: true };
+  }
+  return null;
+}
+
+function sessionEndStep(steps: readonly Step[], txn: Txn, node: number, leader: string): NextStep | null {
+  const body = bodyOf(txn);
+  if (body.type !== 'closeSession') return null;
+  const last = steps.findLast(({ sequence }) => sequence.topic === 'expiry' && sequence.session === txn.session);
   if (last?.facts.kind !== 'expiry') return null;
   const deleted = body.paths2Delete;
   const [path] = deleted;
   return {
     sequence: last.sequence,
     index: 2,
-    facts: { kind: 'session-end', client: last.facts.client, old: last.facts.old, deleted, ...describeCommit(ensemble, note) },
-    focus: { node, zxid: note.zxid, ...(path !== undefined && { path }) },
-    ...((path === undefined || !isFirstOf('session-end')) && { isQuiet: true }),
+    facts: { kind: 'session-end', client: last.facts.client, old: last.facts.old, deleted, leader, zxid: zxidText(txn.zxid) },
+    focus: { node, zxid: txn.zxid, ...(path !== undefined && { path }) },
+    ...(path === undefined && { isQuiet: true }),
   };
 }
 

@@ -1,12 +1,13 @@
 /** The last step of a write whose client never got an answer. It says whether the write took effect, once nothing can change that. */
 import { peek } from '../../base/parts.ts';
-import { zxidText } from '../../base/zxid.ts';
+import { epochOf, zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { packetsInFlight } from '../../kernel/network-faults.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { eventThatLogged } from '../record/log-history.ts';
@@ -26,17 +27,25 @@ export type Fate =
 
 /** If a write's leader is gone, the next one decides what survives. A commit is only told without one after this long. */
 const SUCCESSOR_US = 2_000_000;
+/** Only this many of the oldest unsettled writes are checked after an event. */
+const CHECKED_MAX = 8;
 /** Requests are nested this deep in a thread's effects at most. */
 const DEPTH_MAX = 6;
 
 /** Returns the fate of the first unsettled write that has one by now. */
 export function fateStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
   const { unsettled, followed } = eventLog.live;
+  let left = CHECKED_MAX;
   for (const last of unsettled.values()) {
+    if (left-- === 0) break;
     const { sequence, index, facts, focus, isQuiet } = last;
-    const call = followed.calls.findLast((each) => each.sequence === sequence);
-    const write = followed.writes.findLast((each) => each.sequence === sequence);
-    const successor = followed.leaders.find(({ event }) => event > (call?.event ?? Infinity));
+    const call = followed.callIndex.get(sequence);
+    const write = followed.writes
+      .slice(countUpToEvent(followed.writes, call?.event ?? Infinity))
+      .find((each) => each.sequence === sequence);
+    // A deposed leader may propose a write after its successor has taken over.
+    const proposedIn = write === undefined ? Infinity : epochOf(write.txn.zxid);
+    const successor = followed.leaders.find(({ event, epoch }) => event > (call?.event ?? Infinity) || epoch > proposedIn);
     const fate =
       write === undefined ? findLoss(ensemble, call, successor !== undefined) : findOutcome(eventLog, ensemble, last, write, successor);
     if (fate === null) continue;

@@ -53,12 +53,14 @@ export interface AckRecord {
 
 export interface FollowedHistory {
   readonly calls: FollowedCall[];
+  /** The same, by session and xid, and by sequence. */
+  readonly callIndex: Map<string | StepSequence, FollowedCall>;
   readonly writes: FollowedWrite[];
   readonly acks: AckRecord[];
   /** The events that sent a message of a request, a watch, an expiry, or a learner's synchronization. */
   readonly sends: { readonly event: number }[];
   /** Each new leader, with the end of the history that it established. */
-  readonly leaders: { readonly event: number; readonly node: number; readonly history: Zxid }[];
+  readonly leaders: { readonly event: number; readonly node: number; readonly epoch: number; readonly history: Zxid }[];
 }
 
 /** A packet of the steps that the latest event sent. For a notification, `sequence` is that of the request that set the watch. */
@@ -70,16 +72,23 @@ export interface FollowedSend {
   readonly call?: FollowedCall;
 }
 
-/** A message that belongs to an older entry than this counts as background traffic, which limits the work per packet. */
+/** A message that belongs to an older write or step than this counts as background traffic, which limits the work per packet. */
 const RECENT_MAX = 64;
 
 export function makeFollowedHistory(): FollowedHistory {
-  return { calls: [], writes: [], acks: [], sends: [], leaders: [] };
+  return { calls: [], callIndex: new Map(), writes: [], acks: [], sends: [], leaders: [] };
 }
 
 export function followedHistoryUpTo({ calls, writes, acks, sends, leaders }: FollowedHistory, id: number): FollowedHistory {
   const upTo = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
-  return { calls: upTo(calls), writes: upTo(writes), acks: upTo(acks), sends: upTo(sends), leaders: upTo(leaders) };
+  const past = { ...makeFollowedHistory(), writes: upTo(writes), acks: upTo(acks), sends: upTo(sends), leaders: upTo(leaders) };
+  for (const call of upTo(calls)) addCall(past, call);
+  return past;
+}
+
+function addCall({ calls, callIndex }: FollowedHistory, call: FollowedCall): void {
+  calls.push(call);
+  callIndex.set(`${call.session} ${call.xid}`, call).set(call.sequence, call);
 }
 
 /** Whether the message belongs to the steps. Those of an election and a synchronization always do, apart from a connection's handshake. */
@@ -119,8 +128,8 @@ function findRecent<T>(list: readonly T[], isWanted: (entry: T) => boolean): T |
   return undefined;
 }
 
-const findCall = ({ calls }: FollowedHistory, session: string | undefined, xid: number): FollowedCall | undefined =>
-  findRecent(calls, (call) => call.xid === xid && call.session === session);
+const findCall = ({ callIndex }: FollowedHistory, session: string | undefined, xid: number): FollowedCall | undefined =>
+  callIndex.size === 0 ? undefined : callIndex.get(`${session} ${xid}`);
 
 const findWrite = ({ writes }: FollowedHistory, zxid: Zxid | undefined): FollowedWrite | undefined =>
   findRecent(writes, ({ txn }) => txn.zxid === zxid);
@@ -130,9 +139,9 @@ function recordNote(history: StepHistory, ensemble: Ensemble, note: EventNote): 
   const { id: event, node } = ensemble.world.record;
   // A standalone server takes over from itself when it restarts.
   const isStandalone = ensemble.servers.length === 1;
-  if (note.type === 'established') followed.leaders.push({ event, node, history: note.history });
+  if (note.type === 'established') followed.leaders.push({ event, node, epoch: note.epoch, history: note.history });
   else if (isStandalone && note.type === 'serving' && note.serving)
-    followed.leaders.push({ event, node, history: serverView(ensemble, node).lastProcessedZxid });
+    followed.leaders.push({ event, node, epoch: 0, history: serverView(ensemble, node).lastProcessedZxid });
   else if (note.type === 'broadcast') {
     const { txn } = note;
     const sequence = findCall(followed, txn.session, txn.cxid)?.sequence ?? findExpiry(history, txn);
@@ -169,8 +178,9 @@ function findOwner(
   if (packet.type === 'REQUEST') return findCall(followed, packet.request.session, packet.request.cxid);
   if (packet.type !== 'SYNC') return messageCategory(packet) === 'broadcast' ? findWrite(followed, packet.zxid) : undefined;
   // The leader's SYNC doesn't say which request it answers.
-  const open = [...openRequests.values()];
-  return findRecent(followed.calls, (call) => call.isSync && call.server === to && open.some(({ sequence }) => sequence === call.sequence));
+  return [...openRequests.values()]
+    .map(({ sequence }) => followed.callIndex.get(sequence))
+    .find((call) => call?.isSync === true && call.server === to);
 }
 
 function recordCall(
@@ -188,7 +198,7 @@ function recordCall(
   if (sent === undefined || sequence === undefined) return undefined;
   const isOfRecipe = sequences.some(({ call }) => call === sent.call);
   const call = { event, sequence, session, xid, server, isSync: sent.operation.op === 'sync', isOfRecipe };
-  followed.calls.push(call);
+  addCall(followed, call);
   return call;
 }
 

@@ -11,6 +11,8 @@ export interface RecentDrop {
   readonly label: string;
   /** Virtual times of the drops or of the reset, in microseconds. Later drops of a packet may lie ahead of the cursor. */
   readonly times: readonly number[];
+  /** Virtual time of the transmission that gets through; Infinity for none. */
+  readonly resentAt: number;
   /** Virtual time at which the mark disappears. */
   readonly until: number;
 }
@@ -29,12 +31,13 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
       if (note.type === 'connection-reset') {
         const from = Math.min(node, note.other);
         const to = Math.max(node, note.other);
-        latest.set(`${from}-${to}`, { kind: 'reset', from, to, label: '', times: [at], until: at + VISIBLE_US });
+        latest.set(`${from}-${to}`, { kind: 'reset', from, to, label: '', times: [at], resentAt: Infinity, until: at + VISIBLE_US });
       } else if (note.type === 'packet-dropped') {
         const { sender: from, receiver: to, packet, zxid, port, retriesAt, arrives } = note;
         const label = zxid > 0 && port === 'quorum' && packet !== 'PING' ? `${packet} ${zxidText(zxid)}` : packet;
         const times = [at, ...(arrives ? retriesAt.slice(0, -1) : retriesAt)];
-        const incident: RecentDrop = { kind: 'drop', from, to, label, times, until: (retriesAt.at(-1) ?? at) + VISIBLE_US };
+        const resentAt = arrives ? (retriesAt.at(-1) ?? Infinity) : Infinity;
+        const incident: RecentDrop = { kind: 'drop', from, to, label, times, resentAt, until: (retriesAt.at(-1) ?? at) + VISIBLE_US };
         // The packet that takes longest holds up the others, so it's the one to show.
         if (incident.until >= (latest.get(`${from}>${to}`)?.until ?? 0)) latest.set(`${from}>${to}`, incident);
       }

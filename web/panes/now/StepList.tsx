@@ -107,7 +107,7 @@ const Row = memo(({ row, isLatest, isNewest, isCurrent }: RowProps): ReactElemen
   const request = summarizeRequest(row);
   const winner = row.steps.findLast(({ facts }) => facts.kind === 'winner');
   const target = winner ?? last;
-  const time = tenthsText((winner ?? row.steps[0]).at);
+  const time = tenthsText(row.steps[0].at);
   return (
     <li className="now-row" data-current={isCurrent || undefined} data-newest={isNewest || undefined}>
       <button

@@ -9,9 +9,10 @@ import './captions.css';
 
 export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElement {
   const { stage, layout } = view;
-  // Sites and sides leave no room for a tally.
+  // Sites, sides, and a phone's detailed cards leave no room for a tally.
   const hasPanels = layout.panels.length + layout.sides.length > 0;
-  const round = hasPanels ? 0 : Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
+  const isCrowded = hasPanels || (layout.card.hasDetails === true && !layout.hasCorners);
+  const round = isCrowded ? 0 : Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
   const hasTitle = round > 0 && layout.hasCorners && !layout.isRing && layout.width > 600;
   const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
   return (

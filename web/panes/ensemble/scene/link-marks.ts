@@ -64,9 +64,10 @@ export function placeLinkMarks(view: SceneView, time: number): LinkMark[] {
     if (back?.text !== text) add(from, to, null, back === undefined ? text : `${nodeName(stage, from)} → ${nodeName(stage, to)}: ${text}`);
     else if (from < to) add(from, to, null, text);
   }
-  for (const { kind, from, to, label, count } of incidents) {
+  for (const { kind, from, to, label, count, resentAt } of incidents) {
+    const outcome = resentAt <= time ? LINK_MARK_LABELS.resent : dropCountText(count);
     // The sign on the link says the same, so a label that has no room is shortened or left out.
-    const texts = kind === 'reset' ? [LINK_MARK_LABELS.reset] : [`${label} ${dropCountText(count)}`, dropCountText(count)];
+    const texts = kind === 'reset' ? [LINK_MARK_LABELS.reset] : [`${label} ${outcome}`, outcome];
     const mark = texts.map((text) => place(from, to, null, text)).find((each) => each?.isCovering === false) ?? null;
     if (mark !== null) marks.push(mark);
   }
