@@ -37,6 +37,14 @@ export function scriptMemoryOf({ parts, driver }: World): ScriptMemory {
   return memory !== null && isMemory(memory) ? memory : EMPTY;
 }
 
+export function hasExpired(world: World, session: string): boolean {
+  return scriptMemoryOf(world).expired.some((each) => each.session === session);
+}
+
+export function isExpiryProposed(world: World, session: string): boolean {
+  return scriptMemoryOf(world).open.some((each) => each.session === session && each.isExpiring);
+}
+
 export function rememberEvent(world: World): void {
   for (const note of notesOf(world.record)) {
     const change = changeFor(world, note);
@@ -44,7 +52,7 @@ export function rememberEvent(world: World): void {
   }
 }
 
-/** As in the measurement `expired`, a session expires when the servers commit its end or its client gives it up, whichever comes first. */
+/** A session expires when the servers commit its end or its client gives it up, whichever comes first. */
 function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null {
   switch (note.type) {
     case 'acted': {
@@ -73,17 +81,15 @@ function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null 
 }
 
 function withSession(world: World, session: string, facts: Partial<KnownSession>): Partial<ScriptMemory> | null {
-  const { open, expired } = scriptMemoryOf(world);
-  if (session === NO_SESSION || expired.some((each) => each.session === session)) return null;
+  const { open } = scriptMemoryOf(world);
+  if (session === NO_SESSION || hasExpired(world, session)) return null;
   const known = open.find((each) => each.session === session);
   return { open: [...open.filter((each) => each !== known), { session, client: null, isExpiring: false, ...known, ...facts }] };
 }
 
-function withExpiries(world: World, hasExpired: (session: KnownSession) => boolean): Partial<ScriptMemory> | null {
+function withExpiries(world: World, isOver: (session: KnownSession) => boolean): Partial<ScriptMemory> | null {
   const { open, expired } = scriptMemoryOf(world);
-  return open.some(hasExpired)
-    ? { open: open.filter((each) => !hasExpired(each)), expired: [...expired, ...open.filter(hasExpired)] }
-    : null;
+  return open.some(isOver) ? { open: open.filter((each) => !isOver(each)), expired: [...expired, ...open.filter(isOver)] } : null;
 }
 
 /** `closed` is null for a new leader, which commits its whole log. A server that isn't serving may be replaying a log that it will truncate. */

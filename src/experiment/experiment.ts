@@ -202,7 +202,7 @@ function parseSetting(text: string, file: string, values: readonly string[], ope
     const threshold = parseThreshold(each);
     return threshold !== null && units.has(threshold.name) ? [{ ...threshold, text: each }] : [];
   });
-  const readings = measureReadings(monitor.outcome.readings, monitor.measurements, ensemble, 0);
+  const readings = measureReadings(monitor.outcome.readings, ensemble, 0);
   return {
     values,
     text,

@@ -88,7 +88,7 @@ function measureWorkload(state: MeasurementState, tally: WorkloadTally, ensemble
   const stop = classifyStop(state, blocked);
   const isPending: Readonly<Record<string, boolean>> = {
     lost: isLossPending(state, tally, ensemble),
-    expired: isExpiryPending(state, tally, ensemble, now),
+    expired: isExpiryPending(tally, ensemble, now),
   };
   const isLowerBound: Partial<Record<MeasurementKind, boolean>> = {
     outage: tally.hasUnfinishedWait || unfinished.length > 0,

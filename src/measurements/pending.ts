@@ -1,4 +1,5 @@
 /** Tells whether a count could still rise because of what has already happened. */
+import { hasExpired } from '../actions/script-memory.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible } from '../ensemble/health.ts';
@@ -18,22 +19,18 @@ export function isLossPending(state: MeasurementState, { name }: WorkloadTally, 
   return isAtRisk && (state.confirmedWrites.get(name)?.length ?? 0) > 0 && findWorkingQuorum(ensemble) === null;
 }
 
-export function isExpiryPending(state: MeasurementState, { clients }: WorkloadTally, ensemble: Ensemble, now: number): boolean {
+export function isExpiryPending({ clients }: WorkloadTally, ensemble: Ensemble, now: number): boolean {
   const active = [...clients.values()].filter(({ to, waiting }) => now < to || waiting > 0);
-  return hasUnservedSession(state, ensemble, active);
+  return hasUnservedSession(ensemble, active);
 }
 
 /** Whether one of the clients has a session that it can't keep alive. */
-export function hasUnservedSession(
-  { expiries }: MeasurementState,
-  ensemble: Ensemble,
-  clients: readonly Pick<ClientTally, 'node' | 'hasWritten'>[],
-): boolean {
+export function hasUnservedSession(ensemble: Ensemble, clients: readonly Pick<ClientTally, 'node' | 'hasWritten'>[]): boolean {
   const { world } = ensemble;
   const quorum = findWorkingQuorum(ensemble);
   return clients.some((client) => {
     const { session, closing } = peek(world.parts, clientRefAt(world, client.node));
-    const isOpen = session !== NO_SESSION && !closing && expiries.get(session) !== 'counted';
+    const isOpen = session !== NO_SESSION && !closing && !hasExpired(world, session);
     return isOpen && !canBeServed(ensemble, quorum, client);
   });
 }

@@ -1,7 +1,6 @@
 /** Follows the clients' sessions: a process's first connection isn't measured, and each expiry counts once. */
-import type { EventNote } from '../actions/note.ts';
-import type { EventRecord } from '../kernel/world.ts';
-import type { Checker } from '../properties/checker.ts';
+import { scriptMemoryOf } from '../actions/script-memory.ts';
+import type { EventRecord, World } from '../kernel/world.ts';
 import { isOnlyConnecting } from './outages.ts';
 import { updateRequest } from './requests.ts';
 import type { MeasurementState } from './state.ts';
@@ -25,26 +24,14 @@ export function onFirstConnection(state: MeasurementState, { node, at }: EventRe
   state.connected.add(node);
 }
 
-/** A session counts as expired when the servers commit its end or its client gives it up, whichever comes first. */
-export function followExpiry(state: MeasurementState, { node, at }: EventRecord, note: EventNote, checker: Checker): void {
-  const { expiries } = state;
-  if (note.type === 'client-expired') countExpiry(state, note.session, node, at);
-  else if (note.type === 'session-expired' && !expiries.has(note.session)) expiries.set(note.session, 'proposed');
-  // An isolated leader's expiry never takes effect, and the client may later close the session itself.
-  else if (note.type === 'client-session' && expiries.get(note.session) === 'proposed') expiries.delete(note.session);
-  else if (note.type === 'session-closed' && expiries.has(note.session)) {
-    const session = checker.state.ghost.sessions.get(note.session);
-    if (session !== undefined && session.closed < Infinity) countExpiry(state, note.session, session.client, at);
+/** Charges each new expiry to the workloads that its client is part of. */
+export function countExpiries(state: MeasurementState, world: World): void {
+  const { expired } = scriptMemoryOf(world);
+  for (const { client: node } of expired.slice(state.countedExpiries)) {
+    for (const tally of state.workloads.values()) {
+      const client = node === null ? undefined : tally.clients.get(node);
+      if (client !== undefined && (world.record.at < client.to || client.waiting > 0)) tally.expired += 1;
+    }
   }
-}
-
-function countExpiry(state: MeasurementState, session: string, node: number, at: number): void {
-  const { expiries, workloads } = state;
-  if (expiries.get(session) === 'counted') return;
-  expiries.set(session, 'counted');
-  if (state.followsSessions) state.expiredClients = [...state.expiredClients, node];
-  for (const tally of workloads.values()) {
-    const client = tally.clients.get(node);
-    if (client !== undefined && (at < client.to || client.waiting > 0)) tally.expired += 1;
-  }
+  state.countedExpiries = expired.length;
 }

@@ -13,7 +13,7 @@ import { adoptLeader, findLostWrites } from './lost-writes.ts';
 import { abandonWait } from './outages.ts';
 import { followRequests, NO_WORKLOAD, type RequestChange } from './requests.ts';
 import { listSamples, type RequestSample } from './samples.ts';
-import { followExpiry, onFirstConnection } from './sessions.ts';
+import { countExpiries, onFirstConnection } from './sessions.ts';
 import { copyWorkloadTally, joinWorkload, makeRequestTally, measuredTime, openWorkload, type WorkloadTally } from './tally.ts';
 
 export interface EstablishedLeader {
@@ -37,11 +37,7 @@ export interface MeasurementState {
   mayHaveLostWrites: boolean;
   /** The clients whose current process has had a session. */
   readonly connected: Set<number>;
-  readonly expiries: Map<string, 'proposed' | 'counted'>;
-  /** The node of each expired session's client. The array is replaced, never modified. */
-  expiredClients: readonly number[];
-  /** Whether expiries are counted even without a workload. */
-  readonly followsSessions: boolean;
+  countedExpiries: number;
   hasFaults: boolean;
   hasUnsafeDisk: boolean;
   /** Whether a machine has lost power since the latest leader was established. */
@@ -62,7 +58,7 @@ export interface MeasurementState {
   readonly measuredLines: readonly (string | null)[];
 }
 
-export function makeMeasurementState(measuredLines: readonly (string | null)[], followsSessions = false): MeasurementState {
+export function makeMeasurementState(measuredLines: readonly (string | null)[]): MeasurementState {
   const background = makeBackgroundTraffic();
   return {
     workloads: new Map(),
@@ -72,9 +68,7 @@ export function makeMeasurementState(measuredLines: readonly (string | null)[], 
     newestLeader: null,
     mayHaveLostWrites: false,
     connected: new Set(),
-    expiries: new Map(),
-    expiredClients: [],
-    followsSessions,
+    countedExpiries: 0,
     hasFaults: false,
     hasUnsafeDisk: false,
     hasLostPower: false,
@@ -97,7 +91,6 @@ export function copyMeasurementState(state: MeasurementState): MeasurementState 
     waiting: new Map(waiting),
     confirmedWrites: new Map([...state.confirmedWrites].map(([name, zxids]) => [name, copyChunkedList(zxids)])),
     connected: new Set(state.connected),
-    expiries: new Map(state.expiries),
     samples: copyChunkedList(samples),
     background: copyBackgroundTraffic(background),
     waits: new Map(waits),
@@ -119,10 +112,9 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
   const { record } = world;
   if (state.changes !== null) state.changes = [];
   for (const note of notesOf(record)) {
-    if (state.workloads.size > 0 || state.followsSessions || state.changes !== null || note.type === 'measure-began') {
+    if (state.workloads.size > 0 || state.changes !== null || note.type === 'measure-began') {
       recordBackgroundTraffic(state.background, note);
       followRequests(state, world, note);
-      followExpiry(state, record, note, checker);
     }
     if (note.type === 'acted') onAction(state, world, note);
     else if (note.type === 'script') onScript(state, record, note);
@@ -131,6 +123,7 @@ export function recordMeasurements(state: MeasurementState, world: World, checke
     else if (note.type === 'node-down') onProcessEnd(state, record);
     else if (note.type === 'client-session' && !state.connected.has(record.node)) onFirstConnection(state, record);
   }
+  if (record.notes.length > 0) countExpiries(state, world);
   if (state.mayHaveLostWrites) findLostWrites(state, checker);
 }
 

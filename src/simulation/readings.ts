@@ -8,7 +8,7 @@ import { serverView } from '../ensemble/views.ts';
 import { reportAt } from '../ensemble/with-program.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import { hasUnservedSession } from '../measurements/pending.ts';
-import type { MeasurementState } from '../measurements/state.ts';
+import { scriptMemoryOf } from '../actions/script-memory.ts';
 import { reportedValue } from '../programs/state.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames, type NumberSource, type Reading } from '../scenario/readings.ts';
@@ -73,7 +73,7 @@ export function takeReadings(state: ReadingState, ensemble: Ensemble): void {
 }
 
 /** Returns the readings as if the run ended at `now`. */
-export function measureReadings(state: ReadingState, measurements: MeasurementState, ensemble: Ensemble, now: number): Measurement[] {
+export function measureReadings(state: ReadingState, ensemble: Ensemble, now: number): Measurement[] {
   const script = scriptStateOf(ensemble.world);
   return state.readings.flatMap((reading): Measurement | Measurement[] => {
     const { name } = reading;
@@ -96,9 +96,8 @@ export function measureReadings(state: ReadingState, measurements: MeasurementSt
         ];
       }
       case 'expired': {
-        const value = measurements.expiredClients.filter((node) => nodes.includes(node)).length;
+        const value = scriptMemoryOf(ensemble.world).expired.filter(({ client }) => client !== null && nodes.includes(client)).length;
         const isPending = hasUnservedSession(
-          measurements,
           ensemble,
           nodes.map((node) => ({ node, hasWritten: false })),
         );

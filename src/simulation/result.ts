@@ -74,7 +74,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
   const violated = properties.filter(({ status }) => status === 'violated');
   const measurements = [
     ...currentMeasurements(monitor.measurements, ensemble, timeReached(simulation)),
-    ...measureReadings(monitor.outcome.readings, monitor.measurements, ensemble, timeReached(simulation)),
+    ...measureReadings(monitor.outcome.readings, ensemble, timeReached(simulation)),
   ];
   const expectations = [
     ...finalExpectationResults(monitor.outcome, run.scenario, ensemble, properties, hasOwnMutations(run), measurements),

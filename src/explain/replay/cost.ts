@@ -57,9 +57,8 @@ export function* measureCost(simulation: ScenarioSimulation, { from, to, last, k
       if (note.type === 'acted' && !note.applied && (note.action.type === 'packet' || note.action.type === 'packets')) missedPackets += 1;
   });
   const stops = (): boolean => checker.circle !== null;
-  const countExpired = (): number => [...measurements.expiries.values()].filter((state) => state === 'counted').length;
   yield* runInSlices(simulation, last, { until: from - 1, stops });
-  const expiredBefore = countExpired();
+  const expiredBefore = measurements.countedExpiries;
   yield* runInSlices(simulation, last, { until: to, stops });
   const unreached = lines.slice(scriptStateOf(world).line);
   if (kept.some(({ origins }) => missedPackets > 0 || unreached.some((line) => origins.includes(line)))) return 'off-course';
@@ -70,7 +69,7 @@ export function* measureCost(simulation: ScenarioSimulation, { from, to, last, k
     .sort((a, b) => b.durationUs - a.durationUs)
     .filter((wait, i, all) => all.findIndex(({ client }) => client === wait.client) === i);
   const violated = checker.violations.flatMap(({ property, at }) => (at >= from ? property : []));
-  return { lost, violated, expired: countExpired() - expiredBefore, waits, end: findEndState(ensemble, checker) };
+  return { lost, violated, expired: measurements.countedExpiries - expiredBefore, waits, end: findEndState(ensemble, checker) };
 }
 
 export function isFree(cost: Cost): boolean {

@@ -3,11 +3,11 @@
  * run programs, or use the `lock` or `elect` recipe.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
+import { hasExpired } from '../../actions/script-memory.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../ensemble/memory.ts';
 import { isRejection, NO_WORKLOAD } from '../../measurements/requests.ts';
-import type { MeasurementState } from '../../measurements/state.ts';
 import { reportedValue } from '../../programs/state.ts';
 import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
@@ -125,7 +125,6 @@ export function isSessionExpired({ world }: Ensemble, { expiries }: ApplicationH
 export function recordApplication(
   { live, sessionOwners, faultSnapshots }: EventLog,
   ensemble: Ensemble,
-  measurements: MeasurementState,
   ended: readonly RequestRecord[],
 ): void {
   const { application: history } = live;
@@ -136,7 +135,7 @@ export function recordApplication(
     if (note.type === 'session-closed') {
       const { session, deleted } = note;
       const owner = sessionOwners.get(session);
-      const isNew = measurements.expiries.get(session) === 'counted' && !history.expiries.some((each) => each.session === session);
+      const isNew = hasExpired(world, session) && !history.expiries.some((each) => each.session === session);
       if (isNew && owner !== undefined) history.expiries.push({ event, at, node: owner, session, deleted });
     } else if (node !== -1 && isSimulatedClient(world, node)) {
       recordRole(history, ensemble, note);

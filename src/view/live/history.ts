@@ -64,7 +64,7 @@ export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks
   const { requests, application } = eventLog.live;
   recordTakeover(eventLog.live, ensemble);
   const ended = recordRequests(requests, ensemble, checks.measurements);
-  recordApplication(eventLog, ensemble, checks.measurements, ended);
+  recordApplication(eventLog, ensemble, ended);
   recordHealth(eventLog, ensemble, checks.checker);
   recordDeparture(eventLog.live, ensemble);
   recordPlayback(eventLog, ensemble, applicationFacts(application, ensemble));
