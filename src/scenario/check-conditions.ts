@@ -87,11 +87,22 @@ export function checkCondition(text: string, outer: Scope): void {
   const withDollars = text.replace(/^((?:not |owner of )*)([\w-]+)(?=[ /])/, (whole, start: string, name: string) =>
     scope.pathNames?.includes(name) === true ? `${start}$${name}` : whole,
   );
-  const near = correctCondition(withDollars, forms, isValid);
+  if (/^(?:not )?[/$]\S* *(?:==?|!==?) *[/$]\S*$/.test(text))
+    fail(
+      scope,
+      `a condition can't compare two znodes or paths. Use "expect" under a create to test its path, or add "on all" if the right side is data`,
+    );
+  const near = withoutDoubleNegative(correctCondition(withDollars, forms, isValid), scope);
   if (near !== null) fail(scope, `unknown condition "${text}". Did you mean "${near}"?`, { swap: [text, near] });
   if (error === UNKNOWN_FORM || error.example === null) explainUnsayable(text, scope, isValid);
   if (error !== UNKNOWN_FORM) throw error;
   fail(scope, `unknown condition "${text}"`, { choices: ['Write it in one of these forms:', ...listNearestForms(text, forms)] });
+}
+
+/** For several servers or clients, the two don't cancel: `not all is not down` means that some are down. */
+function withoutDoubleNegative(text: string | null, { servers, clients }: Scope): string | null {
+  const [, name = '', state] = /^not (\S+) is not (down|connected)$/.exec(text ?? '') ?? [];
+  return servers.includes(name) || clients.includes(name) ? `${name} is ${state}` : text;
 }
 
 /** Throws if the text asks for something that a single condition can't say. */
@@ -107,6 +118,12 @@ function explainUnsayable(text: string, scope: Scope, isValid: (text: string) =>
     fail(
       scope,
       `"${text}" needs no line, because every run fails if a committed write is lost (I-LOSS). To test one znode, write "PATH = DATA on all"`,
+    );
+  const [, client] = /^(?:not )?(\S+) .*\b(?:Expired|Disconnected|SyncConnected)\b/.exec(text) ?? [];
+  if (client !== undefined && isValid(`${client} received no events`))
+    fail(
+      scope,
+      `only znodes' events can be counted. Write "${client} is not connected", or "${client} noted client-expired" for the moment when it learns of an expiry`,
     );
   const [, path, not, word] = /^([/$]\S*) is (not )?(\S+)(?: on .+)?$/.exec(text) ?? [];
   const comparison = `${path} ${not === undefined ? '=' : '!='} ${word} on all`;

@@ -87,7 +87,6 @@ function respell(word: string, slot: WordSlot): string | null {
   // One letter makes s4 another server, and a short word another word.
   if (word.length < 4 || FILLERS.includes(word) || (isNameSlot(slot) && /\d/.test(word))) return null;
   const near = closestMatch(word, slot.options);
-  const isOpposite = (one: string, other: string): boolean =>
-    /^(?:un|dis|non)/i.test(one) && one[0]?.toLowerCase() !== other[0]?.toLowerCase();
-  return near === null || near === 'not' || isOpposite(word, near) || isOpposite(near, word) ? null : near;
+  // A prefix isn't a slip: "disconnected" and "reconnected" don't mean "connected".
+  return near !== 'not' && near?.[0]?.toLowerCase() === word[0]?.toLowerCase() ? near : null;
 }

@@ -2,6 +2,8 @@
 
 type Rewording = readonly [RegExp, string];
 
+const NAME_LIST: Rewording = [/(?<=^[\w, -]+| on [\w, -]+)(?<=(?:^|, | on )[\w-]+) and (?=[\w-]+(?: |$))/, ', '];
+
 const STATES: readonly Rewording[] = [
   [/ (?:not exists?|does not exist|deleted|gone|absent)(?= |$)/, ' missing'],
   [/ missing on any$| exists on (?:none|no server)$/, ' missing on all'],
@@ -21,7 +23,7 @@ const STATES: readonly Rewording[] = [
   [/^(?:no quorum|quorum (?:is )?lost|no leader elected|leader not elected)$/, 'no leader'],
   [/^(?:new leader (?:is )?elected|leader change[ds])$/, 'new leader'],
   [/^([\w-]+) (.+) (?:and|&&) ([\w-]+) \2$/, '$1, $3 $2'],
-  [/(?<=^[\w, -]+| on [\w, -]+)(?<=(?:^|, | on )[\w-]+) and (?=[\w-]+(?: |$))/, ', '],
+  NAME_LIST,
 ];
 
 const SESSIONS: readonly Rewording[] = [
@@ -82,9 +84,15 @@ const COMPARISONS: readonly Rewording[] = [
   [/^(?:data|value) of (\S+) (?:==?|is(?! not)) /, '$1 = '],
 ];
 
+/** As in zkCli, quotes only show where the data ends. */
+function withoutQuotes(comparison: string): string {
+  return comparison.replace(/= (["'])(.+)\1( on .+)?$/, (_, __, data: string, on = ' on all') => `= ${data}${String(on)}`);
+}
+
 export function reword(text: string): string {
   const comparison = COMPARISONS.find(([from]) => from.test(text));
-  if (comparison !== undefined) return text.replace(...comparison);
+  if (comparison !== undefined)
+    return withoutQuotes(text.replace(...comparison)).replace(/ on (?!.* on ).*$/, (servers) => servers.replace(...NAME_LIST));
   const rewordings = [...SESSIONS, ...WATCH_EVENTS, ...ZNODES, ...STATES];
   return rewordings.reduce((sofar, [from, to]) => sofar.replace(from, to), text.replace(CONTRACTION, ' $1 not'));
 }

@@ -45,12 +45,14 @@ export class InputError extends Error {
 
 const NAMES_MAX = 40;
 
-/** The known name that the author probably meant; null if none is close. */
+/** The known name that the author probably meant; null if none is close. Another number isn't a slip: s9 doesn't mean s1. */
 export function nearestName(found: string, known: readonly string[]): string | null {
+  const stem = /^(.*[^\d.])\d{1,2}$/.exec(found)?.[1];
+  if (stem !== undefined && known.some((name) => name.replace(/\d{1,2}$/, '') === stem)) return null;
   return known.find((name) => name.endsWith(`-${found}`)) ?? nearestVersion(found, known) ?? closestMatch(found, known);
 }
 
-/** Message for an unknown name, such as `unknown server "s9": did you mean s1? Expected one of s1, s2, s3`. */
+/** Message for an unknown name, such as `unknown server "S1": did you mean s1? Expected one of s1, s2, s3`. */
 export function unknownNameMessage(what: string, found: string, known: readonly string[]): string {
   const near = nearestName(found, known);
   if (near !== null && known.length > 2 * NAMES_MAX) return `unknown ${what} "${found}": did you mean ${near}?`;

@@ -74,14 +74,21 @@ export function choicesIfImpossibleResult({ op }: Submission, text: string): rea
   if (!OPS_WITHOUT_OUTPUT.includes(op)) return null;
   const field = FIELD.exec(text)?.[1];
   if (OPS_WITH_STAT.includes(op) && field !== undefined) return FIELDS.includes(field) ? null : FIELDS.map((each) => `${each} = VALUE`);
-  const choices = ['ok', ...Object.keys(ERRORS)];
-  return choices.includes(text) ? null : choices;
+  return RESULT_NAMES.includes(text) ? null : RESULT_NAMES;
+}
+
+/** Client libraries spell a result in their own ways, such as NoNodeException, NoNodeError, or NO_NODE. */
+function resultNamed(text: string): string | undefined {
+  const letters = text.replace(/^KeeperException\W|[_ -]/g, '').toUpperCase();
+  return RESULT_NAMES.find((name) => ['', 'EXCEPTION', 'ERROR'].some((suffix) => name.toUpperCase() + suffix === letters));
 }
 
 /** What to write instead of an expected result that's probably not meant as data; null for any other. */
 export function adviseOnExpectedResult(text: string): { readonly text: string; readonly result?: string } | null {
   const denied = /^(?:not|!=|no) (.+)$/.exec(text)?.[1];
-  if (/^(?:success|succeeds|exists)$/.test(text) || (denied !== undefined && denied !== 'OK' && (denied in ERRORS || denied === 'error')))
+  const name = resultNamed(text);
+  if (name !== undefined && name !== text && text !== 'OK') return { text: `Write "expect: ${name}"`, result: name };
+  if (/^(?:success|succeeds|exists|(?:not|no) error)$/.test(text) || (resultNamed(denied ?? '') ?? 'ok') !== 'ok')
     return { text: 'To expect success, write "expect: ok"', result: 'ok' };
   if (/^(?:error|fails?|failure|not ok|missing)$/i.test(text)) return { text: 'Name the error, such as NONODE, or list several' };
   if (denied !== undefined) return { text: `"expect" can't be negated, but a condition can, as in "check: /a != ${denied} on all"` };

@@ -49,10 +49,13 @@ describe('searching forward', () => {
 
   test('stops where a negated condition begins to hold', () => {
     const session = sessionAt('failures/leader-crash', 0);
-    const event = find(session, 'not s3 is not down');
-    moveTo(session, { event: 0 });
-    expect(event).toBe(find(session, 's3 is down'));
-    expect(find(session, 'exactly 1 of all are LEADING')).toBeGreaterThan(event!);
+    find(session, 's3 is down');
+    const killed = cursorEvent(session);
+    const event = find(session, 'not s3 is down');
+    moveTo(session, { event: killed });
+    expect([event! > killed, event]).toEqual([true, find(session, 's3 is not down')]);
+    moveTo(session, { event: killed });
+    expect(find(session, 'exactly 1 of all are LEADING')).toBeGreaterThan(killed);
   });
 
   test('stops at each matching note in turn', () => {

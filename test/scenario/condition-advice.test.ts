@@ -91,6 +91,10 @@ test.for([
   ['alice is expired', 'session of alice expired'],
   ["alice's session hasn't expired", 'session of alice not expired'],
   ['old is a follower', 'old is FOLLOWING'],
+  ['not s3 is up', 's3 is down'],
+  ['not all is up', 'not all is not down'],
+  ['/k = "a and b" on s1 and s2', '/k = a and b on s1, s2'],
+  ["/k != 'a b'", '/k != a b on all'],
   ['quorum', 'leader elected'],
   ['s1 serving and s2 serving', 's1, s2 serving'],
 ])('"%s" is corrected to "%s"', ([slip, meant]) => {
@@ -106,6 +110,9 @@ test.for([
   '/elsewhere exists on all',
   's1 is happy',
   '/k = the end',
+  's9 serving',
+  'alice2 is connected',
+  'alice reconnected',
 ])('"%s" gets no fix, because any would be a guess', (text) => expect(errorOf(PLACES[2]! + text)?.example).toBeNull());
 
 test('an error lists only the forms that start as the condition does', () => {
@@ -123,6 +130,7 @@ test.for([
   ['kill: 2 followers', 'kill: followers'],
   ['{ alice: stat /k, expect: not NONODE }', '{ alice: stat /k, expect: ok }'],
   ['{ alice: create -s /n, as: mine }\n- alice: delete mine', '{ alice: create -s /n, as: mine }\n- alice: delete $mine'],
+  ['{ alice: stat /k, expect: NoNodeException }', '{ alice: stat /k, expect: NONODE }'],
   ['wait: 1s\nversion: 3.8.4', 'wait: 1s\npreset: 3.8.4'],
   ['wait: 1s\nexpect:\n- not s1 noted committed', 'wait: 1s\nexpect:\n- { trace: { note: committed, at: s1 }, times: 0 }'],
 ])('the line "%s" becomes "%s"', ([line, meant]) => {
@@ -135,6 +143,9 @@ test.for([
   ['{ expire: alice, for: 1s }', 'nothing to undo'],
   ['{ alice: get /k, retry: 3 }', 'never retries'],
   ['slow: { server: s1, by: 100ms }', 'latency: 100ms'],
+  ['check: /k != /j', 'two znodes'],
+  ['check: alice received no Expired event', 'noted client-expired'],
+  ['kill: s9', 'expected one of s1'],
   ['check: no data lost', 'I-LOSS'],
   ['until: s1 serving && /k exists on all', 'its own line'],
   ['until: not owner of /k changes', 'times: 0'],

@@ -174,3 +174,29 @@ test.for([
     { kind: 'misread', text: expect.stringContaining(advice!) },
   ]);
 });
+
+test.for(['kill: leader', 'isolate: leader', 'kill: all, for: 1s'])('a measurement counts an expiry that outlasts "%s"', (fault) => {
+  const { result } = runText('clients: [alice]\nuntil: 30s\nexpect: [session of alice expired, alice has expired above 0]', [
+    'until: alice is connected',
+    'workload: { clients: alice, do: [ls /], rate: 1/s }',
+    'pause: alice',
+    'until: leader noted session-expired',
+    'wait: 1500us',
+    `{ ${fault} }`,
+  ]);
+  expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);
+});
+
+test('a valid line that probably means something else gets a warning', () => {
+  const lines = ['until: all serving', '{ alice: get /a, expect: NoNode }', 'check: 0 of all are LEADING'];
+  expect(runText('clients: [alice]', lines).result.warnings.map(({ text }) => text.split('. ').at(-1))).toEqual([
+    'Write "expect: NONODE"',
+    'Write "exactly 0 of"',
+  ]);
+});
+
+test("a limit that was met isn't blamed for its line's failure", () => {
+  const lines = ['workload: { clients: alice, do: [ls /], rate: 5/s }', 'wait: 2s', 'check: [alice has errors below 9, s1 is down]'];
+  const scenario = parseScenario(`clients: [alice]\nscript:\n${lines.map((line) => `- ${line}\n`).join('')}`, 'x.yaml');
+  expect(runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations))?.mismatch).toMatch(/s1.*FOLLOWING/);
+});

@@ -116,6 +116,15 @@ test('the narration shows both moments', () => {
   );
 });
 
+test.for([
+  ['kill: s1', 's1 is killed for 2'],
+  ['kill: alice', 'alice is killed for 2'],
+  ['power-loss: s1', 's1 loses power for 2'],
+  ['pause: s1', 's1 is paused for 2'],
+])('the narration of "%s" says how long it lasts', ([fault, words]) => {
+  expect(run(`{ ${fault}, for: 2s }`).narration.join('\n')).toContain(words);
+});
+
 test('a click can have "for"', () => {
   const { result } = runText('clicks: [{ at: 1s, kill: s1, for: 5s }]\nexpect: [all serving, { trace: { note: node-up }, after: 6s }]', [
     'until: all serving',

@@ -129,10 +129,12 @@ export function* examineLine(
   const missed = threshold && { mismatch: result.found, account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);
+  // The lines of a `repeat` share a place, but not their conditions.
+  const failed = turn.line === undefined ? conditions : parseStateConditions(conditionTexts(turn.line), scenario);
   const { mismatch, account, isMet } =
     isCutShort && scriptStateOf(ensemble.world).phase !== 'waiting'
       ? diagnoseEarlyEnd(run, result)
-      : (missed ?? diagnose(scene, { ...turn, result, entry, conditions }));
+      : (missed ?? diagnose(scene, { ...turn, result, entry, conditions: failed }));
   const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
   const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
   return {
@@ -202,10 +204,9 @@ function limitOf({ untilUs }: Run): RunLimit {
 
 function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { ensemble } = scene;
-  const { line, entry, result } = failure;
+  const { line, entry, result, conditions } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
   const scope = scriptStateOf(ensemble.world);
-  const conditions = line === undefined ? failure.conditions : conditionTexts(line).flatMap((text) => parseCondition(text) ?? []);
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;
   if (isTimed && failure.held !== null) {

@@ -79,6 +79,7 @@ function misreadConditions({ lines, document, placeOf }: Scenario): RunWarning[]
     ...(document.expect ?? []).map((each, i) => ({ text: expectedCondition(each) ?? '', place: placeOf(['expect', i]) })),
   ];
   return written.flatMap(({ text, place }) => {
+    if (/^(?:not )?0 of /.test(text)) return misread('"0 of" means at least 0, which is always true. Write "exactly 0 of"', place);
     const [, role] = /^(?:not )?[\w-]+ is (?:not )?(follower|observer)$/.exec(text) ?? [];
     if (role !== undefined)
       return misread(

@@ -148,6 +148,11 @@ const CONNECTION_LOSS_TEXT = {
   reset: 'is disconnected because the connection was reset',
 } as const;
 
+/** Follows the verb of a fault that ends by itself; empty for any other. */
+export function lastingText({ lastsUs }: { readonly lastsUs?: number }): string {
+  return lastsUs === undefined ? '' : ` for ${timeSpanText(lastsUs)}`;
+}
+
 /** Describes a performed action and its result. */
 export function describeActionNote({ action, upshot: result, packets }: ActionNote, w: NameLookup): string {
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
@@ -183,7 +188,7 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
     case 'no-connection':
       return `${node} has no connection`;
     case 'no-session':
-      return `${node}'s session has already ended`;
+      return `no running server has a session for ${node}`;
     case 'no-leader':
       return 'there is no leader to expire the session';
     case 'no-packet':
@@ -247,11 +252,11 @@ export const ENSEMBLE_NARRATION: NarrationTable<EnsembleFact | ActionNote> = {
     n.how === 'exit'
       ? `exits (${describeReasonCode(n.why)})`
       : n.how === 'kill'
-        ? 'is killed (unsynced data stays in the page cache)'
+        ? `is killed${lastingText(n)} (unsynced data stays in the page cache)`
         : n.how === 'removed'
           ? 'is removed, along with its data'
-          : 'loses power (unsynced data is lost)',
-  'node-paused': () => 'is paused',
+          : `loses power${lastingText(n)} (unsynced data is lost)`,
+  'node-paused': (n) => `is paused${lastingText(n)}`,
   'node-resumed': () => 'resumes',
   acted: describeActionNote,
   calm: () => 'all faults are cleared',

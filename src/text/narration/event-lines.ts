@@ -13,6 +13,7 @@ import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { describeConnection } from './client.ts';
+import { lastingText } from './ensemble.ts';
 import { describeCommit, describeElectionResult, describeRecovery, describeSync } from './zab.ts';
 import { narratedNotes, describeNote, type NarrationLevel } from './narrate.ts';
 
@@ -98,7 +99,7 @@ function sentenceInContext(note: EventNote, { names, who, txn }: EventNarrationC
 /** Describes a note of the node named `who`. A client has no disk, so its crash says nothing about data. */
 export function describeNoteAt(note: EventNote, who: string, names: NameLookup): string {
   if (note.type !== 'node-down' || note.how === 'exit' || names.isClient?.(who) !== true) return describeNote(note, names);
-  return { kill: 'is killed', 'power-loss': 'loses power', removed: 'is removed' }[note.how];
+  return { kill: 'is killed', 'power-loss': 'loses power', removed: 'is removed' }[note.how] + lastingText(note);
 }
 
 function isReal({ spec }: Ensemble, sid: number): boolean {

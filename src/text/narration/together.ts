@@ -4,6 +4,7 @@ import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { compareText } from '../../base/text.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { timeoutText } from '../time.ts';
+import { lastingText } from './ensemble.ts';
 import { describeSync } from './zab.ts';
 
 /** A narrated note, with the subject and text of its own line. */
@@ -59,7 +60,8 @@ export function findSharedStep({ note, subject, text }: NarratedNote, names: Nam
   if (note.type === 'acted') {
     const { action } = note;
     if (action.type !== 'stop' || !note.applied) return null;
-    return { actor: names.node(action.node), sizeMin: 2, describe: (who) => ({ subject: '', text: `${who} begin a clean shutdown` }) };
+    const verb = `begin a clean shutdown${action.lastsUs === undefined ? '' : `, and are stopped${lastingText(action)}`}`;
+    return { actor: names.node(action.node), sizeMin: 2, describe: (who) => ({ subject: '', text: `${who} ${verb}` }) };
   }
   if (subject === '') return null;
   const isWinner = note.type === 'elected' && names.server(note.leader) === subject;
@@ -90,11 +92,11 @@ function pluralText(note: EventNote, names: NameLookup): string | null {
     case 'recovered':
       return note.snapshot < 0 && note.replayed === 0 && note.bytes === undefined ? 'start with empty data directories' : null;
     case 'node-down':
-      return note.how === 'kill' ? 'are killed' : note.how === 'power-loss' ? 'lose power' : null;
+      return note.how === 'kill' ? `are killed${lastingText(note)}` : note.how === 'power-loss' ? `lose power${lastingText(note)}` : null;
     case 'node-up':
       return 'start';
     case 'node-paused':
-      return 'are paused';
+      return `are paused${lastingText(note)}`;
     case 'node-resumed':
       return 'resume';
     case 'client-session':

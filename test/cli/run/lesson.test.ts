@@ -94,3 +94,14 @@ test.for([
   expect(err).toContain(message);
   expect(code).toBe(2);
 });
+
+test('a step\'s fault can have "for"', async () => {
+  const { code, out } = await run(`
+  - say: Kill s1 for a while.
+    do: { kill: s1, for: 2s }
+    ask: Does it return?
+    answers: { No: s1 is down, Yes: once s1 is down && s1 serving }
+    until: 4s
+`);
+  expect([code, out]).toEqual([0, expect.stringContaining('Kill s1 for a while. → Yes')]);
+});

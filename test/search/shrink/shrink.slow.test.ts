@@ -226,3 +226,23 @@ expect:
   const small = expectSmall(text, 4);
   expect(small.text).not.toMatch(/clicks|off|disk/);
 });
+
+test('a timed fault is removed together with its end, and keeps a "for" that the violation needs', () => {
+  const { text } = expectSmall(
+    `name: x
+mutations: [commit-with-minority]
+clients: [{ name: alice, servers: s3 }]
+expect: [violates: I-LOSS]
+script:
+- until: all serving
+- { pause: s1, for: 30ms }
+- alice: create /a
+- { kill: [s1, s2], for: 1234ms }
+- alice: create /b
+- kill: s3
+`,
+    6,
+  );
+  expect(parseScenario(text, 'after').lines.flatMap((line) => (line.for === undefined ? [] : line.verb))).toEqual(['kill']);
+  expect(text).not.toMatch(/pause|resume|start/);
+});

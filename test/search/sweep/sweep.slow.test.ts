@@ -126,3 +126,11 @@ test.for([[{ until: 'app reports role done' }], [{ kill: 's1' }], []])(
     expect(result.derailed).toBeGreaterThan(0);
   },
 );
+
+test("a sweep keeps a script's timed fault and its end", async () => {
+  const lines = ['until: all serving', 'kill: s1, for: 1s', 'until: s1 is down', 'until: s1 serving', 'a: create /x 1, expect: ok'];
+  const text = `name: a\nclients: [a]\nscript:\n${lines.map((line) => `- { ${line} }\n`).join('')}`;
+  const { code, findings } = await sweep(text, '--runs', '1');
+  expect({ code, findings }).toMatchObject({ code: 0, findings: [{ kind: 'connection-error', line: 8 }] });
+  expect(findings[0]!.repro).toContain('- { kill: s1, for: 1s }');
+});
