@@ -181,7 +181,7 @@ test.for(['kill: leader', 'isolate: leader', 'kill: all, for: 1s'])('a measureme
     'workload: { clients: alice, do: [ls /], rate: 1/s }',
     'pause: alice',
     'until: leader noted session-expired',
-    'wait: 1500us',
+    'wait: 300us',
     `{ ${fault} }`,
   ]);
   expect(result.expectations.filter(({ ok }) => !ok)).toEqual([]);

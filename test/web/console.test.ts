@@ -106,7 +106,7 @@ test.for([
 test.for<[object, string]>([
   [{ alice: 'crate /a x' }, 'create /a x'],
   [{ alice: 'get x$&' }, 'get /x$&'],
-  [{ move: { client: 'alice', to: 's9' } }, 'connect s1'],
+  [{ move: { client: 'alice', to: 'S1' } }, 'connect s1'],
 ])('the example for %j can be typed into the console', ([line, example]) => {
   let error = '';
   try {
