@@ -220,7 +220,7 @@ describe('run accepts', () => {
     const link = (line: string): Promise<string> => writeFragment({ ...LINK, clicks: [{ after: 10, at: 0, line }] });
     expect(await zablab(['run', await link('{"kill":"s9"}')])).toMatchObject({
       code: 2,
-      err: expect.stringContaining(' s1?'),
+      err: expect.stringContaining('expected one of s1'),
     });
   });
 
