@@ -42,7 +42,7 @@ function play(text: string) {
     recordMeasurementEvent(record, measurements, ensemble);
   });
   advanceSimulation(simulation, {});
-  finishMeasurementRecord(record, measurements, run.ensemble);
+  finishMeasurementRecord(record, measurements, run.ensemble, run.ensemble.world.now);
   const result = buildRunResult(run, simulation);
   const why = (): string => runToCompletion(explainLine(scenario, {}, result.expectations, 0))?.cause ?? '';
   return { scenario, rows, record, result, why };
@@ -242,6 +242,25 @@ test.each([
     /longest wait for an answer.*syncLimit/,
   ],
   ['', `${writes('rate: 1/s')}, pause: app2, wait: 15s`, 'app has expired below 1', /^1 session expired: app2's at [\d.]+ s\.$/],
+  [
+    '',
+    `${writes('rate: 5/s')}, wait: 1s, kill: app1, wait: 2s`,
+    'app has throughput above 14/s',
+    /^The servers kept up with app's requests/,
+  ],
+  [
+    '',
+    '{ workload: { clients: app, do: [get /k, set /k x], rate: 4/s } }, wait: 1s',
+    'app.get has throughput above 10/s',
+    /^The servers kept up with app\.get's requests/,
+  ],
+  [
+    'hardware: { request: 5ms }',
+    '{ workload: { clients: app1, as: app, do: get /k, rate: 400/s, for: 500ms } }, wait: 500ms',
+    'app has throughput above 350/s',
+    /^The limit is s\d's CPU/,
+  ],
+  ['', `${writes('rate: 1/s, for: 1s')}, wait: 1s`, 'app has confirmed above 9', /^Of app's 3 requests, none failed/],
   ['', 'kill: s3, wait: 2s', 'elections below 1', /1 more followed: s2 at/],
   [
     '',
@@ -262,6 +281,13 @@ test.each([
 test('a limit that a line of the script checks is explained as of that line', () => {
   const lines = '{ workload: { clients: app1, as: app, do: get /no, rate: 1/s } }, wait: 1500ms, check: app has errors below 1, wait: 5s';
   expect(explain('', lines, '')).toMatch(/^Of app's 2 requests, 2 got NONODE/);
+});
+
+test('an unfinished wait lasts until the end of the run, as its measurement does', () => {
+  const lines = `until: all serving, until: app is connected, { workload: { clients: app, do: get /, rate: 1/s } }, pause: all, wait: 1500ms`;
+  const { result, why } = play(`clients: [app]\nscript: [${lines}]\nexpect: [app has outage below 1s]`);
+  const { atLeast = 0 } = result.measurements.find(({ name }) => name === 'app outage')!;
+  expect(Math.abs(readSplit(why()).totalUs - atLeast)).toBeLessThanOrEqual(5000);
 });
 
 test("a program's measured work is split too", async () => {

@@ -18,6 +18,7 @@ import { scriptStateOf } from '../../simulation/driver.ts';
 import { followLines } from '../../simulation/line-observer.ts';
 import { expectedNotePatterns } from '../../simulation/note-match.ts';
 import type { ExpectationResult } from '../../simulation/outcome.ts';
+import { timeReached } from '../../simulation/result.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
@@ -125,7 +126,8 @@ export function* examineLine(
   const scene = makeScene(record, ensemble);
   // The result of a measurement begins with its name, which keeps its case.
   const threshold = thresholds.find(({ name }) => [`${name}:`, `${name} wasn't`].some((start) => result.found.startsWith(start)));
-  const measuredScene = { scene, state: measurements, record: measured, splitTime: splitTime.bind(null, scenario, options) };
+  const now = entry === undefined ? ensemble.world.now : timeReached(simulation);
+  const measuredScene = { scene, state: measurements, record: measured, now, splitTime: splitTime.bind(null, scenario, options) };
   const missed = threshold && { mismatch: result.found, account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);

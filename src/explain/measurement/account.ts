@@ -13,8 +13,8 @@ import type { Scene } from '../line/record.ts';
 import type { Waiter } from '../line/wordings/measurements.ts';
 import { accountForElections, accountForExpiries, accountForLosses, accountForRequests, type CountedRequests } from './counts.ts';
 import type { Span } from './critical-path.ts';
-import { sumPieces } from './pieces.ts';
-import { finishMeasurementRecord, lengthOf, subjectOf, type MeasurementRecord } from './record.ts';
+import { lengthOf, sum, sumPieces } from './pieces.ts';
+import { finishMeasurementRecord, subjectOf, type MeasurementRecord } from './record.ts';
 import type { TimeSplit } from './time-split.ts';
 
 /** A run at the moment when its measurement was checked. */
@@ -22,6 +22,8 @@ export interface MeasuredScene {
   readonly scene: Scene;
   readonly state: MeasurementState;
   readonly record: MeasurementRecord;
+  /** A run can end some time after its last event. */
+  readonly now: number;
   /** Repeats the run. */
   readonly splitTime: (span: Span) => Generator<void, TimeSplit>;
 }
@@ -42,10 +44,10 @@ const SATURATED_SHARE = 0.9;
 const COSTLY_SHARE = 0.1;
 
 export function* accountForMeasurement(run: MeasuredScene, threshold: Threshold): Generator<void, Account> {
-  const { scene, state, record } = run;
+  const { scene, state, record, now } = run;
   const { ensemble } = scene;
-  finishMeasurementRecord(record, state, ensemble);
-  const measured = currentMeasurements(state, ensemble, ensemble.world.now).find(({ name }) => name === threshold.name);
+  finishMeasurementRecord(record, state, ensemble, now);
+  const measured = currentMeasurements(state, ensemble, now).find(({ name }) => name === threshold.name);
   if (measured === undefined) return { cause: null, steps: [] };
   const wait = record.waits.get(measured.name);
   if (wait !== undefined) return yield* accountForSpan(run, wait, { is: 'script' });
@@ -81,6 +83,10 @@ function nameClient({ scene }: WorkloadMiss, { client }: Span): string {
   return scene.names.node(client);
 }
 
+function splitRequest(miss: WorkloadMiss, request: Span, percent: number): Generator<void, SpanAccount> {
+  return accountForSpan(miss, request, { is: 'request', client: nameClient(miss, request), percent });
+}
+
 function hasStopped({ measured }: WorkloadMiss): boolean {
   return (measured.requests?.stop ?? null) !== null;
 }
@@ -89,8 +95,7 @@ function* accountForLatency(miss: WorkloadMiss, percent: number): Generator<void
   const { measured, threshold } = miss;
   const request = findRequest(miss, percent);
   const excess = (measured.value ?? 0) - threshold.limit;
-  if (request !== undefined && (threshold.than === 'below' ? excess >= 0 : excess <= 0))
-    return yield* accountForSpan(miss, request, { is: 'request', client: nameClient(miss, request), percent });
+  if (request !== undefined && (threshold.than === 'below' ? excess >= 0 : excess <= 0)) return yield* splitRequest(miss, request, percent);
   // The figure itself is fine, or missing, so the requests that didn't succeed are what's wrong.
   return hasStopped(miss) ? yield* accountForOutage(miss, Infinity) : accountForRequests(miss, 'confirmed');
 }
@@ -116,25 +121,23 @@ function* accountForThroughput(miss: WorkloadMiss): Generator<void, Account> {
 
 /** Why the throughput isn't higher, apart from the workload's rate. */
 function* accountForShortfall(miss: WorkloadMiss): Generator<void, Account> {
-  const { scene, threshold, measured, workload } = miss;
+  const { threshold, measured, workload, name, now } = miss;
   const { rates, outstanding, longestWait } = subjectOf(miss.record, workload.name);
   const isTooLow = threshold.than === 'above' && (measured.value ?? 0) <= threshold.limit;
   if (hasStopped(miss)) return yield* accountForOutage(miss, Infinity);
   const request = findRequest(miss, 50);
-  const { succeeded = 0, rejected = 0 } = measured.requests ?? {};
+  const { succeeded = 0, failed = 0, rejected = 0 } = measured.requests ?? {};
   if (!isTooLow || request === undefined || rejected >= COSTLY_SHARE * (succeeded + rejected)) return accountForRequests(miss, 'confirmed');
-  const costlyUs = Math.max(STUCK_US, 2 * lengthOf(request), COSTLY_SHARE * measuredTime(workload, scene.ensemble.world.now));
-  if (longestWait !== null && lengthOf(longestWait) >= costlyUs) return yield* accountForOutage(miss, 0);
-  const {
-    cause: because,
-    steps,
-    saturated,
-  } = yield* accountForSpan(miss, request, { is: 'request', client: nameClient(miss, request), percent: 50 });
+  const costlyUs = COSTLY_SHARE * measuredTime(workload, now);
+  if (longestWait !== null && lengthOf(longestWait) >= Math.max(STUCK_US, 2 * lengthOf(request), costlyUs))
+    return yield* accountForOutage(miss, 0);
+  // Clients with a rate don't wait for replies, so latency limits them only if a backlog builds up.
+  if (rates.size > 0 && outstanding.size === 0 && lengthOf(findRequest(miss, 99) ?? request) < costlyUs) {
+    const counts = accountForRequests(miss, 'confirmed');
+    return failed > 0 ? counts : { ...counts, cause: causeOf('kept-up', { workload: name }) };
+  }
+  const { cause: because, steps, saturated } = yield* splitRequest(miss, request, 50);
   if (saturated !== null) return { cause: causeOf('busy-resource', { resource: saturated.resource }, { because }), steps };
   const isClosedLoop = outstanding.size > 0 && outstanding.size === rates.size;
   return { cause: isClosedLoop ? causeOf('few-in-flight', { count: sum(outstanding.values()) }, { because }) : because, steps };
-}
-
-function sum(values: Iterable<number>): number {
-  return [...values].reduce((total, value) => total + value, 0);
 }

@@ -1,5 +1,6 @@
 /** Stretches of time, each with what it was spent on. */
 import type { OutagePhase } from '../../view/live/outage-parts.ts';
+import { firstIndexBeyond } from '../../view/record/binary-search.ts';
 
 /**
  * queue: a thread worked on it, or on something ahead of it.
@@ -52,7 +53,8 @@ export function sumPieces(pieces: readonly Piece[]): TimePart[] {
 export function cover(piece: Piece, others: readonly Piece[]): Piece[] {
   const pieces: Piece[] = [];
   let { from } = piece;
-  for (let i = countEndedBy(others, from), other = others[i]; other !== undefined && other.from < piece.to; other = others[++i]) {
+  const first = firstIndexBeyond(others.length, (i) => (others[i]?.to ?? Infinity) > piece.from);
+  for (let i = first, other = others[i]; other !== undefined && other.from < piece.to; other = others[++i]) {
     const shared = clip(other, { from, to: piece.to });
     pieces.push({ ...piece, from, to: shared.from }, shared);
     from = shared.to;
@@ -66,8 +68,12 @@ export function clip<T extends Interval>(interval: T, { from, to }: Interval): T
   return { ...interval, from: inside(interval.from), to: inside(interval.to) };
 }
 
-export function totalUs(intervals: readonly Interval[]): number {
-  return intervals.reduce((sum, { from, to }) => sum + to - from, 0);
+export function lengthOf({ from, to }: Interval): number {
+  return to - from;
+}
+
+export function sum(values: Iterable<number>): number {
+  return [...values].reduce((total, value) => total + value, 0);
 }
 
 /** Records what holds from `at` on, or null for nothing. The last piece ends at Infinity as long as it holds. */
@@ -76,14 +82,4 @@ export function track(pieces: Piece[], at: number, state: Pick<Piece, 'use' | 'p
   if (open?.use === state?.use && open?.place === state?.place) return;
   if (open !== undefined) pieces.splice(-1, 1, { ...open, to: at });
   if (state !== null) pieces.push({ ...state, from: at, to: Infinity });
-}
-
-function countEndedBy(intervals: readonly Interval[], at: number): number {
-  let [low, high] = [0, intervals.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((intervals[middle]?.to ?? Infinity) <= at) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

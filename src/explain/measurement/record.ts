@@ -8,6 +8,7 @@ import type { RequestSample } from '../../measurements/samples.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { Moment } from '../line/record.ts';
 import type { Span } from './critical-path.ts';
+import { lengthOf } from './pieces.ts';
 
 /** The requests that ended alike. */
 export interface Failures {
@@ -93,10 +94,10 @@ export function recordMeasurementEvent(record: MeasurementRecord, state: Measure
 }
 
 /** Adds the waits that are still going on. */
-export function finishMeasurementRecord(record: MeasurementRecord, state: MeasurementState, ensemble: Ensemble): void {
+export function finishMeasurementRecord(record: MeasurementRecord, state: MeasurementState, ensemble: Ensemble, now: number): void {
   for (const tally of state.workloads.values())
-    for (const wait of openWaits(state, tally, ensemble, ensemble.world.now)) keepLongestWait(record, wait, null);
-  if (state.openWait !== null) keepMeasuredWait(record, state.openWait.name, ensemble.world.now, null);
+    for (const wait of openWaits(state, tally, ensemble, now)) keepLongestWait(record, wait, null);
+  if (state.openWait !== null) keepMeasuredWait(record, state.openWait.name, now, null);
 }
 
 function recordNotes(record: MeasurementRecord, { measuredLines }: MeasurementState, { world }: Ensemble): void {
@@ -151,8 +152,4 @@ function recordRequest(
   const key = `${outcome} ${error}`;
   const { count = 0, first = { ...end, client } } = failures.get(key) ?? {};
   failures.set(key, { outcome, error, count: count + 1, first, lastAt: end.at });
-}
-
-export function lengthOf({ from, to }: Span): number {
-  return to - from;
 }

@@ -18,7 +18,7 @@ import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault
 import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { followCriticalPath, makePathLog, recordPathEvent, type Span } from './critical-path.ts';
-import { clip, cover, totalUs, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
+import { clip, cover, lengthOf, sum, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
 
 export interface TimeSplit {
   /** They cover the span exactly once, in no particular order. */
@@ -68,7 +68,7 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   // A wait that ended while there was still no leader didn't wait for one.
   const awaited = leaderless.filter(({ to }) => span.endEvent === null || to <= span.to).map((each) => clip(each, span));
   const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
-  const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / totalUs([loadPeriod]) };
+  const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
   return { pieces: coverWithOutages(pieces, awaited, outages, unexplained), busiest };
 }
@@ -88,7 +88,8 @@ function coverWithOutages(
   const isTransfer = ({ use }: Piece): boolean => use === 'disk' || use === 'network';
   const transfers = pieces.filter(isTransfer).flatMap((piece) => cover(piece, elections).filter(({ use }) => use === 'election'));
   // If an election mostly waits for a snapshot or a distant site, that's the better answer.
-  const overTransfers = totalUs(transfers) > totalUs(elections) / 2 ? phases.filter(({ use }) => use !== 'election') : phases;
+  const isMostlyTransfer = sum(transfers.map(lengthOf)) > sum(elections.map(lengthOf)) / 2;
+  const overTransfers = isMostlyTransfer ? phases.filter(({ use }) => use !== 'election') : phases;
   return pieces
     .flatMap((piece) => (piece.use === 'other' ? cover({ ...piece, use: unexplained }, leaderless) : piece))
     .flatMap((piece) => cover(piece, isTransfer(piece) ? overTransfers : phases));

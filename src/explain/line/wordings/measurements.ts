@@ -56,12 +56,13 @@ export const MEASUREMENT_WORDINGS = {
   },
   'own-rate': (f: { rate: number }, { because }: Context) =>
     `the workload's own rate is only ${formatAmount('per-second', f.rate)} in all${joined('. Besides, ', because)}`,
+  'kept-up': (f: { workload: string }) => `the servers kept up with ${f.workload}'s requests, so the limit is how many were sent`,
   'busy-resource': (f: { resource: string }, { because }: Context) => `the limit is ${f.resource}${joined(', and ', because)}`,
   'few-in-flight': (f: { count: number }, { because }: Context) =>
     `the workload keeps only ${pluralize(f.count, 'request')} in flight${joined(', and ', because)}`,
   'request-counts': ({ workload, total, succeeded, errors, waiting }: RequestCounts) => {
-    if (total === 0) return `${workload} made no request`;
-    if (succeeded?.count === total && succeeded.lost === 0) return `${workload} made ${pluralize(total, 'request')}, and none failed`;
+    if (total === 0) return `there was no request from ${workload}`;
+    if (succeeded?.count === total && succeeded.lost === 0) return `of ${workload}'s ${pluralize(total, 'request')}, none failed`;
     const others = errors.slice(ERRORS_MAX).reduce((sum, { count }) => sum + count, 0);
     const lost = succeeded === null || succeeded.lost === 0 ? '' : ` (${formatCount(succeeded.lost)} of them lost later)`;
     const clauses = [
