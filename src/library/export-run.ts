@@ -7,7 +7,7 @@ import { replaceClicksSection, type ManualAction } from '../scenario/click.ts';
 import type { RunLink } from '../scenario/link.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
-import { writeFragment } from '../scenario/share/fragment.ts';
+import { writeFragment, writeFragmentSync } from '../scenario/share/fragment.ts';
 import { LOCAL_WEB_UI_URL, type ViolationRecord } from './errors.ts';
 import type { ClientOptions } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
@@ -17,25 +17,29 @@ export function exportScenario(runtime: ProgramRuntime): string {
 }
 
 /** Returns a link that opens at the violation, or at the current event if there is none. */
-export function exportLink(runtime: ProgramRuntime, page: string | undefined): Promise<string> {
-  return createRunLink(runtime, scenarioHeader(runtime), recordedActions(runtime), page);
+export function exportLink(runtime: ProgramRuntime): RunLink {
+  return createRunLink(runtime, scenarioHeader(runtime), recordedActions(runtime));
 }
 
 /** Returns a link for `text`, which is a scenario or a recorded session. */
-export async function createRunLink(
-  { ensemble: { world }, violation }: ProgramRuntime,
-  text: string,
-  clicks: readonly ManualAction[],
-  page: string | undefined,
-): Promise<string> {
+export function createRunLink({ ensemble: { world }, violation }: ProgramRuntime, text: string, clicks: readonly ManualAction[]): RunLink {
   const event = violation?.event ?? world.events;
   const hash = event === world.events ? hashText(world.hash) : null;
-  return `${page ?? pageAddress()}${await writeFragment({ ...linkFromStart(text), clicks, event, hash })}`;
+  return { ...linkFromStart(text), clicks, event, hash };
+}
+
+export async function formatLink(link: RunLink, page = pageAddress()): Promise<string> {
+  return page + (await writeFragment(link));
+}
+
+/** Makes the link open at `event`, which may be an earlier one. */
+export function formatLinkSync(link: RunLink, event: number, page = pageAddress()): string {
+  return page + writeFragmentSync(event === link.event ? link : { ...link, event, hash: null });
 }
 
 /** Returns a link that opens a scenario at an event, or plays it from the start. */
-export async function linkToScenario(text: string, event: number | null = null): Promise<string> {
-  return `${pageAddress()}${await writeFragment({ ...linkFromStart(text), event })}`;
+export function linkToScenario(text: string, event: number | null = null): Promise<string> {
+  return formatLink({ ...linkFromStart(text), event });
 }
 
 function linkFromStart(text: string): RunLink {

@@ -2,8 +2,8 @@
  * Tells a test where a ZooKeeper error that it didn't catch came from. Tests compare an error's class, `code`, and `message`, so the
  * context becomes its `cause`, which Node and the test runners all print.
  */
-import { operationText } from '../text/narration/operations.ts';
 import { truncateText } from '../base/text.ts';
+import { operationText } from '../text/narration/operations.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import type { ZooKeeperError } from './client/requests.ts';
 import { describeLink, describeMoment } from './errors.ts';
@@ -20,9 +20,9 @@ export interface FailedCall {
   readonly at: number;
 }
 
-/** The run as it was when the error escaped. */
+/** Exports the run, which may have gone on since the error escaped. */
 export interface FailedRun {
-  readonly link: Promise<string>;
+  readonly link: () => string;
   /** Returns null if the run is beyond a scenario's limits. */
   readonly open: () => ReplayInput | null;
 }
@@ -34,27 +34,27 @@ export function rememberFailedCall(error: ZooKeeperError, call: FailedCall): voi
 }
 
 /** Does nothing unless a call in this run failed with the error. */
-export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, exportRun: () => FailedRun): Promise<void> {
+export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, run: FailedRun): Promise<void> {
   const call = thrown instanceof Error ? failedCalls.get(thrown) : undefined;
   if (call?.runtime !== runtime || 'cause' in call.error || !Object.isExtensible(call.error)) return;
   const { error, client, operation, event, at } = call;
-  const run = exportRun();
-  // Loaded on demand, because most runs have no failure.
-  const [{ explainDisconnect }, link] = await runtime.holdTime(Promise.all([import('./violation-evidence.ts'), run.link]));
+  const isLost = error.code === 'CONNECTIONLOSS' || error.code === 'SESSIONEXPIRED';
+  // Loaded on demand, because most runs lose no connection. If a test runner can't load it, that mustn't replace the error.
+  const evidence = isLost ? await runtime.holdTime(import('./violation-evidence.ts').catch(() => null)) : null;
   const describe = (): string => {
     const input = run.open();
-    const isLost = error.code === 'CONNECTIONLOSS' || error.code === 'SESSIONEXPIRED';
+    const reasons = input === null || evidence === null ? [] : evidence.explainDisconnect(input, call);
     return [
       `${client}: ${truncateText(operationText(operation), 160)} → ${error.code}`,
       describeMoment({ at, event }, runtime.run.seed),
-      ...(isLost && input !== null ? explainDisconnect(input, call).map((line) => `  ${line}`) : []),
-      ...(input === null ? [] : [describeLink(link)]),
+      ...reasons.map((line) => `  ${line}`),
+      ...(input === null ? [] : [describeLink(run.link())]),
     ].join('\n');
   };
   Object.defineProperty(error, 'cause', { value: makeLazyError(describe), writable: true, configurable: true });
 }
 
-/** The text takes a replay, which a test that expects the error shouldn't pay for. */
+/** The text takes an export and a replay, which a test that expects the error shouldn't pay for. */
 function makeLazyError(describe: () => string): Error {
   const error = new Error();
   let text: string | undefined;
@@ -63,8 +63,9 @@ function makeLazyError(describe: () => string): Error {
     const set = (value: unknown): unknown => Object.defineProperty(error, key, { value, writable: true, configurable: true });
     Object.defineProperty(error, key, { get, set, configurable: true });
   };
+  // V8 reads the message when the stack is replaced, so the stack goes first.
+  define('stack', () => `FailedCall: ${read()}`);
   define('name', () => 'FailedCall');
   define('message', read);
-  define('stack', () => `FailedCall: ${read()}`);
   return error;
 }

@@ -14,6 +14,7 @@ import { createRunLink } from '../library/export-run.ts';
 import type { ReplayInput } from '../library/violation-evidence.ts';
 import { ProgramSimulation } from '../library/simulate.ts';
 import type { Done } from '../library/simulate-types.d.ts';
+import type { RunLink } from '../scenario/link.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../simulation/recording-run.ts';
 import { AppProcess, currentAppProcess } from './app-process.ts';
@@ -79,7 +80,6 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
   readonly connectString: string;
   readonly stage: AppRuntime;
   readonly #head: RecordingHeader;
-  readonly #page: string | undefined;
   readonly #clock: VirtualClock;
   readonly #restore: () => void;
   readonly #programs = new Map<string, Program>();
@@ -90,7 +90,6 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
     this.connectString = addresses.map(({ host, port }) => `${host}:${port}`).join(',');
     this.stage = runtime;
     this.#head = head;
-    this.#page = page;
     this.#clock = this.#clockOf(new AppProcess('127.0.0.1'));
     runtime.onProcessChange = () => this.#followProcesses();
     const accept = (server: number, socket: ByteSocket): void => {
@@ -187,8 +186,8 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
     return exportRecordedSession(this.#head, this.stage);
   }
 
-  override toLink(): Promise<string> {
-    return createRunLink(this.stage, this.toScenario(), [], this.#page);
+  protected override exportLink(): RunLink {
+    return createRunLink(this.stage, this.toScenario(), []);
   }
 
   protected override parseExport(text: string): ReplayInput {

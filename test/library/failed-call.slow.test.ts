@@ -1,9 +1,10 @@
 // A ZooKeeper error that escapes `sim.run` says where it came from, and is otherwise the same error.
 
 import { inspect } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { simulate, ZooKeeperError } from '../../src/index.ts';
 import type { Client, Simulation } from '../../src/library/simulate-types.d.ts';
+import { readFragment } from '../../src/scenario/share/fragment.ts';
 
 async function fail(program: (sim: Simulation, alice: Client) => Promise<unknown>, seed = 7) {
   const sim = simulate({ seed, clients: [{ name: 'alice', servers: ['s1'] }] });
@@ -59,8 +60,21 @@ test('an earlier loss, which the client got over, is not the cause', async () =>
   expect(context).not.toContain('lose-reply');
 });
 
-test('no virtual time passes for another waiter while the link is made', async () => {
+test('an error that a test expects exports nothing until its cause is read, and the link then opens where it escaped', async () => {
   const sim = simulate({ clients: ['alice'] });
+  const exported = vi.spyOn(sim, 'toScenario');
+  const error = (await sim.run(() => sim.clients['alice']!.get('/nope')).catch((thrown: unknown) => thrown)) as Error;
+  const { events } = sim;
+  await sim.run(() => sim.clients['alice']!.set('/', 'later'));
+  expect(exported).not.toHaveBeenCalled();
+  const decoded = await readFragment(/#\S+$/.exec((error.cause as Error).message)![0]);
+  expect([decoded?.link.event, decoded?.isChanged]).toEqual([events, false]);
+});
+
+test('no virtual time passes for another waiter while the explanation loads', async () => {
+  const sim = simulate({ clients: ['alice'] });
+  await sim.until('alice is connected');
+  sim.fault('lose-reply: { client: alice }');
   const other = sim.advance(60_000);
   let failedAt = 0;
   const read = sim.run(() => sim.clients['alice']!.get('/nope').finally(() => (failedAt = sim.now)));

@@ -18,6 +18,10 @@ export interface DecodedLink {
   readonly isChanged: boolean;
 }
 
+interface Zlib {
+  readonly deflateRawSync: (bytes: Uint8Array) => Uint8Array;
+}
+
 /** Reads a link from the fragment of a URL; null if it is empty. Rejects with an InputError. */
 export async function readFragment(fragment: string): Promise<DecodedLink | null> {
   const packed = readPackedLink(fragment);
@@ -44,6 +48,18 @@ export async function writeFragment(link: RunLink): Promise<string> {
   });
 }
 
+/** For a caller that can't wait. Only Node deflates synchronously, so elsewhere the link is longer. */
+export function writeFragmentSync(link: RunLink): string {
+  const { process } = globalThis as { readonly process?: { readonly getBuiltinModule?: (name: 'node:zlib') => Zlib } };
+  const packSync = (text: string | null): string | null => {
+    if (text === null) return null;
+    const bytes = new TextEncoder().encode(text);
+    return toBase64Url(process?.getBuiltinModule?.('node:zlib').deflateRawSync(bytes) ?? bytes);
+  };
+  const { text, clicks } = partsToPack(link);
+  return formatLinkFragment(link, { text: packSync(text), clicks: packSync(clicks) });
+}
+
 /** Adds the hashes at earlier events, so that a reader's version can show where its run diverges. */
 export async function withCheckpointHashes(
   link: RunLink,
@@ -55,7 +71,10 @@ export async function withCheckpointHashes(
 }
 
 async function pack(text: string): Promise<string> {
-  const bytes = await pipeThroughStream(new TextEncoder().encode(text), new CompressionStream('deflate-raw'), Infinity);
+  return toBase64Url(await pipeThroughStream(new TextEncoder().encode(text), new CompressionStream('deflate-raw'), Infinity));
+}
+
+function toBase64Url(bytes: Uint8Array): string {
   const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
