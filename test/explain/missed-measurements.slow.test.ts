@@ -261,6 +261,13 @@ test.each([
     /^The limit is s\d's CPU/,
   ],
   ['', `${writes('rate: 1/s, for: 1s')}, wait: 1s`, 'app has confirmed above 9', /^Of app's 3 requests, none failed/],
+  [
+    '',
+    `${writes('rate: 50/s')}, wait: 1s, kill: followers, wait: 5s`,
+    'app has errors below 1',
+    /got CONNECTIONLOSS between ([\d.]+) s .* At \1 s, app\d.* (killed|quorum)/,
+  ],
+  ['', `${writes('rate: 1/s')}, pause: leader, wait: 1s`, 'app has errors below 1', /no reply .* At [\d.]+ s, app\d .* was paused/],
   ['', 'kill: s3, wait: 2s', 'elections below 1', /1 more followed: s2 at/],
   [
     '',

@@ -18,22 +18,25 @@ export function stepsDuring(scene: Scene, { client, from, to }: Pick<Span, 'clie
     ...quorumHistory(scene, nodes, since),
     ...(attempt === undefined ? [] : [stepOf(scene, attempt)]),
   ];
-  // What was already wrong when the wait began must survive a long history.
-  const faults = faultsAmong(scene, nodes, since + 1).map((step) => (step.at <= from ? decisive(step) : step));
+  // What was already wrong when the wait began must survive a long history, and so must the first fault after that.
+  const faults = faultsAmong(scene, nodes, since + 1).map((step, i, all) => ((all[i - 1]?.at ?? from) <= from ? decisive(step) : step));
   return [...faults, ...events.filter(({ at }) => at >= from)].filter(({ at }) => at <= to);
 }
 
-/** For each client and time, the steps since that client's last success. Without any, all faults. */
-export function stepsAround(scene: Scene, moments: readonly { readonly client: number; readonly at: number }[]): CausalStep[] {
+/** For each client and time, the steps since that client's last success, or else since its request was due. Without any, all faults. */
+export function stepsAround(
+  scene: Scene,
+  moments: readonly { readonly client: number; readonly at: number; readonly dueAt?: number }[],
+): CausalStep[] {
   const { servers, clients } = scene.ensemble;
   if (moments.length === 0)
     return faultsAmong(
       scene,
       [...servers, ...clients].map(({ node }) => node),
     );
-  return moments.flatMap(({ client, at }) => {
+  return moments.flatMap(({ client, at, dueAt = 0 }) => {
     const replies = findNotes(scene, 'client-returned', client).filter((reply) => reply.at <= at);
-    const from = replies.findLast(({ note }) => note.error === 'OK')?.at ?? 0;
+    const from = replies.findLast(({ note }) => note.error === 'OK')?.at ?? dueAt;
     const error = replies.find((reply) => reply.at === at && reply.note.error !== 'OK');
     return [...stepsDuring(scene, { client, from, to: at }), ...(error === undefined ? [] : [decisive(stepOf(scene, error))])];
   });

@@ -49,6 +49,7 @@ export interface Scene extends LineRecord {
 }
 
 const PASTS_MAX = 200;
+const FIRST_PASTS = 20;
 
 export function makeLineRecord(): LineRecord {
   const activity = makeClientActivityLog();
@@ -108,8 +109,8 @@ function keepPast({ pasts, expiries }: LineRecord, ensemble: Ensemble): void {
   const { events } = ensemble.world;
   if (!pasts.has(events)) pasts.set(events, forkEnsemble(ensemble));
   if (pasts.size <= PASTS_MAX) return;
-  // A workload's errors must not push out the expiries.
-  const kept = [...pasts.keys()];
+  // A workload's errors must not push out the expiries, or the first errors.
+  const kept = [...pasts.keys()].slice(FIRST_PASTS);
   pasts.delete(kept.find((event) => event !== events && !expiries.some((each) => each.event === event)) ?? Math.min(...kept));
 }
 

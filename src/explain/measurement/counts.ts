@@ -2,11 +2,13 @@
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { RequestTally } from '../../measurements/tally.ts';
 import { decisive, faultsAmong, stepsWhere, type Account } from '../line/account.ts';
-import { causeOf } from '../line/cause.ts';
+import { causeOf, type Cause } from '../line/cause.ts';
+import { accountForConnection, accountForDisconnect, accountForUnsent } from '../line/connection.ts';
 import { stepsAround } from '../line/outage.ts';
-import type { Scene } from '../line/record.ts';
+import { findNotes, type Scene } from '../line/record.ts';
 import { quorumHistory } from '../line/servers.ts';
 import type { ErrorCount } from '../line/wordings/measurements.ts';
+import { sum } from './pieces.ts';
 import type { Failures, SubjectRecord } from './record.ts';
 
 /** A workload or one of its commands, at the moment when it was checked. */
@@ -25,15 +27,26 @@ export function accountForRequests({ scene, state, name, subject, tally: { outco
   const failures = counted.length === 0 ? all : counted;
   const waiting = [...state.waiting.values()].filter(({ workload, command }) => workload === name || command === name);
   const [oldest] = waiting;
-  const cause = causeOf('request-counts', {
+  const { now } = scene.ensemble.world;
+  const stuck = oldest === undefined ? [] : [{ client: oldest.client, dueAt: oldest.dueAt, at: now }];
+  const loss = failures.find(({ error }) => error === 'CONNECTIONLOSS')?.first;
+  const facts = {
     workload: name,
     total: waiting.length + outcomes.confirmed + outcomes.lost + outcomes.failed + outcomes.unknown,
     succeeded: counted.length === 0 ? { count: outcomes.confirmed + outcomes.lost, lost: outcomes.lost } : null,
     errors: countErrors(failures),
     waiting: oldest === undefined ? null : { count: waiting.length, since: oldest.dueAt },
-  });
-  const stuck = oldest === undefined ? [] : [{ client: oldest.client, at: scene.ensemble.world.now }];
-  return { cause, steps: stepsAround(scene, [...failures.map(({ first }) => first), ...stuck]) };
+    troubleAt: loss?.at ?? now,
+  };
+  const because = loss === undefined ? oldest && accountForConnection(scene, oldest.client).cause : explainLoss(scene, loss);
+  const steps = stepsAround(scene, [...failures.map(({ first }) => first), ...stuck]);
+  return { cause: causeOf('request-counts', facts, { because: because ?? null }), steps };
+}
+
+function explainLoss(scene: Scene, { client, event }: Failures['first']): Cause | null {
+  const reply = findNotes(scene, 'client-returned', client).find((each) => each.event === event && each.note.error === 'CONNECTIONLOSS');
+  if (reply === undefined) return null;
+  return (reply.note.xid === 0 ? accountForUnsent(scene, reply, true) : accountForDisconnect(scene, reply)).cause;
 }
 
 export function accountForElections(scene: Scene, state: MeasurementState): Account {
@@ -60,7 +73,7 @@ export function accountForLosses(scene: Scene, subject: SubjectRecord): Account 
 
 /** The most frequent error comes first. */
 function countErrors(failures: readonly Failures[]): ErrorCount[] {
-  const countOf = (some: readonly Failures[]): number => some.reduce((sum, { count }) => sum + count, 0);
+  const countOf = (some: readonly Failures[]): number => sum(some.map(({ count }) => count));
   const counts = [...new Set(failures.map(({ error }) => error))].map((error) => {
     const own = failures.filter((each) => each.error === error);
     return {

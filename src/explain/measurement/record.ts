@@ -16,7 +16,7 @@ export interface Failures {
   /** Null if the client's process died first. */
   readonly error: string | null;
   readonly count: number;
-  readonly first: Moment & { readonly client: number };
+  readonly first: Moment & { readonly client: number; readonly dueAt: number };
   readonly lastAt: number;
 }
 
@@ -150,6 +150,6 @@ function recordRequest(
     return;
   }
   const key = `${outcome} ${error}`;
-  const { count = 0, first = { ...end, client } } = failures.get(key) ?? {};
+  const { count = 0, first = { ...end, client, dueAt } } = failures.get(key) ?? {};
   failures.set(key, { outcome, error, count: count + 1, first, lastAt: end.at });
 }

@@ -42,6 +42,8 @@ interface RequestCounts {
   readonly succeeded: { readonly count: number; readonly lost: number } | null;
   readonly errors: readonly ErrorCount[];
   readonly waiting: { readonly count: number; readonly since: number } | null;
+  /** What its own cause is about: the first lost connection, or else the requests that are still waiting. */
+  readonly troubleAt: number;
 }
 
 const ERRORS_MAX = 4;
@@ -60,7 +62,7 @@ export const MEASUREMENT_WORDINGS = {
   'busy-resource': (f: { resource: string }, { because }: Context) => `the limit is ${f.resource}${joined(', and ', because)}`,
   'few-in-flight': (f: { count: number }, { because }: Context) =>
     `the workload keeps only ${pluralize(f.count, 'request')} in flight${joined(', and ', because)}`,
-  'request-counts': ({ workload, total, succeeded, errors, waiting }: RequestCounts) => {
+  'request-counts': ({ workload, total, succeeded, errors, waiting, troubleAt }: RequestCounts, { because }: Context) => {
     if (total === 0) return `there was no request from ${workload}`;
     if (succeeded?.count === total && succeeded.lost === 0) return `of ${workload}'s ${pluralize(total, 'request')}, none failed`;
     const others = errors.slice(ERRORS_MAX).reduce((sum, { count }) => sum + count, 0);
@@ -71,7 +73,8 @@ export const MEASUREMENT_WORDINGS = {
       ...(others === 0 ? [] : [`${formatCount(others)} got other errors`]),
       ...(waiting === null ? [] : [`${formatCount(waiting.count)} still had no reply (waiting since ${shortTimeText(waiting.since)})`]),
     ];
-    return `of ${workload}'s ${pluralize(total, 'request')}, ${clauses.map((each, i) => (i > 0 && i === clauses.length - 1 ? `and ${each}` : each)).join(', ')}`;
+    const list = clauses.map((each, i) => (i > 0 && i === clauses.length - 1 ? `and ${each}` : each)).join(', ');
+    return `of ${workload}'s ${pluralize(total, 'request')}, ${list}${joined(`. At ${shortTimeText(troubleAt)}, `, because)}`;
   },
   leaders: (f: { leaders: readonly NamedMoment[] }) => {
     const [first, ...later] = f.leaders.map(({ name, at }) => `${name} at ${shortTimeText(at)}`);
