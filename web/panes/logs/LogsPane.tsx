@@ -28,6 +28,8 @@ export function LogsPane(): ReactElement {
   const isUnfolded = useStore((state) => state.logView.cuts.length > 0);
   const marks = useStore(visibleMarks);
   const selection = useStore((state) => state.selection);
+  // A partition adds a barrier and the waiting proposals to the rows.
+  const isSplit = useStore(({ stage }) => stage.islands.length > 1);
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box);
   const [isFollowing, setFollowing] = useState(true);
@@ -83,7 +85,7 @@ export function LogsPane(): ReactElement {
       >
         {logs?.columns.length === 0 && <p className="log-empty">{LOGS_TEXT.empty}</p>}
         {logs !== null && logs.columns.length > 0 && <LogGrid logs={logs} width={width} isNarrow={isNarrow} onUnfold={unfold} />}
-        {isNarrow && width > 0 && height >= 76 + 24 * (logs?.rows.length ?? 0) && <Legend />}
+        {isNarrow && width > 0 && height >= (isSplit ? 124 : 76) + 24 * (logs?.rows.length ?? 0) && <Legend />}
       </div>
     </>
   );
