@@ -43,6 +43,37 @@ export const ROWS_BY_KIND: readonly Row[] = [
     "couldn't expire because only 1",
   ],
   [
+    'a disconnected owner without a quorum',
+    'clients: [{name: a, timeout: 4s}]',
+    'until: all serving, a: create -e /a, until: /a exists on all, kill: s2, kill: s3, wait: 9s, check: /a missing on s1',
+    "couldn't expire because only 1",
+  ],
+  [
+    'a briefly disconnected owner',
+    'clients: [{name: a, servers: s2}]',
+    'until: all serving, a: create -e /a, until: /a exists on all, kill: s2, wait: 1s, check: /a missing on s1',
+    'was disconnected (for ',
+  ],
+  [
+    'a lock that passed on',
+    'clients: [{name: a, timeout: 4s}, b]',
+    'until: all serving, a: create /l, a: lock /l, cut-off: a, b: lock /l, check: a holds /l',
+    'expired while a was cut off from every server, and that deleted',
+  ],
+  [
+    'a cut after a pause',
+    'clients: [{name: a, servers: s1}]',
+    'until: all serving, a: create /a, pause: s1, cut-off: a, {a: get /a, expect: ok}',
+    'because s1 was paused',
+  ],
+  [
+    'the second follower of a silent leader',
+    'clients: [{name: a, servers: s2}]',
+    'until: all serving, a: create /a, isolate: leader, {a: set /a x, expect: ok}',
+    "s2 hadn't timed out",
+  ],
+  ['a cut after the election', '', 'until: all serving, isolate: s2, wait: 12s, check: s2 is LEADING', 's3 had a quorum'],
+  [
     'full disks',
     '',
     'until: all serving, {disk: {server: all, full: true}}, kill: leader, {until: leader elected, within: 5s}',

@@ -178,7 +178,7 @@ const ROWS: readonly Row[] = [
     'a short connect string',
     'clients: [{name: alice, servers: s1}]\nexpect: [/a exists on s2]',
     'until: all serving, alice: create -e /a, stop: s1, wait: 15s',
-    '(it knows only s1)',
+    ', which knows only s1, was disconnected',
   ],
   [
     'a value that a lagging server would never get',

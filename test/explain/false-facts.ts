@@ -9,6 +9,16 @@ import { momentOf } from './trace-oracle.ts';
 const CHECKS: Readonly<Record<string, ((facts: never, run: View) => boolean) | undefined>> = CAUSE_CHECKS;
 /** The cause of one of these is about the moment of its `event`. */
 export const REWINDING = ['connection-lost', 'unsent', 'session-expired', 'refused', 'dropped'];
+/** A cause about the network can't blame a fault on a process. */
+const CUTS = ['cut-off', 'alone', 'split', 'unaware-client'];
+const STOPS = ['kill', 'stop', 'pause', 'power-loss'];
+
+/** A follower that has lost its leader isn't explained through another follower. */
+function isAboutItsServer({ facts, because }: Cause, view: View): boolean {
+  if (!('server' in facts) || because === null || !('follower' in because.facts)) return true;
+  const { state, serving } = view.server(facts.server);
+  return facts.server === because.facts.follower || state !== 'FOLLOWING' || !serving || view.reaches(facts.server, because.facts.leader);
+}
 
 function viewOf(text: string, event: number): View {
   const moment = momentOf(text, event);
@@ -21,9 +31,11 @@ function viewOf(text: string, event: number): View {
 
 export function listFalseFacts(text: string, event: number, cause: Cause | null): string[] {
   let view = viewOf(text, event);
-  return chainOf(cause).flatMap(({ kind, facts, blames }) => {
-    const faults = view.find('acted').map((each) => each.event);
-    const isTrue = (CHECKS[kind]?.(facts as never, view) ?? true) && blames.every((each) => faults.includes(each));
+  return chainOf(cause).flatMap((each) => {
+    const { kind, facts, blames } = each;
+    const faults = view.find('acted').flatMap(({ event: at, note }) => (CUTS.includes(kind) && STOPS.includes(note.action.type) ? [] : at));
+    const isTrue =
+      (CHECKS[kind]?.(facts as never, view) ?? true) && blames.every((at) => faults.includes(at)) && isAboutItsServer(each, view);
     if (REWINDING.includes(kind) && 'event' in facts && facts.event !== event) view = viewOf(text, facts.event);
     return isTrue ? [] : `${kind} ${JSON.stringify(facts)}`;
   });

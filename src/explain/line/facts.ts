@@ -6,14 +6,15 @@ import { ANY_PATH, type Condition } from '../../scenario/condition.ts';
 import { clientsInCondition } from '../../simulation/conditions/client-state.ts';
 import { listExpiries } from '../../simulation/conditions/expiries.ts';
 import { existingPaths, findOwnedZnode, type FactCondition } from '../../simulation/conditions/znode-facts.ts';
+import { scriptStateOf } from '../../simulation/driver.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
 import { causeOf } from './cause.ts';
 import { changeFacts, changeStep, childrenTest, parentPath, znodeHistory, type Change, type PathTest } from './changes.ts';
 import { connectionHistory } from './connection.ts';
-import { findNotes, type Scene } from './record.ts';
+import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForLiveSession, accountForSessionEnd, hasSessionEnded } from './session.ts';
-import { accountForExisting, accountForMissing, visibleChanges, type Viewpoint } from './znode.ts';
+import { accountForDeletion, accountForExisting, accountForMissing, visibleChanges, type Viewpoint } from './znode.ts';
 
 /** The znodes whose changes can affect the fact. */
 export function pathsOfFact({ path, fact: { about } }: FactCondition): PathTest {
@@ -29,6 +30,8 @@ export function accountForFact(view: Viewpoint, condition: FactCondition, node: 
   const [path, other] = existingPaths(view.ensemble, server, condition.path);
   if (path === undefined) return withSteps(accountForMissing(view, condition.path), steps);
   const owned = 'clients' in fact ? findOwnedZnode(view.ensemble, server, condition.path, fact) : null;
+  const lost = 'clients' in fact ? findLostClaim(view, fact.clients, pathsOfFact(condition)) : undefined;
+  if (lost !== undefined) return withSteps(accountForDeletion(view, lost), steps);
   if (owned !== null) return withSteps(accountForExisting(view, owned.path), steps);
   // Only the history can show which of several matches is meant.
   if (other !== undefined) return { cause: null, steps };
@@ -47,6 +50,17 @@ export function accountForFact(view: Viewpoint, condition: FactCondition, node: 
   if (last === undefined) return { cause: created === undefined ? null : causeOf('childless', { path }), steps };
   if (last.kind === 'delete') return withSteps(accountForMissing(view, last.path), steps);
   return withSteps(accountForExisting(view, last.path), steps);
+}
+
+/** The deletion of the last znode that these clients had there. Whoever owns one now only took their place. */
+function findLostClaim(view: Viewpoint, clients: string, isWanted: PathTest): Change | undefined {
+  const names = clientsInCondition(view.ensemble, clients, scriptStateOf(view.ensemble.world).bindings);
+  const changes = visibleChanges(view, isWanted).filter(({ rollback }) => rollback === undefined);
+  const claims = changes.filter(({ kind, txn }) => kind === 'create' && names.includes(ownerName(view, txn.session)));
+  const ends = claims
+    .filter(({ body }) => body !== null && 'ephemeral' in body && body.ephemeral)
+    .map(({ path, txn }) => changes.find((each) => each.kind === 'delete' && each.path === path && each.txn.zxid > txn.zxid));
+  return ends.includes(undefined) ? undefined : ends.at(-1);
 }
 
 /** `sets` is null if only the creation matters. */

@@ -21,6 +21,7 @@ import { faultsUpTo, isSamePlace, lineOfSuspect, listTurns, type Suspect } from 
 import { chainOf } from './cause.ts';
 import { expectationAt, listConditionTexts, playToVerdict, quoteResult } from './failure.ts';
 import type { LineFindings } from './history.ts';
+import { joined } from './wordings/wording.ts';
 
 export interface LineReplays {
   readonly sentences: readonly string[];
@@ -203,7 +204,7 @@ function labelOf(suspect: Suspect): string {
 
 /** Each needed fault was tried on top of leaving out the others that weren't, and the sentences claim no more. */
 function describeFaults(
-  { reduced, needed, faultlessSeed }: NeededFaults<LineOutcome>,
+  { actual, reduced, needed, faultlessSeed }: NeededFaults<LineOutcome>,
   { account, place }: LineFindings,
   namesSeed: boolean,
 ): string[] {
@@ -221,8 +222,12 @@ function describeFaults(
   const saving = leadingTo(null);
   const otherFailures = new Set(telling.flatMap((each) => each.without.outcome.found ?? []));
   const timing = isRetimed ? ', if the other lines keep their timing' : '';
+  // Any miss of a measurement counts as the same failure, though the faults may account for most of the figure.
+  const figure = actual.manner === 'failed' && reduced.outcome.found !== actual.found ? reduced.outcome.found : null;
   const clauses = [
-    ...(omitted.length === 0 ? [] : [`still fails without ${joinFirstFew(inOrder(omitted).map(labelOf))}${timing}`]),
+    ...(omitted.length === 0
+      ? []
+      : [`still fails without ${joinFirstFew(inOrder(omitted).map(labelOf))}${timing}${joined(': ', figure?.split(';')[0] ?? null)}`]),
     ...(saving.length === 0 ? [] : [`passes ${without(saving)}`]),
     ...[...otherFailures].map((found) => `fails in another way ${without(leadingTo(found))}: ${truncateText(found, 100)}`),
   ];

@@ -32,14 +32,14 @@ export function quorumHistory(scene: Scene, subjects: readonly number[] = [], si
   return [...faultsAmong(scene, servers, since), ...elections, ...elections.slice(-1).map(decisive), ...changes];
 }
 
-/** Why no leader can commit. Null if one can, or if that's unknown. */
-export function explainNoQuorum(scene: Scene): Cause | null {
+/** Why no leader can commit. Null if one can, or if that's unknown. If several servers would do as an example, it names `subject`. */
+export function explainNoQuorum(scene: Scene, subject?: ServerHandle): Cause | null {
   const { ensemble } = scene;
   if (findWorkingQuorum(ensemble) !== null) return null;
   const servers = currentServers(ensemble);
   const running = servers.filter(({ node }) => isRunning(ensemble.world, node));
   const [first] = running;
-  if (isQuorumPossible(ensemble)) return explainVacancy(scene, running);
+  if (isQuorumPossible(ensemble)) return explainVacancy(scene, running, subject);
   const stops = (some: readonly ServerHandle[]): number[] => some.flatMap(({ node }) => explainStopped(scene, [node])?.blames ?? []);
   if (first === undefined) return causeOf('none-running', {}, { blames: stops(servers) });
   const { voters, groups } = membersOf(serverContextOf(ensemble, first.node)).verifier;
@@ -60,9 +60,9 @@ export function explainNoQuorum(scene: Scene): Cause | null {
 }
 
 /** Enough servers are in contact, so either something else is in their way, or it's a matter of time. */
-function explainVacancy(scene: Scene, running: readonly ServerHandle[]): Cause | null {
+function explainVacancy(scene: Scene, running: readonly ServerHandle[], subject?: ServerHandle): Cause | null {
   const { ensemble } = scene;
-  const unnoticed = running.map((server) => explainUnnoticedLoss(scene, server)).find((why) => why !== null) ?? null;
+  const unnoticed = [subject, ...running].map((each) => each && explainUnnoticedLoss(scene, each)).find(Boolean);
   const obstacle = explainFullDisks(scene, running) ?? unnoticed ?? explainFailedTerms(scene);
   if (obstacle !== null) return obstacle;
   const leader = establishedLeader(ensemble);
@@ -162,7 +162,7 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
   if (stopped !== null) return stopped;
   const quorum = findWorkingQuorum(ensemble);
   const server = serverAt(ensemble, node);
-  if (quorum === null) return explainLoneliness(scene, server) ?? explainNoQuorum(scene);
+  if (quorum === null) return explainLoneliness(scene, server) ?? explainNoQuorum(scene, server);
   if (quorum.members.includes(server)) return null;
   const { state, serving, currentEpoch } = serverView(ensemble, node);
   const cuts = cutsAmong(scene, [node, quorum.leader.node]);
@@ -225,7 +225,10 @@ export function accountForElection(scene: Scene, wanted: number): Account {
   const steps = quorumHistory(scene, [wanted]);
   const server = names.node(wanted);
   if (serverView(ensemble, wanted).state === 'OBSERVING') return { cause: causeOf('wrong-role', { server, isObserver: true }), steps };
-  if (leader === undefined || won === undefined || explainOutage(scene, wanted) !== null) return accountForOutage(scene, [wanted]);
+  const outage = explainOutage(scene, wanted);
+  // Trouble that began after the election didn't decide it.
+  if (won !== undefined && outage?.kind === 'outsider' && (outage.blames[0] ?? 0) > won.event) return accountForLastingLeader(scene);
+  if (leader === undefined || won === undefined || outage !== null) return accountForOutage(scene, [wanted]);
   const [own, winning] = [wanted, leader.node].map((node) => findNotes(scene, 'election-started', node).at(-1));
   if (own === undefined || winning === undefined || leader.node === wanted) return { cause: null, steps };
   const rivals = { server, leader: leader.name };

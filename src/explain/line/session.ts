@@ -86,28 +86,28 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
   const hindrance = hasSessionEnded(scene, session) ? null : explainHindrance(scene, session);
   if (owner === undefined || hindrance === null) return { cause: causeOf('session-alive', { ...facts, hinderedUs: null }), steps: [] };
   const faults = faultsAmong(scene, [owner.node, ...ensemble.servers.map((each) => each.node)]);
-  const onset = evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event))?.at;
+  const states = findNotes(scene, 'client-state', owner.node);
+  const lost = states[states.findLastIndex(({ note }) => note.state === 'CONNECTED' && note.session === session) + 1];
+  const isAdrift = hindrance.kind === 'disconnected' || hindrance.kind === 'session-abandoned';
+  const onset = (isAdrift ? lost : evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event)))?.at;
   const hinderedUs = onset === undefined ? null : ensemble.world.now - onset;
   // Before its timeout, it wouldn't have expired with a quorum either.
   const noQuorum = (hinderedUs ?? 0) > owner.timeoutMs * 1000 ? explainNoQuorum(scene) : null;
   if (noQuorum !== null)
     return {
-      cause: causeOf('session-stuck', facts, { because: noQuorum, despite: hindrance.blames }),
+      // Without the faults that took the quorum, such a client would have kept its connection, and so its session.
+      cause: causeOf('session-stuck', facts, { because: isAdrift ? asConcession(noQuorum) : noQuorum, despite: hindrance.blames }),
       steps: [...faults, ...quorumHistory(scene)],
     };
   // A new leader gives every session a full timeout.
   const election = findNotes(scene, 'established')
     .slice(1)
     .findLast(({ at }) => at >= (onset ?? 0));
-  const restarts =
-    election === undefined
-      ? []
-      : [stepOf(scene, election)].map((step) => ({ ...step, text: `${step.text}, and restarts every session's timeout` }));
-  const links = {
-    because: asConcession(hindrance),
-    prospect: { from: ensemble, isOver: (later: Ensemble) => commitsClose(later, session) },
-  };
-  return { cause: causeOf('session-alive', { ...facts, hinderedUs }, links), steps: [...faults, ...restarts] };
+  const step = election && stepOf(scene, election);
+  const restarts = step === undefined ? [] : [{ ...step, text: `${step.text}, and restarts every session's timeout` }];
+  const prospect = { from: ensemble, isOver: (later: Ensemble) => commitsClose(later, session) };
+  const stated = { ...facts, hinderedUs: hindrance.kind === 'session-abandoned' ? null : hinderedUs };
+  return { cause: causeOf('session-alive', stated, { because: asConcession(hindrance), prospect }), steps: [...faults, ...restarts] };
 }
 
 function commitsClose({ world }: Ensemble, session: string): boolean {

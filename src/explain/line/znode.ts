@@ -115,7 +115,7 @@ function accountForLoss(view: Viewpoint, change: Change): Account {
   return { cause, steps: [...steps, ...znodeHistory(view, (each) => each === change.path)] };
 }
 
-function accountForDeletion(view: Viewpoint, deletion: Change): Account {
+export function accountForDeletion(view: Viewpoint, deletion: Change): Account {
   const { path, body, txn } = deletion;
   const steps = [decisive(changeStep(view, deletion))];
   if (body === null) {

@@ -180,11 +180,15 @@ function explainByState(run: RecordedRun, loss: LostConnection, faults: Connecti
   const { name, refs } = findServer(ensemble, server) ?? {};
   if (name === undefined || refs === undefined) return null;
   const blocking = (): number[] => blockingFaults(faultSnapshots, [{ listener: client, peer: server, since, until: world.events }]);
-  if (loss.isCutOff) return blame({ why: 'cut-off' }, blocking());
+  const { power, paused } = serverView(ensemble, server);
+  // A cut changes nothing if the server had already fallen silent.
+  const first = paused || power === 'off' ? faultActionAt(faultSnapshots, blocking()[0] ?? -1) : null;
+  const wasSilent = first !== null && (first.type === 'pause' || first.type === 'power-loss') && first.node === server;
+  if (loss.isCutOff && !wasSilent) return blame({ why: 'cut-off' }, blocking());
   const own = findLastFault(run, since, (fault) => 'client' in fault && namesAffectedClient(fault.client, loss));
   // A partition between the programs of `zablab/node` cuts single connections.
   const isLinkCut = own?.action.type === 'cut-off' && 'connection' in own.action.client;
-  if (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client))
+  if (!wasSilent && (isLinkCut || isBlocked(world, client, server) || isBlocked(world, server, client)))
     return blame({ why: 'partitioned', server: name }, blocking());
   if (own?.action.type === 'close') return blame({ why: 'reset', verb: 'close' }, [own.event]);
   const isBroken = (fault: Action): boolean =>
@@ -193,7 +197,6 @@ function explainByState(run: RecordedRun, loss: LostConnection, faults: Connecti
   if (broken !== undefined) return blame({ why: 'reset', verb: 'break' }, [broken.event]);
   const move = outside === null ? undefined : peek(world.parts, outside.outside).moves.get(session);
   if (move !== undefined && move.server !== server) return blame({ why: 'redirected', server: makeNameLookup(ensemble).node(move.server) });
-  const { power, paused } = serverView(ensemble, server);
   if (paused) return blame({ why: 'paused', server: name }, blocking());
   const started = faults.started.get(server) ?? -1;
   const isDown = power === 'down' || power === 'off';

@@ -82,7 +82,7 @@ export const CLIENT_WORDINGS = {
   connecting: (f: Client, { because }: Context) => because && `${f.client} couldn't connect, because ${because}`,
   'none-serving': (f: Client) => `no server that ${f.client} could reach was serving`,
   disconnected: (f: Client & { known: readonly string[] }) =>
-    `${f.client} was disconnected${f.known.length === 0 ? '' : ` (it knows only ${joinFirstFew(f.known)})`}`,
+    `${f.client}${f.known.length === 0 ? '' : `, which knows only ${joinFirstFew(f.known)},`} was disconnected`,
   'connection-lost': (f: Connection & { event: number; why: keyof typeof DISCONNECT_REASONS }, { because }: Context) =>
     `${f.client} lost its connection to ${f.server} because ${because ?? DISCONNECT_REASONS[f.why]}`,
   loss: (f: Connection & { loss: ConnectionLoss }, { because }: Context) => describeConnectionLoss(f.loss, 'past') + joined(': ', because),
