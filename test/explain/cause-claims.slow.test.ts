@@ -17,6 +17,8 @@ await loadPrograms('program: app.ts');
 
 /** The replays refute what the run itself suggests. That's too rare for a small sample. */
 const REFUTED_SEEDS = [104, 414, 456];
+/** So are a cause with "yet", a cut that follows a pause, and the second follower of a silent leader. */
+const RARE_SEEDS = [5011, 5111, 5262];
 
 const resultsOf = (text: string) => runToEnd(openRun(parseScenario(text, 't'), {})).expectations;
 const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
@@ -24,7 +26,7 @@ const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
 
 let generated: ReturnType<typeof examineGenerated> | undefined;
 function examineGenerated() {
-  return [...listFailures(repeats(300, 28)), ...REFUTED_SEEDS.flatMap((seed) => [...listFailures(1, seed)])].map(
+  return [...listFailures(repeats(300, 28)), ...[...REFUTED_SEEDS, ...RARE_SEEDS].flatMap((seed) => [...listFailures(1, seed)])].map(
     ({ seed, text, expectations }) => ({
       title: `seed ${seed}`,
       text,
