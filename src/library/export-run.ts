@@ -12,6 +12,11 @@ import { LOCAL_WEB_UI_URL, type ViolationRecord } from './errors.ts';
 import type { ClientOptions } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 
+interface NodeProcess {
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  readonly getBuiltinModule?: (name: 'node:zlib') => { readonly deflateRawSync: (bytes: Uint8Array) => Uint8Array };
+}
+
 export function exportScenario(runtime: ProgramRuntime): string {
   return replaceClicksSection(scenarioHeader(runtime), recordedActions(runtime));
 }
@@ -34,7 +39,8 @@ export async function formatLink(link: RunLink, page = pageAddress()): Promise<s
 
 /** Makes the link open at `event`, which may be an earlier one. */
 export function formatLinkSync(link: RunLink, event: number, page = pageAddress()): string {
-  return page + writeFragmentSync(event === link.event ? link : { ...link, event, hash: null });
+  const deflate = findProcess()?.getBuiltinModule?.('node:zlib').deflateRawSync;
+  return page + writeFragmentSync(event === link.event ? link : { ...link, event, hash: null }, deflate);
 }
 
 /** Returns a link that opens a scenario at an event, or plays it from the start. */
@@ -47,8 +53,12 @@ function linkFromStart(text: string): RunLink {
 }
 
 function pageAddress(): string {
-  const { process } = globalThis as { readonly process?: { readonly env?: Readonly<Record<string, string | undefined>> } };
-  return process?.env?.['ZABLAB_PAGE'] ?? LOCAL_WEB_UI_URL;
+  return findProcess()?.env?.['ZABLAB_PAGE'] ?? LOCAL_WEB_UI_URL;
+}
+
+/** Undefined outside Node. */
+function findProcess(): NodeProcess | undefined {
+  return (globalThis as { readonly process?: NodeProcess }).process;
 }
 
 /** Returns the run as a scenario with one additional client, which is not started yet. */

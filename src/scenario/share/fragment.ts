@@ -18,10 +18,6 @@ export interface DecodedLink {
   readonly isChanged: boolean;
 }
 
-interface Zlib {
-  readonly deflateRawSync: (bytes: Uint8Array) => Uint8Array;
-}
-
 /** Reads a link from the fragment of a URL; null if it is empty. Rejects with an InputError. */
 export async function readFragment(fragment: string): Promise<DecodedLink | null> {
   const packed = readPackedLink(fragment);
@@ -48,14 +44,9 @@ export async function writeFragment(link: RunLink): Promise<string> {
   });
 }
 
-/** For a caller that can't wait. Only Node deflates synchronously, so elsewhere the link is longer. */
-export function writeFragmentSync(link: RunLink): string {
-  const { process } = globalThis as { readonly process?: { readonly getBuiltinModule?: (name: 'node:zlib') => Zlib } };
-  const packSync = (text: string | null): string | null => {
-    if (text === null) return null;
-    const bytes = new TextEncoder().encode(text);
-    return toBase64Url(process?.getBuiltinModule?.('node:zlib').deflateRawSync(bytes) ?? bytes);
-  };
+/** For a caller that can't wait. Without a way to `deflate`, the link is longer. */
+export function writeFragmentSync(link: RunLink, deflate = (bytes: Uint8Array): Uint8Array => bytes): string {
+  const packSync = (text: string | null): string | null => (text === null ? null : toBase64Url(deflate(new TextEncoder().encode(text))));
   const { text, clicks } = partsToPack(link);
   return formatLinkFragment(link, { text: packSync(text), clicks: packSync(clicks) });
 }
