@@ -45,9 +45,9 @@ export class InputError extends Error {
 
 const NAMES_MAX = 40;
 
-/** The known name that the author probably meant; null if none is close. Another number isn't a slip: s9 doesn't mean s1. */
+/** The known name that the author probably meant; null if none is close. Another number is a slip only in an ID such as ELEC-07: s9 doesn't mean s1. */
 export function nearestName(found: string, known: readonly string[]): string | null {
-  const stem = /^(.*[^\d.])\d{1,2}$/.exec(found)?.[1];
+  const stem = /^(.*[a-z][_-]?)\d{1,2}$/.exec(found)?.[1];
   if (stem !== undefined && known.some((name) => name.replace(/\d{1,2}$/, '') === stem)) return null;
   return known.find((name) => name.endsWith(`-${found}`)) ?? nearestVersion(found, known) ?? closestMatch(found, known);
 }
