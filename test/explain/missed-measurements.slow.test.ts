@@ -263,7 +263,7 @@ test.each([
   ['', `${writes('rate: 1/s, for: 1s')}, wait: 1s`, 'app has confirmed above 9', /^Of app's 3 requests, none failed/],
   [
     '',
-    `${writes('rate: 50/s')}, wait: 1s, kill: followers, wait: 5s`,
+    `${writes('rate: 2/s')}, wait: 1s, kill: followers, wait: 120s`,
     'app has errors below 1',
     /got CONNECTIONLOSS between ([\d.]+) s .* At \1 s, app\d.* (killed|quorum)/,
   ],

@@ -200,3 +200,14 @@ test("a limit that was met isn't blamed for its line's failure", () => {
   const scenario = parseScenario(`clients: [alice]\nscript:\n${lines.map((line) => `- ${line}\n`).join('')}`, 'x.yaml');
   expect(runToCompletion(explainLine(scenario, {}, runToEnd(openRun(scenario)).expectations))?.mismatch).toMatch(/s1.*FOLLOWING/);
 });
+
+test("a znode that isn't missing is reported with its data, or as existing if it has none", () => {
+  const script = [
+    'until: all serving',
+    'alice: create /a x',
+    'alice: create /b',
+    'check: /a missing on leader',
+    'check: /b missing on leader',
+  ];
+  expect(failures(HEAD, script)).toEqual([expect.stringMatching(/s\d: x$/), expect.stringMatching(/s\d: exists$/)]);
+});
