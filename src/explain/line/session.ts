@@ -67,7 +67,8 @@ export function accountForSessionEnd(scene: Scene, session: string): Account {
       cause: causeOf('session-killed', facts, { blames: lastFault(scene, ['expire'], expiry.event) }),
       steps: proposal.map(decisive),
     };
-  const reasons = explainExpiry(ensemble, expiry, evidence, names).steps;
+  const began = findNotes(scene, 'client-session').find(({ note }) => note.session === session)?.event ?? 0;
+  const reasons = explainExpiry(ensemble, expiry, evidence, names).steps.filter(({ event }) => event >= began);
   const node = owners.get(session)?.node ?? -1;
   const own = faultsAmong(scene, [node], reasons[0]?.event ?? expiry.event).filter(({ event }) => event < expiry.event);
   const then = rewindScene(scene, expiry.event);
