@@ -80,9 +80,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: '3 servers' }).click();
     await page.getByRole('radio', { name: '31', exact: true }).click();
     await page.locator('body[data-held]').waitFor();
-    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.locator('.grouped-headway', { hasText: /^s31 has \d+ of 31 votes/ }).waitFor();
     await page.getByRole('progressbar', { name: 'Starting the ensemble' }).waitFor();
+    await page.getByText('None. Click a server.').waitFor();
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.evaluate(() => dispatchEvent(new Event('release')));
     await atEvent(page, 10_000);
@@ -92,6 +93,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Control+Shift+z');
     await atEvent(page, 10_000);
     await page.getByRole('progressbar').waitFor({ state: 'detached' });
+    // Each of these steps is several requests away.
+    for (const step of [/switches its vote to s31/, /s31 wins the election with a quorum/]) {
+      await page.keyboard.press('n');
+      await page.getByText(step).first().waitFor();
+    }
   });
 
   test('many servers are grouped by side and role, and a long jump reaches its time unless it is stopped', async () => {

@@ -11,7 +11,9 @@ import type { CursorDestination, RunSnapshot, WorkerRequest } from '../../web/pr
 import { branchInfo, clicksOf } from '../../web/worker/branches.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { handleRunRequest } from '../../web/worker/handle-request.ts';
-import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { openSession, performClick, readSession } from '../../web/worker/perform-action.ts';
+import { writeSharedScenario } from '../../web/worker/saved-run/shared-scenario.ts';
+import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, eventCount, extendBranch, headEnsemble, type Session } from '../../web/worker/session.ts';
 import { scenarioText } from './moment.ts';
 
@@ -71,6 +73,39 @@ describe('catching up', () => {
     await handleRunRequest({ type: 'branch', index: 0, event: null, frameRequest, id: 1 }, () => false);
     expect((await move({ event: eventCount(session) })).clicks).toEqual(clicks);
   });
+});
+
+test('a link that is stopped early keeps the clicks that are still to come', async () => {
+  const session = openAll(STAGGERED);
+  actAndRun(session, { kill: 's1' }, 1000);
+  const clicks = clicksOf(activeBranch(session));
+  await open(STAGGERED, { clicks });
+  const stopped = await move({ event: 100 });
+  expect(stopped).toMatchObject({ catchingUpTo: null, clicks, lastActionText: null, frame: { cursor: { head: 100 } } });
+  expect(writeSharedScenario(readSession({ text: STAGGERED, file: 'large.yaml', clicks }))).toContain('kill: s1');
+  const restored = await catchUp(await open(STAGGERED, { branches: stopped.branches, event: 100 }));
+  expect(restored.at(-1)).toMatchObject({ clicks, frame: { cursor: { event: 100 } } });
+});
+
+test('Next takes short slices to a distant step, and still ends after 15 quiet seconds', () => {
+  const press = (session: Session): number[] => {
+    const slices: number[] = [];
+    for (let to: CursorDestination | undefined = { nextStep: 1 }; to !== undefined && 'nextStep' in to;) {
+      const before = eventCount(session);
+      to = moveTo(session, to);
+      slices.push(eventCount(session) - before);
+    }
+    expect(Math.max(...slices)).toBeLessThanOrEqual(5000);
+    return slices;
+  };
+  const starting = readSession({ text: resizeEnsemble(LIVE, NAMES, 25, 0), file: 'large.yaml' });
+  const { steps } = activeBranch(starting).eventLog.live;
+  for (let i = 0; i < 10 && press(starting).length === 1; i++) expect(i).toBeLessThan(9);
+  expect(cursorEvent(starting)).toBe(steps.at(-1)?.event);
+  const quiet = openAll(STAGGERED);
+  moveTo(quiet, { time: 2_000_000 });
+  expect(press(quiet).length).toBeGreaterThan(1);
+  expect(quiet.time).toBe(17_000_000);
 });
 
 describe('a grouped picture', () => {

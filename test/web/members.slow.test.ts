@@ -48,7 +48,7 @@ function choose(session: Session, name: string, label: string): void {
   }
 }
 
-const wait = (session: Session, us = 500_000): void => moveTo(session, { time: session.time + us });
+const wait = (session: Session, us = 500_000): void => void moveTo(session, { time: session.time + us });
 
 test('without reconfigEnabled, editing zoo.cfg on each server makes a new server a voter', () => {
   const session = started(TEXT.replace('servers: 5, reconfigEnabled: true', 'servers: 3'));

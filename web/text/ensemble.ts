@@ -215,7 +215,7 @@ export function arrivalText({ held, arriveAt }: MessageViewModel, time: number):
 
 export const FAULT_BAR_TEXT = {
   label: 'Faults',
-  none: 'None. Click a server or a link.',
+  none: (hasLinks: boolean): string => `None. Click a server${hasLinks ? ' or a link' : ''}.`,
   tryOne: 'None. Try one:',
   add: 'Add',
   addLabel: 'Add a fault',

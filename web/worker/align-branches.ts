@@ -7,7 +7,7 @@ import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
 import type { RunInput } from '../../src/simulation/entry.ts';
 import { checkpointsOf, scheduleInputs } from '../../src/simulation/simulation.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
-import { describeLine } from './branches.ts';
+import { describeLine, inputsOf } from './branches.ts';
 import { forkBranchAt, type Branch } from './session.ts';
 
 export interface AlignedBranches {
@@ -69,10 +69,6 @@ function copyBoth(mine: Branch, theirs: Branch, sharesActions: boolean): Omit<Al
 
 function hasSameSetup({ run: one }: Branch, { run: other }: Branch): boolean {
   return one.seed === other.seed && one.mutations.map(({ id }) => id).join() === other.mutations.map(({ id }) => id).join();
-}
-
-function inputsOf({ simulation: { log, coming, next } }: Branch): RunInput[] {
-  return [...log, ...coming.slice(next)];
 }
 
 const keyOf = (at: number, line: string | undefined): string => `${at} ${line}`;

@@ -1,5 +1,6 @@
 /** Branches of a run. An action in the past starts a new branch, and the original run is kept. */
 import type { ManualAction } from '../../src/scenario/click.ts';
+import type { RunInput } from '../../src/simulation/entry.ts';
 import type { BranchInfo } from '../protocol/protocol.ts';
 import { activeBranch, goTo, cursorEvent, eventCount, forkBranchAt, type Branch, type Session } from './session.ts';
 import { actionsOfClick } from '../../src/view/live/fault-actions.ts';
@@ -16,9 +17,13 @@ export function beginBranch(session: Session): void {
   session.cursor = activeBranch(session).simulation;
 }
 
-/** Returns the clicks of a branch in the form that links and files store. */
-export function clicksOf({ simulation }: Branch): ManualAction[] {
-  return simulation.log.flatMap(({ after, at, written }) => (written === undefined ? [] : [{ after, at, line: written }]));
+export function inputsOf({ simulation: { log, coming, next } }: Branch): RunInput[] {
+  return [...log, ...coming.slice(next)];
+}
+
+/** Returns the clicks of a branch in the form that links and files store, including those that haven't been replayed yet. */
+export function clicksOf(branch: Branch): ManualAction[] {
+  return inputsOf(branch).flatMap(({ after, at, written }) => (written === undefined ? [] : [{ after, at, line: written }]));
 }
 
 /** Shows another branch at the given event, by default the cursor's. A shorter branch is shown at its end. */

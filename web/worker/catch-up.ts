@@ -6,7 +6,7 @@ import { activeBranch, eventCount, EVENTS_PER_REQUEST, extendBranch, goTo, type 
 /** In an election, every server tells every other about each of its votes. */
 const STARTUP_EVENTS_PER_PAIR = 120;
 /** A click waits for one of these slices at most. */
-const EVENTS_PER_SLICE = 5000;
+export const EVENTS_PER_SLICE = 5000;
 
 export type Progress = (events: number, goal: number) => void;
 

@@ -1,5 +1,6 @@
 /** The number of voters and observers. */
 import type { ReactElement } from 'react';
+import { RING_SERVERS_MAX } from '../../../../src/view/stage/sizes.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { showPopup } from '../../../run/navigate.ts';
@@ -36,7 +37,11 @@ export function EnsembleSizeSettings(): ReactElement {
           value={voters}
           isWide
           isDisabled={isRecorded}
-          onChange={(count) => void setEnsembleSize(count, Math.max(0, Math.min(observers, SERVERS_MAX - count)))}
+          onChange={(count) => {
+            // The menu would cover the election, and take the first click on Pause.
+            if (count > RING_SERVERS_MAX) showPopup(null);
+            void setEnsembleSize(count, Math.max(0, Math.min(observers, SERVERS_MAX - count)));
+          }}
         />
       </div>
       <div className="setting is-wide">
