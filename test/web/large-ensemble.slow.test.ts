@@ -113,7 +113,8 @@ describe('a grouped picture', () => {
     const session = openAll(STAGGERED, 0);
     const follow = (last: string): string[] => {
       const texts = new Set<string>();
-      for (let i = 0; i < 500 && ![...texts].at(-1)?.startsWith(last); i++) {
+      const isDone = (): boolean => [...texts].at(-1)?.startsWith(last) === true;
+      for (let i = 0; i < 500 && !isDone(); i++) {
         extendBranch(session, Infinity, 100);
         const { stage } = frameAt(session, frameRequest);
         texts.add(findHeadway(stage, stage.servers)?.text ?? '');
