@@ -82,8 +82,8 @@ export const BENCHMARKS = {
     target: '<= 2 000',
     peers: '',
   },
-  'znode-growth': { what: 'time per znode at 100,000 relative to 10,000', mode: 'coarse', unit: '', target: '<= 1.5', peers: '' },
-  'write-bytes': { what: 'memory retained per write to one znode, 3 servers', mode: 'coarse', unit: 'bytes', target: '<= 500', peers: '' },
+  'znode-growth': { what: 'time per znode, 100,000 versus 10,000', mode: 'coarse', unit: '', target: '<= 1.5', peers: '' },
+  'write-bytes': { what: 'memory retained per write, 3 servers', mode: 'coarse', unit: 'bytes', target: '<= 500', peers: '' },
   'server-growth': {
     what: 'time per election event, 99 servers relative to 31',
     mode: 'coarse',
@@ -91,9 +91,9 @@ export const BENCHMARKS = {
     target: '<= 2',
     peers: '',
   },
-  'large-start': { what: 'CPU time until 99 servers serve, started at once', mode: 'fine', unit: 's', target: '', peers: '' },
-  'large-staggered': { what: 'CPU time until 99 servers serve, started 3 ms apart', mode: 'fine', unit: 's', target: '', peers: '' },
-  'large-failover': { what: 'CPU time for a failover among those 99 servers', mode: 'fine', unit: 's', target: '', peers: '' },
+  'large-start': { what: 'CPU time to start 99 servers at once', mode: 'fine', unit: 's', target: '', peers: '' },
+  'large-staggered': { what: 'CPU time to start them 3 ms apart', mode: 'fine', unit: 's', target: '', peers: '' },
+  'large-failover': { what: 'CPU time for a failover among them', mode: 'fine', unit: 's', target: '', peers: '' },
   'lock-test': {
     what: 'CPU time for a lock test, 3 clients, 15 rounds',
     mode: 'fine',
