@@ -98,8 +98,9 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
   split: (_, run) =>
     isMajority(run, run.servers.filter(run.isRunning)) && !run.servers.some((each) => run.isRunning(each) && isInContact(run, each)),
   alone: ({ server }, run) => run.servers.every((each) => each === server || !run.reaches(server, each)),
-  'full-disks': ({ servers }, run) =>
+  'full-disks': ({ servers, stopped }, run) =>
     servers.every(run.isFull) &&
+    !stopped.some(run.isRunning) &&
     !isMajority(
       run,
       run.servers.filter((each) => run.isRunning(each) && !run.isFull(each)),

@@ -16,9 +16,9 @@ import { listFailures } from './generated-failures.ts';
 await loadPrograms('program: app.ts');
 
 /** The replays refute what the run itself suggests. That's too rare for a small sample. */
-const REFUTED_SEEDS = [104, 414, 456];
-/** So are a cause with "yet", a cut that follows a pause, and the second follower of a silent leader. */
-const RARE_SEEDS = [5011, 5111, 5262];
+const REFUTED_SEEDS = [414, 456, 9256];
+/** So are a cause with "yet", a cut that follows a pause, the second follower of a silent leader, and a taken lock behind a fault. */
+const RARE_SEEDS = [5011, 5111, 5262, 5019];
 
 const resultsOf = (text: string) => runToEnd(openRun(parseScenario(text, 't'), {})).expectations;
 const examine = (text: string, results: ReturnType<typeof resultsOf>) =>
@@ -82,7 +82,10 @@ test("a fault is blamed only if the line's result changes without it", { timeout
     const blank = (line: string): string => (line.includes(', as: ') ? line.replace(/\{ [\w-]+:/, '{ pick:') : '  - wait: 0s');
     const foundIn = (script: string) => resultsOf(script).find(({ ok, place }) => !ok && place.line === findings.place.line)?.found;
     const edited = text.split('\n').map((line, i) => (numbers.includes(i + 1) ? blank(line) : line));
-    return { title, isTrue: foundIn(edited.join('\n')) !== foundIn(text) };
+    const script = edited.join('\n');
+    // A lock that's taken times out just like one that no server answers.
+    const isOnlyNowQueued = () => chain[0]?.kind !== 'queued' && examine(script, resultsOf(script)).account.cause?.kind === 'queued';
+    return { title, isTrue: foundIn(script) !== foundIn(text) || isOnlyNowQueued() };
   });
   expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(claims.length).toBeGreaterThan(5);

@@ -1,4 +1,5 @@
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
+import { notesOf } from '../../actions/note.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import { compareText, truncateText } from '../../base/text.ts';
 import { presetMutations } from '../../mutations/presets.ts';
@@ -11,6 +12,7 @@ import { findSufficientBugs } from '../../search/hunt/responsible-bugs.ts';
 import { makeLineObserver, type LineStatus } from '../../simulation/line-observer.ts';
 import { describeExpectedReply, type ExpectationResult } from '../../simulation/outcome.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
+import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -44,6 +46,8 @@ interface LineOutcome {
   readonly isEvidence: boolean;
 }
 
+const QUEUED = 'it waits for another client';
+
 /** About a second's worth, for an answer that the user didn't ask to wait for. */
 export const QUICK_EVENTS_MAX = 100_000;
 
@@ -70,6 +74,7 @@ export function* replayFailedLine(
     *play(simulation, last) {
       const observer = makeLineObserver(scenario.lines);
       addObserver(simulation, observer.onEvent);
+      const isQueued = followTurn(simulation, scenario, history.place);
       const failure = yield* playToVerdict(run, simulation, history.place, last);
       if (failure === undefined) return 'off-course';
       const statusOf = (line: ScriptLine): LineStatus | undefined => observer.progress.get(line)?.status;
@@ -77,6 +82,7 @@ export function* replayFailedLine(
       idle ??= scenario.lines.filter((line) => statusOf(line) === 'no-effect' && !isSamePlace(line.place, history.place));
       const isReplaced = failure !== null && idle.some((line) => statusOf(line) === 'done');
       const isEvidence = !isReplaced && measured.every((line) => statusOf(line) === 'done' || statusOf(line) === 'rejected');
+      if (failure !== null && isQueued()) return { found: QUEUED, manner: QUEUED, isEvidence };
       return { found: failure && describeFailure(failure, own), manner: failure && mannerOf(failure.found, run, history), isEvidence };
     },
     reproduces: (replayed, actual) => replayed.isEvidence && replayed.manner === actual.manner,
@@ -108,6 +114,20 @@ export function* replayFailedLine(
     bugs: bugs ?? [],
     isComplete,
   };
+}
+
+/** Tells whether the line's recipe is waiting for its turn. That times out just like a request that no server answers. */
+function followTurn(simulation: ScenarioSimulation, { lines }: Scenario, place: SourceLocation): () => boolean {
+  let queued: number | undefined;
+  addObserver(simulation, ({ world }) => {
+    for (const note of notesOf(world.record)) {
+      if (note.type === 'client-waits') {
+        const line = lines[simulation.monitor.outcome.calls.get(note.call) ?? -1];
+        if (line !== undefined && isSamePlace(line.place, place)) queued = note.call;
+      } else if ('call' in note && note.call === queued) queued = undefined;
+    }
+  });
+  return () => queued !== undefined;
 }
 
 function eventsOf(suspects: readonly Suspect[]): number[] {

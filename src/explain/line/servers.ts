@@ -85,7 +85,10 @@ function explainFullDisks(scene: Scene, running: readonly ServerHandle[]): Cause
   );
   if (first === undefined || isQuorum(ensemble, first, others)) return null;
   const blames = full.flatMap(({ node }) => faultsOn(scene, node, ['disk']));
-  return causeOf('full-disks', { servers: full.map(({ name }) => name) }, { blames });
+  const writable = listVoters(ensemble, currentServers(ensemble)).filter((each) => !full.includes(each));
+  // The stopped voters matter only if they would have made up for the full disks.
+  const stopped = isQuorum(ensemble, first, writable) ? writable.filter((each) => !others.includes(each)) : [];
+  return causeOf('full-disks', { servers: full.map(({ name }) => name), stopped: stopped.map(({ name }) => name) }, { blames });
 }
 
 /** A leader that falls silent, instead of closing its connections, is missed only after syncLimit. */

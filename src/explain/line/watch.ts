@@ -57,7 +57,10 @@ export function accountForWatch(scene: Scene, node: number, wanted: Received): A
     const ignored = event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
     return causeOf('too-few-triggers', { client, watchEvent: event, path, count, since: since ?? null, ignored });
   };
-  if (triggers.length < times) {
+  // If the client wasn't watching the writes that did happen, more of them wouldn't help.
+  const isUnwatched =
+    triggers.length > 0 && !triggers.some((change) => watches.some((each) => covers(each, eventPath(change, event) ?? '')));
+  if (triggers.length < times && !isUnwatched) {
     const others = znodeHistory(scene, (each) => triggers.length === 0 && isBelow(each));
     // The writes may have gone to a path with a similar name.
     const similar = listChanges(scene, isWatched).length > 0 ? [] : accountForMissing({ ...scene, zxid: Infinity, call: -1 }, path).steps;

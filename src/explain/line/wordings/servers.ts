@@ -36,8 +36,10 @@ export const SERVER_WORDINGS = {
   split: (f: { voters: number; quorum: number }) =>
     `the network kept every running server from reaching a quorum, which is ${f.quorum} of the ${f.voters} voters`,
   alone: (f: { server: string }) => `${f.server} was cut off from all the other servers`,
-  'full-disks': ({ servers }: { servers: readonly string[] }) =>
-    `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}, which left too few voters that could write`,
+  'full-disks': ({ servers, stopped }: { servers: readonly string[]; stopped: readonly string[] }) => {
+    const absent = stopped.length === 0 ? '' : ` and ${joinFirstFew(stopped)} ${stopped.length === 1 ? "wasn't" : "weren't"} running`;
+    return `${joinFirstFew(servers)} had ${servers.length === 1 ? 'a full disk' : 'full disks'}${absent}, which left too few voters that could write`;
+  },
   'silent-leader': (
     f: { leader: string; follower: string; how: 'removed' | 'down' | 'off' | 'paused' | 'cut-off'; syncLimitUs: number },
     { yet }: Context,
