@@ -297,6 +297,13 @@ test('an unfinished wait lasts until the end of the run, as its measurement does
   expect(Math.abs(readSplit(why()).totalUs - atLeast)).toBeLessThanOrEqual(5000);
 });
 
+test('a wait for a server that has fallen silent isn’t blamed on the client’s timers', () => {
+  const lines = '{ workload: { clients: app, do: set / x, rate: 5/s } }, wait: 1s, pause: s3, wait: 7s, resume: s3, wait: 3s';
+  expect(explain('clients: [admin, { name: app, servers: s1 }]', lines, 'app has outage below 1s')).toMatch(
+    /: 6\.\d+ s on a connection that brought no answer/,
+  );
+});
+
 test("a program's measured work is split too", async () => {
   const main =
     "export async function app(zk) { for (;;) await zk.measure('job', async () => { await zk.sleep(300); await zk.set('/', 'x'); }); }";

@@ -29,7 +29,7 @@ interface PathEvent {
   readonly thread: number;
   readonly cause: number;
   /** What it waited for since its cause. A resent packet's first time of arrival no longer holds. */
-  readonly awaited: 'disk' | 'packet' | 'resent' | 'timer' | 'rate' | 'queue';
+  readonly awaited: 'disk' | 'packet' | 'resent' | 'silence' | 'timer' | 'rate' | 'queue';
   /** For how long the request that it submits has been due. */
   readonly lateUs: number;
   /** For a packet that it sends: when the CPU is done with it, and when it arrives. */
@@ -82,12 +82,21 @@ export function followCriticalPath(log: PathLog, ensemble: Ensemble): { readonly
   const pieces: Piece[] = [];
   const nodes = new Set<number>();
   let [id, to] = [span.endEvent ?? 0, span.to];
+  let isSilent = false;
   for (let event = events.get(id); event !== undefined && event.cause > 0 && id !== span.request?.event; event = events.get(id)) {
     const cause = events.get(event.cause);
     // A cause from before the span isn't kept.
     if (cause === undefined && event.cause <= (span.endEvent ?? 0) - EVENTS_MAX) break;
     const from = cause?.at ?? span.from;
-    pieces.push(...splitStep(log, ensemble, { from, to }, event, cause));
+    // Before a client gives up on its server, it only wakes to send pings and more requests.
+    isSilent =
+      event.node === span.client && (event.awaited === 'silence' || (isSilent && ['timer', 'rate', 'queue'].includes(event.awaited)));
+    const step = { from, to };
+    pieces.push(
+      ...(isSilent
+        ? cover({ ...step, use: 'unanswered', place: '' }, log.pauses.get(event.node) ?? [])
+        : splitStep(log, ensemble, step, event, cause)),
+    );
     nodes.add(event.node);
     [id, to] = [event.cause, from];
   }
@@ -104,7 +113,8 @@ function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: Path
   if (awaited === 'disk') return [{ ...step, use: 'disk', place: `on ${nameOf(ensemble, node)}` }];
   // A single request can wait behind another one, but not for the time at which that one is due.
   const isDueLater = awaited === 'rate' && log.span.request === null && event.at - event.lateUs > step.from;
-  if (awaited === 'timer' || isDueLater) return atThread(log, ensemble, step, event, classifyTimer(log, ensemble, event));
+  if (awaited === 'timer' || awaited === 'silence' || isDueLater)
+    return atThread(log, ensemble, step, event, classifyTimer(log, ensemble, event));
   if (awaited === 'queue' || awaited === 'rate') return atThread(log, ensemble, step, event);
   const place = describeLink(ensemble, cause?.node ?? -1, node);
   const sent = awaited === 'packet' ? cause?.sent : null;
@@ -135,6 +145,7 @@ function findAwaited({ world: { record } }: Ensemble): PathEvent['awaited'] {
   if (actor === 'disk') return 'disk';
   if (actor === 'link' || FROM_NETWORK.includes(input?.type ?? '')) return has('packet-retransmitted') ? 'resent' : 'packet';
   if (input?.type !== 'timeout') return 'queue';
+  if (notesOf(record).some((note) => 'why' in note && note.why === 'read-timeout')) return 'silence';
   return has('workload-request') ? 'rate' : 'timer';
 }
 
