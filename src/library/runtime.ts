@@ -86,7 +86,7 @@ export class ProgramRuntime {
   #waits: Waiter[] = [];
   #isDriving = false;
   #isBeginning = false;
-  /** Work that takes real time, during which virtual time stands still. */
+  /** Work that takes real time, during which virtual time doesn't pass. */
   readonly #holds: Promise<unknown>[] = [];
   /** Cancels the real-time timeout for a call that was made while virtual time isn't advancing; null if there is no such timeout. */
   #alarm: (() => void) | null = null;

@@ -52,7 +52,7 @@ export function accountForFact(view: Viewpoint, condition: FactCondition, node: 
   return withSteps(accountForExisting(view, last.path), steps);
 }
 
-/** The deletion of the last znode that these clients had there. Whoever owns one now only took their place. */
+/** The deletion of the last znode that these clients had there. A later owner only took their place. */
 function findLostClaim(view: Viewpoint, clients: string, isWanted: PathTest): Change | undefined {
   const names = clientsInCondition(view.ensemble, clients, scriptStateOf(view.ensemble.world).bindings);
   const changes = visibleChanges(view, isWanted).filter(({ rollback }) => rollback === undefined);

@@ -1,6 +1,6 @@
 /**
  * Reorders a result's schedule so that a client reads each reply as soon as it's sent. Otherwise a server could catch up while its stale
- * reply is still on the way, and whoever steps through the run would see a picture that contradicts the reply.
+ * reply is still on the way, and someone who steps through the run would see a picture that contradicts the reply.
  */
 import { isServer } from '../../ensemble/views.ts';
 import type { ExploredScheduleEntry } from './explore.ts';

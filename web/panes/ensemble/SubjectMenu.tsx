@@ -122,7 +122,7 @@ export function runMenuShortcut(sections: MenuSections, event: Key): boolean {
   return true;
 }
 
-/** An open menu takes every key, but whoever looks at a step's message and presses N wants the next step. */
+/** An open menu takes every key, but someone who looks at a step's message and presses N wants the next step. */
 function takeStep(event: Key): boolean {
   if (event.key !== 'n' || event.ctrlKey || event.metaKey) return false;
   event.preventDefault();
