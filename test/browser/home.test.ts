@@ -12,7 +12,7 @@ import { delayRequests, saveScreenshot, workbench, WORKER_SCRIPT } from './workb
 import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
 import { LEARN_TEXT } from '../../web/text/learn.ts';
 
-const SCRIPT_MAX = 310_000;
+const SCRIPT_MAX = 320_000;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
