@@ -55,6 +55,24 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.page a[aria-current]', { hasText: 'Hunt' }).waitFor();
   });
 
+  test("the Labs page's header has no link back, because the site's menu has one", async () => {
+    const page = await bench.blank({});
+    await page.goto(`${bench.address}#labs`);
+    await page.locator('.labs-page > header h1').waitFor();
+    expect(await page.locator('.labs-page > header a').count()).toBe(0);
+  });
+
+  test("the Hunt page's radio buttons don't take the browser's color", async () => {
+    const page = await bench.blank({});
+    await page.goto(bench.address);
+    await page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Workbench' }).click();
+    await page.locator('.scene').first().waitFor();
+    await page.evaluate(() => void (location.hash = '#hunt'));
+    await page.getByRole('radio', { name: 'Your scenario' }).click();
+    const radio = page.locator('.hunt-method input').first();
+    expect(await radio.evaluate((input) => getComputedStyle(input).accentColor)).not.toBe('auto');
+  });
+
   test('a server log that is dropped on the home page opens the incident report', async () => {
     const page = await open();
     await page.evaluate(() => {
