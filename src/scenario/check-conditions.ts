@@ -144,7 +144,7 @@ function findConditionError(text: string, scope: Scope): InputError | typeof UNK
   try {
     checkNotThreshold(text, scope);
     const parsed = parseCondition(text);
-    if (parsed === null || hasWordsInPath(affirmed(parsed), scope)) return UNKNOWN_FORM;
+    if (parsed === null || hasWordsInPath(parsed, scope)) return UNKNOWN_FORM;
     if (parsed.is === 'not') checkDeniable(parsed.what, scope);
     checkNamesInCondition(affirmed(parsed), scope);
     return null;
@@ -154,10 +154,16 @@ function findConditionError(text: string, scope: Scope): InputError | typeof UNK
   }
 }
 
-/** A path may have spaces, so `received` would take "/k once" for one. That's only meant if the script creates such paths. */
-function hasWordsInPath(condition: Condition, { paths }: Scope): boolean {
+/**
+ * A path may have spaces, so `received` would take "/k once" for one. That's only meant if the script creates such paths.
+ * If they can't be listed, the run decides, unless a misread path would make the condition hold.
+ */
+function hasWordsInPath(parsed: Condition, { paths }: Scope): boolean {
+  const condition = affirmed(parsed);
   if (condition.is !== 'received' || !condition.path.includes(' ')) return false;
-  return paths === null ? / (?:once|twice|times?)$/.test(condition.path) : !paths.some((path) => path.includes(' '));
+  if (paths !== null) return !paths.some((path) => path.includes(' '));
+  const holdsWithoutEvents = parsed.is === 'not' || condition.times === 0;
+  return holdsWithoutEvents && / (?:once|twice|times?)$/.test(condition.path);
 }
 
 function checkDeniable(what: Condition, scope: Scope): void {
