@@ -2,12 +2,13 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
-import { build, normalizePath, type Plugin } from 'vite';
+import { Command } from 'commander';
+import { normalizePath, type Plugin } from 'vite';
 import { FIXED_CLIENT } from '../../src/zookeeper/client/decisions.ts';
 import { FIXED_SERVER } from '../../src/zookeeper/server/decisions.ts';
 import { FIXED_ZAB } from '../../src/zookeeper/zab/decisions.ts';
-import { engineChunk } from '../vite-plugins.ts';
+import { parsePositiveInteger } from './arguments.ts';
+import { buildAlteredWorker } from './build.ts';
 import { instrument, findMutants, type Mutant } from './mutants.ts';
 import { openWorkerRunner } from './runner.ts';
 import { selectMutants, sampleMutants } from './selection.ts';
@@ -26,11 +27,6 @@ interface Options {
   readonly runs: number;
 }
 
-function parsePositiveInteger(text: string): number {
-  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a positive integer.');
-  return Number(text);
-}
-
 function allMutants(): Mutant[] {
   const files = readdirSync(SOURCE_DIRECTORY, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'));
   const decisions = new Map([FIXED_ZAB, FIXED_SERVER, FIXED_CLIENT].flatMap((table) => Object.entries(table)));
@@ -47,15 +43,7 @@ async function buildWorker(mutants: readonly Mutant[], outDir: string): Promise<
       return instrumented === source ? null : `import { isMutantOn } from ${JSON.stringify(SWITCH_MODULE)};${instrumented}`;
     },
   };
-  const output = { entryFileNames: '[name].mjs', chunkFileNames: '[name].mjs' };
-  await build({
-    configFile: false,
-    publicDir: false,
-    logLevel: 'error',
-    plugins: [switches, engineChunk()],
-    ssr: { noExternal: true },
-    build: { ssr: 'scripts/mutation-testing/worker.ts', outDir, minify: false, rolldownOptions: { output } },
-  });
+  await buildAlteredWorker('scripts/mutation-testing/worker.ts', switches, outDir);
 }
 
 function describeOutcome({ id, original, replacement, needsBug }: Mutant, result: MutantOutcome): string {

@@ -5,11 +5,9 @@ import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
 import { DEFAULT_STRATEGY, makeHuntPlan } from '../../src/search/strategies/strategy.ts';
+import { CLIENT_RESULTS } from './client-results.ts';
 import { mutantSwitch } from './switch.ts';
 import type { MutantRunResult, MutantTask } from './trial.ts';
-
-/** Notes that report what a client's application gets to see. */
-const CLIENT_RESULTS = new Set(['client-returned', 'client-sequence-done', 'client-event', 'client-state']);
 
 function run({ seed, mutant }: MutantTask): MutantRunResult {
   Object.assign(mutantSwitch, { active: mutant, hits: 0, reached: new Set() });
