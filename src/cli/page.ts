@@ -26,6 +26,8 @@ export interface PageFlags {
 /** Default port. Links of failed tests use it unless ZABLAB_PAGE names another page. */
 const DEFAULT_PORT = '4173';
 
+const STORED_BY_PORT = `Browsers store work by port, so what you saved on the usual port, ${DEFAULT_PORT}, stays there.`;
+
 /** Folder of the built page, next to the bundle that contains this file. */
 const BUILT_PAGE_DIRECTORY = fileURLToPath(new URL('../web/', import.meta.url));
 
@@ -55,6 +57,7 @@ export async function pageCommand(
   const address = server.address();
   const url = `http://127.0.0.1:${address !== null && typeof address === 'object' ? address.port : port}/`;
   terminal.out(`${url}${quiet ? '' : ' (press Ctrl-C to stop)'}\n`);
+  if (port !== DEFAULT_PORT && !quiet) terminal.err(`${STORED_BY_PORT}\n`);
   await terminal.untilInterrupted();
   server.close();
   server.closeAllConnections();

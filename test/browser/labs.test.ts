@@ -123,7 +123,7 @@ suite('browser', findChromium(), (chromium) => {
     await press('Replay with my changes');
     await page.getByText('Replayed with the same faults: no violation so far.', { exact: true }).waitFor();
     await region(page, 'Logs').getByText('Down').waitFor();
-    expect(await page.evaluate(() => localStorage.getItem('zablab-lab-log'))).toBe(solutionOf('log'));
+    expect(await page.evaluate(() => Object.values(localStorage).join())).toContain(JSON.stringify(solutionOf('log')));
     await clickMessage(page);
     await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
     expect(problems).toEqual([]);
@@ -139,7 +139,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.insertText('// my fix\n');
     await page.getByRole('button', { name: 'Replay with my changes' }).waitFor();
     await page.goBack();
-    await page.getByText("This browser can't keep your work").waitFor();
+    await page.getByText('This browser blocks storage').waitFor();
     await page.getByText('// my fix').waitFor();
     const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
     await page.reload();

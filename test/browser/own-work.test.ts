@@ -114,6 +114,35 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storedLines(two)).toEqual(['name: Linked', 'name: Three', 'name: Two']);
   });
 
+  test("a key press in an old tab loses nothing, and the page leads to the other tab's code", async () => {
+    const context = await site.browser.newContext(LAPTOP);
+    const program = (page: Page) => page.getByRole('textbox', { name: 'Your program' });
+    const old = await newTab(context, '#labs=vote');
+    await program(old).waitFor();
+    const other = await newTab(context, '#labs=vote');
+    await prepend(other, program, '// an hour of work');
+    await other.close();
+    await old.getByText('Another tab has saved a newer version').waitFor();
+    await prepend(old, program, '// a slip');
+    await old.reload();
+    await line(old, '// a slip').waitFor();
+    await button(old, 'Other versions').click();
+    expect(await accessibilityViolations(old)).toEqual([]);
+    await old.getByRole('menuitem', { name: /an hour of work/ }).click();
+    await line(old, '// an hour of work').waitFor();
+    await program(old).press('ControlOrMeta+Z');
+    expect(await storedLines(old)).toEqual(['// a slip', '// an hour of work']);
+    await button(old, 'Other versions').click();
+    await old.getByRole('menuitem', { name: 'Delete' }).click();
+    old.once('dialog', (dialog) => void dialog.accept());
+    await old
+      .getByRole('menu', { name: 'Delete' })
+      .getByRole('menuitem', { name: /a slip/ })
+      .click();
+    await button(old, 'Other versions').waitFor({ state: 'detached' });
+    expect(await storedLines(old)).toEqual(['// an hour of work']);
+  });
+
   test('only edits are stored, and a text with an error opens in the editor', async () => {
     const page = await site.open(STEPS, LAPTOP);
     await button(page, 'Edit scenario').click();
@@ -171,7 +200,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('full storage is reported and evicts nothing, and the edit is stored once there is room', async () => {
-    const page = await openWith('localStorage', { 'zablab-lab-log': 'my lab' }, STEPS);
+    const page = await openWith('localStorage', { 'zablab-theme': 'dark' }, STEPS);
     await page.evaluate(() => {
       for (let size = 2 ** 22; size >= 1; size /= 2)
         try {
@@ -190,7 +219,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.evaluate(() => localStorage.removeItem(`filler-${2 ** 22}`));
     await prepend(page, editor, '# again');
     await page.getByText('storage is full').waitFor({ state: 'detached' });
-    expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-lab-log'])]).toEqual([['# again'], 'my lab']);
+    expect([await storedLines(page), await page.evaluate(() => localStorage['zablab-theme'])]).toEqual([['# again'], 'dark']);
   });
 
   test('blocked storage and a text above 1 MB are reported', async () => {

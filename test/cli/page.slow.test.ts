@@ -18,6 +18,7 @@ test('page serves on localhost only, until Ctrl-C', async () => {
   const interrupted = new Promise<void>((resolve) => (interrupt = resolve));
   const ended = pageCommand({ port: '0' }, memoryTerminal(printed, { interrupt: interrupted }), aPage());
   await expect.poll(() => printed.out).toMatch(/^http:\/\/127\.0\.0\.1:\d+\//);
+  expect(printed.err).toContain('what you saved on the usual port, 4173, stays there');
   const [url = ''] = printed.out.split(' ');
   expect(await (await fetch(url)).text()).toContain('Zablab');
   expect((await fetch(`${url}nothing`)).status).toBe(404);

@@ -1,6 +1,7 @@
 /** Opens and deletes the user's own scenarios and applications, and says when the browser can't keep them. */
 import { listTabKeys, navigationType } from '../browser/tab-storage.ts';
 import { EMBEDDED } from '../store/embed.ts';
+import { migrateReleasedPrograms } from '../store/released-programs.ts';
 import { chooseDraft, experimentKey, keepReplacedDraft, reopensEditor, scenarioKey, setReopensEditor } from '../store/saved-draft.ts';
 import { deleteWork, followStorage, listWork, readWork, workStore, type Work } from '../store/saved-work.ts';
 import { update } from '../store/store.ts';
@@ -13,9 +14,10 @@ const RELEASED_DRAFT_KEY = /^zablab-0\.[56]\.0-(?:draft|program-drafts|experimen
 
 /** Call this when the page starts, before it opens a run. */
 export async function restoreWork(): Promise<void> {
-  if (EMBEDDED !== null) return;
   workStore.subscribe(reportUnstored);
-  followStorage(keepReplacedDraft);
+  if (EMBEDDED === null) followStorage(keepReplacedDraft);
+  migrateReleasedPrograms();
+  if (EMBEDDED !== null) return;
   const released = listTabKeys().filter((key) => RELEASED_DRAFT_KEY.test(key));
   // If this code doesn't load, the drafts wait for the next reload.
   if (released.length > 0) await (await import('./released-drafts.ts').catch(() => null))?.migrateReleasedDrafts(released);
@@ -34,9 +36,10 @@ function reportUnstored(): void {
   const summary = unstored.map(({ id, problem }) => `${id} ${problem}`).join();
   if (summary === reported) return;
   reported = summary;
-  const problem = unstored.at(-1)?.problem ?? null;
-  if (problem === null) dismiss('unstored-work');
-  else notify({ id: 'unstored-work', of: 'page', kind: 'warning', title: WORK_TEXT.notStored, text: WORK_TEXT.why[problem], offers: [] });
+  const { problem = null, program } = unstored.at(-1) ?? {};
+  if (problem === null) return dismiss('unstored-work');
+  const text = WORK_TEXT.whyNotStored(problem, program !== undefined);
+  notify({ id: 'unstored-work', of: 'page', kind: 'warning', title: WORK_TEXT.notStored, text, offers: [] });
 }
 
 /** Opens a template. Earlier edits of it keep their own entry. */

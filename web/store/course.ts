@@ -30,7 +30,9 @@ export interface LessonBookmark {
 
 export interface CourseProgress {
   readonly finished: readonly LessonId[];
-  /** The unfinished lesson that the reader was in last; null for none. */
+  /** The furthest step of each unfinished lesson that the reader has begun. */
+  readonly bookmarks: readonly LessonBookmark[];
+  /** That of the lesson that the reader was in last; null for none. */
   readonly bookmark: LessonBookmark | null;
   /** The lesson to continue with; null once all are finished. */
   readonly next: LessonId | null;
@@ -55,9 +57,18 @@ export function readProgress(): CourseProgress {
   const saved = readList('lessons').map((id) => REPLACED_BY[id.replace(/^(lessons|earlier)\//, '')] ?? id);
   const finished = COURSE.filter((id) => saved.includes(id));
   const open = COURSE.filter((id) => !finished.includes(id));
-  const { id: name, step, steps } = readBookmark();
-  const id = open.find((each) => each === name && Number.isInteger(step) && step >= 1 && step <= steps);
-  return { finished, bookmark: id === undefined ? null : { id, step, steps }, next: id ?? open[0] ?? null };
+  const last = readBookmark();
+  const reached = [last, ...readList('steps').map(parseReachedStep)].filter(isValidStep).sort((a, b) => b.step - a.step);
+  const bookmarks = open.flatMap((id) => reached.find((each) => each.id === id) ?? []);
+  const bookmark = bookmarks.find(({ id }) => id === last.id) ?? null;
+  return { finished, bookmarks, bookmark, next: open.find((id) => id === bookmark?.id) ?? open[0] ?? null };
+}
+
+const isValidStep = ({ step, steps }: LessonBookmark): boolean => Number.isInteger(step) && step >= 1 && step <= steps;
+
+function parseReachedStep(text: string): LessonBookmark {
+  const [id = '', step, steps] = text.split('#');
+  return { id, step: fromStoredStep(id, Number(step)), steps: fromStoredStep(id, Number(steps)) };
 }
 
 /** Last field of a bookmark saved since lesson steps were merged. A bookmark without it uses the old step numbers. */
@@ -81,9 +92,16 @@ export function saveChallenge(id: string, step: number): void {
   addTo('challenges', `${id}#${toStoredStep(id, step)}`);
 }
 
+const storedFields = ({ id, step, steps }: LessonBookmark) => [id, toStoredStep(id, step), toStoredStep(id, steps)];
+
 /** A lesson is finished at its last step, provided that the reader has solved the `challenges`, which are step numbers. */
-export function saveStep({ id, step, steps }: LessonBookmark, challenges: readonly number[]): void {
-  if (lessonNumber(id) > 0) saveSetting('bookmark', `${id} ${toStoredStep(id, step)} ${toStoredStep(id, steps)} ${BOOKMARK_MARK}`);
+export function saveStep(place: LessonBookmark, challenges: readonly number[]): void {
+  const { id, step, steps } = place;
+  if (lessonNumber(id) > 0) {
+    // The list only grows, so no tab can set another back. Earlier releases stored nothing but the bookmark.
+    for (const each of [readBookmark(), place].filter(isValidStep)) addTo('steps', storedFields(each).join('#'));
+    saveSetting('bookmark', [...storedFields(place), BOOKMARK_MARK].join(' '));
+  }
   const solved = solvedChallenges(id);
   if (step === steps && challenges.every((each) => solved.includes(each))) addTo('lessons', id);
 }

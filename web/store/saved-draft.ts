@@ -1,12 +1,12 @@
 /**
- * Remembers which entry of the user's work holds this tab's edits of each scenario. A tab writes only to an entry that it made, or that
- * the user opened from the menu, and only while that's as the tab left it. Any other edit starts a new entry.
+ * Remembers which entry of the user's work holds this tab's edits of each scenario or program. A tab writes only to an entry that it made
+ * or opened, and only while that's as the tab left it. Any other edit starts a new entry.
  */
 import { hashString } from '../../src/base/hash.ts';
 import { replaceClicksSection } from '../../src/scenario/click.ts';
 import { readTabValue, writeTabValue } from '../browser/tab-storage.ts';
 import { EMBEDDED } from './embed.ts';
-import { deleteWork, forgetUnstored, makeWorkId, readWork, saveWork, type Work } from './saved-work.ts';
+import { deleteWork, forgetUnstored, makeWorkId, readWork, saveWork, type Entry, type Work } from './saved-work.ts';
 
 export interface DraftState {
   /** Whether the text has changes that weren't run. */
@@ -40,10 +40,30 @@ export function scenarioKey({ id, text }: { readonly id: string | null; readonly
 
 export const experimentKey = (id: string): string => `experiment ${hashString(id)}`;
 
-export function readDraft(key: string): (DraftState & { readonly text: string }) | null {
+export const programKey = (name: string): string => `program ${name}`;
+
+/** The entry with this tab's edits, which another tab may have edited since; null if there's none, or if it's damaged. */
+export function readLinkedWork(key: string): Work | null {
   const link = links.get(key);
   const work = link === undefined ? null : readWork(link.id);
-  if (link === undefined || work === null || work.editedAt === null) return null;
+  return work === null || work.editedAt === null ? null : work;
+}
+
+/** That entry, if this tab may write to it. */
+export function readOwnWork(key: string): Work | null {
+  const work = readLinkedWork(key);
+  return work !== null && hashString(work.text) === links.get(key)?.hash ? work : null;
+}
+
+/** Makes edits go to this entry, or with null to a new one. */
+export function linkDraft(key: string, entry: Entry | null): void {
+  setLink(key, entry && { id: entry.id, hash: hashString(entry.text), origin: null, isEdited: false });
+}
+
+export function readDraft(key: string): (DraftState & { readonly text: string }) | null {
+  const link = links.get(key);
+  const work = readLinkedWork(key);
+  if (link === undefined || work === null) return null;
   // Another tab may have edited it while this one was away.
   return { ...link, text: work.text, isEdited: link.isEdited || hashString(work.text) !== link.hash };
 }
@@ -53,15 +73,14 @@ export function saveDraft(key: string, original: string, text: string, state: Dr
   if (EMBEDDED !== null) return;
   const link = links.get(key);
   const origin = link === undefined ? hashWithoutClicks(original) : link.origin;
-  const stored = link === undefined ? null : readWork(link.id);
-  const ownId = stored !== null && hashString(stored.text) === link?.hash ? stored.id : null;
+  const ownId = readOwnWork(key)?.id ?? null;
   shownKey = key;
   if (state.hasOwnClicks !== true && hashWithoutClicks(text) === origin) {
     if (ownId !== null) deleteWork(ownId);
     return setLink(key, null);
   }
   const id = ownId ?? makeWorkId();
-  saveWork(id, text);
+  saveWork({ id, text });
   setLink(key, { ...state, id, hash: hashString(text), origin });
 }
 
@@ -87,7 +106,7 @@ export function chooseDraft(key: string, work: Work | null): void {
   choices += 1;
   shownKey = key;
   for (const [other, { id }] of links) if (id === work?.id) setLink(other, null);
-  setLink(key, work && { id: work.id, hash: hashString(work.text), origin: null, isEdited: false });
+  linkDraft(key, work);
 }
 
 /** After a choice, the editor has to load its text again, even if the scenario is the same. */
@@ -98,15 +117,16 @@ export function markDraftAsShown(key: string): void {
 }
 
 /** Another tab has edited an entry. If this tab shows it or couldn't store it, its own version continues as a new entry. */
-export function keepReplacedDraft({ id, text, editedAt }: Work): void {
+export function keepReplacedDraft(former: Work): void {
+  const { id, text, editedAt, program } = former;
   if (editedAt === null) return;
-  const shown = links.get(shownKey);
+  const shown = links.get(program === undefined ? shownKey : programKey(program));
   const own = readWork(id);
   const isUnstored = own !== null && own.problem !== null;
-  if (!isUnstored && (shown?.id !== id || hashString(text) !== shown.hash)) return;
+  if (!isUnstored && (shown?.id !== id || hashString(text) !== shown.hash || own?.text === text)) return;
   const copy = makeWorkId();
   if (isUnstored) forgetUnstored(id);
-  saveWork(copy, isUnstored ? own.text : text, editedAt);
+  saveWork({ ...(isUnstored ? own : former), id: copy }, editedAt);
   for (const [key, link] of links) if (link.id === id) setLink(key, { ...link, id: copy });
 }
 
@@ -120,10 +140,10 @@ export function setReopensEditor(isWanted: boolean): void {
 const hashWithoutClicks = (text: string): number => hashString(replaceClicksSection(text, []));
 
 function setLink(key: string, link: DraftLink | null): void {
-  if (EMBEDDED !== null) return;
   if (link === null) links.delete(key);
   else links.set(key, link);
-  writeTabValue(LINKS_KEY, links.size === 0 ? null : [...links]);
+  // An embedded page shares the tab's storage with the page around it.
+  if (EMBEDDED === null) writeTabValue(LINKS_KEY, links.size === 0 ? null : [...links]);
 }
 
 function readLinks(): [string, DraftLink][] {

@@ -15,3 +15,16 @@ export function saveSetting(name: string, value: string): void {
     // Without storage, the setting lasts until the page is closed.
   }
 }
+
+export function listSettings(): string[] {
+  try {
+    return Object.keys(localStorage).flatMap((key) => /^zablab-(.+)$/s.exec(key)?.[1] ?? []);
+  } catch {
+    return []; // Storage is disabled.
+  }
+}
+
+/** Only for a setting that has been read, which shows that storage works. */
+export function removeSetting(name: string): void {
+  localStorage.removeItem(`zablab-${name}`);
+}

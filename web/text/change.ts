@@ -16,7 +16,6 @@ export const CHANGE_TEXT = {
   servers: 'Servers',
   anyServers: 'Random',
   unchanged: "This is still ZooKeeper's version, so edit it first.",
-  unstored: "This browser can't keep your code, so save it before you leave.",
   warning: (message: string): string => `Warning: ${message}`,
   atLine: (line: number, message: string): string => (line === 0 ? message : `Line ${line}: ${message}`),
 } as const;

@@ -17,7 +17,6 @@ export const LABS_TEXT = {
   narration: 'Short trace',
   run: 'Run',
   steps: 'Steps to grade',
-  unstored: "This browser can't keep your work. Before you leave, download it with Save on the lab's page.",
   damaged: "This site's own labs couldn't be read. Ask your instructor to export the site again.",
   verdict: 'Results',
   show: 'Open the failing run',

@@ -5,9 +5,9 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSection, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
-import { resetProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
+import { ProgramVersions } from '../../panes/editor/ProgramVersions.tsx';
+import { resetProgram, toggleReset, useCanUndoReset } from '../../panes/editor/stored-program.ts';
 import { huntRequestStore } from '../../run/hunt-request.ts';
-import { labProgramStore } from '../../store/lab-programs.ts';
 import { addressOf } from '../../store/route.ts';
 import { CHANGE_FILE, CHANGE_TEXT, IDEAS, type Idea } from '../../text/change.ts';
 import { addRule, mountChangeEditor, showCodeNotes } from './change-editor.ts';
@@ -16,8 +16,7 @@ import { chooseServers, chooseTarget, huntFormStore, SERVER_COUNTS } from './for
 import { huntStore } from './hunt-store.ts';
 
 export function ChangeFields({ onStart }: { readonly onStart: () => void }): ReactElement {
-  const { canUndoReset } = useEditor();
-  const { unstored } = labProgramStore.use();
+  const canUndoReset = useCanUndoReset(CHANGE_PROGRAM);
   const { codeNotes } = huntStore.use();
   const source = readChange();
   const mount = useMemo(() => mountChangeEditor(onStart), [onStart]);
@@ -55,12 +54,8 @@ export function ChangeFields({ onStart }: { readonly onStart: () => void }): Rea
           {CHANGE_TEXT.save}
         </Button>
       </div>
+      <ProgramVersions program={CHANGE_PROGRAM} />
       {isUnchanged(source) && <p className="muted small">{CHANGE_TEXT.unchanged}</p>}
-      {unstored.size > 0 && (
-        <p role="alert" className="error">
-          {CHANGE_TEXT.unstored}
-        </p>
-      )}
     </>
   );
 }

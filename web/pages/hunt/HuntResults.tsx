@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
 import { Button } from '../../browser/ui/Button.tsx';
-import { labProgramStore } from '../../store/lab-programs.ts';
+import { workStore } from '../../store/saved-work.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
 import { abortedText, canaryText, HUNT_TEXT, minutesAndSecondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
 import { readChange } from './change-texts.ts';
@@ -15,7 +15,7 @@ import { verdictOf } from './verdict.ts';
 export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
   const { phase, order, cards, aborted, codeNotes, problem } = hunt;
   const { title, sentences, isOpen } = verdictOf(hunt);
-  labProgramStore.use();
+  workStore.use();
   const isOutdated = hunt.target === 'change' && codeNotes.source !== '' && codeNotes.source !== readChange();
   const errors = [
     ...(problem === '' ? [] : [HUNT_TEXT.failed(problem)]),

@@ -7,30 +7,30 @@ import { followLine } from '../../panes/code/line-marks.ts';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { liveStore, pause, replayWithEdits } from '../../run/lab-trace/live.ts';
 import { traceViewerStore } from '../../run/lab-trace/store.ts';
-import { labProgramStore, readLabProgram, saveLabProgram } from '../../store/lab-programs.ts';
+import { countProgramSwitches, readProgram, saveProgram } from '../../store/saved-program.ts';
+import { workStore } from '../../store/saved-work.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 import { actionText, TRACE_TEXT } from '../../text/trace.ts';
 
 type LabeledLine = SourceLine & { readonly label: string };
 
-const makeEditor = (): CodeEditor => new CodeEditor(replayWithEdits, () => null, LABS_TEXT.editor);
-/** A saved trace's code must stay out of the undo history of the student's own. */
-const EDITORS = { live: makeEditor(), saved: makeEditor() };
+/** A saved trace's code, another lab's, or another version's must stay out of the undo history of the student's own. */
+const editors = new Map<string, CodeEditor>();
 
 export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
   const { event, focus, isPlaying } = traceViewerStore.use();
   const { setup, message, problem } = liveStore.use();
-  const { unstored } = labProgramStore.use();
+  workStore.use();
   const lab = setup?.lab ?? null;
-  const editor = lab === null ? EDITORS.saved : EDITORS.live;
+  const editor = editorFor(lab);
   const lines = useMemo(() => (isPlaying ? [] : linesOfEvent(run, event)), [run, event, isPlaying]);
   const error = lineInError(problem);
   const chosen = error ?? focus;
   const [wanted, chooseFile] = useFocusedFile(chosen ?? lines.at(-1) ?? null);
   const { sources = [] } = run;
   const [name = '', original = ''] = sources.find(([each]) => each === wanted) ?? sources[0] ?? [];
-  const source = (lab === null ? null : readLabProgram(lab)) ?? original;
+  const source = (lab === null ? null : readProgram(lab)) ?? original;
   const file = useMemo(
     () => ({ name, source, onChange: lab === null ? null : (text: string) => edit(lab, source, text) }),
     [name, source, lab],
@@ -60,20 +60,22 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
           </button>
         ))}
       </div>
-      <CodeView
-        {...{ editor, file, marks, problem }}
-        message={message || (unstored.size > 0 ? LABS_TEXT.unstored : '')}
-        isEdited={source !== original}
-        onDiscard={() => file.onChange?.(original)}
-      />
+      <CodeView {...{ editor, file, marks, problem, message }} isEdited={source !== original} onDiscard={() => file.onChange?.(original)} />
     </div>
   );
+}
+
+function editorFor(lab: string | null): CodeEditor {
+  const key = lab === null ? '' : `${lab} ${countProgramSwitches()}`;
+  const editor = editors.get(key) ?? new CodeEditor(replayWithEdits, () => null, LABS_TEXT.editor);
+  editors.set(key, editor);
+  return editor;
 }
 
 function edit(lab: string, before: string, source: string): void {
   if (source === before) return;
   pause();
-  saveLabProgram(lab, source);
+  saveProgram(lab, source);
   liveStore.set({ message: '', problem: '' });
 }
 

@@ -9,12 +9,13 @@ import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } fr
 import { makeManualPlan, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
-import { labProgramStore } from '../../store/lab-programs.ts';
+import { loadProgram } from '../../store/saved-program.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { showPage } from '../../run/navigate.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
-import { loadProgram, toggleReset, useEditor } from '../../panes/editor/stored-program.ts';
+import { ProgramVersions } from '../../panes/editor/ProgramVersions.tsx';
+import { toggleReset, useCanUndoReset } from '../../panes/editor/stored-program.ts';
 import './labs.css';
 import { gradeText, LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
 import { gradeProgram, runBugScript, runPublicScenario, chooseStep, showFailure, runLive, stopGrading, useGrading } from './grading.ts';
@@ -84,9 +85,8 @@ function Scenarios({ lab }: { readonly lab: LoadedLab }): ReactElement | null {
 }
 
 function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
-  const { canUndoReset } = useEditor();
+  const canUndoReset = useCanUndoReset(programOf(lab));
   const { runs, runsMax: most } = useGrading();
-  const { unstored } = labProgramStore.use();
   const mount = useMemo(() => mountProgramEditor(lab, () => void gradeProgram(lab)), [lab]);
   return (
     <>
@@ -102,11 +102,7 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
           {runs === null ? LABS_TEXT.grade : LABS_TEXT.stop}
         </Button>
       </div>
-      {unstored.size > 0 && (
-        <p role="alert" className="error">
-          {LABS_TEXT.unstored}
-        </p>
-      )}
+      <ProgramVersions program={programOf(lab)} />
       <EditorContainer mount={mount} />
     </>
   );

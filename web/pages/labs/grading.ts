@@ -20,7 +20,7 @@ import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
-import { loadProgram } from '../../panes/editor/stored-program.ts';
+import { loadProgram } from '../../store/saved-program.ts';
 import { programOf } from './program.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';

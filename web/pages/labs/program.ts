@@ -3,8 +3,8 @@ import { javascript } from '@codemirror/lang-javascript';
 import { yaml } from '@codemirror/lang-yaml';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { isApplicationLab, starterFileName, submissionFileName } from '../../../src/lab/lab.ts';
-import { rememberOpenLab } from '../../store/lab-programs.ts';
-import { completeDeclarations, mountStoredProgram, type StoredProgram } from '../../panes/editor/stored-program.ts';
+import { rememberOpenLab, type StoredProgram } from '../../store/saved-program.ts';
+import { completeDeclarations, mountStoredProgram } from '../../panes/editor/stored-program.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 import { completeClient } from '../../panes/code/client-completion.ts';
 

@@ -51,7 +51,7 @@ export function LearnPage(): ReactElement {
           </a>
         </div>
       </div>
-      <CourseOpening isNewReader={finished.length === 0 && progress.bookmark === null} />
+      <CourseOpening isNewReader={finished.length === 0 && progress.bookmarks.length === 0} />
       {COURSE_PARTS.map(({ title }, part) => (
         <section key={title} className="course-part">
           <h2>
@@ -75,21 +75,22 @@ export function LearnPage(): ReactElement {
 }
 
 /** A lesson resumes at its bookmark, but never beyond a challenge that the reader has yet to solve. */
-function resumeAddress({ bookmark }: CourseProgress, id: LessonId): string {
+function resumeAddress({ bookmarks }: CourseProgress, id: LessonId): string {
   const solved = solvedChallenges(id);
   const unsolved = CARDS[id].challenges.filter((step) => !solved.includes(step));
-  return lessonAddress(id, bookmark?.id === id ? Math.min(bookmark.step, ...unsolved) : 1);
+  return lessonAddress(id, Math.min(bookmarks.find((each) => each.id === id)?.step ?? 1, ...unsolved));
 }
 
 function LessonCard({ id, progress }: { readonly id: LessonId; readonly progress: CourseProgress }): ReactElement {
   const { title, challenges, sketch } = CARDS[id];
-  const { finished, bookmark, next } = progress;
+  const { finished, bookmarks, next } = progress;
+  const bookmark = bookmarks.find((each) => each.id === id);
   const solved = solvedChallenges(id).length;
   const isDone = finished.includes(id);
-  const hasScore = challenges.length > 1 && (solved > 0 || bookmark?.id === id);
+  const hasScore = challenges.length > 1 && (solved > 0 || bookmark !== undefined);
   const place = hasScore
     ? LEARN_TEXT.solved(solved, challenges.length)
-    : bookmark?.id === id
+    : bookmark !== undefined
       ? LEARN_TEXT.step(bookmark.step, bookmark.steps)
       : '';
   return (

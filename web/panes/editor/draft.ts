@@ -24,7 +24,7 @@ import { baseExtensions } from './editor-base.ts';
 import { downloadScenario } from './download.ts';
 import { rerunScenario } from './rerun.ts';
 import { hasPrograms, readProgramFiles } from '../../../src/scenario/programs/embed.ts';
-import { carryEditToLab } from '../../store/lab-programs.ts';
+import { carryEditToLab } from '../../store/saved-program.ts';
 
 interface Draft {
   readonly text: string;

@@ -3,16 +3,17 @@ import { autocompletion, type Completion, type CompletionSource } from '@codemir
 import { isolateHistory } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { createStore } from '../../browser/create-store.ts';
-import { readLabProgram, saveLabProgram } from '../../store/lab-programs.ts';
+import {
+  findReplacedText,
+  isSameText,
+  loadProgram,
+  openProgram,
+  saveProgram,
+  switchProgram,
+  type StoredProgram,
+} from '../../store/saved-program.ts';
+import { workStore } from '../../store/saved-work.ts';
 import { baseExtensions, createDomElement } from './editor-base.ts';
-
-export interface StoredProgram {
-  readonly name: string;
-  readonly starter: string;
-  /** Other texts that the user didn't write, so replacing one loses nothing. */
-  readonly examples?: readonly string[];
-}
 
 interface ProgramEditorOptions {
   readonly label: string;
@@ -21,32 +22,38 @@ interface ProgramEditorOptions {
   readonly extensions: Extension;
 }
 
-let view: EditorView | null = null;
-/** Whether the open editor holds a given text, and that has replaced the user's own. */
-const editor = createStore({ canUndoReset: false });
-export const useEditor = editor.use;
+let editor: { readonly view: EditorView; readonly extensions: Extension } | null = null;
 
-export const openProgramView = (): EditorView | null => view;
+export const openProgramView = (): EditorView | null => editor?.view ?? null;
 
-export function loadProgram({ name, starter }: StoredProgram): string {
-  return readLabProgram(name) ?? starter;
+/** Whether a given text has replaced the user's own. The component also renders after every edit. */
+export function useCanUndoReset(program: StoredProgram): boolean {
+  workStore.use();
+  return findReplacedText(program) !== null;
 }
 
-/** Replaces the program, and returns whether it differed. The user's own is stored, so that it can be restored even after a reload. */
+/** Replaces the program, and returns whether it differed. This is an ordinary edit, so the editor's own Undo works too. */
 export function resetProgram(program: StoredProgram, given = program.starter): boolean {
-  const text = view?.state.doc.toString() ?? '';
-  if (isSame(text, given)) return false;
-  if (!isGiven(program, text)) saveLabProgram(program.name, text, 'discarded-lab');
-  if (!isGiven(program, given)) saveLabProgram(program.name, given, 'given-lab');
-  replaceProgram(given);
+  if (editor === null || isSameText(loadProgram(program), given)) return false;
+  const { view } = editor;
+  const insert = view.state.toText(given);
+  switchProgram(program, insert.toString(), true);
+  view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert }, annotations: isolateHistory.of('full') });
   return true;
 }
 
 /** Starts over, or undoes that. */
 export function toggleReset(program: StoredProgram): void {
-  if (editor.get().canUndoReset) replaceProgram(readLabProgram(program.name, 'discarded-lab') ?? '');
-  else resetProgram(program);
-  view?.focus();
+  const replaced = findReplacedText(program);
+  if (replaced === null) resetProgram(program);
+  else openVersion(program, replaced);
+  editor?.view.focus();
+}
+
+/** The editor gets a new undo history, because the old one leads to another version's texts. */
+export function openVersion(program: StoredProgram, text: string): void {
+  switchProgram(program, text, false);
+  editor?.view.setState(EditorState.create({ doc: text, extensions: editor.extensions }));
 }
 
 export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, options: ProgramEditorOptions): () => void {
@@ -55,15 +62,12 @@ export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, opt
     options.extensions,
     autocompletion({ icons: false, positionInfo: () => ({}), override: options.completions }),
     EditorView.updateListener.of(({ docChanged, state }) => {
-      if (!docChanged) return;
-      saveLabProgram(program.name, state.doc.toString());
-      updateEditorState(program, state.doc.toString());
+      if (docChanged) saveProgram(program.name, state.doc.toString());
     }),
   ];
-  const own = new EditorView({ state: EditorState.create({ doc: loadProgram(program), extensions }), root, parent: root });
-  view = own;
-  updateEditorState(program, own.state.doc.toString());
-  return () => own.destroy();
+  const view = new EditorView({ state: EditorState.create({ doc: openProgram(program), extensions }), root, parent: root });
+  editor = { view, extensions };
+  return () => view.destroy();
 }
 
 /** Completes the declarations in `source`, each with its comment. */
@@ -82,19 +86,4 @@ export function completeDeclarations(source: string): CompletionSource {
     const word = context.matchBefore(/[\w$]+/);
     return word === null && !context.explicit ? null : { from: word?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
-}
-
-/** This is an ordinary edit, so the editor's own Undo works too. */
-function replaceProgram(text: string): void {
-  view?.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, annotations: isolateHistory.of('full') });
-}
-
-const isSame = (text: string, given: string): boolean => text === given.replaceAll('\r\n', '\n');
-
-function isGiven({ name, starter, examples = [] }: StoredProgram, text: string): boolean {
-  return [starter, readLabProgram(name, 'given-lab') ?? starter, ...examples].some((given) => isSame(text, given));
-}
-
-function updateEditorState(program: StoredProgram, text: string): void {
-  editor.set({ canUndoReset: isGiven(program, text) && readLabProgram(program.name, 'discarded-lab') !== null });
 }

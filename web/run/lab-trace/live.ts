@@ -3,7 +3,7 @@ import type { LiveCommand, LiveRunEnd } from '../../../src/lab/replicated-log/li
 import { isManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { readTabStorage, writeTabStorage } from '../../browser/tab-storage.ts';
-import { readLabProgram } from '../../store/lab-programs.ts';
+import { readProgram } from '../../store/saved-program.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
 import type { LiveLogSetup } from '../../worker/jobs/live-log.ts';
@@ -180,7 +180,7 @@ export function replayWithEdits(): void {
   liveStore.set({ message: LIVE_LOG_TEXT.replaying, problem: '' });
   enqueue(async (setup) => {
     const until = Math.max(setup.until, setup.actions.at(-1)?.at ?? 0) + REPLAY_MARGIN_US;
-    const run = await compute({ ...setup, source: readLabProgram(setup.lab) ?? setup.source, until });
+    const run = await compute({ ...setup, source: readProgram(setup.lab) ?? setup.source, until });
     const { end, isClientWaiting } = liveStore.get();
     showTime(run, end === null ? until : Infinity);
     liveStore.set({ message: LIVE_LOG_TEXT.replayed(end, isClientWaiting) });
@@ -189,7 +189,7 @@ export function replayWithEdits(): void {
 
 export function startOver(plan: LiveSetup['plan']): void {
   enqueue(async (setup) => {
-    showTracedRun(await compute({ ...setup, plan, source: readLabProgram(setup.lab) ?? setup.source, actions: [], until: MOMENT_US }));
+    showTracedRun(await compute({ ...setup, plan, source: readProgram(setup.lab) ?? setup.source, actions: [], until: MOMENT_US }));
     play();
   });
 }

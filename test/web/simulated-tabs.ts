@@ -1,0 +1,110 @@
+// Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all share localStorage.
+
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { compileFunction } from 'node:vm';
+import { transform } from 'sucrase';
+import * as hash from '../../src/base/hash.ts';
+import * as version from '../../src/base/version.ts';
+import * as files from '../../src/programs/files.ts';
+import * as click from '../../src/scenario/click.ts';
+import * as createStore from '../../web/browser/create-store.ts';
+import type * as Course from '../../web/store/course.ts';
+import type * as Programs from '../../web/store/saved-program.ts';
+import type * as Works from '../../web/store/saved-work.ts';
+import * as courseOrder from '../../web/text/course-order.ts';
+
+type Values = Record<string, string>;
+
+interface StorageEvent {
+  readonly key: string;
+  readonly oldValue: string | null;
+  readonly newValue: string | null;
+}
+
+export interface SimulatedTab extends Readonly<typeof Programs & typeof Works & typeof Course> {
+  /** Its sessionStorage, which a reloaded or duplicated tab starts with. */
+  readonly session: Values;
+  /** A tab in the background may hear of other tabs' writes late. */
+  readonly receiveEvents: () => void;
+}
+
+export interface SimulatedBrowser {
+  readonly stored: Values;
+  isFull: boolean;
+  readonly openTab: (session?: Values) => SimulatedTab;
+}
+
+const STATELESS: Readonly<Record<string, object>> = {
+  'src/base/hash.ts': hash,
+  'src/base/version.ts': version,
+  'src/programs/files.ts': files,
+  'src/scenario/click.ts': click,
+  'web/browser/create-store.ts': createStore,
+  'web/store/embed.ts': { EMBEDDED: null },
+  'web/text/course-order.ts': courseOrder,
+};
+const GLOBALS = ['localStorage', 'sessionStorage', 'addEventListener', 'removeEventListener', 'Date'] as const;
+const compiled = new Map<string, Function>();
+
+export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
+  const inboxes: StorageEvent[][] = [];
+  let now = 1_800_000_000_000;
+  const clock = class extends Date {
+    static override now = (): number => ++now;
+  };
+  const openTab = (before: Values = {}): SimulatedTab => {
+    const session = { ...before };
+    const inbox: StorageEvent[] = [];
+    inboxes.push(inbox);
+    let listener = (_: StorageEvent): void => {};
+    const load = moduleLoader({
+      localStorage: storageOf(stored, (event) => {
+        if (browser.isFull && event.newValue !== null) throw new DOMException('full', 'QuotaExceededError');
+        for (const other of inboxes) if (other !== inbox) other.push(event);
+      }),
+      sessionStorage: storageOf(session, () => {}),
+      addEventListener: (type: string, added: typeof listener) => type === 'storage' && (listener = added),
+      removeEventListener: () => {},
+      Date: clock,
+    });
+    const names = ['saved-work', 'saved-draft', 'saved-program', 'released-programs', 'course'];
+    const page = Object.assign({}, ...names.map((name) => load(`web/store/${name}.ts`)));
+    page.followStorage(page.keepReplacedDraft);
+    page.migrateReleasedPrograms();
+    return { ...page, session, receiveEvents: () => inbox.splice(0).forEach(listener) };
+  };
+  const browser = { stored, isFull: false, openTab };
+  return browser;
+}
+
+function storageOf(values: Values, beforeChange: (event: StorageEvent) => void): object {
+  const getItem = (key: string): string | null => values[key] ?? null;
+  const methods: Record<string | symbol, unknown> = {
+    getItem,
+    setItem: (key: string, newValue: string) => (beforeChange({ key, oldValue: getItem(key), newValue }), (values[key] = newValue)),
+    removeItem: (key: string) => (beforeChange({ key, oldValue: getItem(key), newValue: null }), delete values[key]),
+  };
+  return new Proxy(values, { get: (_, name) => methods[name] });
+}
+
+function moduleLoader(globals: Record<(typeof GLOBALS)[number], unknown>): (path: string) => object {
+  const loaded = new Map(Object.entries(STATELESS));
+  const load = (path: string): object => {
+    if (!loaded.has(path)) {
+      loaded.set(path, {});
+      const require = (name: string): object => load(posix.join(posix.dirname(path), name));
+      compile(path)(loaded.get(path), require, ...GLOBALS.map((name) => globals[name]));
+    }
+    return loaded.get(path)!;
+  };
+  return load;
+}
+
+function compile(path: string): Function {
+  if (!compiled.has(path)) {
+    const { code } = transform(readFileSync(path, 'utf8'), { transforms: ['typescript', 'imports'], disableESTransforms: true });
+    compiled.set(path, compileFunction(code, ['exports', 'require', ...GLOBALS], { filename: path }));
+  }
+  return compiled.get(path)!;
+}
