@@ -7,22 +7,21 @@ const OPTIONS = { port: { type: 'string' }, host: { type: 'string' }, open: { ty
 const USUAL_PORT = 4173;
 
 try {
-  const { port = String(USUAL_PORT), host = '127.0.0.1', ...flags } = parseArgs({ options: OPTIONS }).values;
+  const { port = USUAL_PORT, host = '127.0.0.1', ...flags } = parseArgs({ options: OPTIONS }).values;
+  const wanted = Number(port);
   readyWebUi();
   const { preview } = await import('vite');
   const { resolvedUrls, httpServer } = await preview({
     configFile: false,
     logLevel: 'warn',
     build: { outDir: 'dist/web' },
-    preview: { ...flags, host, port: Number(port) },
+    preview: { ...flags, host, port: wanted },
   });
-  const address = resolvedUrls.local[0] ?? resolvedUrls.network[0];
-  process.stdout.write(`Zablab is running at ${address}\n`);
-  if (Number(port) !== 0 && httpServer.address().port !== Number(port))
-    process.stderr.write(
-      `Port ${port} is in use, perhaps by another Zablab. Browsers store work by port, so what you saved on port ${port} stays there.\n`,
-    );
-  else if (Number(port) === 0)
+  process.stdout.write(`Zablab is running at ${resolvedUrls.local[0] ?? resolvedUrls.network[0]}\n`);
+  const taken = httpServer.address().port;
+  if (wanted !== 0 && taken !== wanted)
+    process.stderr.write(`Port ${wanted} is in use. Browsers store work by port, so what you saved on port ${wanted} stays there.\n`);
+  else if (taken !== USUAL_PORT)
     process.stderr.write(`Browsers store work by port, so what you saved on the usual port, ${USUAL_PORT}, stays there.\n`);
 } catch (error) {
   process.stderr.write(`zablab: ${error.message}\n`);

@@ -47,6 +47,18 @@ test.for(['src/a.ts', 'web/a.tsx', 'docs/a.md', 'scenarios/a.yaml'])(
   },
 );
 
+test.for([
+  [[], 4173, ''],
+  [[], 4174, 'Port 4173 is in use. Browsers store work by port, so what you saved on port 4173 stays there.\n'],
+  [['--port', '0'], 50_000, 'Browsers store work by port, so what you saved on the usual port, 4173, stays there.\n'],
+] as const)('npm start %j on port %i says where saved work stays, unless that is here', ([flags, port, note]) => {
+  const root = newCheckout();
+  const server = `{ resolvedUrls: { local: ['here'] }, httpServer: { address: () => ({ port: ${port} }) } }`;
+  writeFileSync(join(root, 'node_modules/vite/index.js'), `exports.preview = () => (${server});`);
+  const { stdout, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', ...flags], { cwd: root, encoding: 'utf8' });
+  expect([stdout, stderr]).toEqual(['Zablab is running at here\n', `zablab: building the web UI\n${note}`]);
+});
+
 test('the build that `lab start` runs makes whatever the package lacks, and nothing else', () => {
   const root = newCheckout();
   const count = (): number =>

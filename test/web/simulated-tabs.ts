@@ -57,7 +57,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
     const session = { ...before };
     const inbox: StorageEvent[] = [];
     inboxes.push(inbox);
-    let listener = (_: StorageEvent): void => {};
+    let listener: (event: StorageEvent) => void = () => {};
     const load = moduleLoader({
       localStorage: storageOf(stored, (event) => {
         if (browser.isFull && event.newValue !== null) throw new DOMException('full', 'QuotaExceededError');
