@@ -88,7 +88,10 @@ test("undoing Start over brings back this tab's code, although another's is newe
   expect(two.findReplacedText(VOTE)).toBeNull();
   one.switchProgram(VOTE, VOTE.starter, true);
   two.saveProgram('vote', 'theirs');
-  expect(one.findReplacedText(VOTE)).toBe('mine');
+  expect(openEditors(browser, one.session).findReplacedText(VOTE)).toBe('mine');
+  // A link may bring back an earlier version of the user's own.
+  two.switchProgram(VOTE, 'mine', true);
+  expect(two.findReplacedText(VOTE)).toBe('theirs');
 });
 
 test('each lesson resumes at the furthest step that any tab has reached', () => {

@@ -2,6 +2,7 @@
  * The user's code for a lab, or their change to Zab. Each version of it is an entry of their work. A tab continues with the version that it
  * had, or else with the latest one, and only typing ever changes a version's text.
  */
+import { hashString } from '../../src/base/hash.ts';
 import { normalizeSource } from '../../src/programs/files.ts';
 import { readTabStorage, writeTabStorage } from '../browser/tab-storage.ts';
 import { detachDraft, linkDraft, programKey, readLinkedWork, readOwnWork } from './saved-draft.ts';
@@ -20,8 +21,8 @@ interface OpenLab extends StoredProgram {
 
 /** The text in this tab's editors, by program. What other tabs store mustn't change what's graded here. */
 const shown = new Map<string, string>();
-/** The user's own text that this tab replaced last, by program. */
-const replaced = new Map<string, string>();
+/** By program, the hashes of the user's text that this tab replaced last, and of the given text that took its place. */
+const replacements = readTabStorage<Record<string, { readonly own: number; readonly given: number } | undefined>>('replacements', {});
 let switches = 0;
 let openLab = readTabStorage<OpenLab | null>('open-lab', null);
 
@@ -56,11 +57,12 @@ export function saveProgram(name: string, text: string, isGiven = false): void {
 export function switchProgram(program: StoredProgram, text: string, isGiven: boolean): void {
   const { name } = program;
   const current = loadProgram(program);
-  if (!givenTextTest(program)(current)) {
-    // Another tab may have deleted or edited it.
-    if (!listWork(name).some((each) => each.text === current)) saveProgram(name, current);
-    replaced.set(name, current);
-  }
+  const isOwn = !givenTextTest(program)(current);
+  // Another tab may have deleted or edited it.
+  if (isOwn && !listWork(name).some((each) => each.text === current)) saveProgram(name, current);
+  const own = isOwn ? hashString(current) : replacements[programKey(name)]?.own;
+  replacements[programKey(name)] = isGiven && own !== undefined ? { own, given: hashString(text) } : undefined;
+  writeTabStorage('replacements', replacements);
   switches += 1;
   detachDraft(programKey(name));
   saveProgram(name, text, isGiven);
@@ -87,9 +89,12 @@ export function hasNewerVersion(program: StoredProgram): boolean {
 
 /** The user's own text, if the starter, an example, or a link's code has taken its place. */
 export function findReplacedText(program: StoredProgram): string | null {
-  if (readLinkedWork(programKey(program.name)) === null || !givenTextTest(program)(loadProgram(program))) return null;
+  const key = programKey(program.name);
+  const current = loadProgram(program);
+  const { own, given } = replacements[key] ?? {};
+  if (given !== hashString(current) && (readLinkedWork(key) === null || !givenTextTest(program)(current))) return null;
   const others = listOtherVersions(program);
-  return (others.find(({ text }) => text === replaced.get(program.name)) ?? others[0])?.text ?? null;
+  return (others.find(({ text }) => hashString(text) === own) ?? others[0])?.text ?? null;
 }
 
 /** Several tabs may each have kept a copy of one text. */
