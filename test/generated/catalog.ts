@@ -1,4 +1,4 @@
-// Every file that `npm run generate` writes, with the function that makes its text.
+// Every file that `npm run generate` writes, with the function that makes its text. The scenarios' golden files are in transcripts.ts.
 
 import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { HOME_SCENARIO_ID } from '../../web/worker/home/scenario.ts';

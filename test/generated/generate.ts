@@ -2,9 +2,10 @@
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { QUICK_FILES, SLOW_FILES } from './catalog.ts';
+import { TRANSCRIPT_FILES } from './transcripts.ts';
 
 const wanted = process.argv.slice(2);
-const files = Object.entries({ ...QUICK_FILES, ...SLOW_FILES }).filter(
+const files = Object.entries({ ...QUICK_FILES, ...SLOW_FILES, ...TRANSCRIPT_FILES }).filter(
   ([path]) => wanted.length === 0 || wanted.some((part) => path.includes(part)),
 );
 

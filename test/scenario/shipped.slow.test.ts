@@ -1,5 +1,5 @@
 // Runs every shipped scenario once and shares the run between all checks. They cover its transcript and its description. Its verdict must
-// be the same when traced, after moving back and forth, and in another process. `npx vitest run test/scenario -u` updates the transcripts.
+// be the same when traced, after moving back and forth, and in another process. `npm run generate` writes the transcripts.
 
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
@@ -10,18 +10,11 @@ import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { buildRunResult, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
-import {
-  advanceSimulation,
-  branchSimulation,
-  openSimulation,
-  openWithCheckpoints,
-  checkpointsOf,
-} from '../../src/simulation/simulation.ts';
+import { advanceSimulation, branchSimulation, openSimulation, checkpointsOf } from '../../src/simulation/simulation.ts';
 import { seek } from '../../src/simulation/timeline.ts';
-import { formatTranscriptLine, latestTranscriptLines } from '../../src/simulation/transcript.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { claimsNotShown } from './claims.ts';
-import { failures, WITH_TRANSCRIPT } from './transcribed.ts';
+import { failures, transcribe, transcriptPath, WITH_TRANSCRIPT } from './transcribed.ts';
 
 /** Runs all files in a single process, which avoids repeated starts. A zero byte ends each verdict. */
 const OTHER_PROCESS = `
@@ -63,21 +56,11 @@ describe.for(SHIPPED)('%s', ([file, text]) => {
   const scenario = parseScenario(text, file);
 
   test('matches its golden transcript and its description, and supports seeking backward and forward', async () => {
-    const run = openRun(scenario, { guard: true });
-    const lines: string[] = [];
     const isTranscribed = WITH_TRANSCRIPT.some(([each]) => each === file);
-    const simulation = openWithCheckpoints(
-      run,
-      300,
-      isTranscribed ? (ensemble) => lines.push(...latestTranscriptLines(ensemble, 'story').map(formatTranscriptLine)) : null,
-    );
-    advanceSimulation(simulation);
-    const result = buildRunResult(run, simulation);
+    const { run, simulation, result, transcript } = transcribe(scenario, isTranscribed);
     results.set(file, result);
     if (isTranscribed) {
-      const end = `${result.ok ? 'OK' : 'FAILED'}, ${result.events} events, trace ${result.traceHash}`;
-      const transcript = [`${result.scenario}, seed ${result.seed}`, '', ...lines, '', end, ''].join('\n');
-      await expect(transcript).toMatchFileSnapshot(file.replace('scenarios/', 'golden/').replace('.yaml', '.txt'));
+      await expect(transcript, 'run `npm run generate -- golden`').toMatchFileSnapshot(`../../${transcriptPath(file)}`);
       expect(failures(result)).toEqual([]);
     }
 

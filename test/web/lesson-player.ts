@@ -74,3 +74,10 @@ export function scenesOf(file: string, text: string, steps = Infinity): { readon
     return { before: scenes[0]!, after: sceneNow() };
   });
 }
+
+export const answersPath = (file: string): string => file.replace('scenarios', 'test/golden').replace('.yaml', '.txt');
+
+/** Lists a lesson's questions with their right answers, as its golden file does. */
+export function formatAnswers(beats: readonly LessonBeat[], answers: readonly (string | null)[]): string {
+  return answers.flatMap((answer, i) => (answer === null ? [] : [`${beats[i]!.ask!.trim()}\n  ${answer}\n`])).join('');
+}

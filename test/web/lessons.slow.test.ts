@@ -21,7 +21,7 @@ import { fillLibrary, findScenario } from '../../web/run/scenarios.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { activeBranch, cursorEvent } from '../../web/worker/session.ts';
-import { playStep } from './lesson-player.ts';
+import { answersPath, formatAnswers, playStep } from './lesson-player.ts';
 import { sampleOf } from '../support/sample.ts';
 
 const HEADING_MAX = 48;
@@ -49,8 +49,7 @@ describe.for(lessons)('%s', ([file, text]) => {
       const begun: number[] = [];
       const answers = beats.map((beat) => playStep(session, beat, begun));
       // The golden files hold the answers that the texts of the lessons explain.
-      const texts = answers.flatMap((answer, i) => (answer === null ? [] : [`${beats[i]!.ask!.trim()}\n  ${answer}\n`]));
-      await expect(texts.join('')).toMatchFileSnapshot(`../golden/lessons/${file.replace(/^.*\/|\.yaml$/g, '')}.txt`);
+      await expect(formatAnswers(beats, answers)).toMatchFileSnapshot(`../../${answersPath(file)}`);
       expect(session.bug).toBeNull();
       // Each suggested fault must work at the end of the lesson.
       for (const lines of Object.values(tries)) {
@@ -124,7 +123,7 @@ describe.for(lessons)('%s', ([file, text]) => {
 
 test("an answer's position and length don't give it away", () => {
   const questions = lessons.flatMap(([file, text]) => {
-    const golden = readFileSync(file.replace('scenarios', 'test/golden').replace('.yaml', '.txt'), 'utf8').split('\n');
+    const golden = readFileSync(answersPath(file), 'utf8').split('\n');
     return parseScenario(text, file)
       .document.beats!.filter(({ ask }) => ask !== undefined)
       .map(({ ask, answers }, i) => {
