@@ -16,6 +16,21 @@ export const PALETTE_TEXT = {
   ],
 } as const;
 
+/** What commands are about, in words that their labels lack. */
+export const COMMAND_SUBJECTS = {
+  theme: 'mode appearance color scheme',
+  help: 'keyboard hotkeys legend symbols',
+  play: 'start stop resume continue playback animation',
+  start: 'rewind beginning',
+  faster: 'speed up the playback animation',
+  slower: 'slow down the playback animation speed',
+  edit: 'yaml script source editor',
+  undo: 'revert the last fault or action, go back',
+  release: 'version preset zookeeper',
+  share: 'save download picture image screenshot url',
+  present: 'full screen fullscreen projector slides lecture',
+} as const;
+
 export const COMMAND_LABELS = {
   page: 'Page',
   theme: (name: string): string => `Theme: ${name}`,

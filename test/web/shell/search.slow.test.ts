@@ -5,7 +5,8 @@ import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { PROPERTIES } from '../../../src/properties/catalog.ts';
 import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
 import { GLOSSARY } from '../../../src/text/glossary.ts';
-import { findPage, registerDocPages } from '../../../web/pages/docs/pages.ts';
+import { chapterOf, docPages, registerDocPages } from '../../../web/pages/docs/pages.ts';
+import { splitIntoPassages } from '../../../web/pages/docs/passages.ts';
 import { searchSite } from '../../../web/pages/search/search.ts';
 import { SUBJECTS } from '../../../web/pages/search/subjects.ts';
 import { fillLibrary, findScenario, libraryScenarios } from '../../../web/run/scenarios.ts';
@@ -26,6 +27,14 @@ test.for([
   ['instalation', 'installation'],
   ['does it run on Windows', 'limits#platforms'],
   ['how do I export grades to Moodle', 'grading#moodle'],
+  ['change the port of the web UI', 'reference#zablab-page'],
+  ['undo a fault or go back in time', 'reference/workbench#branches'],
+  ['slow down the animation', 'reference/workbench#follow-the-pace'],
+  ['how do I get the value of a znode as a string', 'api#client'],
+  ['how do I add my own invariant', 'reference/programs#check-and-measure-it'],
+  ['architecture', 'architecture'],
+  ['how do I contribute', 'contributing'],
+  ['changelog', 'changelog'],
   ['how is the leader chosen', 'Who becomes the leader?'],
   ['how is Zab different from Raft', 'Why not Paxos?'],
   ['why did my watch fire only once', 'Watching for changes'],
@@ -81,6 +90,20 @@ test("an excerpt keeps a table's cells apart", () => {
   expect(hit?.text).toContain('direction · cut: s1 > s2, then mend: s1 > s2');
 });
 
-test('every list of subjects belongs to a page or scenario that exists', () => {
-  expect(Object.keys(SUBJECTS).filter((key) => findPage(key) === undefined && findScenario(key) === null)).toEqual([]);
+test('every list of subjects belongs to a page, section, or scenario that exists', () => {
+  const targets = new Set(docPages().flatMap((page) => splitIntoPassages(page).map(({ target }) => target)));
+  expect(Object.keys(SUBJECTS).filter((key) => !targets.has(key) && findScenario(key) === null)).toEqual([]);
+});
+
+test("no heading of a guide brings up a contributors' page or the changelog among the first three results", () => {
+  const isProject = (key: string): boolean => /^(architecture|contributing|changelog)\b/.test(key);
+  const guides = docPages().filter(({ id }) => ['learn', 'script', 'hunt'].includes(chapterOf(id) ?? ''));
+  const headings = guides.flatMap((page) => splitIntoPassages(page).map(({ heading }) => heading));
+  const questions = [...new Set(headings)].filter((heading) => heading.includes(' ')).map((heading) => `how do I ${heading}`);
+  const isMisled = (question: string): boolean =>
+    searchSite(question)
+      .slice(0, 3)
+      .some(({ key }) => isProject(key));
+  expect(questions.length).toBeGreaterThan(30);
+  expect(questions.filter(isMisled)).toEqual([]);
 });

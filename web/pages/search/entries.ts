@@ -40,8 +40,10 @@ export interface SearchEntry {
 
 const DEFINITION_PAGES = new Set(['glossary', 'reference/invariants']);
 /** These mention nearly every term, but rarely answer a question about it. */
-const LISTING_PAGES = new Set(['api', 'rules', 'bug-evidence', 'changelog']);
-const WEIGHTS = { guide: 1, lesson: 1, reference: 0.75, scenario: 0.7, lab: 0.6, bug: 0.35, listing: 0.35 } as const;
+const LISTING_PAGES = new Set(['api', 'rules', 'bug-evidence']);
+/** These are about Zablab's own development, so they answer a user's question only if nothing else does. */
+const PROJECT_PAGES = new Set(['architecture', 'contributing', 'changelog']);
+const WEIGHTS = { guide: 1, lesson: 1, reference: 0.75, scenario: 0.7, lab: 0.6, bug: 0.35, listing: 0.35, project: 0.15 } as const;
 
 export function listEntries(): SearchEntry[] {
   const bugs = listBugs();
@@ -49,7 +51,9 @@ export function listEntries(): SearchEntry[] {
   const entries = [...scenarios.flatMap(listScenario), ...bugs, ...listLabs(), ...docPages().flatMap(listPassages)];
   return entries.map((entry, i) => {
     const subject = entries[i - 1]?.key === entry.key ? undefined : SUBJECTS[entry.key];
-    return subject === undefined ? entry : { ...entry, keywords: [...entry.keywords, subject] };
+    if (subject === undefined) return entry;
+    // A section's subjects say which questions it answers, so it's as good as a guide for those, wherever it is.
+    return { ...entry, keywords: [...entry.keywords, subject], weight: entry.key.includes('#') ? WEIGHTS.guide : entry.weight };
   });
 }
 
@@ -77,6 +81,7 @@ function listPassages(page: DocPage): SearchEntry[] {
 }
 
 function weightOf({ id }: DocPage): number {
+  if (PROJECT_PAGES.has(id)) return WEIGHTS.project;
   const chapter = chapterOf(id);
   if (chapter === undefined || LISTING_PAGES.has(id)) return WEIGHTS.listing;
   return chapter === 'reference' || chapter === 'about' ? WEIGHTS.reference : WEIGHTS.guide;

@@ -17,7 +17,7 @@ import type { State } from '../../store/state.ts';
 import { BRANCH_TEXT, branchTitle } from '../../text/branches.ts';
 import { HELP_TEXT } from '../../text/help.ts';
 import { WORKBENCH_TEXT, SITE_TEXT, THEME_TEXT } from '../../text/page.ts';
-import { COMMAND_LABELS } from '../../text/palette.ts';
+import { COMMAND_LABELS, COMMAND_SUBJECTS } from '../../text/palette.ts';
 import { RUN_BAR_TEXT } from '../../text/run-bar.ts';
 import { describeBugSwitch, firstScenarioBug, showAboutBug } from '../run-bar/BugSwitch.tsx';
 
@@ -35,11 +35,20 @@ export const SITE_COMMANDS: readonly PaletteCommand[] = [
     hint: COMMAND_LABELS.page,
     run: () => showPage(page),
   })),
-  { group: 'open', icon: 'help', label: HELP_TEXT.title, hint: HELP_TEXT.contents, keys: '?', run: () => showPopup('help') },
+  {
+    group: 'open',
+    icon: 'help',
+    label: HELP_TEXT.title,
+    hint: HELP_TEXT.contents,
+    keywords: COMMAND_SUBJECTS.help,
+    keys: '?',
+    run: () => showPopup('help'),
+  },
   ...THEMES.map((theme): PaletteCommand => ({
     group: 'view',
     icon: 'moon',
     label: COMMAND_LABELS.theme(THEME_TEXT[theme]),
+    keywords: COMMAND_SUBJECTS.theme,
     run: () => chooseTheme(theme),
   })),
 ];
@@ -50,6 +59,7 @@ export function playbackCommands({ isPlaying, light: { first } }: State): Palett
       group: 'go',
       icon: isPlaying ? 'pause' : 'play',
       label: isPlaying ? COMMAND_LABELS.pause : COMMAND_LABELS.play,
+      keywords: COMMAND_SUBJECTS.play,
       keys: COMMAND_LABELS.space,
       run: togglePlay,
     },
@@ -57,10 +67,10 @@ export function playbackCommands({ isPlaying, light: { first } }: State): Palett
     { group: 'go', icon: 'previousKeyEvent', label: COMMAND_LABELS.previousStep, keys: 'P', run: () => stepNarration(-1) },
     { group: 'go', icon: 'next', label: COMMAND_LABELS.next, keys: '→', run: () => step(1) },
     { group: 'go', icon: 'previous', label: COMMAND_LABELS.previous, keys: '←', run: () => step(-1) },
-    { group: 'go', icon: 'start', label: COMMAND_LABELS.start, run: () => goTo(0) },
+    { group: 'go', icon: 'start', label: COMMAND_LABELS.start, keywords: COMMAND_SUBJECTS.start, run: () => goTo(0) },
     ...when(first !== null, { group: 'go', icon: 'bad', label: COMMAND_LABELS.violation, run: () => goTo(first?.event ?? 0) }),
-    { group: 'go', icon: 'plus', label: COMMAND_LABELS.faster, keys: ']', run: () => changeSpeed(1) },
-    { group: 'go', icon: 'minus', label: COMMAND_LABELS.slower, keys: '[', run: () => changeSpeed(-1) },
+    { group: 'go', icon: 'plus', label: COMMAND_LABELS.faster, keywords: COMMAND_SUBJECTS.faster, keys: ']', run: () => changeSpeed(1) },
+    { group: 'go', icon: 'minus', label: COMMAND_LABELS.slower, keywords: COMMAND_SUBJECTS.slower, keys: '[', run: () => changeSpeed(-1) },
   ];
 }
 
@@ -70,12 +80,13 @@ export function runBarCommands(state: State): PaletteCommand[] {
   const isScenario = run?.recorded === null;
   const hasBug = hasBugsEnabled(state);
   return [
-    { group: 'run', icon: 'code', label: RUN_BAR_TEXT.edit, run: () => showPane('editor') },
+    { group: 'run', icon: 'code', label: RUN_BAR_TEXT.edit, keywords: COMMAND_SUBJECTS.edit, run: () => showPane('editor') },
     ...when(last !== undefined, {
       group: 'run',
       icon: 'undo',
       label: BRANCH_TEXT.undo,
       hint: last ?? '',
+      keywords: COMMAND_SUBJECTS.undo,
       keys: BRANCH_TEXT.undoKeys,
       run: () => void undo(),
     }),
@@ -92,7 +103,13 @@ export function runBarCommands(state: State): PaletteCommand[] {
       label: describeBugSwitch(state).about,
       run: showAboutBug,
     }),
-    ...when(isScenario, { group: 'run', icon: 'flag', label: COMMAND_LABELS.release, run: () => showPopup('release') }),
+    ...when(isScenario, {
+      group: 'run',
+      icon: 'flag',
+      label: COMMAND_LABELS.release,
+      keywords: COMMAND_SUBJECTS.release,
+      run: () => showPopup('release'),
+    }),
     ...when(isScenario, { group: 'run', icon: 'dice', label: COMMAND_LABELS.seed, run: () => showPopup('seed') }),
     ...when(isScenario, { group: 'run', icon: 'dice', label: RUN_BAR_TEXT.randomSeed, run: () => void changeSeed(randomSeed()) }),
     {
@@ -112,7 +129,14 @@ export function runBarCommands(state: State): PaletteCommand[] {
       }),
     ),
     { group: 'run', icon: 'branch', label: BRANCH_TEXT.compare, keys: 'C', run: () => showPage('compare') },
-    { group: 'run', icon: 'link', label: RUN_BAR_TEXT.share, hint: COMMAND_LABELS.shareHint, run: () => showPopup('share') },
+    {
+      group: 'run',
+      icon: 'link',
+      label: RUN_BAR_TEXT.share,
+      hint: COMMAND_LABELS.shareHint,
+      keywords: COMMAND_SUBJECTS.share,
+      run: () => showPopup('share'),
+    },
     { group: 'run', icon: 'link', label: COMMAND_LABELS.copyLink, keys: 'G', run: () => void copyLink() },
   ];
 }
@@ -123,7 +147,14 @@ export function paneCommands(state: State): PaletteCommand[] {
     kind === 'server' || kind === 'client' ? [{ kind, node, name }] : [],
   );
   return [
-    { group: 'view', icon: 'projector', label: RUN_BAR_TEXT.present, keys: 'F', run: togglePresentation },
+    {
+      group: 'view',
+      icon: 'projector',
+      label: RUN_BAR_TEXT.present,
+      keywords: COMMAND_SUBJECTS.present,
+      keys: 'F',
+      run: togglePresentation,
+    },
     ...panes.map((pane): PaletteCommand => ({
       group: 'view',
       icon: 'eye',
