@@ -100,7 +100,7 @@ test("a recording of confirm replays without Java, including the real server's v
   expect(out).toContain('1,110 events');
   expect(out).toMatch(/^The replay matches the recording\.[^]*trace becc984a48820e76/);
   expect(code).toBe(0);
-  expect((await zablab(['run', `${FOLDER}/confirm.ndjson`])).out).toContain('I-LOSS violated at event 1050');
+  expect((await zablab(['run', `${FOLDER}/confirm.ndjson`])).out).toContain('I-LOSS (no committed write is lost) violated at event 1050');
 });
 
 describe.for(filesWith('hunt.json').map(dirname))('%s', (name) => {

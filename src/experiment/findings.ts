@@ -1,6 +1,6 @@
 /** Reports what went wrong in an experiment's runs, and what held in all of them. */
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
-import { propertyTitle } from '../properties/catalog.ts';
+import { invariantLabel } from '../properties/names.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
 import { withoutExplained } from '../simulation/warnings/figure-warnings.ts';
 import { formatWarning, NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
@@ -111,11 +111,11 @@ function listInvariants(summary: Summary): Finding[] {
   return [
     ...groupRuns(summary, 'failed', ({ crash }) => (crash === null ? [] : [`Ended with an error: ${crash}`])),
     ...groupRuns(summary, 'failed', ({ violated }) =>
-      violated.length === 0 ? [] : [`Violated: ${joinWithAnd(violated.map((id) => `${id} (${propertyTitle(id)})`))}`],
+      violated.length === 0 ? [] : [`Violated: ${joinWithAnd(violated.map(invariantLabel))}`],
     ),
     ...groupRuns(summary, 'passed', ({ reproduced }) => reproduced.map((id) => `Violated as expected: ${id}`)),
     ...groupRuns(summary, 'inconclusive', ({ inconclusive }) =>
-      inconclusive.length === 0 ? [] : [`Inconclusive: ${joinWithAnd(inconclusive)}`],
+      inconclusive.length === 0 ? [] : [`Inconclusive: ${joinWithAnd(inconclusive.map(invariantLabel))}`],
     ),
     ...groupRuns(summary, 'inconclusive', (run) => describeUnfinished(summary.experiment, run)),
     ...describeHeld(summary.runs),

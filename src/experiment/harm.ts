@@ -21,6 +21,7 @@ import { describeFailedLines, describeReplies } from './line-answer.ts';
 import type { ComparedLine } from './line-table.ts';
 import { countLostWrites, listKnownCauses, type RunOutcome } from './outcome.ts';
 import { pickRunToBlame, type Summary } from './summary.ts';
+import { invariantLabel } from '../properties/names.ts';
 
 /** One workload in one run. */
 interface Service extends RequestBasis {
@@ -112,11 +113,13 @@ function describeLoss(summary: Summary): Sentence[] {
   const violating = summary.runs.filter((run) => run.violated.length > 0 && countLostWrites(run) === 0);
   const undecided = summary.runs.filter((run) => run.measurements.some(({ kind, atLeast }) => kind === 'lost' && atLeast === 0));
   const ids = [...new Set(violating.flatMap(({ violated }) => violated))];
-  const harm = violating.every(({ hasLostData }) => hasLostData) ? 'data was lost' : 'an invariant was violated';
+  const isLoss = violating.every(({ hasLostData }) => hasLostData);
+  const harm = isLoss ? 'data was lost' : 'an invariant was violated';
+  const which = isLoss ? ` (${joinFirstFew(ids)})` : `: ${joinFirstFew(ids.map(invariantLabel))}`;
   const concession = losing.length === 0 && areExpectationsMet(summary) ? 'every expectation was met, but ' : '';
   return [
     ...(losing.length === 0 ? [] : [[emphasize(amount), ` ${most === 1 ? 'was' : 'were'} lost ${describeRuns(summary, losing)}`]]),
-    ...(violating.length === 0 ? [] : [[`${concession}${harm} ${describeRuns(summary, violating)} (${joinFirstFew(ids)})`]]),
+    ...(violating.length === 0 ? [] : [[`${concession}${harm} ${describeRuns(summary, violating)}${which}`]]),
     ...(undecided.length === 0
       ? []
       : [[`confirmed writes may have been lost ${describeRuns(summary, undecided)}, but no leader was left to show it`]]),

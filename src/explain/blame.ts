@@ -2,6 +2,7 @@
 import { joinWithAnd } from '../base/english.ts';
 import { findMutation } from '../mutations/catalog.ts';
 import type { Violation } from '../properties/catalog.ts';
+import { invariantLabel } from '../properties/names.ts';
 import { isApplication } from '../simulation/application-rules.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import type { Explanation } from './steps/explanation.ts';
@@ -22,7 +23,8 @@ function blameForApplication({ monitor }: Run, { event, kind }: Violation, [bugs
   if (kind === 'limit')
     return "Zablab's sandbox couldn't run the program any further, so this run doesn't show whether the application is correct.";
   const earlier = monitor.checker.violations.find((each) => each.property !== 'I-APP' && each.event <= event);
-  if (earlier !== undefined) return `ZooKeeper had already violated ${earlier.property}, so the application may not be at fault.`;
+  if (earlier !== undefined)
+    return `ZooKeeper had already violated ${invariantLabel(earlier.property)}, so the application may not be at fault.`;
   const needed = bugs.length === 0 ? '' : ` This run also needs ${joinWithAnd(bugs)}, perhaps only for its timing.`;
   return `The application broke its rule, and ZooKeeper violated none of its invariants.${needed}`;
 }

@@ -13,6 +13,7 @@ import type { SandboxedCode } from './sandboxed-code.ts';
 import type { GradeTask, GradedItemTimer, GradedItem, WrittenAnswer } from './grade.ts';
 import type { BugFindingLab } from './lab.ts';
 import { loadSealedBug, unsealBug } from './sealed-bug.ts';
+import { invariantLabel } from '../properties/names.ts';
 
 export const BUG_FINDING_LAB: BugFindingLab = {
   id: 'find',
@@ -117,7 +118,7 @@ function* gradeBugAnswer(name: string, found: BugAnswer, before: number): Genera
   const [withoutIt] = (yield* violationsPerSeed(name, plain, [], before + SEEDS)).flat();
   const times = broken.filter((each) => each.length > 0).length;
   const seldom = times < REVEALING_SEEDS_MIN ? LAB_TEXT.breaksSeldom(times, SEEDS, REVEALING_SEEDS_MIN) : null;
-  const flaw = withoutIt === undefined ? seldom : LAB_TEXT.brokenWithout(withoutIt);
+  const flaw = withoutIt === undefined ? seldom : LAB_TEXT.brokenWithout(invariantLabel(withoutIt));
   const isRight = flaw === null;
   const { lines } = unsealBug(found.sealed, name);
   const own = found.script.length;
@@ -160,7 +161,7 @@ function* checkNearMiss(name: string, found: BugAnswer, mutation: string, before
   const text = formatScenario(title, { ...found, script: found.script.with(at, changed[1]) });
   try {
     const [property] = (yield* violationsPerSeed(title, text, [mutation], before)).flat();
-    return { why: property === undefined ? null : LAB_TEXT.brokenToo(property), text };
+    return { why: property === undefined ? null : LAB_TEXT.brokenToo(invariantLabel(property)), text };
   } catch (error) {
     if (error instanceof InputError) return { why: error.message, text: null };
     throw error;

@@ -8,6 +8,7 @@ import { LAB_TEXT } from '../text/labs.ts';
 import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import type { GradeTask, GradedItemTimer, GradedItem } from './grade.ts';
 import type { ScriptLab } from './lab.ts';
+import { invariantLabel } from '../properties/names.ts';
 
 export const SCRIPTING_LAB: ScriptLab = {
   id: 'happen',
@@ -80,7 +81,7 @@ function describeUnmetGoals(text: string, file: string): string[] {
   const { ok, expectations, unexpected } = runToEnd(openRun(parseScenario(text, file)));
   if (ok) return [];
   return [
-    ...unexpected.map(({ id }) => LAB_TEXT.broken(id)),
+    ...unexpected.map(({ id }) => LAB_TEXT.broken(invariantLabel(id))),
     ...expectations.filter((each) => !each.ok).map((each) => describeUnmetExpectation(each.text, each.found)),
   ];
 }

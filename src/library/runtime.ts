@@ -24,6 +24,7 @@ import { advanceSimulation, applyInput, forkSimulation, nextEventTime, openSimul
 import { actionToScriptLine } from '../actions/line.ts';
 import { establishedLeader } from '../actions/server-ref.ts';
 import { describeViolation } from '../properties/catalog.ts';
+import { invariantLabel } from '../properties/names.ts';
 import { makeNameLookup } from '../ensemble/names.ts';
 import type { ViolationRecord } from './errors.ts';
 import type { TimedFault, FaultSource } from './faults.ts';
@@ -245,7 +246,11 @@ export class ProgramRuntime {
 
   /** The violation's cause has the stack trace. */
   failAssertion(client: string, message: string): void {
-    this.#break('I-APP', `I-APP: ${client} ${describeProgramFailure('assertion', message, null)}`, new Error(message));
+    this.#break(
+      'I-APP',
+      `${invariantLabel('I-APP')} violated: ${client} ${describeProgramFailure('assertion', message, null)}`,
+      new Error(message),
+    );
   }
 
   /** Lets programs run before time advances any further. */
@@ -359,7 +364,7 @@ export class ProgramRuntime {
       const { property, event, at } = violation;
       this.violation = {
         property,
-        sentence: `${property}: ${describeViolation(violation, makeNameLookup(ensemble))}`,
+        sentence: `${invariantLabel(property)} violated: ${describeViolation(violation, makeNameLookup(ensemble))}`,
         event,
         at: at / 1000,
       };

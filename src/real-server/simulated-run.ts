@@ -8,6 +8,7 @@ import { openRun, runToEnd, type Run, type RunOptions } from '../simulation/run-
 import { unsupportedEnsembleSettings, isUnobservableViolation, findUnsupportedStep, type UnsupportedStep } from './unsupported.ts';
 import { scenarioWithoutPaths, withStopsAsKills } from './scenario-variants.ts';
 import { firstViolationOf, isSameViolation, violatedInvariants, violationsInOrder } from './verdict.ts';
+import { invariantLabel } from '../properties/names.ts';
 
 export interface SimulatedRun {
   readonly run: Run;
@@ -105,7 +106,9 @@ function checkViolationIsReproducible(baseline: SimulatedRun, options: RunOption
   const alone = firstViolationOf(baseline.result);
   if (alone === null) return;
   if (isUnobservableViolation(alone, sidOf(baseline.run, real)))
-    throw refusal(`this kind of ${alone.property} violation (${alone.kind}) can't be seen from outside a server.`);
+    throw refusal(
+      `this scenario violates ${invariantLabel(alone.property)} in a way (${alone.kind}) that can't be seen from outside a server.`,
+    );
   const isClientBug = mutations.some(({ edits }) => hasClientEdit(edits));
   if (!isClientBug && ensemble.spec.joiners.length === 0) return;
   const showsIt = (other: RunOptions): boolean => isSameViolation(alone, firstViolationOf(runWith(other)));
@@ -135,10 +138,12 @@ function checkServerShowsViolation(
   if (wanted === undefined || hasIt(result)) return;
   const places = ensemble.servers.map(({ name }) => name).filter((buggy) => buggy !== real && hasIt(runWith({ buggy })));
   const alone = firstViolationOf(result)?.property;
-  const effect = alone === undefined ? 'has no visible effect' : `violates ${alone}, not the scenario's ${wanted},`;
+  const effect = alone === undefined ? 'has no visible effect' : `violates ${invariantLabel(alone)}, not the scenario's ${wanted},`;
   if (places.length > 0) throw refusal(`this bug ${effect} when only ${real} has it. Use ${places.join(' or ')} instead.`);
   if (alone === undefined) throw refusal('this violation occurs only when several servers have the bug, but only one server can be real.');
-  log(`${wanted} is violated only when several servers have the bug, so this tests ${alone}, which ${real} violates by itself.`);
+  log(
+    `${wanted} is violated only when several servers have the bug, so this tests ${invariantLabel(alone)}, which ${real} violates by itself.`,
+  );
 }
 
 /** Says how to get a scenario in which the bugs behind a violation of I-SPEC violate another invariant. */

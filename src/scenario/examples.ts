@@ -12,6 +12,8 @@ const VERB_EXAMPLES: Partial<Record<VerbName, string>> = {
   stall: '{ server: s1, thread: SyncThread, for: 200ms }',
   unstall: '{ server: s1, thread: SyncThread }',
   partition: '[[leader]]',
+  'lose-reply': '{ client: alice, op: create }',
+  'lose-request': '{ client: alice, op: create }',
   isolate: 'leader',
   mend: 's1 <> s2',
   break: 's1 - s2',

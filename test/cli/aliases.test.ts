@@ -12,7 +12,7 @@ test.for([
   ['invariants', 'promises'],
 ])('list %s is the same as list %s', async ([preferred = '', alias = '']) => {
   const listed = await zablab(['list', preferred]);
-  expect(listed.out).toMatch(/^Invariants\n {2}I-LEAD /);
+  expect(listed.out).toMatch(/^Invariants .*\n {2}I-LEAD /);
   expect(await zablab(['list', alias])).toEqual(listed);
 });
 
@@ -45,4 +45,10 @@ test('a client named crash still makes requests', () => {
 test('kill in the library is the same as crash', () => {
   const sim = simulate();
   expect([sim.kill('s1'), sim.crash('s2')].map((name) => sim.server(name).state)).toEqual(['down', 'down']);
+});
+
+test('bench museum is bench all-bugs', async () => {
+  const answerTo = async (part: string): Promise<string> => (await zablab(['bench', part, '--cpu-limit', 'soon'])).err;
+  expect(await answerTo('museum')).toBe(await answerTo('all-bugs'));
+  expect(await answerTo('all-bugs')).toContain('--cpu-limit');
 });

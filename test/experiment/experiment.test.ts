@@ -191,7 +191,7 @@ describe('the results', () => {
       ['Not met: recovery below 10s', '1/2 seed 2'],
       ['Ended with an error: boom', '1/2 seed 1'],
       ['Violated: I-LOSS (no committed write is lost)', '1/3 seed 2'],
-      ['Inconclusive: I-LIN', '1/3 seed 3'],
+      ['Inconclusive: I-LIN (writes are linearizable)', '1/3 seed 3'],
       ['Invariants held in 2 of 5 runs.'],
     ]);
   });

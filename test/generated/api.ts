@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { parseSync, type Comment, type Span } from 'oxc-parser';
 
 const ENTRY_POINTS = [
-  ['zablab', 'src/library/simulate-types.d.ts', '[Test with simulated clients](library.md)'],
-  ['zablab/node', 'src/node/take-over-types.d.ts', '[Test a Node application](library.md#run-a-node-application-unchanged)'],
-  ['zablab/gateway', 'src/gateway/library-types.d.ts', '[Test any application over TCP](real-clients.md)'],
+  ['zablab', 'src/library/simulate-types.d.ts', '[Test with JavaScript](library.md)'],
+  ['zablab/node', 'src/node/take-over-types.d.ts', '[Run a Node application unchanged](library.md#run-a-node-application-unchanged)'],
+  ['zablab/gateway', 'src/gateway/library-types.d.ts', '[Test any client over TCP](real-clients.md)'],
 ] as const;
 
 function sectionsOf(path: string): string[] {

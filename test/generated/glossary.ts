@@ -8,11 +8,15 @@ export const ZABLAB_TERMS = {
   experiment: 'A scenario that runs with several settings and seeds, so that you can compare the results.',
   hunt: 'A search for bugs through many runs with random requests and faults.',
   invariant: GLOSSARY.find(({ word }) => word === 'invariant')!.is,
+  model: 'The simulated ZooKeeper, as opposed to a real one.',
+  'model-labelled': "Judged by a language model, and not by people. It has nothing to do with the simulator's model of ZooKeeper.",
   preset: 'The known bugs of one ZooKeeper release, switched on together. The default preset, `fixed`, has none.',
+  program: 'JavaScript or TypeScript code that a simulated client runs, in place of script lines.',
   recording: 'A file with everything that real clients sent to a simulated ensemble. It replays without those clients.',
   run: 'One simulation of a scenario, with one seed.',
   scenario: 'A YAML file that describes an ensemble, its clients, a script of requests and faults, and the expected results.',
   seed: 'The number that decides every delay and random choice in a run. The same seed gives the same run.',
+  sweep: 'A series of reruns of one passing scenario or test, each with one added fault or another seed.',
   workload: 'A stream of requests that clients send in the background, whose latency, errors, and outages Zablab measures.',
 };
 

@@ -8,6 +8,7 @@ import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 import { code, table, type Row } from './markdown.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
+import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
 /** Returns the two columns of one section of a `--help` text. */
 function rowsOf(help: string, section: string): Row[] {
@@ -98,10 +99,11 @@ export async function settingsPage(): Promise<string> {
 
 export function invariantsPage(): string {
   return [
-    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. I-SYNC is optional because ZooKeeper doesn't guarantee it.\n\nTo check an optional invariant, pass its ID to \`--invariant\` or list it under \`check\` in the scenario.\n\n${table(
-      ['ID', 'What must hold', 'Checked'],
+    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. I-SYNC is optional because ZooKeeper doesn't guarantee it.\n\nTo check an optional invariant, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
+      ['ID', 'Name', 'What must hold', 'Checked'],
       PROPERTIES.map(({ id, statement, isOptional, isHunted }) => [
         id,
+        code(INVARIANT_NAMES[id].name),
         statement,
         isOptional === true ? `${isHunted === true ? 'in hunts and ' : ''}on request` : 'always',
       ]),

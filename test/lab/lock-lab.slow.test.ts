@@ -101,7 +101,10 @@ script:
 `;
   const file = join(newFolder(), 'lagging.yaml');
   writeFileSync(file, embedStudentCode(text, file, { id: 'lock' }, source));
-  expect(await zablab(['run', file])).toMatchObject({ code: 1, out: expect.stringContaining('I-RECIPE violated') });
+  expect(await zablab(['run', file])).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('I-RECIPE (recipes keep their guarantees) violated'),
+  });
 });
 
 test('a grade folder from 0.6.0 is graded again, and its runs still open', async () => {

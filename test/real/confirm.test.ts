@@ -31,10 +31,10 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
       ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
       UNINTERRUPTED,
     );
-    expect(out).toMatch(/^SAME [^]*with a real s1 \(ZooKeeper 3\.8\.0\): I-LOSS is violated/);
+    expect(out).toMatch(/^SAME [^]*with a real s1 \(ZooKeeper 3\.8\.0\): I-LOSS \(.*\) is violated/);
     expect({ code, err }).toEqual({ code: 0, err: '' });
     expect((await zablab(['replay', recording])).out).toContain('The replay matches the recording.');
-    expect((await zablab(['run', recording])).out).toContain('I-LOSS violated');
+    expect((await zablab(['run', recording])).out).toContain('I-LOSS (no committed write is lost) violated');
   });
 
   test("a hunt's timed counterexample is confirmed in lockstep", { timeout: 600_000 }, async () => {

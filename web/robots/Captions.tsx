@@ -1,6 +1,6 @@
 /** The line below a lesson's stage: a violated invariant, how an election was decided, Zab's phases, or who has a quorum. */
 import type { ReactElement } from 'react';
-import { propertyTitle } from '../../src/properties/catalog.ts';
+import { propertyTitle } from '../../src/properties/names.ts';
 import type { MessageGroup } from '../../src/view/lesson/messages.ts';
 import type { LessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { VOTE_FIELDS, type LessonElection } from '../../src/view/lesson/milestones.ts';

@@ -1,6 +1,7 @@
 /** Text of the Bugs index and of a bug's page. */
 import { joinWithAnd } from '../../src/base/english.ts';
 import type { BugEvidence } from '../../src/text/bugs/evidence.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 interface BugSummary {
   readonly id: string;
@@ -64,7 +65,7 @@ export const BUG_PAGE_TEXT = {
   tickets: 'Related tickets',
   releases: 'Affected releases',
   command: (scenario: string): string => `npx zablab run ${scenario}`,
-  related: (invariant: string): string => `Other bugs that violate ${invariant}`,
+  related: (invariant: string): string => `Other bugs that violate ${invariantLabel(invariant)}`,
   evidenceText: ({ evidence: { kind, reproducedOn, tickets, isInSource, note }, versions }: BugSummary): string => {
     const main = {
       reproduced: `This bug was reproduced on ${reproducedOn.length === 1 ? 'a real server' : 'real servers'} running ${joinWithAnd(reproducedOn)}.`,

@@ -6,6 +6,7 @@ import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { BranchViewModel, RunInfo } from '../protocol/protocol.ts';
 import { branchTitle } from './branches.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 const ACTIONS_MAX = 3;
 
@@ -28,7 +29,7 @@ export const COMPARE_TEXT = {
   toDecisive: 'Show the decisive difference',
   toFirst: 'Show the first difference',
   held: 'No violations so far',
-  violated: ({ property, at }: FirstViolation): string => `Violates ${property} at ${shortTimeText(at)}`,
+  violated: ({ property, at }: FirstViolation): string => `Violates ${invariantLabel(property)} at ${shortTimeText(at)}`,
   view: 'Differences to list',
   views: [
     { id: 'first', label: 'Consequences' },

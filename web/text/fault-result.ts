@@ -13,6 +13,7 @@ import { describeBrokenRule, describeOutsiders } from '../../src/view/end-state.
 import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { zxidsText } from './sync.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
@@ -122,12 +123,12 @@ export function outcomeText(result: FaultResult, violated: string | null): strin
       ...(application.handover === null ? [] : [handoverText(application.handover)]),
       ...(elected === null ? [] : [`ZooKeeper elected ${elected.name}.`]),
       ...(isDown ? stopReasons(impact.condition, result) : []),
-      ...(violated === null ? [] : [`${violated} was violated.`]),
+      ...(violated === null ? [] : [`${invariantLabel(violated)} was violated.`]),
     ].join(' ');
   }
   const leader = leaderText(result);
   if (writes.lost > 0) return leader.join('');
-  if (violated !== null) return [...leader, `${violated} was violated.`].join(' ');
+  if (violated !== null) return [...leader, `${invariantLabel(violated)} was violated.`].join(' ');
   return impact.kind === 'still-stopped' ? '' : [...leader, ...(canDetectLoss ? ['No confirmed write was lost.'] : [])].join(' ');
 }
 

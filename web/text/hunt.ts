@@ -5,6 +5,7 @@ import { abortedGroupTitle, describeCrashes, type AbortedRunGroup } from '../../
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   full: 'Full: every kind of run',
@@ -192,9 +193,9 @@ export function refinementText(
   refined: HuntCounterexample,
   progress: RefinementProgress | 'waits' | null,
 ): string {
-  if (progress === 'waits') return `It violates ${found.property}, and will be minimized next.`;
+  if (progress === 'waits') return `It violates ${invariantLabel(found.property)}, and will be minimized next.`;
   if (progress?.stage === 'extending')
-    return `It violates ${found.property}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
+    return `It violates ${invariantLabel(found.property)}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
   if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
   const { brokenRule, harmlessRuns, deviations, crashes } = refined;
   const actions = pluralize(deviations, 'action');

@@ -1,4 +1,5 @@
 /** Text of presentation mode. */
+import { invariantLabel } from '../../src/properties/names.ts';
 export const PRESENTATION_TEXT = {
   controls: 'Presentation controls',
   back: 'Back',
@@ -6,5 +7,5 @@ export const PRESENTATION_TEXT = {
   leave: 'Exit',
   answers: 'What happened',
   notSeen: (point: string): string => `${point}: this didn't happen in this run.`,
-  violated: (invariant: string): string => `${invariant} is violated`,
+  violated: (invariant: string): string => `${invariantLabel(invariant)} is violated`,
 } as const;

@@ -9,6 +9,7 @@ import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import { listText } from './captions.ts';
 import { clickText } from './injected-faults.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 /** `chosen` has the faults under the names that the menus gave them. */
 export function reportCosts(found: NeededFaults<Cost> | Doubt, chosen: readonly FaultAction[], until: number): ReplayReport {
@@ -35,7 +36,7 @@ function costText(cost: Cost, actual: Cost): string {
   const clauses = [
     lost > 0 && `${pluralize(lost, 'confirmed write')} ${were(lost)} lost`,
     lost === 0 && actual.lost > 0 && 'no write was lost',
-    lost === 0 && violated.length > 0 && `${joinWithAnd(violated)} ${were(violated.length)} violated`,
+    lost === 0 && violated.length > 0 && `${joinWithAnd(violated.map(invariantLabel))} ${were(violated.length)} violated`,
     violated.length === 0 && actual.lost === 0 && actual.violated.length > 0 && 'nothing was violated',
     end.leader !== null && actual.end.leader === null && 'there was a quorum',
     end.leader === null && 'there was no quorum',

@@ -2,6 +2,7 @@
 import type { Measurement } from '../../src/measurements/measure.ts';
 import { formatMeasurement } from '../../src/text/measurements.ts';
 import { MOD } from './modifier-key.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 /** Longest link, in characters, that other programs reliably accept. */
 const LINK_LENGTH_MAX = 8000;
@@ -51,5 +52,5 @@ export const SAVED_RUN_TEXT = {
   },
   question: (name: string, variable: string): string => `${name}: what if “${variable}” were different?`,
   missed: (expectation: string, found: string): string => `It fails at “${expectation}” (${found}). Share can still download the scenario.`,
-  violated: (id: string): string => `${id} is violated if the run ends here. Play on, and try again.`,
+  violated: (id: string): string => `${invariantLabel(id)} is violated if the run ends here. Play on, and try again.`,
 } as const;

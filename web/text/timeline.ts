@@ -6,6 +6,7 @@ import type { CountdownKind } from '../../src/view/live/countdowns.ts';
 import type { RequestMark } from '../../src/view/timeline/request-marks.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Pace } from '../../src/view/live/shown-steps.ts';
+import { invariantLabel } from '../../src/properties/names.ts';
 
 export const TIMELINE_TEXT = {
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
@@ -55,7 +56,7 @@ export const eventNumberText = (event: number): string => `Event ${formatCount(e
 export const sliderText = (event: number, end: number, time: string, sentence: string): string =>
   `${eventPositionText(event, end)}, ${time}${sentence === '' ? '' : `: ${sentence}`}`;
 export const stepTitle = (number: number, title: string): string => `Step ${number}: ${title}`;
-export const violationText = (id: string): string => `${id} is violated`;
+export const violationText = (id: string): string => `${invariantLabel(id)} is violated`;
 export const mergedLaneText = ([first, ...others]: readonly string[]): string =>
   others.length === 1 ? `${first}, ${others.join()}` : `${first} +${others.length}`;
 

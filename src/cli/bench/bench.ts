@@ -36,7 +36,9 @@ export interface BenchFlags extends OutputFlags {
 }
 
 /** Parts of the benchmark that can be measured separately. */
-const BENCH_PARTS = ['simulator', 'scale', 'library', 'experiments', 'gateway', 'applications', 'hunt', 'museum', 'releases'] as const;
+const BENCH_PARTS = ['simulator', 'scale', 'library', 'experiments', 'gateway', 'applications', 'hunt', 'all-bugs', 'releases'] as const;
+/** Older names that still work. */
+const RENAMED_PARTS: ReadonlyMap<string, BenchPart> = new Map([['museum', 'all-bugs']]);
 type BenchPart = (typeof BENCH_PARTS)[number];
 
 interface BenchStep {
@@ -111,7 +113,7 @@ function gatewaySteps(isQuick: boolean, real: ZooKeeperInstallation | null): Omi
 }
 
 export async function benchCommand(named: string | undefined, flags: BenchFlags, terminal: Terminal): Promise<ExitCode> {
-  const part = named === undefined ? undefined : parseChoice(named, BENCH_PARTS, 'bench', 'part');
+  const part = named === undefined ? undefined : parseChoice(RENAMED_PARTS.get(named) ?? named, BENCH_PARTS, 'bench', 'part');
   checkFlags(part, flags);
   const isQuick = flags.quick === true;
   const real = isQuick ? null : findZooKeeper();
@@ -136,7 +138,7 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
   const rates: FindRateJson[] = [];
   const benchOf = (complete: boolean): BenchJson => buildBenchJson({ figures, hunts, rates }, { quick: isQuick, complete }, real);
   // These parts take many minutes, so they run only when requested by name.
-  if (part === 'hunt' || part === 'museum' || part === 'releases') {
+  if (part === 'hunt' || part === 'all-bugs' || part === 'releases') {
     const { results } = flags;
     const earlier = results === undefined ? null : readBenchResults(results);
     const save = (complete: boolean): void => {
@@ -156,12 +158,12 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
 }
 
 function checkFlags(part: BenchPart | undefined, { markdown, results, cpuLimit }: BenchFlags): void {
-  const isHunted = part === 'hunt' || part === 'museum';
+  const isHunted = part === 'hunt' || part === 'all-bugs';
   const [flag, expected] =
     markdown === true && !isHunted
-      ? ['--markdown', 'hunt or museum']
+      ? ['--markdown', 'hunt or all-bugs']
       : (results ?? cpuLimit) !== undefined && !isHunted && part !== 'releases'
-        ? [results === undefined ? '--cpu-limit' : '--results', 'hunt, museum, or releases']
+        ? [results === undefined ? '--cpu-limit' : '--results', 'hunt, all-bugs, or releases']
         : [];
   if (flag !== undefined)
     throw new InputError(
@@ -188,12 +190,12 @@ function cpuLimitMs({ cpuLimit }: BenchFlags, usualMs: number): number {
   return cpuLimit === undefined ? usualMs : parseBudget(cpuLimit, '--cpu-limit');
 }
 
-function huntMeasurement(part: 'hunt' | 'museum', flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<HuntBenchJson> {
+function huntMeasurement(part: 'hunt' | 'all-bugs', flags: BenchFlags, earlier: BenchJson | null): PerBugMeasurement<HuntBenchJson> {
   const usual = { ranges: part === 'hunt' ? 20 : 1, budgetMs: 180_000 };
   const { ranges, budgetMs } = flags.quick === true ? { ranges: 1, budgetMs: 500 } : usual;
   const size: HuntBenchLimits = { ranges, budgetMs: cpuLimitMs(flags, budgetMs) };
   return {
-    mutations: bugsToBenchmark(part === 'museum'),
+    mutations: bugsToBenchmark(part === 'all-bugs'),
     measure: (mutation) => measureHunts(mutation, size),
     earlier: (earlier?.hunts ?? []).filter(({ hunts }) => hunts.length === size.ranges),
   };

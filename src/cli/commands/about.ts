@@ -62,17 +62,17 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
     .description("measure Zablab's speed on this machine")
     .argument(
       '[part]',
-      'simulator, scale, library, experiments, gateway, applications, hunt, museum (every bug), or releases (default: the first five)',
+      'simulator, scale, library, experiments, gateway, applications, hunt, all-bugs, or releases (default: the first five)',
     )
     .option('--quick', 'use short runs, for rough figures')
     .addOption(sharedOption('--level', "detail adds each figure's range, target, and peers"))
     .addOption(sharedOption('--json'))
-    .option('--markdown', 'for hunt and museum: print the results as Markdown')
+    .option('--markdown', 'for hunt and all-bugs: print the results as Markdown')
     .option(
       '--cpu-limit <time>',
-      'for hunt, museum, and releases: CPU time after which to give up on a bug (default: 3min, or 2min for releases)',
+      'for hunt, all-bugs, and releases: CPU time after which to give up on a bug (default: 3min, or 2min for releases)',
     )
-    .option('--results <file>', 'for hunt, museum, and releases: save the results to this file, and resume from it if it exists')
+    .option('--results <file>', 'for hunt, all-bugs, and releases: save the results to this file, and resume from it if it exists')
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.bench)
     .action(async (part: string | undefined, flags: BenchFlags) => {

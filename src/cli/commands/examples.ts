@@ -15,8 +15,9 @@ const EXIT_CODES = exitCodes('an expectation failed, or an invariant was violate
 /** Output of `zablab` without arguments. */
 export const GETTING_STARTED_HELP = `zablab page                        watch a leader election in your browser
 zablab run failures/leader-crash   simulate a leader crash in the terminal
-zablab serve                       start an ensemble for your own ZooKeeper client
+zablab lab start vote              begin the first graded lab
 zablab hunt --preset 3.6.2         search for bugs in a release
+zablab serve                       start an ensemble for your own ZooKeeper client
 zablab --help                      list all commands
 `;
 
@@ -26,8 +27,9 @@ Examples:
   zablab page                        watch a leader election in your browser
   zablab run failures/leader-crash   simulate a leader crash in the terminal
   zablab run bugs/zookeeper-4643     watch a real bug lose a committed write
-  zablab serve                       start an ensemble for your own ZooKeeper client
+  zablab lab start vote              begin the first graded lab
   zablab hunt --preset 3.6.2         search for bugs in a release
+  zablab serve                       start an ensemble for your own ZooKeeper client
   zablab run --help                  show a command's options and examples
 ${EXIT_CODES}`,
   run: `
@@ -219,7 +221,7 @@ Examples:
   zablab bench
   zablab bench --quick --json
   zablab bench hunt                             time how quickly hunts find well-known bugs (takes minutes)
-  zablab bench museum --results museum.json     do the same for every bug (takes an hour, but can be resumed)
+  zablab bench all-bugs --results bugs.json     do the same for every bug (takes an hour, but can be resumed)
   zablab bench gateway                          compare with real ZooKeeper, if the Debian package is installed
 `,
 } as const;

@@ -43,7 +43,12 @@ const SHARED_FLAGS = {
     parse: collectBugFiles,
   },
   '--bugs': { value: '<dir>', meaning: 'for the "find" lab: a directory of your own bugs' },
-  '--invariant': { value: '<id>', meaning: 'check this invariant, such as I-SYNC', aliases: ['--property'], parse: collectList },
+  '--invariant': {
+    value: '<name>',
+    meaning: 'check this invariant, such as sync-reads or I-SYNC',
+    aliases: ['--property'],
+    parse: collectList,
+  },
   '--mode': { value: '<mode>', meaning: "fine interleaves all events; coarse finishes each event's follow-up work first" },
   '--budget': { value: '<time>', meaning: 'limit on real time, such as 60s' },
   '--jobs': { value: '<n>', meaning: 'number of worker threads', note: 'default: one per core' },

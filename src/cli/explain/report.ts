@@ -25,6 +25,7 @@ import { makeProgressLine, type ProgressLine, type Terminal } from '../io/termin
 import { explainViolationSteps, type ViolationSteps } from './steps.ts';
 import { openTraceFile } from '../run/trace-file.ts';
 import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 export interface ReportFlags extends OutputFlags {
   readonly out: string;
@@ -65,7 +66,7 @@ export async function reportCommand(named: string, flags: ReportFlags, terminal:
   const { report, isComplete } = worked;
   const names = writeFiles(worked, flags.out, named, terminal);
   const { violation, explanation } = report;
-  const summary = violation === null ? 'No invariant is violated.' : `${violation.property}: ${explanation}`;
+  const summary = violation === null ? 'No invariant is violated.' : `${invariantLabel(violation.property)} violated: ${explanation}`;
   const files = names.map((name) => join(flags.out, name));
   printResult(terminal, flags, {
     json: { formatVersion: 1, complete: isComplete, files, explanation: worked.steps?.json ?? null },

@@ -19,6 +19,7 @@ import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { keepOriginal } from '../io/overwrite.ts';
 import { withSeed } from '../../scenario/edit-entry.ts';
 import { tenthsText } from '../../text/time.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;
@@ -131,7 +132,7 @@ function formatShrinkResult({ shrunk, code, isComplete }: ShrinkOutcome, json: S
     `${isComplete ? 'Minimized' : 'Interrupted after minimizing'} from ${json.deviationsBefore} to ${steps} in ${formatCount(json.runs)} runs, ` +
     `${formatCount(json.events)} events, ${tenthsText(json.wallMs * 1000)}\n`;
   const lines = [
-    `${json.property} is still violated: ${json.explanation}`,
+    `${invariantLabel(json.property)} is still violated: ${json.explanation}`,
     `  ${formatRunSettings(openRun(shrunk.scenario))}`,
     ...(out === null ? carriedCodeLines(code) : replayLines(out, json.mutations, code)),
   ];

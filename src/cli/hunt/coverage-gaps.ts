@@ -3,6 +3,7 @@ import { formatCount } from '../../base/english.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { findCoverageGaps } from '../../search/hunt/coverage-gaps.ts';
 import { RARE_STATE_NAMES } from '../../search/hunt/rare-states.ts';
 import { findUnreachedSituations } from '../../search/hunt/unreached.ts';
@@ -84,7 +85,7 @@ function coverageLines({ unreached, gaps, properties, exercised }: HuntJson, isV
     ...formatLabeledList('Threads that never ran', never('thread')),
     ...formatLabeledList(
       'Invariants that were never exercised',
-      (properties.length > 0 ? properties : FAULT_SEARCH_PROPERTIES).filter((id) => exercised[id] === undefined),
+      (properties.length > 0 ? properties : FAULT_SEARCH_PROPERTIES).filter((id) => exercised[id] === undefined).map(invariantLabel),
     ),
     ...(isVerbose ? formatLabeledList('Rules that were never evaluated', never('rule')) : []),
     ...(gaps === undefined ? ["This hunt didn't record its settings, requests, or messages."] : []),

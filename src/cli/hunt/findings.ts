@@ -23,6 +23,7 @@ import type { CounterexampleJson, HuntJson } from './json.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
 import { bugArguments, huntCommandText, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { tenthsText } from '../../text/time.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   loss: 'A write was lost',
@@ -131,7 +132,7 @@ function bugText(found: CounterexampleJson): string {
 
 /** A hunt has no headlines until it ends, and earlier versions saved none. */
 function headlineText({ headline, property }: CounterexampleJson): string {
-  return escapeControlChars(headline === '' ? `${property} violated` : `${headline} (${property})`);
+  return escapeControlChars(headline === '' ? `${invariantLabel(property)} violated` : `${headline} (${property})`);
 }
 
 function describeFinding(found: CounterexampleJson, request: HuntRequest, { colors, columns }: Terminal): string[] {

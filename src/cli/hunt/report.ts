@@ -3,6 +3,7 @@ import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { checkedProperties } from '../../search/hunt/campaign.ts';
 import { PROPERTY_IDS, PROPERTIES_BY_ID, FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { VERSION } from '../../base/version.ts';
 import type { CanaryResult, FinishedChunk, HuntCounterexample, Hunt } from '../../search/hunt/hunt-state.ts';
 import { ABORTED_SEEDS_MAX, abortedGroupTitle, hangsTooOften, type AbortedRunGroup } from '../../search/hunt/aborted-runs.ts';
@@ -140,7 +141,7 @@ function reliabilityWarnings({ canary, properties, exercised, runs, notRun, scri
         ]),
     ...properties
       .filter((id) => exercised[id] === undefined)
-      .map((id) => `${id} was never exercised in ${runsText(runs)}, so this hunt says nothing about it`),
+      .map((id) => `${invariantLabel(id)} was never exercised in ${runsText(runs)}, so this hunt says nothing about it`),
     ...notRun.map(({ first, last, why }) => `seeds ${first} to ${last} couldn't be run: ${why}`),
   ];
 }
@@ -161,7 +162,7 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence }) => ({
       name: `${name}, seed ${seed}`,
       property,
-      message: `${property} violated: ${(property === 'I-APP' ? sentence : '') || needed.map(markBugId).join(' + ') || `no known bug in preset ${preset} explains it`}`,
+      message: `${invariantLabel(property)} violated: ${(property === 'I-APP' ? sentence : '') || needed.map(markBugId).join(' + ') || `no known bug in preset ${preset} explains it`}`,
       seconds: wallMsToFind / 1000,
       repro,
     })),
@@ -182,9 +183,9 @@ function statisticsLines(json: HuntJson): string[] {
     `Synchronizations: ${tallyText(json.syncs)}${synced}`,
     ...(Object.keys(json.excuses).length === 0
       ? []
-      : [`Runs exempt from I-LIVE because progress was impossible: ${tallyText(json.excuses)}`]),
+      : [`Runs exempt from ${invariantLabel('I-LIVE')} because progress was impossible: ${tallyText(json.excuses)}`]),
     ...(Object.keys(json.unknown).length === 0 ? [] : [`Runs with an inconclusive check: ${tallyText(json.unknown)}`]),
-    ...(idle.length === 0 ? [] : [`Invariants not exercised: ${idle.join(', ')}`]),
+    ...(idle.length === 0 ? [] : [`Invariants not exercised: ${idle.map(invariantLabel).join(', ')}`]),
     `Self-test: ${canary.found ? 'found' : 'MISSED'} a planted bug (${canary.mutation}) in ${runsText(canary.runs)}`,
   ];
 }

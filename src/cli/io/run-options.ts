@@ -1,6 +1,7 @@
 /** Checks the options that override a scenario's settings. An error names the expected values and the most similar valid name. */
 import { escapeControlChars } from '../../base/text.ts';
-import { PROPERTY_IDS } from '../../properties/catalog.ts';
+import { PROPERTY_IDS, type PropertyId } from '../../properties/catalog.ts';
+import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations, MUTATIONS } from '../../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type Mutation } from '../../mutations/mutation.ts';
@@ -85,7 +86,15 @@ export function parseMutations(names: readonly string[], preset: string, blamed:
 }
 
 function parseInvariantIds(ids: readonly string[], blamed: string): string[] {
-  return ids.filter((id) => id !== 'none').map((id) => parseChoice(id, PROPERTY_IDS, blamed, 'invariant'));
+  return ids.filter((id) => id !== 'none').map((id) => parseInvariant(id, blamed));
+}
+
+/** Takes an ID or a readable name. An error suggests the kind that was typed. */
+export function parseInvariant(text: string, blamed: string): PropertyId {
+  const id = findInvariant(text);
+  if (id !== null) return id;
+  const known = /^I-/i.test(text) ? PROPERTY_IDS : PROPERTY_IDS.map((each) => INVARIANT_NAMES[each].name);
+  throw inputError(blamed, `${unknownNameMessage('invariant', text, known)}. Run \`zablab list invariants\` to see them all`);
 }
 
 function mutationNamed(name: string, blamed: string): Mutation {

@@ -41,7 +41,7 @@ export const listJson = z.strictObject({
   notModelled: z
     .array(z.strictObject({ letter: z.string(), slug: z.string(), issues: z.array(z.number()), reason: z.string() }))
     .optional(),
-  properties: z.array(z.strictObject({ id: z.string(), demands: z.string() })).optional(),
+  properties: z.array(z.strictObject({ id: z.string(), name: z.string(), title: z.string(), demands: z.string() })).optional(),
   /** The decisions that a custom bug can replace. */
   rules: z.array(ruleJson).optional(),
   /**

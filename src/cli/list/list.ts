@@ -4,6 +4,7 @@ import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
 import type { Mutation } from '../../mutations/mutation.ts';
 import { presetMutations, RELEASE_PRESETS } from '../../mutations/presets.ts';
 import { PROPERTIES } from '../../properties/catalog.ts';
+import { INVARIANT_NAMES } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
@@ -127,7 +128,9 @@ function buildLists(kinds: readonly ListKind[]): ListJson {
           })),
         }
       : {}),
-    ...(kinds.includes('properties') ? { properties: PROPERTIES.map(({ id, statement }) => ({ id, demands: statement })) } : {}),
+    ...(kinds.includes('properties')
+      ? { properties: PROPERTIES.map(({ id, statement }) => ({ id, ...INVARIANT_NAMES[id], demands: statement })) }
+      : {}),
     ...(kinds.includes('rules') ? { rules: readRules() } : {}),
     ...(kinds.includes('settings')
       ? {
@@ -238,7 +241,8 @@ function formatLists(
       ]),
     ]);
   if (notModelled !== undefined) sections.push(["Bugs that aren't modeled", notModelled.map(({ slug, reason }) => [slug, reason])]);
-  if (properties !== undefined) sections.push(['Invariants', properties.map(({ id, demands }) => [id, demands])]);
+  if (properties !== undefined)
+    sections.push(['Invariants (--invariant takes the ID or the name)', properties.map(({ id, name, demands }) => [id, name, demands])]);
   if (rules !== undefined)
     sections.push([
       'Rules and plans (docs/rules.md has their types)',

@@ -19,10 +19,10 @@ import { buildSessionReplayJson, formatSessionReplay } from './replay-recorded.t
 import { parseClientFlag, runHoldingNarration } from './run.ts';
 import { buildRunJson } from './run-json.ts';
 import { parseChoice } from '../io/run-options.ts';
-import { violationSentence, formatReproducedMessage, formatRunSettings, violationsInEventOrder } from './run-report.ts';
+import { formatReproducedMessage, formatRunSettings, violatedText, violationsInEventOrder } from './run-report.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { shortTimeText } from '../../text/time.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 export interface ReplayFlags extends OutputFlags {
   readonly trace?: string;
@@ -61,10 +61,7 @@ export async function replayCommand(named: string, flags: ReplayFlags, terminal:
     : terminal.colors.red(`Not reproduced: ${verdict.why}.`);
   const lines = [
     ...(verdict.reproduces && verdict.sameTrace === false ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`] : []),
-    ...violationsInEventOrder(played.result).map(
-      (violation) =>
-        `${violation.property} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`,
-    ),
+    ...violationsInEventOrder(played.result).map((violation) => violatedText(run, violation)),
     `${escapeControlChars(scenario.document.name)}: ${formatRunSettings(run)}`,
     `trace ${played.result.traceHash}`,
   ];
@@ -96,7 +93,7 @@ function verdictOf(scenario: Scenario, { isComplete, result }: ExecutedRun): Ver
 function describeReplayMismatch(scenario: Scenario, { properties }: RunResult, sameTrace: boolean | null): string {
   const expected = expectedViolations(scenario);
   const missing = expected.filter((id) => !properties.some((each) => each.id === id && each.status === 'violated'));
-  if (missing.length > 0) return `${missing.join(', ')} ${missing.length === 1 ? "wasn't" : "weren't"} violated`;
+  if (missing.length > 0) return `${missing.map(invariantLabel).join(', ')} ${missing.length === 1 ? "wasn't" : "weren't"} violated`;
   return expected.length === 0 && sameTrace === false ? `the trace differs: ${describeTraceMismatch(scenario)}` : '';
 }
 

@@ -4,6 +4,7 @@ import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
@@ -98,8 +99,8 @@ function answerText(run: Run, { result, isComplete }: ExecutedRun, known: Releas
   const details = listDetails(run, result);
   const missed = describeUnmet(result.expectations.filter(({ ok }) => !ok)).map((line) => `  ${line}\n`);
   const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
-  const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [id] : []));
-  const doubt = unknown.length === 0 ? '' : ` (inconclusive: ${unknown.join(', ')})`;
+  const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
+  const doubt = unknown.length === 0 ? '' : `, but ${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`;
   if (result.ok && details.length === 0) return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
   const more = details.length > FAILURES_SHOWN ? [`and ${details.length - FAILURES_SHOWN} more`] : [];
   const lines = [...details.slice(0, FAILURES_SHOWN), ...more].map((line) => `  ${line}\n`);
@@ -114,7 +115,7 @@ function listDetails(run: Run, result: RunResult): string[] {
 
 function describeInconclusive({ properties }: Pick<RunResult, 'properties'>): string[] {
   return properties.flatMap(({ id, status, reason }) =>
-    status === 'unknown' && reason !== undefined ? `${id} is inconclusive: ${reason}` : [],
+    status === 'unknown' && reason !== undefined ? `${invariantLabel(id)} is inconclusive: ${reason}` : [],
   );
 }
 
@@ -187,8 +188,8 @@ function unmetExpectationText({ text, place, found, mayMiss }: ExpectationResult
   return escapeControlChars(`${verdict}: ${text}${found === '' ? '' : `: ${found}`} (${place.file}:${place.line}:${place.column})`);
 }
 
-function violatedText(run: Run, violation: Violation): string {
-  return `${violation.property} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`;
+export function violatedText(run: Run, violation: Violation): string {
+  return `${invariantLabel(violation.property)} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`;
 }
 
 /** Returns all deviations from the scenario's expectations; empty if the run is ok. */

@@ -3,6 +3,7 @@ import { escapeControlChars, shortenMiddle } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import type { Attempt, ConfirmationResult } from '../../real-server/confirm.ts';
 import {
   firstViolationOf,
@@ -93,7 +94,7 @@ function describeInterference({ model, real, otherBugs, difference }: Confirmati
     return `but ${escapeControlChars(difference.subject)} differs from this scenario's because of ${nameBugs(difference.bugs)}`;
   const others = otherBugs.length === 0 ? 'another of its bugs' : LIST_FORMAT.format(otherBugs.map(markBugId));
   if (found === null) return "whose other bugs prevent the scenario's violation";
-  if (expected === null) return `in which ${others} violates ${found.property}`;
+  if (expected === null) return `in which ${others} violates ${invariantLabel(found.property)}`;
   return `but ${others} ${isSameViolation(found, expected) ? 'caused the violation' : 'struck first'}, so the scenario's bug wasn't tested`;
 }
 
@@ -112,7 +113,7 @@ function notesOf({ reason, release: { version, preset }, forecast: { lacking, is
 function describeOutcome(run: Run, result: RunResult, expected: Violation | null = null): string {
   const shown = violationsInOrder(result).filter((violation, i) => i === 0 || isSameViolation(violation, expected));
   const texts = shown.map(
-    (violation) => `${violation.property} is violated: ${describeViolation(violation, makeNameLookup(run.ensemble))}`,
+    (violation) => `${invariantLabel(violation.property)} is violated: ${describeViolation(violation, makeNameLookup(run.ensemble))}`,
   );
   return texts.join('; then ') || 'no invariant is violated';
 }

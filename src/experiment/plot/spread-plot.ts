@@ -16,6 +16,7 @@ import {
 import { linearTicks } from './axis.ts';
 import { boxShape, fitText, layOutLegend, lineShape, markerPath, roundPx, textShape, textWidth } from './shapes.ts';
 import type { Marker, Plot, Point, Shape } from './shapes.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 /** Dots are ordered by setting, and within a setting from left to right. */
 export interface SpreadDot extends Point {
@@ -221,7 +222,7 @@ function layOutDots(frame: Frame, { figures }: Spread, row: number): SpreadDot[]
     const y = roundPx(centerOf(frame, row) + (lane % 2 === 0 ? lane / 2 : -(lane + 1) / 2) * PITCH);
     const unmet = limits.filter(({ text }) => run.unmet.includes(text)).map(({ text }) => `not met: ${text}`);
     const marker = markerOf(figure, unmet.length === 0);
-    const facts = [`${name} ${describeMeasurement(measured)}`, ...unmet, ...run.violated.map((id) => `${id} violated`)];
+    const facts = [`${name} ${describeMeasurement(measured)}`, ...unmet, ...run.violated.map((id) => `${invariantLabel(id)} violated`)];
     return [
       { x, y, marker, d: markerPath(marker, x, y, RADIUS), label: `${describeRun(summary.experiment, run)}: ${facts.join(', ')}`, run },
     ];

@@ -10,6 +10,7 @@ import { shortTimeText } from '../../text/time.ts';
 import { DIFFERENCE_TEXT as WORDS } from '../../text/explain.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { RunAtDifference, FirstDifference } from './first-difference.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 export interface DifferenceSideReport {
   readonly preset: string;
@@ -141,7 +142,8 @@ export function differenceText(first: DifferenceReport, decisive: DifferenceRepo
     ...(level === 'rule' ? summaryLines(decisive ?? first) : []),
     `${WORDS.outcome}:`,
     ...[first.mutated, first.fixed].map(
-      (side, i) => `  ${(i === 0 ? WORDS.mutated : WORDS.fixed).padEnd(4)} ${WORDS.violated(side.violated)} (${WORDS.setting(side)})`,
+      (side, i) =>
+        `  ${(i === 0 ? WORDS.mutated : WORDS.fixed).padEnd(4)} ${WORDS.violated(side.violated.map(invariantLabel))} (${WORDS.setting(side)})`,
     ),
   ];
   return `${lines.map((line) => escapeControlChars(line)).join('\n')}\n`;

@@ -2,6 +2,7 @@
 import { joinWithAnd } from '../../base/english.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
+import { invariantLabel } from '../../properties/names.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { extendedEndUs } from '../../search/shrink/state.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
@@ -50,7 +51,9 @@ export function reportViolationFaults(faults: ViolationFaults, violation: Violat
   const describeOutcome = (found: readonly Violation[]): string => {
     if (found.some((each) => isAlike(each, violation))) return `${violation.property} is still violated`;
     if (found.some(({ property }) => property === violation.property)) return `${violation.property} is violated in another way`;
-    return found.length === 0 ? 'no violation' : `a different violation (${joinWithAnd(found.map(({ property }) => property))})`;
+    return found.length === 0
+      ? 'no violation'
+      : `a different violation, of ${joinWithAnd(found.map(({ property }) => invariantLabel(property)))}`;
   };
   const nameOf = (suspect: Suspect): string =>
     `"${lineOfSuspect(suspect)?.text ?? suspect.actions[0].text}" at ${shortTimeText(suspect.actions[0].at)}`;

@@ -6,6 +6,7 @@ import { CLIENT_REPORT_TEXT as WORDS } from '../../text/client-history.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { markdownCodeBlock, escapeMarkdown } from './markdown.ts';
 import type { RunReportData } from './collect.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 const KEY_KINDS: readonly NarrationLine['kind'][] = ['warning', 'expiry', 'missed', 'successor'];
 
@@ -20,7 +21,9 @@ export function clientReportMarkdown(
     '',
     WORDS.about(escapeMarkdown(escapeControlChars(run.scenario.document.name)), lines.filter(({ kind }) => kind === 'call').length),
     '',
-    ...(violation === null ? [] : [WORDS.violated(violation.property, shortTimeText(violation.at), escapeMarkdown(explanation)), '']),
+    ...(violation === null
+      ? []
+      : [WORDS.violated(invariantLabel(violation.property), shortTimeText(violation.at), escapeMarkdown(explanation)), '']),
     `## ${WORDS.turns}`,
     '',
     ...(turns.length === 0 ? [WORDS.quiet] : turns.flatMap(bulletLines)),

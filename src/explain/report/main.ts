@@ -7,6 +7,7 @@ import type { Explanation } from '../steps/explanation.ts';
 import { explanationMarkdown } from '../explanation-text.ts';
 import { markdownInlineCode, markdownCodeBlock, escapeMarkdown } from './markdown.ts';
 import type { RunReportData } from './collect.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 export interface MainReportOptions {
   readonly steps: Explanation | null;
@@ -31,7 +32,7 @@ export function mainReportMarkdown(
     ...(steps === null ? [] : explanationMarkdown(steps)),
     violation === null
       ? WORDS.nothing
-      : WORDS.violated(violation.property, violation.event, shortTimeText(violation.at), escapeMarkdown(explanation)),
+      : WORDS.violated(invariantLabel(violation.property), violation.event, shortTimeText(violation.at), escapeMarkdown(explanation)),
     ...(isComplete ? [] : ['', WORDS.cutShort]),
     ...(document.about === undefined ? [] : ['', escapeMarkdown(document.about)]),
     '',

@@ -9,6 +9,7 @@ import { makeNameLookup } from '../../ensemble/names.ts';
 import { steepestRise, type OnsetAnalysisProgress, type OnsetPoint, type FailureRateRise } from '../onset.ts';
 import type { RunReportData } from './collect.ts';
 import { escapeXml, svgText } from '../../base/xml.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 const WIDTH = 860;
 const LEFT = 76;
@@ -53,7 +54,7 @@ export function onsetSvg(onset: OnsetAnalysisProgress, report: RunReportData): s
     `<title>${escapeXml(WORDS.onsetTitle(report.run.scenario.document.name))}</title><style>${STYLE}</style>`,
     `<rect class="paper" width="${WIDTH}" height="${height}"/>`,
     svgText(24, 36, 'title', WORDS.onset),
-    svgText(24, 58, 'sub', WORDS.onsetAbout(violation.property, points[0]?.runs ?? 0)),
+    svgText(24, 58, 'sub', WORDS.onsetAbout(invariantLabel(violation.property), points[0]?.runs ?? 0)),
     ...(rise === null ? [] : riseBand(rise, x)),
     ...[0, 25, 50, 75, 100].flatMap(gridLine),
     ...(points.length === 0 ? [] : curve(points, x)),

@@ -11,6 +11,7 @@ import { REPORT_TEXT as WORDS } from '../../text/report.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { ReportMessage, RunReportData } from './collect.ts';
 import { escapeXml, svgText } from '../../base/xml.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 const MESSAGES_MAX = 260;
 const COLUMN_WIDTH = 118;
@@ -58,7 +59,7 @@ export function drawSpaceTime(report: SpaceTimeDiagramInput): string {
   const width = LEFT + nodes.length * COLUMN_WIDTH + TEXT_WIDTH;
   const height = Math.ceil(y.end + 36);
   const cut = first <= 1 ? [] : [WORDS.windowed(shortTimeText(report.events[first - 1]?.at ?? 0))];
-  const subtitle = [...(violation === null ? [] : [`${violation.property}: ${explanation}`]), ...cut].join(' · ');
+  const subtitle = [...(violation === null ? [] : [`${invariantLabel(violation.property)} violated: ${explanation}`]), ...cut].join(' · ');
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img">`,
     `<title>${escapeXml(title)}</title><style>${STYLE}</style>`,

@@ -16,6 +16,7 @@ import { describeSymptoms } from '../failure.ts';
 import type { GradedItem, GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
+import { invariantLabel } from '../../properties/names.ts';
 
 type Failure = Pick<GradedItem, 'why' | 'scenario' | 'event'>;
 
@@ -91,7 +92,7 @@ function* hunt(scenarios: readonly PublicScenario[], first: number, seeds: numbe
     const { result, find } = runners[done % runners.length]?.(first + done) ?? {};
     if (find !== undefined && find !== null) {
       const shown = find.repro === null ? null : yield* minimize(find.repro, done);
-      return shown ?? { why: [LAB_TEXT.unrepeatable(find.property)], scenario: null };
+      return shown ?? { why: [LAB_TEXT.unrepeatable(invariantLabel(find.property))], scenario: null };
     }
     if (result?.isUndecided === true) return { why: [LAB_TEXT.tooBusy], scenario: null };
   }

@@ -28,7 +28,6 @@ interface Finding {
 
 export const agreement = defineInvariant({
   id: 'I-AGR',
-  title: 'all servers agree on the order',
   statement: 'all servers apply the same transactions in the same order',
   exercisedBy: 'a server applies a transaction',
   memory: null,

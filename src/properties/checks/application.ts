@@ -63,7 +63,6 @@ export type ApplicationViolation = ProgramFailure | BrokenRule | FailedRecovery;
 export const applicationInvariant = defineInvariant({
   id: 'I-APP',
   isOptional: true,
-  title: 'the application keeps its rules',
   statement:
     "no program fails an assertion or lets an error escape, the scenario's always and eventually conditions hold, and requests succeed again after a recovery",
   exercisedBy: 'a program starts, or a condition holds',

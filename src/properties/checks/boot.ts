@@ -26,7 +26,6 @@ interface StartupRefusal {
 
 export const restartInvariant = defineInvariant({
   id: 'I-BOOT',
-  title: 'servers can restart',
   statement: 'a server can always restart after a crash, unless its disk was damaged',
   exercisedBy: 'a server restarts after a crash',
   memory: {

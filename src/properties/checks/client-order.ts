@@ -61,7 +61,6 @@ type OrderViolation =
 
 export const clientOrderInvariant = defineInvariant({
   id: 'I-FIFO',
-  title: 'requests run in FIFO order',
   statement: "a client's requests are executed and answered in the order it sent them",
   exercisedBy: 'a session receives its second reply',
   memory: {

@@ -49,7 +49,6 @@ type Configs = Map<Zxid, string>;
 
 export const configAgreementInvariant = defineInvariant({
   id: 'I-CFG',
-  title: 'servers agree on membership',
   statement: 'servers agree on each configuration version, and a reconfiguration needs a quorum of both the old and the new voters',
   exercisedBy: 'a configuration takes effect',
   memory: {

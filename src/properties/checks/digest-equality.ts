@@ -22,7 +22,6 @@ interface Finding {
 
 export const digestEqualityInvariant = defineInvariant({
   id: 'I-DIG',
-  title: 'replicas have identical data',
   statement: "servers at the same zxid have the same data tree, and it matches the leader's digest",
   exercisedBy: 'a server applies a transaction',
   memory: null,

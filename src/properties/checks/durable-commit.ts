@@ -41,7 +41,6 @@ export const durableCommitInvariant = defineInvariant({
   id: 'I-DUR',
   isOptional: true,
   isHunted: true,
-  title: 'commits are durable on a quorum',
   statement: 'a write or an epoch is on a quorum of disks before it counts, and epochs never go back',
   exercisedBy: 'a write is committed',
   memory: {

@@ -40,7 +40,6 @@ type Finding =
 
 export const ephemeralsInvariant = defineInvariant({
   id: 'I-EPH',
-  title: 'ephemerals end with their session',
   statement: "every server deletes a session's ephemeral znodes when the session ends",
   exercisedBy: 'an ephemeral znode is created',
   memory: null,

@@ -49,7 +49,6 @@ export const failureCauseInvariant = defineInvariant({
   id: 'I-CAUSE',
   isOptional: true,
   isHunted: true,
-  title: 'failures have a cause',
   statement: 'every lost role, exit, disconnect, lost session, refusal, and delay has a cause, such as a recent fault',
   exercisedBy: 'a client receives a reply while no fault is recent',
   memory: recentFaultsMemory,

@@ -32,7 +32,6 @@ type Finding =
 
 export const noImpossibleStateInvariant = defineInvariant({
   id: 'I-CODE',
-  title: 'no impossible states',
   statement: "no server reaches a state that ZooKeeper's own code treats as impossible",
   exercisedBy: 'a server starts serving clients',
   memory: null,

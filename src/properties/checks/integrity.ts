@@ -19,7 +19,6 @@ interface Finding {
 
 export const integrityInvariant = defineInvariant({
   id: 'I-INT',
-  title: 'only proposed writes are applied',
   statement: 'servers apply only transactions that a leader proposed',
   exercisedBy: 'a server applies a transaction',
   memory: null,

@@ -57,7 +57,6 @@ export const leaderTimeoutsInvariant = defineInvariant({
   id: 'I-TIME',
   isOptional: true,
   isHunted: true,
-  title: 'leaders keep their time limits',
   statement: 'a leader waits for a learner as long as initLimit and syncLimit allow, and drops a follower that stops acking',
   exercisedBy: 'a learner acks NEWLEADER',
   memory: MEMORY,

@@ -105,7 +105,6 @@ export type LinearizabilityViolation =
 
 export const linearizabilityInvariant = defineInvariant({
   id: 'I-LIN',
-  title: 'writes are linearizable',
   statement: 'each write takes effect atomically between its request and its reply, and each read matches the data at its zxid',
   exercisedBy: 'a client writes or reads',
   memory: historyMemory,

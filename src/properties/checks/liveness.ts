@@ -59,7 +59,6 @@ type Finding =
 
 export const livenessInvariant = defineInvariant({
   id: 'I-LIVE',
-  title: 'the ensemble makes progress',
   statement: 'once faults stop, a leader is elected, every running server joins it, and every request completes',
   exercisedBy: 'the run continues for a while after the last fault',
   memory: null,

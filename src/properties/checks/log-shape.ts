@@ -26,7 +26,6 @@ interface Finding {
 
 export const logContinuityInvariant = defineInvariant({
   id: 'I-LOG',
-  title: 'logs have no gaps',
   statement: 'the zxids in a log increase, with no gaps or stray records',
   exercisedBy: 'a server logs a second transaction',
   memory: null,

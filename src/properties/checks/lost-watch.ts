@@ -25,7 +25,6 @@ type Finding = WatchViolation<'I-WLOST'>;
 
 export const noLostWatchInvariant = defineInvariant({
   id: 'I-WLOST',
-  title: 'no watch event is lost',
   statement: 'a watch fires whenever the znode it is watching changes',
   exercisedBy: 'a watch fires',
   memory: watchMemory,

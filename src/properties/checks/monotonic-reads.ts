@@ -21,7 +21,6 @@ interface ZxidRegression {
 
 export const monotonicReadsInvariant = defineInvariant({
   id: 'I-MONO',
-  title: 'reads are monotonic',
   statement: 'a session never sees older data than it has already seen',
   exercisedBy: 'a session receives its second reply',
   memory: {

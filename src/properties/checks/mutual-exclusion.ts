@@ -42,7 +42,6 @@ type Finding =
 
 export const mutualExclusionInvariant = defineInvariant({
   id: 'I-MUTEX',
-  title: 'at most one lock holder',
   statement: 'a lock has at most one holder, and no client writes the protected znode after losing the lock',
   exercisedBy: 'a client holds a lock',
   memory: recipeMemory,

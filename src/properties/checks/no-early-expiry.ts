@@ -24,7 +24,6 @@ interface EarlyExpiry {
 
 export const noEarlyExpiryInvariant = defineInvariant({
   id: 'I-EXP',
-  title: "live sessions don't expire",
   statement: "a session doesn't expire while its client is in contact with a server",
   exercisedBy: 'a client stays connected for longer than its session timeout',
   memory: {

@@ -43,7 +43,6 @@ type Finding =
 
 export const noDataLossInvariant = defineInvariant({
   id: 'I-LOSS',
-  title: 'no committed write is lost',
   statement: 'every new leader has all the writes that were committed or seen by a client',
   exercisedBy: 'a new leader takes over after a commit',
   memory: null,

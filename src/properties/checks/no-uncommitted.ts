@@ -25,7 +25,6 @@ interface Finding {
 
 export const noUncommittedReadsInvariant = defineInvariant({
   id: 'I-UNC',
-  title: 'clients see only committed data',
   statement: 'clients see only committed data',
   exercisedBy: 'a client receives a reply',
   memory: null,

@@ -24,7 +24,6 @@ type Finding =
 
 export const oneLeaderPerEpochInvariant = defineInvariant({
   id: 'I-LEAD',
-  title: 'one leader per epoch',
   statement: 'each epoch has at most one established leader',
   exercisedBy: 'a leader is established',
   memory: null,

@@ -58,7 +58,6 @@ type Finding =
 
 export const primaryOrderInvariant = defineInvariant({
   id: 'I-PO',
-  title: 'writes follow primary order',
   statement: 'transactions are applied in the order they were proposed, and earlier epochs come first',
   exercisedBy: 'a server applies a second transaction',
   memory: null,

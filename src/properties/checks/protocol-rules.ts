@@ -46,7 +46,6 @@ export const protocolRulesInvariant = defineInvariant({
   id: 'I-RULE',
   isOptional: true,
   isHunted: true,
-  title: "servers follow the protocol's rules",
   statement:
     'servers lead and follow by their votes, save what they acknowledge, act on their timeouts, and release what they no longer need',
   exercisedBy: 'a learner finishes synchronizing',

@@ -46,7 +46,6 @@ type Finding =
 
 export const recipeGuaranteesInvariant = defineInvariant({
   id: 'I-RECIPE',
-  title: 'recipes keep their guarantees',
   statement: 'the election, queue, and barrier recipes keep their guarantees',
   exercisedBy: 'a client uses an election, a queue, or a barrier',
   memory: recipeMemory,

@@ -51,7 +51,6 @@ type Finding =
 
 export const recoveryEqualityInvariant = defineInvariant({
   id: 'I-REC',
-  title: 'recovery restores committed data',
   statement: 'recovery from disk restores the committed history, with nothing missing or added',
   exercisedBy: 'a server restarts with transactions on its disk',
   memory: null,

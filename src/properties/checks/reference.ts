@@ -133,7 +133,6 @@ export const referenceModelInvariant = defineInvariant({
   id: 'I-REF',
   isOptional: true,
   isHunted: true,
-  title: 'matches the reference model',
   statement: 'transactions, data trees, and replies match an independent reference model',
   exercisedBy: 'a client receives a reply',
   memory: {

@@ -49,7 +49,6 @@ type Finding =
 
 export const sessionAgreementInvariant = defineInvariant({
   id: 'I-SESS',
-  title: 'servers agree on sessions',
   statement: 'all servers agree on the open sessions, and each session has one owner',
   exercisedBy: 'a session is created',
   memory: null,

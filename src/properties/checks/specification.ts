@@ -27,7 +27,6 @@ export const specificationInvariant = defineInvariant({
   id: 'I-SPEC',
   isOptional: true,
   isHunted: true,
-  title: "every step follows Zab's specification",
   statement: 'a server takes a step of Zab only if all the conditions of its rule hold',
   exercisedBy: 'a server starts',
   memory: {

@@ -24,7 +24,6 @@ interface Finding {
 export const syncReadsInvariant = defineInvariant({
   id: 'I-SYNC',
   isOptional: true,
-  title: 'no stale read after sync',
   statement: 'a read that follows a sync sees every write that completed before the sync',
   exercisedBy: 'a client reads after a sync',
   memory: historyMemory,

@@ -39,7 +39,6 @@ type Finding =
 
 export const treeShapeInvariant = defineInvariant({
   id: 'I-TREE',
-  title: 'the znode tree is well formed',
   statement: 'every znode is listed by its parent, and sequence numbers are never reused',
   exercisedBy: 'a znode is created',
   memory: null,

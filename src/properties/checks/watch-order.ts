@@ -30,7 +30,6 @@ type Finding = WatchViolation<'I-WORD'>;
 
 export const watchOrderInvariant = defineInvariant({
   id: 'I-WORD',
-  title: 'watch events precede new data',
   statement: 'a client receives a watch event before it sees the change that triggered it',
   exercisedBy: 'a watch fires',
   memory: watchMemory,

@@ -60,7 +60,6 @@ export const workingEnsembleInvariant = defineInvariant({
   id: 'I-WORK',
   isOptional: true,
   isHunted: true,
-  title: 'a recovered ensemble works',
   statement: 'once the ensemble has recovered, no request or recipe of a new session fails or hangs',
   exercisedBy: 'a session that was opened after the ensemble had recovered gets a reply',
   memory: freshSessionsMemory,

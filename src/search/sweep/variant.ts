@@ -1,6 +1,7 @@
 /** One run of a sweep: the user's scenario with a small change, checked against its own expectations. */
 import { makeNameLookup } from '../../ensemble/names.ts';
-import { describeViolation, propertyTitle } from '../../properties/catalog.ts';
+import { describeViolation } from '../../properties/catalog.ts';
+import { propertyTitle } from '../../properties/names.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { failsRun } from '../../simulation/outcome.ts';

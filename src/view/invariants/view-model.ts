@@ -1,6 +1,7 @@
 /** The view model of the invariants panel at one moment, with the overall status. */
 import type { PropertyReport } from '../../properties/checker.ts';
 import { describeViolation, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
+import { propertyTitle } from '../../properties/names.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { summarizeInvariants, type InvariantSummary } from './summary.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -44,7 +45,7 @@ export function propertiesViewModel(
 ): PropertiesViewModel {
   const properties = reports.map(({ id, status, violation, reason }): PropertyViewModel => ({
     id,
-    title: capitalized(PROPERTIES_BY_ID[id].title),
+    title: capitalized(propertyTitle(id)),
     statement: capitalized(`${PROPERTIES_BY_ID[id].statement}.`),
     exercisedBy: PROPERTIES_BY_ID[id].exercisedBy,
     status,

@@ -11,7 +11,9 @@ test('report writes all its files, and the trace includes every event', async ()
   const ran = await zablab(['report', 'bugs/zookeeper-4643', '--out', out]);
   expect(ran).toMatchObject({ code: 0, err: '' });
   const read = (name: string): string => readFileSync(join(out, name), 'utf8');
-  expect(read('story.md')).toMatch(/\*\*I-LOSS\*\* is violated at event \d+ [\s\S]*seed `1`[\s\S]*mutations: ZOOKEEPER-4643/);
+  expect(read('story.md')).toMatch(
+    /\*\*I-LOSS \(no committed write is lost\)\*\* is violated at event \d+ [\s\S]*seed `1`[\s\S]*mutations: ZOOKEEPER-4643/,
+  );
   expect(read('space-time.svg')).toMatch(/^<svg [\s\S]*I-LOSS violated[\s\S]*<\/svg>\n$/);
   expect(read('story.md')).toContain('](onset.svg)');
   expect(read('onset.svg')).toMatch(/^<svg [\s\S]*I-LOSS violated[\s\S]*<\/svg>\n$/);

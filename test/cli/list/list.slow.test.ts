@@ -14,7 +14,12 @@ test('list --json prints every list in the documented shape', async () => {
   expect(presets).toContainEqual({ id: 'fixed', mutations: [] });
   expect(mutations).toBeInstanceOf(Array);
   expect(settings).toContainEqual(expect.objectContaining({ name: 'tickTime', kind: 'zoo.cfg', default: '' }));
-  expect(properties).toContainEqual({ id: 'I-LOSS', demands: expect.stringContaining(' leader') });
+  expect(properties).toContainEqual({
+    id: 'I-LOSS',
+    name: 'no-lost-writes',
+    title: 'no committed write is lost',
+    demands: expect.stringContaining(' leader'),
+  });
 });
 
 test('every mutation has a title, symptom, and difficulty, and every unmodeled bug has a reason', async () => {
@@ -46,7 +51,7 @@ test('list settings includes rejected and ignored settings, with reasons', async
 
 test('list prints a description next to each entry', async () => {
   const { out } = await zablab(['list', 'properties']);
-  expect(out).toMatch(/^Invariants\n  I-LEAD    each epoch /);
+  expect(out).toMatch(/^Invariants .*\n  I-LEAD +one-leader +each epoch /);
 });
 
 test('list wraps long entries on a terminal, and keeps them on one line when piped', async () => {

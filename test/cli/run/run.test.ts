@@ -52,7 +52,7 @@ describe('the narration', () => {
   test('explains a violation and names its event, and passes if the scenario expects it', async () => {
     const { code, out } = await zablab(['run', 'bugs/zookeeper-4643']);
     expect(code).toBe(0);
-    expect(out).toMatch(/\n  I-LOSS violated at event \d+ \(\d\.\d{3} s\): s1 .* 1\.3\n/);
+    expect(out).toMatch(/\n  I-LOSS \(no committed write is lost\) violated at event \d+ \(\d\.\d{3} s\): s1 .* 1\.3\n/);
     expect((await zablab(['run', 'bugs/zookeeper-4643', '--mutate', 'none'])).code).toBe(0);
   });
 

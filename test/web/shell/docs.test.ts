@@ -37,9 +37,9 @@ test('the sidebar lists every page of the manual once', () => {
 test('the README, the sidebar, and --help have the same chapters in the same order', async () => {
   const titles = docChapters().map(({ title }) => title);
   const readme = readFileSync('README.md', 'utf8');
-  expect(readme.match(/(?<=^\| )[\w ]+(?= \| \[)/gm)).toEqual(titles);
+  expect(readme.match(/(?<=^\| )[\w ,]+(?= \| \[)/gm)).toEqual(titles);
   expect(readme.match(/(?<=^## ).*/gm)!.slice(0, 5)).toEqual(titles.slice(1, 6));
-  const groups = (await zablab(['--help'])).out.match(/^[\w ]+(?=:$)/gm)!.slice(1, -2);
+  const groups = (await zablab(['--help'])).out.match(/^[\w ,]+(?=:$)/gm)!.slice(1, -2);
   expect(groups).toEqual(titles.filter((title) => title !== 'Start' && title !== 'Reference'));
 });
 

@@ -41,11 +41,10 @@ export const findPage = (id: string): DocPage | undefined => pages.find((page) =
 const CHAPTERS = [
   ['start', ['installation', 'tutorial', 'concepts', 'troubleshooting']],
   ['learn', ['workbench']],
-  ['script', ['scenarios', 'experiments']],
-  ['test', ['testing', 'applications', 'library', 'testing-applications', 'real-clients', 'found-bugs']],
+  ['script', ['scenarios', 'experiments', 'applications', 'library']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lessons']],
-  ['hunt', ['hunting', 'own-bugs', 'real-servers', 'distributed-hunts']],
-  ['operate', ['server-logs', 'operating']],
+  ['hunt', ['hunting', 'own-bugs', 'distributed-hunts']],
+  ['real', ['testing', 'testing-applications', 'real-clients', 'found-bugs', 'real-servers', 'server-logs', 'operating']],
   [
     'reference',
     [

@@ -1,7 +1,8 @@
 /** Settings of a hunt, for the chosen target. */
 import { lazy, Suspense, useCallback, useEffect, useState, type ReactElement, type SubmitEvent } from 'react';
 import { RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
-import { PROPERTY_IDS, propertyTitle } from '../../../src/properties/catalog.ts';
+import { PROPERTY_IDS } from '../../../src/properties/catalog.ts';
+import { invariantLabel } from '../../../src/properties/names.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { pickFile } from '../../panes/editor/open-file.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
@@ -128,7 +129,7 @@ function AdvancedFields({ isDisabled }: { readonly isDisabled: boolean }): React
         <SelectField
           label={HUNT_TEXT.property}
           value={property ?? ''}
-          options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, `${id}: ${propertyTitle(id)}`] as const)]}
+          options={[['', HUNT_TEXT.allProperties], ...PROPERTY_IDS.map((id) => [id, invariantLabel(id)] as const)]}
           onChange={(value) => huntFormStore.set({ property: PROPERTY_IDS.find((id) => id === value) ?? null })}
         />
       </fieldset>
