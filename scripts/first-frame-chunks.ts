@@ -1,4 +1,7 @@
-/** Bundles what the workbench needs for its first frame into a few files. By default, every module that two lazy pages share is a request. */
+/**
+ * Bundles what the workbench needs for its first frame into a few files. By default, every module that two lazy pages share is a request.
+ * The first frame's panes and text must import only types from files that load the simulator, or the page downloads a second copy of it.
+ */
 import { resolve } from 'node:path';
 import { normalizePath, type Rolldown } from 'vite';
 

@@ -1,4 +1,4 @@
-/** Entry point. Opens the home page or the workbench, depending on the address. */
+/** Entry point. Opens the home page or the workbench, depending on the address, so that the home page doesn't pay for the workbench's libraries. */
 import { isHomePage } from './pages/home/challenge-link.ts';
 import { listenToDrops } from './site/drop.ts';
 import { addressOf } from './store/route.ts';

@@ -8,10 +8,9 @@
  *     ensemble.restart(dead);
  *     await ensemble.untilServing();
  *     await ensemble.stop();
- *
- * Servers are named s1, s2, and so on. Roles such as `leader` and `follower` refer to whichever server has that role now.
  */
 
+/** Options of `startEnsemble`. Servers are named s1, s2, and so on, and a role such as `leader` means whichever server has it now. */
 export interface EnsembleOptions {
   /** Number of voting servers. 1 gives a standalone server. Default: 3. */
   readonly servers?: number;

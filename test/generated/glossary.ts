@@ -9,7 +9,6 @@ export const ZABLAB_TERMS = {
   hunt: 'A search for bugs through many runs with random requests and faults.',
   invariant: GLOSSARY.find(({ word }) => word === 'invariant')!.is,
   model: 'The simulated ZooKeeper, as opposed to a real one.',
-  'model-labelled': "Judged by a language model, and not by people. It has nothing to do with the simulator's model of ZooKeeper.",
   preset: 'The known bugs of one ZooKeeper release, switched on together. The default preset, `fixed`, has none.',
   program: 'JavaScript or TypeScript code that a simulated client runs, in place of script lines.',
   recording: 'A file with everything that real clients sent to a simulated ensemble. It replays without those clients.',
@@ -26,6 +25,8 @@ export function glossaryPage(): string {
   const section = (title: string, lines: string[]) => [`## ${title}`, '', '| Term | Meaning |', '|---|---|', ...lines, ''];
   const about =
     "[Concepts](concepts.md) shows how Zablab's terms fit together. In a lesson, click one of ZooKeeper's to see its definition.";
-  const page = ['# Glossary', '', about, '', ...section("Zablab's terms", own), ...section("ZooKeeper's terms", rows)];
+  const labelled =
+    '"Model-labelled" has nothing to do with the model of ZooKeeper. It marks a judgment that a language model made, and no person.';
+  const page = ['# Glossary', '', about, '', ...section("Zablab's terms", own), labelled, '', ...section("ZooKeeper's terms", rows)];
   return page.join('\n');
 }

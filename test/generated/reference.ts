@@ -10,6 +10,18 @@ import { code, table, type Row } from './markdown.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
+/** The page's introduction describes these once. */
+const COMMON_OPTIONS = ['--json print the result as JSON', '--quiet print only the answer'];
+
+/** Joins the rows that differ only in their first cell. */
+function mergeRows(rows: readonly Row[]): Row[] {
+  const restOf = (row: Row): string => row.slice(1).join('\n');
+  return [...new Set(rows.map(restOf))].map((rest) => [
+    rows.flatMap((row) => (restOf(row) === rest ? row.slice(0, 1) : [])).join(', '),
+    ...rest.split('\n'),
+  ]);
+}
+
 /** Returns the two columns of one section of a `--help` text. */
 function rowsOf(help: string, section: string): Row[] {
   const [, lines = ''] = new RegExp(`^${section}:\\n((?: {2}.*\\n)+)`, 'm').exec(help) ?? [];
@@ -35,7 +47,7 @@ async function commandText(command: string): Promise<string> {
   const [usage = '', , does = ''] = help.split('\n');
   const rows = [...(help.split('\nExamples:')[0] ?? '').matchAll(/^([A-Z][a-z ]+):$/gm)]
     .flatMap(([, section = '']) => rowsOf(help, section))
-    .filter(([term]) => term !== '-h, --help');
+    .filter(([term, meaning]) => term !== '-h, --help' && !COMMON_OPTIONS.includes(`${term} ${meaning}`));
   const options = table(
     ['Argument or option', 'Meaning'],
     rows.map(([term = '', meaning = '']) => [code(term), meaning]),
@@ -69,9 +81,9 @@ export async function commandsPage(): Promise<string> {
   const texts: string[] = [];
   for (const command of commands) texts.push(await commandText(command));
   return [
-    '# Commands\n\nThis page lists every command and option. For examples of a command, run `npx zablab COMMAND --help`.\n',
+    '# Commands\n\nThis page lists every command and option. For examples of a command, run `npx zablab COMMAND --help`.\n\nEvery command takes `--quiet`, which prints only the answer. All but `page`, `serve`, and `work` take [`--json`](json.md).\n',
     ...texts,
-    `## Older spellings\n\nThese flags still work, although the help doesn't list them.\n\n${table(['Command', 'Flag', 'Same as'], olderSpellings())}`,
+    `## Older spellings\n\nThese flags still work, although the help doesn't list them.\n\n${table(['Commands', 'Flag', 'Same as'], mergeRows(olderSpellings()))}`,
     `## Exit codes\n\n${table(['Code', 'Meaning'], rowsOf(await helpOf('run'), 'Exit codes'))}\nA command's \`--help\` says what code 1 means for that command.\n`,
   ].join('\n');
 }
@@ -89,8 +101,8 @@ export async function settingsPage(): Promise<string> {
     `## zoo.cfg settings\n\n\`zablab serve zoo.cfg\` supports these settings, as well as \`server.N\`, \`clientPort\`, and \`dynamicConfigFile\`.\n\n${settings('zoo.cfg')}`,
     `## System properties\n\nSet these with \`zablab serve -Dname=value\`. You can also put a \`zookeeper.\` property in zoo.cfg, without that prefix.\n\n${settings('property')}`,
     `## Unsupported settings\n\nThese are the remaining settings in ZooKeeper's administrator's guide. \`serve\` refuses to start if ignoring a setting would mislead you, and ignores the others.\n\n${table(
-      ['Setting', 'Handling', 'Reason'],
-      (lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use, reason]),
+      ['Settings', 'Handling', 'Reason'],
+      mergeRows((lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use, reason])),
     )}`,
     `## Metrics\n\nConditions and \`show\` can read these \`mntr\` values. A real server's others aren't modeled.\n\n${METRIC_NAMES.map(code).join(', ')}\n`,
     `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is \`master\` with its known bugs fixed.\n\n${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}\n`,
@@ -99,7 +111,7 @@ export async function settingsPage(): Promise<string> {
 
 export function invariantsPage(): string {
   return [
-    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. I-SYNC is optional because ZooKeeper doesn't guarantee it.\n\nTo check an optional invariant, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
+    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. The exception is I-SYNC, which ZooKeeper doesn't guarantee.\n\nTo check an invariant that's checked only on request, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
       ['ID', 'Name', 'What must hold', 'Checked'],
       PROPERTIES.map(({ id, statement, isOptional, isHunted }) => [
         id,

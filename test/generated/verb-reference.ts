@@ -78,6 +78,9 @@ function takesText(verb: VerbName): string {
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].takes === takes);
   if (first !== verb) return `It takes the same keys as [\`${first}\`](#${first}).${also}\n`;
   const short = takes.short === undefined ? '' : `, or just the value of ${code(takes.short)}`;
+  // These share their keys with the verbs for packets.
+  if (verb === 'lose-reply' || verb === 'lose-request')
+    return `It takes ${anyOf(Object.keys(takes.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
   return `It takes these keys${short}.${also}\n\n${keysTable(takes)}`;
 }
 

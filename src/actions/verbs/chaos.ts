@@ -58,7 +58,7 @@ export const chaosVerb = defineActionVerb({
       every: DURATION_SHAPE,
       faults: optionalField(
         { is: 'list', of: choiceShape(...ALL_CHAOS_KINDS) },
-        "The kinds of faults to choose from. Default: the servers' six, with programs all, and with real clients all but lose-request.",
+        'The kinds of faults to choose from. Default: the first six, the first ten with real clients, and all with programs, which crash and pause also hit.',
       ),
       seed: optionalField(integerShape(0, SEED_MAX), 'Picks another series of faults, which is the same whenever the line runs.'),
     },

@@ -43,13 +43,28 @@ test('the README, the sidebar, and --help have the same chapters in the same ord
   expect(groups).toEqual(titles.filter((title) => title !== 'Start' && title !== 'Reference'));
 });
 
-test("every address of 0.5.0's manual leads to a page and heading that exist", () => {
-  const lines = readFileSync('test/kept/manual-addresses-0.5.0.txt', 'utf8').trim().split('\n');
+test.for(['0.5.0', '0.7.0'])("every address of %s's manual leads to a page and heading that exist", (version) => {
+  const lines = readFileSync(`test/kept/manual-addresses-${version}.txt`, 'utf8').trim().split('\n');
   const targets = lines
     .map((line) => line.split(' '))
     .flatMap(([id = '', ...anchors]) => [id, ...anchors.map((anchor) => `${id}#${anchor}`)]);
   expect(targets.filter((target) => !exists(currentAddress(target)))).toEqual([]);
-  expect(currentAddress('model#sites')).toBe('scenario-format#sites');
+});
+
+test.for([
+  ['model#sites', 'scenario-format#sites'],
+  ['reference/hunts#a-failed-line', 'why#a-failed-line'],
+  ['real-servers#verdicts', 'reference/confirm#verdicts'],
+  ['architecture#searching', 'architecture#where-things-are'],
+  ['changelog#070', 'changelog#070-2026-12-29'],
+])('%s now leads to %s', ([old = '', now]) => {
+  expect(currentAddress(old)).toBe(now);
+});
+
+test('every release in the changelog has a date, and opens with one to three highlights', () => {
+  const releases = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1);
+  const opening = /^\d+\.\d+\.\d+ \(\d{4}-\d\d-\d\d\)\n\n(\* \*\*.+\n){1,3}(\n|$)/;
+  expect(releases.filter((text) => !opening.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
 });
 
 test('every link between pages leads to a page and heading that exist', () => {

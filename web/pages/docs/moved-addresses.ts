@@ -21,9 +21,13 @@ const RENAMED = new Map(
     'model#limits': 'fidelity#whats-left-out',
     'real-clients#limits': 'reference/clients#limits-of-serve',
     'real-clients#test-from-a-program': 'reference/clients#the-control-api',
+    'reference/hunts#explanations': 'why',
+    'reference/hunts#real-servers': 'reference/confirm',
+    'reference/hunts#try-every-order-of-events': 'reference/explore',
     'reference#invariants': 'reference/invariants',
     'reference#script-verbs': 'reference/verbs',
     'scenario-format#clicks': 'scenario-format#timed-actions',
+    'scenario-format#exploration': 'reference/explore#choose-what-to-explore',
     shortcuts: 'reference/workbench#shortcuts',
     'testing-applications#warnings': 'reference/clients#warnings-about-a-client',
     'virtual-time': 'library#run-a-node-application-unchanged',
@@ -50,6 +54,7 @@ const SUCCESSORS = new Map(
     'real-clients': ['reference/clients'],
     'real-servers': ['reference/hunts'],
     reference: ['reference/verbs', 'reference/settings', 'reference/invariants'],
+    'reference/hunts': ['why', 'reference/explore', 'reference/confirm'],
     'server-logs': ['reference/operations'],
     teaching: ['reference/course'],
     'testing-applications': ['reference/clients'],
@@ -58,17 +63,26 @@ const SUCCESSORS = new Map(
   }),
 );
 
+/** Where a page's removed sections lead, if not to its top. */
+const SUMMARIES = new Map([['architecture', 'architecture#where-things-are']]);
+
 /** Returns today's address for `page` or `page#anchor`. */
 export function currentAddress(target: string): string {
   const renamed = RENAMED.get(target);
   if (renamed !== undefined) return renamed;
   const [id = '', anchor] = target.split('#');
   if (anchor === undefined) return target;
-  const holder = [id, ...(SUCCESSORS.get(id) ?? [])].find((each) => hasSection(each, anchor));
-  return holder === undefined ? (RENAMED.get(id) ?? target) : `${holder}#${anchor}`;
+  // A section may have moved twice.
+  const successors = (SUCCESSORS.get(id) ?? []).flatMap((each) => [each, ...(SUCCESSORS.get(each) ?? [])]);
+  const holder = [id, ...successors].find((each) => findAnchor(each, anchor) !== undefined);
+  if (holder !== undefined) return findAnchor(holder, anchor) ?? target;
+  const renamedLater = successors.map((each) => RENAMED.get(`${each}#${anchor}`)).find((each) => each !== undefined);
+  return renamedLater ?? SUMMARIES.get(id) ?? RENAMED.get(id) ?? target;
 }
 
-function hasSection(id: string, anchor: string): boolean {
+/** A release's heading in the changelog also matches without its date. */
+function findAnchor(id: string, anchor: string): string | undefined {
   const page = findPage(id);
-  return page !== undefined && splitIntoPassages(page).some(({ target }) => target === `${id}#${anchor}`);
+  const targets = page === undefined ? [] : splitIntoPassages(page).map(({ target }) => target);
+  return targets.find((target) => [target, target.replace(/-\d{4}-\d\d-\d\d$/, '')].includes(`${id}#${anchor}`));
 }

@@ -41,7 +41,7 @@ export const findPage = (id: string): DocPage | undefined => pages.find((page) =
 const CHAPTERS = [
   ['start', ['installation', 'tutorial', 'concepts', 'troubleshooting']],
   ['learn', ['workbench']],
-  ['script', ['scenarios', 'experiments', 'applications', 'library']],
+  ['script', ['scenarios', 'why', 'experiments', 'applications', 'library']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lessons']],
   ['hunt', ['hunting', 'own-bugs', 'distributed-hunts']],
   ['real', ['testing', 'testing-applications', 'real-clients', 'found-bugs', 'real-servers', 'server-logs', 'operating']],
@@ -60,6 +60,8 @@ const CHAPTERS = [
       'secure-clients',
       'reference/course',
       'reference/hunts',
+      'reference/explore',
+      'reference/confirm',
       'rules',
       'reference/operations',
       'api',
