@@ -58,6 +58,6 @@ export function loadSealedBug(id: string, sealed: string, open: (source: string,
   const edits = exportedDecisions(code);
   if (edits.length === 0)
     throw new InputError({ file: code.file, line: 0, column: 0 }, `a bug must export at least one of ${DECISION_NAMES.join(', ')}.`);
-  addCustomMutation({ id, edits, carriedAs: id }, sealed, BUG_FREE_DECISIONS);
+  addCustomMutation({ id, edits, carriedAs: id, isSealed: true }, sealed, BUG_FREE_DECISIONS);
   return code;
 }

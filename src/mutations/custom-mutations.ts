@@ -14,6 +14,7 @@ export interface CustomMutation {
   readonly carriedAs?: string;
   /** Whether that code is the user's own change to some rules, and not a lab's. */
   readonly isChange?: boolean;
+  readonly isSealed?: boolean;
 }
 
 let known = new Map<string, Mutation>();
@@ -23,7 +24,7 @@ let known = new Map<string, Mutation>();
  * `table` lacks. Identical code replaces the earlier registration.
  */
 export function addCustomMutation(
-  { id, edits, carriedAs, isChange = false }: CustomMutation,
+  { id, edits, carriedAs, isChange = false, isSealed = false }: CustomMutation,
   code: string,
   table: DecisionTable,
   file: string | null = null,
@@ -47,7 +48,7 @@ export function addCustomMutation(
     difficulty: 1,
     file,
   } as const;
-  const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined };
+  const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined, isSealed };
   known.delete(named);
   known.set(named, mutation);
   return mutation;
@@ -86,9 +87,10 @@ export function findCustomMutation(name: string): Mutation | null {
   return known.get(name) ?? customMutations().findLast((mutation) => mutation.slug === slug) ?? null;
 }
 
-/** Returns the names of the rules that a user's own mutation replaces. Empty for any other mutation. */
+/** Returns the names of the rules that a user's own mutation replaces. Empty for a sealed bug and for any other mutation. */
 export function customMutationRules(name: string): string[] {
-  return editedRules(isCustomMutation(name) ? (findCustomMutation(name)?.edits ?? []) : []);
+  const mutation = isCustomMutation(name) ? findCustomMutation(name) : null;
+  return mutation === null || mutation.isSealed === true ? [] : editedRules(mutation.edits);
 }
 
 export function editedRules(edits: readonly DecisionEdit[]): string[] {

@@ -83,6 +83,8 @@ export interface Mutation {
   readonly code?: Readonly<Record<string, string>>;
   /** That code, if it's the user's own change to some rules and not a lab's. */
   readonly change?: string | undefined;
+  /** Set for a bug of lab 6, whose rule nothing may name or show until it has made a run violate an invariant. */
+  readonly isSealed?: boolean;
 }
 
 export class MutationConflict extends Error {
@@ -100,16 +102,18 @@ type RemovedSteps = Map<string, string | null>;
  */
 export function applyMutations(base: DecisionTable, mutations: readonly Mutation[]): DecisionTable {
   const table = { zab: { ...base.zab }, server: { ...base.server }, client: { ...base.client }, kernel: { ...base.kernel } };
-  const set = new Map<string, { readonly by: string; readonly to: unknown }>();
+  const set = new Map<string, { readonly by: Mutation; readonly to: unknown }>();
   const takenOf = new Map<string, RemovedSteps>();
   for (const mutation of mutations) {
     for (const edit of mutation.edits) {
       if ('set' in edit) {
         const name = `${edit.layer}.${edit.set}`;
         const earlier = set.get(name);
-        if (earlier !== undefined && earlier.to !== edit.to)
-          throw new MutationConflict(`${mutation.id} and ${earlier.by} both change ${name}`);
-        set.set(name, { by: mutation.id, to: edit.to });
+        if (earlier !== undefined && earlier.to !== edit.to) {
+          const rule = mutation.isSealed === true || earlier.by.isSealed === true ? 'the same rule' : name;
+          throw new MutationConflict(`${mutation.id} and ${earlier.by.id} both change ${rule}`);
+        }
+        set.set(name, { by: mutation, to: edit.to });
         Object.assign(table[edit.layer], { [edit.set]: edit.to });
       } else {
         const taken: RemovedSteps = takenOf.get(edit.plan) ?? new Map();

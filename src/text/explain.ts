@@ -19,6 +19,7 @@ export const DIFFERENCE_TEXT = {
     `The deciding event is ${event} (${time}). It's the last decision at which switching to the fix still prevents the violation.`,
   decisiveToo: "This is also the deciding event. It's the last decision at which switching to the fix still prevents the violation.",
   none: 'The runs with the bug and with the fix are identical, because this scenario never triggers the bug.',
+  sealed: 'This bug is sealed. Its rule stays hidden until the bug makes your run violate an invariant.',
   mutated: 'bug',
   fixed: 'fix',
   over: 'the run has ended',

@@ -23,6 +23,7 @@ export const COMPARE_TEXT = {
   seeking: 'Running both versions to find the decision that causes the violation…',
   severalActions: 'These runs differ in several actions',
   equal: 'The runs are identical so far',
+  sealed: 'This bug is sealed until it makes your run violate an invariant',
   same: ({ at, event, rule }: DivergenceHeadline, areBothBuggy: boolean): string =>
     `${areBothBuggy ? 'Both runs have the bug and are' : 'The runs are'} identical until ${shortTimeText(at)} (event ${formatCount(event)}${rule === '' ? '' : `, rule ${rule}`}).`,
   fixedLater: 'With the fix from here on',

@@ -7,6 +7,7 @@ import { seek } from '../../src/simulation/timeline.ts';
 import {
   compareViewModel,
   divergenceViewModel,
+  sealedDivergence,
   type CompareViewModel,
   type CompareSide,
   type RunRelationship,
@@ -88,12 +89,22 @@ export function compareWith(session: Session, { branch, since, keepsActions = fa
     sideOf(mine, borrowed.mine.length === 0 ? session.cursor.ensemble : atCursor(mine)),
     sideOf(theirs, atCursor(theirs)),
   ] as const;
-  const divergence = divergenceOf(mine, theirs, () =>
-    divergenceViewModel(...sides, mended === null ? relationBetween(session, named, sides) : relationToFixedBranch(session, mended, sides)),
-  );
+  const divergence = divergenceOf(mine, theirs, () => {
+    if (keepsSecret(shown, named, ...sides) || keepsSecret(named, shown, sides[1], sides[0])) return sealedDivergence(...sides);
+    return divergenceViewModel(
+      ...sides,
+      mended === null ? relationBetween(session, named, sides) : relationToFixedBranch(session, mended, sides),
+    );
+  });
   const behind = unfinished.length === 0 ? null : Math.min(...unfinished.map(({ simulation }) => simulation.ensemble.world.now));
   const viewModel = compareViewModel(...sides, divergence, { until, behind, borrowed });
   return { ...viewModel, headline: viewModel.headline && describeDifferingActions(viewModel.headline, aligned) };
+}
+
+/** Whether only `one` has a sealed bug, and it hasn't yet violated an invariant that the other run keeps. */
+function keepsSecret(one: Branch, other: Branch, side: CompareSide, otherSide: CompareSide): boolean {
+  const hasSecret = one.run.mutations.some(({ id, isSealed }) => isSealed === true && !other.run.mutations.some((bug) => bug.id === id));
+  return hasSecret && side.violations.every(({ id }) => otherSide.violations.some((violation) => violation.id === id));
 }
 
 /** The first event that differs can mislead: it may not be the one that matters, or another action may have moved up into its place. */

@@ -96,13 +96,16 @@ function analyze(
     return isLineOnly
       ? nothing
       : analyzeWithoutBug(scenario, options, explanation?.replays?.rows.some(({ isNeeded }) => isNeeded) === true);
+  const causes = explanation?.causes.flat() ?? [];
+  if (causes.length === 0 && mutations.some(({ isSealed }) => isSealed === true))
+    return { found: {}, text: `${hasLine ? '\n' : ''}${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
   // A built-in bug's steps already contrast it with its fix. A user's own change has only its rule to go by.
   const hasOwnChange = mutations.some(({ file }) => file !== undefined);
   const hasContrast = isLineOnly || (explanation?.steps.some(({ contrast }) => contrast !== null) ?? false);
   const level = isDetailed(flags) ? 'detail' : hasOwnChange || !hasContrast ? 'rule' : 'outcome';
   // Where the runs first differ seldom has to do with a failed line.
   if (isLineOnly && level === 'outcome' && flags.json !== true) return nothing;
-  const analysis = analyzeAgainstFix(scenario, options, fixBugs(scenario, options, explanation?.causes.flat() ?? []), level);
+  const analysis = analyzeAgainstFix(scenario, options, fixBugs(scenario, options, causes), level);
   return isLineOnly ? { ...analysis, text: `\n${analysis.text}` } : analysis;
 }
 

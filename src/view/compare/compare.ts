@@ -79,6 +79,8 @@ export interface DivergenceViewModel {
   /** First event that differs, in full. A side is null if its run has already ended. `first` is null if no event differs so far. */
   readonly first: { readonly event: number; readonly mine: EventRow | null; readonly theirs: EventRow | null } | null;
   readonly narration: readonly NarrationPair[];
+  /** Set if the differences are left out, because they would give a sealed bug away. */
+  readonly isSealed?: boolean;
 }
 
 export interface FirstViolation {
@@ -140,6 +142,11 @@ export function divergenceViewModel(
     first: event === null ? null : { event, mine: rowAt(mine, event), theirs: rowAt(theirs, event) },
     narration,
   };
+}
+
+export function sealedDivergence(mine: CompareSide, theirs: CompareSide): DivergenceViewModel {
+  const broken = { mine: firstViolationIn(mine), theirs: firstViolationIn(theirs) };
+  return { headline: null, followed: [], broken, first: null, narration: [], isSealed: true };
 }
 
 export function compareViewModel(

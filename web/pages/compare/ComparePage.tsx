@@ -76,11 +76,11 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   if ((viewModel.behind ?? 0) !== reached) setReached(viewModel.behind ?? 0);
   const [mine, whole] = comparedRunTitles(branches, active, place, run);
   const titles = [mine, since === null ? whole : COMPARE_TEXT.fixedLater] as const;
-  const { headline, until, behind } = viewModel;
+  const { headline, until, behind, isSealed = false } = viewModel;
   const borrowed = [...viewModel.borrowed.mine, ...viewModel.borrowed.theirs];
   return (
     <>
-      <Heading title={headline?.question ?? COMPARE_TEXT.equal}>
+      <Heading title={headline?.question ?? (isSealed ? COMPARE_TEXT.sealed : COMPARE_TEXT.equal)}>
         {headline !== null && COMPARE_TEXT.same(headline, since !== null)} {behind === null && COMPARE_TEXT.played(until, borrowed)}{' '}
         {(keepsActions || borrowed.length > 0) && (
           <button type="button" className="link" onClick={() => setKeepsActions(!keepsActions)}>
@@ -94,7 +94,7 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
         )}
       </Heading>
       <SideBySideScenes viewModel={viewModel} titles={titles} />
-      <RunDifferences viewModel={viewModel} titles={titles} />
+      {!isSealed && <RunDifferences viewModel={viewModel} titles={titles} />}
     </>
   );
 }
