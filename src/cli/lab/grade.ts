@@ -1,6 +1,6 @@
 /** `zablab lab grade`: grades submissions on several threads. Grading is repeatable: the same submission always gets the same points. */
-import { createHash, createHmac, randomUUID } from 'node:crypto';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { createHmac, randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { basename, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -11,7 +11,7 @@ import { taskForLab } from '../../lab/directory/load.ts';
 import { maxGradingRuns, type Grade } from '../../lab/grade.ts';
 import { submissionFileName, isBugFindingLab, isProgramLab, starterFileName, type Lab } from '../../lab/lab.ts';
 import type { RerunFilter } from '../../lab/replicated-log/check-program.ts';
-import { RUNS_REVISION, LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
+import { LOG_LAB_STEPS } from '../../lab/replicated-log/steps.ts';
 import { findSimilarPairs } from '../../lab/similarity.ts';
 import { linkToScenario } from '../../library/export-run.ts';
 import { labOfTask, type LabTask } from '../../lab/sandbox/grade-task.ts';
@@ -19,7 +19,8 @@ import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts';
 import { githubNotices, formatGradescopeResults, missingFileText, formatMoodleWorksheet } from './grade-exports.ts';
-import { gradeJson, type GradeJson, type GradingReportJson } from './json.ts';
+import type { GradeJson, GradingReportJson } from './json.ts';
+import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
 import {
   formatGradesCsv,
   formatGrade,
@@ -29,6 +30,7 @@ import {
   formatGradingSummary,
   formatPoints,
   formatPublishedCopies,
+  formatRegrades,
   formatWrittenAnswers,
 } from './report.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
@@ -42,7 +44,6 @@ import { openGraderPool, type GraderPool } from '../workers/graders.ts';
 import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
-import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { findPublishedCopies } from './published.ts';
 
 export interface LabGradeFlags extends OutputFlags {
@@ -167,7 +168,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   const token = flags.github === true && flags.json !== true ? randomUUID() : null;
   if (token !== null) terminal.out(`::stop-commands::${token}\n`);
   if (submitted.length === 0 && flags.json !== true) for (const { found } of missing) terminal.out(`${missingFileText(found, labs)}\n`);
-  const { submissions, notJudged: notGraded, isComplete } = await gradeAll(submitted, settings, terminal);
+  const { submissions, notJudged: notGraded, regraded, isComplete } = await gradeAll(submitted, settings, terminal);
   // A student's own `npm test` shouldn't accuse them.
   const isPractice = folder === '.' && submitted.length === 1 && flags.secret === undefined;
   const json: GradingReportJson = {
@@ -179,6 +180,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
     unclear,
     alike: findSimilarSubmissions(submitted),
     published: isPractice ? [] : findPublishedCopies(submitted),
+    regraded,
     complete: isComplete,
   };
   const isFull = isComplete && submissions.every(hasFullPoints);
@@ -189,7 +191,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (flags.moodle !== undefined) writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
-  printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags.quiet === true, terminal) });
+  printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags.quiet === true, terminal) + formatRegrades(json) });
   for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
@@ -238,7 +240,13 @@ function parseTimeLimit(text: string): number {
 interface GradingResults {
   readonly submissions: GradeJson[];
   readonly notJudged: UngradedSubmission[];
+  readonly regraded: Regrade[];
   readonly isComplete: boolean;
+}
+
+interface GradedSubmission {
+  readonly grade: GradeJson;
+  readonly regrade: Regrade | null;
 }
 
 type UngradedSubmission = GradingReportJson['notJudged'][number];
@@ -250,7 +258,7 @@ async function gradeAll(submitted: readonly StudentFile[], settings: Settings, t
   let isInterrupted = false;
   const progress = makeProgressLine(terminal);
   const graders = await gradersFor(submitted, settings, terminal);
-  const grades = new Map<StudentFile, GradeJson | UngradedSubmission>();
+  const grades = new Map<StudentFile, GradedSubmission | UngradedSubmission>();
   const waiting = [...submitted];
   const work = async (): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined && !isInterrupted; next = waiting.shift()) {
@@ -274,7 +282,8 @@ async function gradeAll(submitted: readonly StudentFile[], settings: Settings, t
   }
   const done = submitted.flatMap((each) => grades.get(each) ?? []);
   return {
-    submissions: done.flatMap((each) => ('why' in each ? [] : [each])),
+    submissions: done.flatMap((each) => ('why' in each ? [] : [each.grade])),
+    regraded: done.flatMap((each) => ('why' in each ? [] : (each.regrade ?? []))),
     notJudged: done.flatMap((each) => ('why' in each ? [each] : [])),
     isComplete: grades.size === submitted.length,
   };
@@ -292,7 +301,7 @@ async function gradeOne(
   settings: Settings,
   graders: GraderPool,
   onRuns: (runs: number, most: number) => void,
-): Promise<GradeJson | UngradedSubmission> {
+): Promise<GradedSubmission | UngradedSubmission> {
   const { secret, seeds, out, rerun, steps } = settings;
   const bugs = isBugFindingLab(lab) ? settings.bugsOf(student) : null;
   const task: LabTask = {
@@ -312,12 +321,9 @@ async function gradeOne(
     rerun,
     ...(bugs === null ? {} : { bugs: bugs.map(({ sealed }) => sealed) }),
   };
-  const key = createHash('sha256')
-    .update(JSON.stringify([VERSION, task, ...(isProgramLab(lab) ? [RUNS_REVISION] : [])]))
-    .digest('hex');
   const record = out === null ? null : join(out, `${fileStem({ student, lab: lab.id })}.json`);
-  const earlier = record === null ? null : earlierGrade(record, key);
-  if (earlier !== null) return { ...earlier, student, file };
+  const earlier = record === null ? null : readSavedGrade(record);
+  if (earlier !== null && isReusable(earlier, task)) return { grade: { ...earlier, student, file }, regrade: null };
   const most = maxGradingRuns(labOfTask(task), seeds);
   const gradeResult = await graders.grade(task, (runs) => onRuns(Math.min(runs, most), most));
   if ('notJudged' in gradeResult) return { lab: lab.id, student, file, why: gradeResult.notJudged };
@@ -331,7 +337,8 @@ async function gradeOne(
     marks: await Promise.all(marks.map(markJson)),
     hidden: hiddenJson(hidden),
     words: [...words],
-    key,
+    key: gradeKey(task),
+    version: VERSION,
   };
   if (isProgramLab(lab)) saveTraces(settings, grade, marks);
   if (record !== null) {
@@ -342,7 +349,7 @@ async function gradeOne(
     });
     writeOutputFile('--out', record, `${JSON.stringify(grade, null, 1)}\n`);
   }
-  return grade;
+  return { grade, regrade: earlier && describeRegrade(earlier, grade, task) };
 }
 
 /** Converts one graded item to JSON. The diagram of its run is omitted, because it is written to a separate file. */
@@ -380,22 +387,6 @@ const hiddenJson = (hidden: Grade['hidden']): GradeJson['hidden'] => (hidden ===
  */
 function firstSeed(lab: string, secret: string): number {
   return createHmac('sha256', secret).update(lab).digest().readUIntBE(0, 5);
-}
-
-/** Returns the result of an earlier grading if nothing that affects the points has changed; null otherwise. */
-function earlierGrade(record: string, key: string): GradeJson | null {
-  if (!existsSync(record)) return null;
-  try {
-    const { data } = gradeJson.safeParse(JSON.parse(readFileSync(record, 'utf8')));
-    return data?.key === key && !mayBeToolFailure(data) ? data : null;
-  } catch {
-    return null; // the file is incomplete: its writer was interrupted
-  }
-}
-
-/** A program of lab 7 that didn't compile or that exited may only need a newer compiler or interpreter, which the key doesn't cover. */
-function mayBeToolFailure({ lab, marks }: GradeJson): boolean {
-  return lab === LOG_LAB.id && marks.some(({ why }) => why.some((line) => /doesn't compile| and exited\b/.test(line)));
 }
 
 /** Returns the file name for a failed run: a scenario, or a diagram for labs whose runs are not scenarios. */

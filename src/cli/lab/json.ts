@@ -42,6 +42,8 @@ export const gradeJson = z.strictObject({
   words: z.array(z.strictObject({ title: z.string(), text: z.string() })),
   /** Hash of the code and of everything else that affects the points. */
   key: z.string(),
+  /** The version of Zablab that gave the grade. Versions before 0.8.0 didn't record it. */
+  version: z.string().optional(),
 });
 
 export const gradingReportJson = z.strictObject({
@@ -59,6 +61,10 @@ export const gradingReportJson = z.strictObject({
   alike: z.array(z.strictObject({ lab: z.string(), students: z.tuple([z.string(), z.string()]), percent: z.int() })),
   /** Submissions that contain this percentage of a solution in Zablab's repository. */
   published: z.array(z.strictObject({ lab: z.string(), student: z.string(), percent: z.int() })).default([]),
+  /** Grades in `--out` that another grader had given, and their points then and now. `isSameInput` is true if nothing else has changed. */
+  regraded: z
+    .array(z.strictObject({ lab: z.string(), student: z.string(), before: z.int(), after: z.int(), isSameInput: z.boolean() }))
+    .default([]),
   /** False when Ctrl-C ended the grading early. */
   complete: z.boolean(),
 });

@@ -1,4 +1,5 @@
 /** Formats grades as text, as CSV, and as JUnit test results. */
+import { pluralize } from '../../base/english.ts';
 import { compareText, escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
@@ -69,6 +70,18 @@ export function formatPublishedCopies({ published }: GradingReportJson): string 
     return `Resembles a published solution of ${id}: ${escapeControlChars(students.join(', '))}. ${NO_PROOF}\n`;
   });
   return lines.join('');
+}
+
+export function formatRegrades({ regraded }: GradingReportJson): string {
+  if (regraded.length === 0) return '';
+  const moved = regraded
+    .filter(({ before, after }) => before !== after)
+    .map(({ student, lab, before, after, isSameInput }) => {
+      const caveat = isSameInput ? '' : ' (the submission or the options may have changed too)';
+      return `  ${escapeControlChars(student)}, ${lab}: ${before} → ${after}${caveat}\n`;
+    });
+  const outcome = moved.length === 0 ? 'No points moved.' : 'These points moved:';
+  return `Regraded ${pluralize(regraded.length, 'saved submission')} because the grader changed. ${outcome}\n${moved.join('')}`;
 }
 
 export function formatGradingSummary(report: GradingReportJson): string {
