@@ -14,9 +14,11 @@ import type { FixedEnsemble } from '../search/strategies/plan.ts';
 import { isStudentError } from './check-answers.ts';
 import { countMessages } from './message-count.ts';
 import { findSubmissionFailure, type SubmissionFailure } from './failure.ts';
-import type { BehaviorJudge, CodeLab, HiddenRunSetting, JudgedFailure } from './lab.ts';
+import type { GradeTask } from './grade.ts';
+import { PRACTICE_RUNS, type BehaviorJudge, type CodeLab, type HiddenRunSetting, type JudgedFailure } from './lab.ts';
 import { cachedResult, type RecordedCode, type RunCache } from './run-cache.ts';
 import type { Submission } from './submission.ts';
+import { harmOf, type Harm, type RunVerdict } from './worst-failure.ts';
 
 /** Combined result of a series of runs. */
 export interface HiddenRunResults {
@@ -49,38 +51,51 @@ function settingForSeed({ grounds }: Pick<CodeLab, 'grounds'>, seed: number): Hi
 /** After this many runs with errors in the student's code, the remaining runs are skipped and count as failed. */
 const ERRORS_MAX = 10;
 
-/** Runs the seeds `first` to `last`. Yields the number of runs so far before each one. */
-export function* runHiddenTests(submission: RecordedSubmission, first: number, last: number): Generator<number, HiddenRunResults> {
+/** Runs the seeds `first` to `last`. Yields the number of runs so far before each one. `verdicts` has the runs that weren't skipped. */
+export function* runHiddenTests(
+  submission: RecordedSubmission,
+  first: number,
+  last: number,
+): Generator<number, { readonly results: HiddenRunResults; readonly verdicts: readonly RunVerdict[] }> {
+  const { lab, code, known } = submission;
   const failed: { seed: number; error: string | null }[] = [];
+  const verdicts: RunVerdict[] = [];
+  // Errors in some situations mustn't hide a worse failure in another.
+  const firstToSkip = lab.hidden === 'by worst failure' ? first + lab.grounds.length : first;
   for (let seed = first; seed <= last; seed++) {
     const errors = failed.filter(({ error }) => error !== null);
-    if (errors.length >= ERRORS_MAX) {
+    if (errors.length >= ERRORS_MAX && seed >= firstToSkip) {
       failed.push({ seed, error: errors[0]?.error ?? null });
       continue;
     }
     yield seed - first;
+    const setting = settingForSeed(lab, seed);
     try {
-      if (
-        cachedResult(submission.known.verdicts, submission.code, `${submission.lab.id} ${seed}`, () => violatesInvariant(submission, seed))
-      )
-        failed.push({ seed, error: null });
+      const harm = cachedResult(known.verdicts, code, `${lab.id} ${seed}`, () => findHarm(submission, setting, seed));
+      verdicts.push({ seed, setting, harm, error: null });
+      if (harm !== null) failed.push({ seed, error: null });
     } catch (error) {
-      if (!isStudentError(submission.code, error)) throw error;
+      if (!isStudentError(code, error)) throw error;
+      verdicts.push({ seed, setting, harm: 'stuck', error: error.message });
       failed.push({ seed, error: error.message });
     }
   }
   const runs = last - first + 1;
-  return { runs, held: runs - failed.length, failed, messages: relativeMessageCount(submission, first, last, failed) };
+  return {
+    results: { runs, held: runs - failed.length, failed, messages: relativeMessageCount(submission, first, last, failed) },
+    verdicts,
+  };
 }
 
 /** Like `runHiddenTests`, for a lab with a judge. Of equally bad failures, `worst` is the one that shows soonest. */
 export function* runJudgedTests(
   submission: Submission,
   judge: BehaviorJudge,
-  first: number,
-  last: number,
+  { seed: first, seeds, isPractice }: Pick<GradeTask, 'seed' | 'seeds' | 'isPractice'>,
 ): Generator<number, { readonly results: HiddenRunResults; readonly worst: JudgedFailure | null }> {
   const lab = { ...submission.lab, grounds: [...submission.lab.grounds, ...judge.groundsFor(submission)] };
+  // The number of situations depends on the submission, and a full practice has to meet them all.
+  const last = first - 1 + (isPractice === true && seeds >= PRACTICE_RUNS ? Math.max(seeds, lab.grounds.length) : seeds);
   const failed: { seed: number; error: string | null }[] = [];
   let worst: JudgedFailure | null = null;
   for (let seed = first; seed <= last; seed++) {
@@ -134,24 +149,23 @@ function relativeMessageCount(
   return counts.length === 0 ? null : Math.floor((100 * sum(counts)) / Math.max(1, sum(others)));
 }
 
-/** Whether the scenario fails with these options, but succeeds with the reference's rules. */
-export function failsOnlyWithSubmission(text: string, options: RunOptions): boolean {
+/** How the scenario fails with these options. Null if it succeeds, or if it fails with the reference's rules too. */
+export function findScriptedHarm(text: string, options: RunOptions): Harm | null {
   const scenario = parseScenario(text, 'hidden.yaml');
-  return !runToEnd(openRun(scenario, options)).ok && runToEnd(openRun(scenario)).ok;
+  const { ok, unexpected } = runToEnd(openRun(scenario, options));
+  return !ok && runToEnd(openRun(scenario)).ok ? harmOf(unexpected) : null;
 }
 
-function violatesInvariant({ lab, mutation }: Submission, seed: number): boolean {
-  const ground = settingForSeed(lab, seed);
-  if (typeof ground === 'function') {
-    return failsOnlyWithSubmission(ground(seed), { mutations: [mutation] });
-  }
+function findHarm({ lab, mutation }: Submission, setting: HiddenRunSetting, seed: number): Harm | null {
+  if (typeof setting === 'function') return findScriptedHarm(setting(seed), { mutations: [mutation] });
   const reportsOf = (mutations: readonly string[]): readonly PropertyReport[] =>
-    runHuntPlan(makeHuntPlan(STRATEGY, String(seed), ground), decisionsForBugs({ preset: 'fixed', mutations, without: [] }), {
+    runHuntPlan(makeHuntPlan(STRATEGY, String(seed), setting), decisionsForBugs({ preset: 'fixed', mutations, without: [] }), {
       stops: true,
       properties: lab.properties,
     }).properties;
   const reports = reportsOf([mutation]);
-  return reports.some(({ status }) => status === 'violated') || (isExcused(reports) && !isExcused(reportsOf([])));
+  const violated = reports.filter(({ status }) => status === 'violated');
+  return violated.length > 0 || (isExcused(reports) && !isExcused(reportsOf([]))) ? harmOf(violated) : null;
 }
 
 /** Whether the liveness invariant (I-LIVE) couldn't be checked, because too many servers had stopped permanently. */

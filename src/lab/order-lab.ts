@@ -23,11 +23,20 @@ const ORDERED_PAIRS: readonly (readonly [FollowerStep, FollowerStep])[] = [
   ['write-current-epoch', 'ack'],
 ];
 
-const HIDDEN_SCENARIOS: readonly ((seed: number) => string)[] = [
-  (seed) => newEpochScenario(seed, {}),
+/** With `isExact`, the power fails just as the follower has saved its epoch or acked, and otherwise at a random moment. */
+const SITUATIONS: readonly ((seed: number, isExact: boolean) => string)[] = [
+  (seed, isExact) => newEpochScenario(seed, isExact, {}),
   soleCopyScenario,
-  (seed) => newEpochScenario(seed, { commitLogCount: 2, snapshotSizePermille: -1 }),
+  (seed, isExact) => newEpochScenario(seed, isExact, { commitLogCount: 2, snapshotSizePermille: -1 }),
   interveningEpochScenario,
+];
+
+/** With this seed, the exact runs expose every unsafe plan, so no secret can miss one. */
+const EXACT_SEED = 11;
+
+const HIDDEN_SCENARIOS: readonly ((seed: number) => string)[] = [
+  ...SITUATIONS.map((situation) => (seed: number) => situation(seed, false)),
+  ...SITUATIONS.map((situation) => () => situation(EXACT_SEED, true)),
 ];
 
 export const STEP_ORDER_LAB: CodeLab = {
@@ -66,7 +75,7 @@ const RANDOM_STREAM = streamOf('order-lab');
 const SYNC_US = 9000;
 
 /** s1 has missed a write, and loses power while it enters the new epoch. It then elects a leader together with s3, which has the write. */
-function newEpochScenario(seed: number, settings: Readonly<Record<string, number>>): string {
+function newEpochScenario(seed: number, isExact: boolean, settings: Readonly<Record<string, number>>): string {
   const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
   return formatScenarioYaml({
     name: 'A follower loses power during synchronization',
@@ -84,7 +93,7 @@ function newEpochScenario(seed: number, settings: Readonly<Record<string, number
       { kill: 's3' },
       { start: 's1' },
       { until: 's1 noted zab-state zabState=SYNCHRONIZATION', within: '20s' },
-      { wait: `${below(SYNC_US)}us` },
+      isExact ? { until: 's1 noted current-epoch', within: '20s' } : { wait: `${below(SYNC_US)}us` },
       { 'power-loss': 's1' },
       { kill: 's2' },
       { start: 's1, s3' },
@@ -107,7 +116,7 @@ const SOLE_COPY_LINES = [
 ] as const;
 
 /** s3 sends its write to s2, which loses power during the synchronization. Then s1 and s2 continue without s3. */
-function soleCopyScenario(seed: number): string {
+function soleCopyScenario(seed: number, isExact: boolean): string {
   const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
   return formatScenarioYaml({
     name: 'A follower loses power after acking NEWLEADER',
@@ -119,7 +128,7 @@ function soleCopyScenario(seed: number): string {
       ...SOLE_COPY_LINES,
       { start: 's2, s3' },
       { until: 's2 noted learner-acked-newleader', within: '20s' },
-      { wait: `${below(1500)}us` },
+      { wait: `${isExact ? 0 : below(1500)}us` },
       { 'power-loss': 's2' },
       { wait: '150ms' },
       { kill: 's3' },
@@ -133,7 +142,7 @@ function soleCopyScenario(seed: number): string {
  * Like `soleCopyScenario`, but s2 previously led an unfinished epoch, and s1 loses power instead. s2 then has the newer epoch, unless s1
  * stored s3's epoch before its ack.
  */
-function interveningEpochScenario(seed: number): string {
+function interveningEpochScenario(seed: number, isExact: boolean): string {
   const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
   return formatScenarioYaml({
     name: 'A follower loses power after an unfinished epoch',
@@ -148,7 +157,7 @@ function interveningEpochScenario(seed: number): string {
       { kill: 's1, s2' },
       { start: 's1, s3' },
       { until: 's1 noted learner-acked-newleader', within: '20s' },
-      { wait: `${below(300)}us` },
+      { wait: `${isExact ? 0 : below(300)}us` },
       { 'power-loss': 's1' },
       { wait: '150ms' },
       { kill: 's3' },

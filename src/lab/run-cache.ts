@@ -3,6 +3,7 @@
  * produces the same run, which need not be repeated. Grading many correct submissions costs little more than grading one.
  */
 import type { SandboxedCode } from './sandboxed-code.ts';
+import type { Harm } from './worst-failure.ts';
 
 interface RecordedAnswer {
   readonly name: string;
@@ -25,8 +26,8 @@ export interface CachedRunsByName<T> {
 }
 
 export interface RunCache {
-  /** Whether a run violates a property. */
-  readonly verdicts: CachedRunsByName<boolean>;
+  /** How a run fails; null if it passes. */
+  readonly verdicts: CachedRunsByName<Harm | null>;
   /** Number of messages between servers in a run. */
   readonly messages: CachedRunsByName<number>;
 }

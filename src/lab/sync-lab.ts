@@ -1,22 +1,16 @@
 /** Lab 3: synchronization. The student decides what a leader sends to a server that was disconnected. */
-import { makeKey, streamOf } from '../base/random.ts';
 import { makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { DecisionEdit } from '../mutations/mutation.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
-import {
-  makeFixedEnsemble,
-  makeRandomInt,
-  SHORT_TIMEOUT_ENSEMBLE,
-  FAST_RETRANSMIT_NETWORK,
-  type FixedEnsemble,
-} from '../search/strategies/plan.ts';
+import { makeFixedEnsemble, type FixedEnsemble } from '../search/strategies/plan.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import type { SyncPlan, SyncInput } from '../zookeeper/zab/sync-plan.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
 import { invalidAnswerError } from './check-answers.ts';
 import type { ModuleExports } from './sandboxed-code.ts';
+import { withRandomRuns } from './hidden-settings.ts';
 import type { QuestionResult, CodeLab } from './lab.ts';
+import { SYNC_SITUATIONS } from './situations/sync.ts';
 
 const COST_POINTS = 20;
 
@@ -36,9 +30,9 @@ export const SYNC_LAB: CodeLab = {
     },
   }),
   properties: ['I-LOG', 'I-AGR', 'I-LOSS', 'I-DIG', 'I-BOOT', 'I-LIVE'],
-  grounds: [ensembleSetting(500), divergentHistory, ensembleSetting(2), ensembleSetting(4)],
+  grounds: withRandomRuns(SYNC_SITUATIONS, [500, 2, 4].map(ensembleSetting)),
   points: { public: 30, hidden: 50 },
-  hidden: 'by share',
+  hidden: 'by worst failure',
   countsMessages: false,
   questions: [{ title: 'bytes sent', points: COST_POINTS, mark: ({ code }) => gradeBytesSent(code) }],
 };
@@ -93,40 +87,6 @@ function isUnsafe(answer: SyncPlan, right: SyncPlan): boolean {
 
 function ensembleSetting(commitLogCount: number): FixedEnsemble {
   return makeFixedEnsemble(3, { commitLogCount: String(commitLogCount), snapshotSizePermille: '-1' });
-}
-
-const RANDOM_STREAM = streamOf('sync-lab');
-
-/** A server returns with writes that no other server has. Meanwhile, the others may have committed other writes. */
-function divergentHistory(seed: number): string {
-  const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
-  return formatScenarioYaml({
-    name: 'A former leader returns with a diverged log',
-    seed,
-    ensemble: { ...SHORT_TIMEOUT_ENSEMBLE, snapshotSizePermille: -1 },
-    network: FAST_RETRANSMIT_NETWORK,
-    clients: [
-      { name: 'alice', servers: 's3', timeout: '4s' },
-      { name: 'bob', servers: 's1, s2', timeout: '4s' },
-    ],
-    script: [
-      { until: 'all serving', within: '20s' },
-      { until: 'bob is connected' },
-      { alice: 'create /menu soup' },
-      { wait: '50ms' },
-      { cut: 's3 > s1, s2' },
-      ...Array.from({ length: 1 + below(3) }, () => ({ alice: 'set /menu fish', async: true })),
-      { wait: `${20 + below(50)}ms` },
-      { 'power-loss': 's3' },
-      { heal: 'all' },
-      { until: 'leader elected', within: '20s' },
-      { until: 'bob is connected', within: '20s' },
-      ...Array.from({ length: below(5) }, (_, i) => ({ bob: `create /drinks-${i} tea` })),
-      { start: 's3' },
-      { until: 'all serving', within: '20s' },
-    ],
-    expect: ['same tree on all'],
-  });
 }
 
 /** Assumed sizes in bytes. The snapshot is large, so that sending it is expensive, as in production. */

@@ -1,15 +1,13 @@
 /** Lab 1: leader election. The student implements the comparison of votes and the definition of a quorum. */
-import { makeKey, streamOf } from '../base/random.ts';
 import { makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { SandboxedCode } from './sandboxed-code.ts';
-import { formatScenarioYaml } from '../scenario/format.ts';
-import { makeRandomInt, pickFrom, SHORT_TIMEOUT_ENSEMBLE, FAST_RETRANSMIT_NETWORK } from '../search/strategies/plan.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import { makeVote, type Vote } from '../zookeeper/zab/vote.ts';
 import { gradeAllOrNothing, callPredicate } from './check-answers.ts';
-import { randomFaultSetting } from './hidden-settings.ts';
+import { randomFaultSetting, withRandomRuns } from './hidden-settings.ts';
 import type { CodeLab } from './lab.ts';
+import { VOTE_SITUATIONS } from './situations/vote.ts';
 
 export const VOTE_LAB: CodeLab = {
   id: 'vote',
@@ -34,9 +32,9 @@ export const VOTE_LAB: CodeLab = {
     },
   }),
   properties: ['I-LIVE', 'I-LEAD', 'I-LOSS'],
-  grounds: [randomFaultSetting(3), evenSplitScenario, randomFaultSetting(4), olderEpochScenario, randomFaultSetting(5)],
+  grounds: withRandomRuns(VOTE_SITUATIONS, [3, 4, 5].map(randomFaultSetting)),
   points: { public: 30, hidden: 50 },
-  hidden: 'by share',
+  hidden: 'by worst failure',
   countsMessages: true,
   questions: [
     { title: '`voteBeats` is a strict total order', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInOrder(code)) },
@@ -50,70 +48,6 @@ function beats(code: SandboxedCode, candidate: Vote, mine: Vote): boolean {
 
 function isQuorumPerStudent(code: SandboxedCode, sids: readonly number[], voters: readonly number[]): boolean {
   return callPredicate(code, 'containsQuorum', [sids, voters]);
-}
-
-const RANDOM_STREAM = streamOf('vote-lab');
-
-/** Splits four servers into two halves, neither of which is a quorum. Random faults rarely do this while both sides receive writes. */
-function evenSplitScenario(seed: number): string {
-  const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
-  const [one, other] = pickFrom(below, [
-    ['s1, s2', 's3, s4'],
-    ['s1, s3', 's2, s4'],
-    ['s1, s4', 's2, s3'],
-  ] as const);
-  return formatScenarioYaml({
-    name: 'Two halves',
-    seed,
-    ensemble: { servers: 4, ...SHORT_TIMEOUT_ENSEMBLE },
-    network: FAST_RETRANSMIT_NETWORK,
-    clients: [
-      { name: 'alice', servers: one, timeout: '4s' },
-      { name: 'bob', servers: other, timeout: '4s' },
-    ],
-    script: [
-      { until: 'all serving', within: '20s' },
-      { until: 'alice is connected' },
-      { until: 'bob is connected' },
-      { partition: [one.split(', '), other.split(', ')] },
-      { wait: `${below(1300)}ms` },
-      { alice: 'create /alice here', async: true },
-      { bob: 'create /bob here', async: true },
-      { wait: `${below(1300)}ms` },
-      { heal: 'all' },
-      { until: 'all serving', within: '30s' },
-    ],
-  });
-}
-
-/** The longest log belongs to a deposed leader, whose last writes reached no other server. The newer epoch has no writes yet. */
-function olderEpochScenario(seed: number): string {
-  const below = makeRandomInt(makeKey(String(seed)), RANDOM_STREAM);
-  return formatScenarioYaml({
-    name: 'More writes, but an older epoch',
-    seed,
-    ensemble: { servers: pickFrom(below, [3, 4, 5]), ...SHORT_TIMEOUT_ENSEMBLE },
-    network: FAST_RETRANSMIT_NETWORK,
-    clients: [{ name: 'alice', timeout: '4s' }],
-    script: [
-      { until: 'all serving', within: '20s' },
-      { pick: 'leader', as: 'old' },
-      { pick: 'followers', as: 'others' },
-      { move: { client: 'alice', to: 'old' } },
-      { until: 'alice is connected to old' },
-      { alice: 'create /a here' },
-      { cut: 'old > others' },
-      ...Array.from({ length: 1 + below(3) }, () => ({ alice: 'set /a lost', async: true })),
-      { wait: `${20 + below(100)}ms` },
-      { 'power-loss': 'old' },
-      { heal: 'all' },
-      { until: 'others has currentEpoch 2', within: '20s' },
-      { wait: `${below(200)}ms` },
-      { kill: 'others' },
-      { start: 'all' },
-      { until: 'all serving', within: '20s' },
-    ],
-  });
 }
 
 const EPOCHS = [1, 2, 3] as const;

@@ -38,6 +38,8 @@ export const LAB_TEXT = {
   costlySync: (percent: number): string => `it sends ${percentAsFactor(percent)} times as many bytes as necessary`,
   hidden: (held: number, runs: number, messages: number | null, isPractice: boolean): string =>
     `${held} of ${runs} ${isPractice ? 'practice' : 'hidden'} runs passed${messages === null ? '' : `, using ${percentAsFactor(messages)} times as many messages as ZooKeeper`}`,
+  worstFailure: (isUnsafe: boolean, handled: number, situations: number, example: string | null): string =>
+    `The worst failure decides: your code ${isUnsafe ? 'is unsafe' : 'gets stuck or throws an error'} in ${example === null ? 'a run with random faults' : `the run "${example}"`}. It handles ${handled} of ${pluralize(situations, 'scripted situation')}.`,
   hunt: (runs: number, isPractice: boolean): string => `a hunt with ${pluralize(runs, `${isPractice ? 'practice' : 'hidden'} run`)}`,
   lastAnswer: (client: string, message: string): string => `${client}'s last answer to a call was an error: ${truncateText(message, 200)}`,
   oneFile: (file: string): string => `Only the lab's own files can be imported, so keep all your code in ${file}.`,

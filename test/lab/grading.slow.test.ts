@@ -115,6 +115,19 @@ test('lab folders and a grade folder from the last release still work', async ()
   expect(await zablab(['run', 'test/kept/lab/grades/ben-find-1.yaml'])).toMatchObject({ code: 0, err: '' });
 });
 
+test('`--out` says once that the grader changed, and whose points moved', async () => {
+  const saved = newFolder();
+  cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
+  const argv = ['lab', 'grade', 'test/kept/lab/sync-class', '--runs', '40', '--secret', 'winter', '--jobs', '1', '--out', saved, '--quiet'];
+  expect((await zablab(argv)).out).toMatch(
+    /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 59\n$/,
+  );
+  expect((await zablab(argv)).out).not.toContain('Regraded');
+  cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
+  const { regraded } = gradingReportJson.parse(JSON.parse((await zablab([...argv.with(4, '1'), '--json'])).out));
+  expect(regraded).toMatchObject([{ student: 'eve', before: 100, isSameInput: false }, { student: 'fay' }]);
+});
+
 test('a lab 7 grade that was saved before the scripted runs existed is not reused', async () => {
   const saved = newFolder();
   cpSync('test/kept/lab/log-grades', saved, { recursive: true });

@@ -6,10 +6,11 @@ import { expect, test } from 'vitest';
 import { gradingReportJson } from '../../src/cli/lab/json.ts';
 import { embedStudentCode } from '../../src/lab/embed-code.ts';
 import { withoutRepeatedErrors } from '../../src/lab/grade.ts';
-import type { JudgedFailure } from '../../src/lab/lab.ts';
+import { PRACTICE_RUNS, type JudgedFailure } from '../../src/lab/lab.ts';
 import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
 import { FIXED_SCENARIOS, sweepRequests } from '../../src/lab/lock/hidden-scenarios.ts';
 import { findLockFailure, passesWithRecipe } from '../../src/lab/lock/judge.ts';
+import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { openSubmission, type Submission } from '../../src/lab/submission.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -75,6 +76,14 @@ test('the worst failure decides the points, and its saved run shows it', async (
   });
   submit(source);
   expect(runToEnd(openRun(parseScenario(marks[5]!.scenario!, 'run.yaml'))).violation?.violation?.event).toBe(marks[5]!.event);
+});
+
+test('a full practice meets every situation, however many requests the lock makes', async () => {
+  const source = CORRECT['syncs before every call, backs off, and retries its write']!;
+  const runs = FIXED_SCENARIOS.length + sweepRequests(submit(source)).length;
+  const task = { lab: 'lock', source, file: 'lock.ts', scenarios: [], seed: 0, seeds: PRACTICE_RUNS, isPractice: true };
+  expect(runs).toBeGreaterThan(PRACTICE_RUNS);
+  expect((await gradeInSandbox(task)).hidden).toMatchObject({ runs, held: runs });
 });
 
 test('a lock that lets nobody in earns nothing for being safe', async () => {

@@ -1,9 +1,10 @@
 // Lab 2: every plan that acknowledges something too early is detected. The two independent steps may be in either order.
 
 import { expect, test } from 'vitest';
-import { failsOnlyWithSubmission } from '../../src/lab/hidden-runs.ts';
+import { findScriptedHarm } from '../../src/lab/hidden-runs.ts';
 import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
 import type { NewLeaderStep } from '../../src/zookeeper/zab/decisions.ts';
+import { sampleOf } from '../support/sample.ts';
 import { gradeOf, solutionOf } from './solutions.ts';
 
 const RIGHT = ['snapshot', 'append-synced', 'fsync', 'write-current-epoch', 'ack'] as const;
@@ -21,15 +22,33 @@ test('a plan that appends the missed writes before the snapshot passes the hidde
 
 test('two steps may be swapped exactly when no run of the swapped plan loses a write', () => {
   const losesWith = (steps: readonly NewLeaderStep[]): boolean =>
-    STEP_ORDER_LAB.grounds.some((ground) =>
-      [...Array(24).keys()].some(
-        (seed) =>
-          typeof ground === 'function' &&
-          failsOnlyWithSubmission(ground(seed), { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }),
-      ),
-    );
+    STEP_ORDER_LAB.grounds
+      .slice(0, 4)
+      .some((ground) =>
+        [...Array(24).keys()].some(
+          (seed) =>
+            typeof ground === 'function' &&
+            findScriptedHarm(ground(seed), { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) !==
+              null,
+        ),
+      );
   const swapped = RIGHT.slice(1).map((second, i) => losesWith(RIGHT.with(i, second).with(i + 1, RIGHT[i] ?? second)));
   expect(swapped).toEqual([false, true, true, true]);
+});
+
+const ordersOf = (steps: readonly NewLeaderStep[]): NewLeaderStep[][] =>
+  steps.length === 0 ? [[]] : steps.flatMap((step, i) => ordersOf(steps.toSpliced(i, 1)).map((rest) => [step, ...rest]));
+
+test('whatever the secret, one round of hidden runs exposes every unsafe plan', () => {
+  const isSafe = (steps: readonly NewLeaderStep[]): boolean =>
+    steps.slice(3).join() === 'write-current-epoch,ack' && steps.indexOf('append-synced') < steps.indexOf('fsync');
+  const fixedRuns = STEP_ORDER_LAB.grounds.flatMap((ground) => (typeof ground === 'function' && ground(1) === ground(2) ? ground(1) : []));
+  const isExposed = (steps: readonly NewLeaderStep[]): boolean =>
+    fixedRuns.some(
+      (text) =>
+        findScriptedHarm(text, { wrapDecisions: (table) => ({ ...table, zab: { ...table.zab, newLeaderPlan: steps } }) }) === 'unsafe',
+    );
+  expect(sampleOf(ordersOf(RIGHT), 12).filter((steps) => isExposed(steps) === isSafe(steps))).toEqual([]);
 });
 
 /** Each mistake with a seed whose hidden run shows it. */

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { SandboxedCode } from '../../src/lab/sandboxed-code.ts';
 import { runHiddenTests, type HiddenRunResults } from '../../src/lab/hidden-runs.ts';
-import { recordCalls, makeRunCache, cachedResult, type RunCache } from '../../src/lab/run-cache.ts';
+import { recordCalls, makeRunCache, cachedResult, type CachedRunsByName, type RunCache } from '../../src/lab/run-cache.ts';
 import { SYNC_LAB } from '../../src/lab/sync-lab.ts';
 import { STEP_ORDER_LAB } from '../../src/lab/order-lab.ts';
 import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
@@ -19,7 +19,7 @@ function hiddenRunsOf(lab: CodeLab, source: string, known: RunCache): HiddenRunR
   const playing = runHiddenTests({ ...openSubmission(lab, source, code), code, known }, 5, 14);
   for (;;) {
     const step = playing.next();
-    if (step.done === true) return step.value;
+    if (step.done === true) return step.value.results;
   }
 }
 
@@ -50,8 +50,10 @@ function codeOf(isEven: (n: number) => boolean): SandboxedCode {
   };
 }
 
+const makeCache = (): CachedRunsByName<boolean> => ({ runs: new Map(), answers: new Map() });
+
 test('submissions that give the same answers share a cached run, and a different answer starts a new one', () => {
-  const known = makeRunCache().verdicts;
+  const known = makeCache();
   let made = 0;
   const run = (isEven: (n: number) => boolean): boolean => {
     const code = recordCalls(codeOf(isEven));
@@ -66,7 +68,7 @@ test('submissions that give the same answers share a cached run, and a different
 });
 
 test("the cache keeps a call's original arguments even if the caller changes them later", () => {
-  const known = makeRunCache().verdicts;
+  const known = makeCache();
   let made = 0;
   for (let i = 0; i < 2; i++) {
     const code = recordCalls(codeOf((n) => n % 2 === 0));
@@ -82,7 +84,7 @@ test("the cache keeps a call's original arguments even if the caller changes the
 });
 
 test("runs of driven programs aren't cached", () => {
-  const known = makeRunCache().verdicts;
+  const known = makeCache();
   const code = recordCalls(codeOf(() => true));
   const run = (): boolean => cachedResult(known, code, 'run', () => code.drive('lock', [], []).is === 'done');
   run();

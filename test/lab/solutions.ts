@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { scenarioFiles } from '../../src/lab/directory/define.ts';
 import type { Grade } from '../../src/lab/grade.ts';
-import { submissionFileName } from '../../src/lab/lab.ts';
+import { submissionFileName, type CodeLab } from '../../src/lab/lab.ts';
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 
 /** Edits of the reference solution. Each replaces one piece of its text. */
@@ -24,4 +24,11 @@ export function solutionOf(lab: string, edits: Edited = []): string {
 export async function gradeOf(id: string, source: string, seeds: number, seed = 0): Promise<Grade> {
   const lab = requireLab(id, 'test');
   return gradeInSandbox({ lab: id, source, file: submissionFileName(lab), scenarios: scenarioFiles(lab.files, 'public'), seed, seeds });
+}
+
+/** The first seed whose hidden run has `name` in its scenario. */
+export function seedOfRun({ grounds }: CodeLab, name: string): number {
+  const seed = grounds.findIndex((ground) => typeof ground === 'function' && ground(0).replaceAll(/\s+/g, ' ').includes(name));
+  if (seed === -1) throw new Error(`no hidden run is called ${name}`);
+  return seed;
 }

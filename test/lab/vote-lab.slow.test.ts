@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { withoutRepeatedErrors } from '../../src/lab/grade.ts';
-import { gradeOf, solutionOf, type Edited } from './solutions.ts';
+import { VOTE_LAB } from '../../src/lab/vote-lab.ts';
+import { gradeOf, seedOfRun, solutionOf, type Edited } from './solutions.ts';
 
 const EPOCH = 'if (candidate.peerEpoch !== mine.peerEpoch) return candidate.peerEpoch > mine.peerEpoch;';
 const ZXID = 'if (candidate.zxid !== mine.zxid) return candidate.zxid > mine.zxid;';
@@ -20,27 +21,27 @@ test.for<[string, Edited]>([
   ['the lowest number breaks the tie', [[NUMBER, 'return candidate.leader < mine.leader;']]],
   ['quorums as a number', [['> voters.length / 2', '>= Math.floor(voters.length / 2) + 1']]],
 ])('a correct variant passes the hidden runs: %s', async ([, edits]) => {
-  expect(await gradeOf('vote', solutionOf('vote', edits), 15)).toMatchObject({ hidden: { held: 15 } });
+  expect(await gradeOf('vote', solutionOf('vote', edits), 20)).toMatchObject({ points: 100 });
 });
 
-/** Each mistake with a seed whose hidden run shows it. */
-test.for<[string, number, Edited, RegExp]>([
+/** Each mistake with a part of the name of a situation that shows it. */
+test.for<[string, string, Edited, RegExp]>([
   [
     'the highest number wins',
-    18,
+    'higher ID has missed a write',
     [
       [EPOCH, ''],
       [ZXID, ''],
     ],
     /your `voteBeats` preferred s3 \(epoch \d, zxid \S+\) to s\d/,
   ],
-  ['the epoch is forgotten', 18, [[EPOCH, '']], /your `voteBeats` (preferred|kept) s3/],
-  ['the epoch comes second', 18, [[`${EPOCH}\n  ${ZXID}`, `${ZXID}\n  ${EPOCH}`]], /your `voteBeats`/],
-  ['no tie-break', 0, [[NUMBER, 'return false;']], /your `voteBeats` kept s1 .* although s\d .* is the better vote/],
-  ['a vote beats its equal', 0, [[NUMBER, 'return candidate.leader >= mine.leader;']], /your `voteBeats` preferred/],
+  ['the epoch is forgotten', 'newer epoch', [[EPOCH, '']], /your `voteBeats` (preferred|kept) s3/],
+  ['the epoch comes second', 'newer epoch', [[`${EPOCH}\n  ${ZXID}`, `${ZXID}\n  ${EPOCH}`]], /your `voteBeats`/],
+  ['no tie-break', 'missed a write', [[NUMBER, 'return false;']], /your `voteBeats` kept s1 .* although s\d .* is the better vote/],
+  ['a vote beats its equal', 'missed a write', [[NUMBER, 'return candidate.leader >= mine.leader;']], /your `voteBeats` preferred/],
   [
     'any larger number will do',
-    3,
+    'higher ID has missed a write',
     [
       [EPOCH, 'if (candidate.peerEpoch > mine.peerEpoch) return true;'],
       [ZXID, 'if (candidate.zxid > mine.zxid) return true;'],
@@ -49,15 +50,27 @@ test.for<[string, number, Edited, RegExp]>([
   ],
   [
     'half is enough',
-    1,
+    'leader of 4 servers',
     [['> voters.length / 2', '>= voters.length / 2']],
     /your `containsQuorum` said that \{s\d, s\d\} is a quorum of \{s1, s2, s3, s4\}/,
   ],
-  ['nearly all are needed', 3, [['> voters.length / 2', '> voters.length - 1']], /your `containsQuorum` said that .* isn't a quorum/],
-])('the grader catches and explains a mistake: %s', async ([, seed, edits, says]) => {
-  const { marks, hidden } = await gradeOf('vote', solutionOf('vote', edits), 1, seed);
+  [
+    'nearly all are needed',
+    'of 3 servers restart',
+    [['> voters.length / 2', '> voters.length - 1']],
+    /your `containsQuorum` said that .* isn't a quorum/,
+  ],
+])('the grader catches and explains a mistake: %s', async ([, run, edits, says]) => {
+  const { marks, hidden } = await gradeOf('vote', solutionOf('vote', edits), 1, seedOfRun(VOTE_LAB, run));
   expect(hidden?.failed.length).toBeGreaterThan(0);
   expect(marks.flatMap(({ why }) => why).join('\n')).toMatch(says);
+});
+
+test('unsafe costs more than stuck, which costs more than a flaw that no run shows', async () => {
+  const pointsOf = async (edits: Edited): Promise<number> => (await gradeOf('vote', solutionOf('vote', edits), 19, 40_000)).points;
+  expect(await pointsOf([['voters.filter((v) => sids.includes(v))', 'sids.filter((sid) => voters.includes(sid))']])).toBe(90);
+  expect(await pointsOf([[ZXID, ZXID.replaceAll('.zxid', '.zxid % 2 ** 32')]])).toBe(68);
+  expect(await pointsOf([['> voters.length / 2', '>= voters.length / 2']])).toBe(42);
 });
 
 test.for([

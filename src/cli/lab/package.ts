@@ -6,7 +6,8 @@ import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { packageFolder } from '../package-root.ts';
 import { VERSION } from '../../base/version.ts';
-import { isApplicationLab, isCodeLab, isBugFindingLab, isProgramLab, PRACTICE_HUNT_RUNS, type Lab } from '../../lab/lab.ts';
+import { isApplicationLab, isCodeLab, isBugFindingLab, isProgramLab, PRACTICE_HUNT_RUNS, PRACTICE_RUNS, type Lab } from '../../lab/lab.ts';
+import { ROUND_RUNS } from '../../lab/hidden-settings.ts';
 import { PRACTICE_SEEDS } from '../../lab/replicated-log/plan.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
@@ -31,9 +32,8 @@ function optionsOf(lab: Lab): string {
   // `--out runs` keeps the failed runs for `zablab explain`. Runs of lab 7 are traces for the web UI.
   if (isBugFindingLab(lab)) return '--out runs';
   if (isApplicationLab(lab)) return `--runs ${PRACTICE_HUNT_RUNS} --out runs`;
-  // Enough to try each of a typical lock's hidden runs once.
-  if (isCodeLab(lab) && typeof lab.hidden === 'object') return '--runs 60 --out runs';
-  return isProgramLab(lab) ? `--runs ${PRACTICE_SEEDS} --out runs` : '--runs 40 --out runs';
+  if (isCodeLab(lab) && typeof lab.hidden === 'object') return `--runs ${PRACTICE_RUNS} --out runs`;
+  return `--runs ${isProgramLab(lab) ? PRACTICE_SEEDS : ROUND_RUNS} --out runs`;
 }
 
 /** Packs Zablab into the folder with `npm pack`. Throws InputError if npm fails. */

@@ -30,6 +30,8 @@ const within = '30s';
 /** How many requests of one function are swept. Only a lock that polls makes more. */
 const SWEPT_REQUESTS_MAX = 12;
 const LOSSES_IN_A_ROW = 6;
+/** A lag lasts up to 3 s more. After 20 s, the client would leave the lagging server by itself. */
+const LONG_LAG_MS = 15_000;
 /** The errors with which `acquire` may end when its session does. SYSTEMERROR stands for a code of the student's own. */
 const SESSION_ERRORS = ['SESSIONEXPIRED', 'CONNECTIONLOSS', 'NONODE', 'SYSTEMERROR'];
 
@@ -56,7 +58,9 @@ export const FIXED_SCENARIOS: readonly HiddenRunSetting[] = [
   scenario('One create is lost, and then the reply to the next', (cast) =>
     contend(cast, { acquire: LOSSES.map((loss) => ({ [loss]: { client: cast.second, op: 'create' } })) }, '2500ms'),
   ),
-  scenario('A client loses the reply to its create, and reconnects to a server that lags', laggingServer),
+  ...[100, LONG_LAG_MS].map((lagMs) =>
+    scenario('A client loses the reply to its create, and reconnects to a server that lags', (cast) => laggingServer(cast, lagMs)),
+  ),
 ];
 
 /** Counts the lock's requests in a run without faults, and returns runs that lose or delay each of them in turn. */
@@ -71,6 +75,7 @@ export function sweepRequests(submission: Submission): HiddenRunSetting[] {
   return [
     ...FUNCTIONS.flatMap((name) => sentAt(name).flatMap((_, skip) => LOSSES.map((loss) => loseOne(name, loss, skip)))),
     ...LOSSES.flatMap((loss) => sentAt('acquire').map((_, skip) => loseDuringRecovery(loss, skip))),
+    ...sentAt('acquire').map((_, skip) => loseWhileLagging(skip + 1)),
     ...(['acquire', 'release'] as const).flatMap((name) => opsOf(name).map((op) => loseMany(name, op))),
     ...beforeWait.flatMap((_, skip) => (skip === 0 ? [] : [releaseBefore(skip), leaveBefore(skip), expireBefore(skip)])),
   ];
@@ -129,11 +134,12 @@ function takeTurns({ first, second, third, root }: Cast): Lines {
 }
 
 /** The second client waits, writes, and releases, with faults before each of its functions. The third gets the lock only if it cleans up. */
-function contend({ first, second, third, root }: Cast, faults: Partial<Record<FunctionName, Lines>>, hold = '300ms'): Lines {
+function contend({ first, second, third, root }: Cast, faults: Partial<Record<FunctionName | 'waiting', Lines>>, hold = '300ms'): Lines {
   return [
     ...lock(first, root),
     ...(faults.acquire ?? []),
     ...ask(second, root),
+    ...(faults.waiting ?? []),
     { wait: hold },
     ...unlock(first, root),
     ...awaitTurn(second),
@@ -178,16 +184,25 @@ function loseMany(name: FunctionName, op: string): HiddenRunSetting {
   });
 }
 
-/** s2 accepts the session, but hasn't applied the create that s1 has. */
-function laggingServer(cast: Cast): Lines {
-  const client = cast.second;
+/** s2 accepts the session, but hasn't applied the create that s1 has. s1 then goes down, so every further attempt reaches s2 too. */
+function laggingServer(cast: Cast, leastLagMs: number, more: Lines = []): Lines {
+  const { second: client, root, below } = cast;
+  const lagMs = leastLagMs + below(3000);
   const acquire = [
     { move: { client, to: 's1' } },
     { wait: '200ms' },
-    { stall: { server: 's2', thread: 'CommitProcessor', for: '3s' } },
+    { stall: { server: 's2', thread: 'CommitProcessor', for: `${lagMs}ms` } },
     { 'lose-reply': { client, op: 'create' } },
+    ...more,
   ];
-  return contend(cast, { acquire }, '3500ms');
+  const waiting = [{ until: `${root}/${client}-* exists on s1`, within }, { wait: '20ms' }, { kill: 's1' }];
+  return contend(cast, { acquire, waiting }, `${lagMs + 500}ms`);
+}
+
+function loseWhileLagging(skip: number): HiddenRunSetting {
+  return scenario(`A client reconnects to a lagging server, and then request ${skip + 1} of acquire is lost`, (cast) =>
+    laggingServer(cast, LONG_LAG_MS, [{ 'lose-request': { client: cast.second, skip, optional: true } }]),
+  );
 }
 
 /** Ends while the request that follows `skip` others is still on its way. */

@@ -142,6 +142,8 @@ export const UNSAFE: Mistakes = {
 export const STUCK: Mistakes = {
   'creates again after a lost reply': ['reply to request 1 of acquire', edited([FOUND, '']), TWO_ZNODES],
   "doesn't sync before it looks for its znode": ['a server that lags', edited([SYNC, '']), TWO_ZNODES],
+  'sleeps instead of syncing': ['a server that lags', edited([SYNC, 'await zk.sleep(4500);']), TWO_ZNODES],
+  'takes a lost sync for a success': ['a lagging server, and then', edited([SYNC, 'await zk.sync(root).catch(() => {});']), TWO_ZNODES],
   "doesn't retry its create": [
     'again soon after',
     edited([SYNC, "throw Object.assign(new Error('lost'), { code: 'CONNECTIONLOSS' });"]),

@@ -10,6 +10,7 @@ import {
   isProgramLab,
   isScriptLab,
   PRACTICE_HUNT_RUNS,
+  PRACTICE_RUNS,
   type Lab,
   type ProgramLab,
 } from '../../../src/lab/lab.ts';
@@ -30,7 +31,7 @@ import { embedApplication } from '../../../src/lab/application/files.ts';
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
 function practiceRunCount(lab: Lab): number {
   if (isApplicationLab(lab)) return PRACTICE_HUNT_RUNS;
-  return isProgramLab(lab) ? PRACTICE_SEEDS : 60;
+  return isProgramLab(lab) ? PRACTICE_SEEDS : PRACTICE_RUNS;
 }
 
 interface Grading {
