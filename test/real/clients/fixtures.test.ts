@@ -86,6 +86,19 @@ suite('kazoo', findKazoo(), (python) => {
     );
   });
 
+  test(
+    'the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout',
+    { timeout: 300_000 },
+    async () => {
+      const project = createProject('.none');
+      copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
+      copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
+      writeFileSync(join(project, 'test_cases.py'), 'from conftest import test_swept\n');
+      const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
+      expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
+    },
+  );
+
   test("0.4.0's pytest fixture still works", { timeout: 300_000 }, async () => {
     const project = createProject('test_queue.py');
     copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
