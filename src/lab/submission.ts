@@ -38,7 +38,7 @@ export function openSubmission(lab: CodeLab, source: string, code: SandboxedCode
  * Opens the code that a scenario contains, and returns warnings. A key is a built-in lab's ID, an instructor's lab after `lab/`, or else the name
  * of the user's own bug. With its hash, that name can't be taken for a lab's.
  */
-export function openCodeInScenario(carried: CarriedCode, open: (source: string, file: string) => SandboxedCode): string[] {
+export function openCodeInScenario(carried: CarriedCode, open: (source: string, file: string) => SandboxedCode): InputError[] {
   return Object.entries(carried).flatMap(([key, source]) => {
     const file = `${key}.ts`;
     const lab = findLab(key);
@@ -60,7 +60,7 @@ export function withLabPrefixes(code: CarriedCode, { mutations = [], traceVersio
 }
 
 /** A run from an instructor's lab opens without the lab's directory, because the exports say which decisions they replace. */
-function openRules(key: string, source: string, open: () => SandboxedCode): string[] {
+function openRules(key: string, source: string, open: () => SandboxedCode): InputError[] {
   const isLab = key.startsWith(INSTRUCTOR_LAB_PREFIX);
   const id = isLab ? key.slice(INSTRUCTOR_LAB_PREFIX.length) : key.replace(/@[\da-f]{8}$/, '');
   if (!/^[\w.-]+$/.test(id))
@@ -79,5 +79,5 @@ function openRules(key: string, source: string, open: () => SandboxedCode): stri
   const { edits, warnings } = readCarriedRules(open(), id);
   addCustomMutation({ id, edits, carriedAs: customMutationName(id, source), isChange: true }, source, BUG_FREE_DECISIONS);
   // Code that a hunt has saved got its warnings then.
-  return key === id ? warnings.map(({ message }) => message) : [];
+  return key === id ? [...warnings] : [];
 }

@@ -5,12 +5,13 @@ import { RunCrashedError } from '../run/execute.ts';
 import { reproduceCommand } from './run-options.ts';
 import { formatRunSettings } from '../run/run-report.ts';
 import type { Terminal } from './terminal.ts';
+import { describeInputError } from './scenario-code.ts';
 
 const STACK_LINES = 4;
 
 export function reportError(error: unknown, terminal: Terminal): ExitCode {
   if (error instanceof InputError) {
-    terminal.err(`zablab: ${error.message}\n`);
+    terminal.err(`zablab: ${describeInputError(error, terminal)}\n`);
     return EXIT_CODE.badInput;
   }
   if (error instanceof RunCrashedError) terminal.err(formatCrashReport(error));

@@ -2,7 +2,7 @@
 import { closeSync, existsSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { packageFolder } from '../package-root.ts';
-import { escapeControlChars, closestMatch } from '../../base/text.ts';
+import { closestMatch } from '../../base/text.ts';
 import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { resolveLegacyName } from '../../scenario/legacy-names.ts';
@@ -20,6 +20,7 @@ import { embedPrograms } from '../../scenario/programs/embed.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { SCRIPT_FILE } from '../../programs/files.ts';
 import { HUNT_FILE, scenariosIn } from './scenario-files.ts';
+import { loadScenarioCode } from './scenario-code.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -42,10 +43,7 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
 /** Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text. */
 export async function readScenarioOrExperiment(named: string, terminal: Terminal): Promise<ScenarioInput> {
   const input = await readInput(named, terminal);
-  if (/^code[ \t]*:/m.test(input.text)) {
-    const { loadEmbeddedCode } = await import('../../lab/sandbox/embedded-code.ts');
-    for (const warning of await loadEmbeddedCode(input.text, input.file)) terminal.err(`zablab: warning: ${escapeControlChars(warning)}\n`);
-  }
+  await loadScenarioCode(input.text, input.file, terminal);
   await loadPrograms(input.text);
   return input;
 }

@@ -24,6 +24,7 @@ import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { assertInputsSurvive } from '../io/overwrite.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { isFolder, otherFilesIn, scenariosIn } from '../io/scenario-files.ts';
+import { describeInputError } from '../io/scenario-code.ts';
 
 export interface RunSeveralFlags extends ExperimentFlags {
   readonly junit?: string;
@@ -90,7 +91,7 @@ async function runQuietly(file: string, flags: RunSeveralFlags, terminal: Termin
     return { file, wrong, json: buildRunJson(run, file, played), again: reproduceCommand(run, file), why: why?.plain ?? '' };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return { file, wrong: error.message.split('\n'), json: null, again: '' };
+    return { file, wrong: describeInputError(error, terminal).split('\n'), json: null, again: '' };
   }
 }
 

@@ -6,7 +6,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { collectFiles, normalizeFileName, SCRIPT_FILE } from '../../programs/files.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 import { InputError, type SourceLocation } from '../input-error.ts';
-import { isRecord, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
+import { readPlainOrNull, isRecord, readYaml, valueAt, type YamlPath } from '../yaml-text.ts';
 import { replaceEntry } from '../edit-entry.ts';
 
 /** Reads a script file by its name relative to the scenario; null if there's none. */
@@ -20,7 +20,7 @@ export function isProgramPath(path: YamlPath): boolean {
 /** Returns the paths of the text's `program` keys. There are none if it isn't valid YAML, which its parser will report. */
 export function findProgramPaths(text: string): YamlPath[] {
   if (!/\bprogram["']?\s*:/.test(text)) return [];
-  const plain = tryReading(text);
+  const plain = readPlainOrNull(text);
   const clients = valueAt(plain, ['clients']);
   const paths = [...(Array.isArray(clients) ? clients.map((_, i) => ['clients', i, 'program']) : []), ['program']];
   return paths.filter((path) => valueAt(plain, path) !== undefined);
@@ -54,7 +54,7 @@ export function readProgram(path: string, place: SourceLocation, read: ProgramRe
 }
 
 function listEmbedded(text: string): { readonly path: YamlPath; readonly files: readonly (readonly [string, string])[] }[] {
-  const plain = tryReading(text);
+  const plain = readPlainOrNull(text);
   return findProgramPaths(text).flatMap((path) => {
     const files = valueAt(plain, path);
     return isRecord(files) ? [{ path, files: Object.entries(files).map(([name, source]) => [name, String(source)] as const) }] : [];
@@ -91,15 +91,6 @@ export function withProgram(text: string, path: YamlPath, files: ProgramFiles): 
   const json = JSON.stringify(files);
   const blocks = Object.entries(files).map(([name, source]) => `  ${name}: |\n${source.replace(/^(?=.)/gm, '    ')}`);
   const readable = `${replaceEntry(text, path, '').trimEnd()}\nprogram:\n${blocks.join('')}`;
-  const isExact = JSON.stringify(valueAt(tryReading(readable), path)) === json;
+  const isExact = JSON.stringify(valueAt(readPlainOrNull(readable), path)) === json;
   return isExact ? readable : replaceEntry(text, path, `program: ${escapeControlChars(json)}`);
-}
-
-function tryReading(text: string): unknown {
-  try {
-    return readYaml(text, 'scenario').plain;
-  } catch (error) {
-    if (error instanceof InputError) return null;
-    throw error;
-  }
 }

@@ -17,7 +17,7 @@ export function firstScenarioBug({ run }: Pick<State, 'run'>): string | undefine
 
 /** The lab whose code the scenario carries. Such code runs as a bug with a name such as `vote@1f6ab03c`. */
 function carriedLab(state: Pick<State, 'run' | 'scenario'>): string | undefined {
-  return /^code[ \t]*:/m.test(state.scenario.text) ? /^(.+)@/.exec(firstScenarioBug(state) ?? '')?.[1] : undefined;
+  return /\bcode["']?\s*:/.test(state.scenario.text) ? /^(.+)@/.exec(firstScenarioBug(state) ?? '')?.[1] : undefined;
 }
 
 /** The switch's labels, and the page that explains the bug. In lab 6, the code is a hidden bug and not the student's. */
