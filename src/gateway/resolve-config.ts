@@ -14,6 +14,8 @@ import { planTls, type TlsPlan } from './secure/tls-plan.ts';
 import { readZooCfg, type ZooCfg } from './zoo-cfg.ts';
 import { readSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
+import { describeLaterPatches } from '../simulation/releases.ts';
 
 export interface ServeRequest {
   /** Text of the scenario or zoo.cfg; null for three default servers. A zoo.cfg has one character per byte, as Java reads it. */
@@ -160,9 +162,11 @@ function parseSource({ source, readFile, config = [], properties, preset }: Serv
   const { text, file } = source ?? THREE_SERVERS;
   if (looksLikeZooCfg(text, file)) {
     const cfg = readZooCfg(text, file, properties, readFile, preset);
-    return { ...cfg, file, settings: cfg, preset: undefined, isPlain: true };
+    const differences = [...cfg.differences, ...describeAssumedReleases([preset ?? 'fixed'])];
+    return { ...cfg, file, settings: cfg, preset: undefined, isPlain: true, differences };
   }
-  const { document } = parseScenario(text, file);
+  const scenario = parseScenario(text, file);
+  const { document } = scenario;
   const servers = scenarioServers(document);
   return {
     scenario: text,
@@ -179,7 +183,7 @@ function parseSource({ source, readFile, config = [], properties, preset }: Serv
       tableSettingsOf(document).zoo.purgeIntervalMs,
       ...servers.map(({ preset }) => preset),
     ].every((said) => said === undefined),
-    differences: [],
+    differences: describeLaterPatches(scenario, preset),
   };
 }
 

@@ -21,6 +21,24 @@ const LAST_PATCH_BY_LINE: Readonly<Record<string, number>> = {
 /** Default target release of an upgrade. */
 export const NEWEST_RELEASE: string = '3.9.5';
 
+/** A later patch release of a known line counts as that line's last known one. Any other name stands for itself. */
+export function modeledRelease(name: string): string {
+  const [, line = '', patch] = /^(3\.\d)\.([1-9]\d?)$/.exec(name) ?? [];
+  const last = LAST_PATCH_BY_LINE[line];
+  return last !== undefined && Number(patch) > last ? `${line}.${last}` : name;
+}
+
+/** Returns a sentence, without its period, for each of these names that counts as another release. */
+export function describeAssumedReleases(names: readonly string[]): string[] {
+  const later = [...new Set(names)].filter((name) => modeledRelease(name) !== name);
+  return later.map((name) => `Zablab doesn't know what changed in ${name}, so it assumes the bugs of ${modeledRelease(name)}`);
+}
+
+/** The short form, which follows the release's number. It's empty for a known release. */
+export function assumedReleaseSuffix(name: string): string {
+  return modeledRelease(name) === name ? '' : ` (modeled as ${modeledRelease(name)})`;
+}
+
 /** Returns the releases down to `oldest`, newest first. */
 export function releasesSince(oldest: string): string[] {
   const all = Object.entries(LAST_PATCH_BY_LINE).flatMap(([line, last]) =>
@@ -36,7 +54,7 @@ export function sortReleases(releases: readonly string[]): string[] {
 
 /** Whether `versions` includes `release`. An empty text includes none. */
 export function isInReleases(versions: string, release: string): boolean {
-  const rank = rankOf(release);
+  const rank = rankOf(modeledRelease(release));
   return versions
     .split(', ')
     .filter((range) => range !== '')
@@ -52,14 +70,14 @@ export function isInReleases(versions: string, release: string): boolean {
  * comes back later in its own line.
  */
 export function fixingReleasesAfter(versions: string, release: string): string[] {
-  const all = ['master', ...releasesSince(release)].toReversed();
+  const all = ['master', ...releasesSince(modeledRelease(release))].toReversed();
   const lineOf = (each: string): string => each.split('.', 2).join('.');
   const has = (each: string | undefined): boolean => each !== undefined && isInReleases(versions, each);
   return all.filter((each, i) => has(all[i - 1]) && !all.slice(i).some((later) => lineOf(later) === lineOf(each) && has(later)));
 }
 
 export function isRelease(text: string): boolean {
-  return rankIfAny(text) !== null;
+  return rankIfAny(modeledRelease(text)) !== null;
 }
 
 /** Returns a release's position in version order. Throws InternalError if the release never existed. */

@@ -12,10 +12,11 @@ import { runArgumentsFromHeader } from '../simulation/recording-run.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { scenarioServers } from '../simulation/ensemble-spec.ts';
 import type { ProgramRuntime } from '../library/runtime.ts';
-import { readAppSettings, type AppSettings } from './app-settings.ts';
+import { warn, readAppSettings, type AppSettings } from './app-settings.ts';
 import { parseConnectString, FIRST_SERVER_ADDRESS } from './connect.ts';
 import type { SocketAddress } from './virtual-socket.ts';
 import type { TakeOverOptions } from './take-over-types.d.ts';
+import { describeLaterPatches } from '../simulation/releases.ts';
 
 /** Wall-clock time at which every run begins: 2026-01-01 UTC, in microseconds since 1970. It is fixed, so that equal seeds give equal runs. */
 const START_US = 1_767_225_600_000_000;
@@ -54,6 +55,7 @@ export function openAppSession(all: TakeOverOptions): AppSession {
     server: { ...settings.server, clientPorts: addresses.map(({ port }) => port).join(',') },
   });
   const { scenario, options: serving } = runArgumentsFromHeader(head);
+  for (const note of describeLaterPatches(scenario, preset)) warn(note);
   return { head, settings, addresses, run: openRun(scenario, { ...serving, ...(check === undefined ? {} : { check }) }) };
 }
 

@@ -18,7 +18,7 @@ const TLS = /^(?:zookeeper\.)?(?:secureClientPort|ssl\.|client\.portUnification)
 /** Warnings that this process has printed. A test may call `takeOver` for thousands of seeds. */
 const warned = new Set<string>();
 
-function warn(line: string): void {
+export function warn(line: string): void {
   if (!warned.has(line)) process.emitWarning(line, 'Zablab');
   warned.add(line);
 }

@@ -1,8 +1,9 @@
 /** Detects which ZooKeeper release the jars contain, and recognizes a class path that can't run a server. */
 import { spawnSync } from 'node:child_process';
-import { RELEASE_PRESETS } from '../mutations/presets.ts';
+import { isPreset } from '../mutations/presets.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { lastExceptionLine } from './startup-failure.ts';
+import { modeledRelease } from '../mutations/releases.ts';
 
 export interface ZooKeeperRelease {
   /** The version that the server reports, such as `3.9.4`. */
@@ -39,13 +40,11 @@ export function parseVersionOutput(output: string, classPath: string): ZooKeeper
   }
   const version = number + snapshot;
   if (version === MASTER_VERSION) return { version, preset: 'master' };
-  const ofLine = SUPPORTED_RELEASE_LINES.includes(line) ? RELEASE_PRESETS.filter((preset) => preset.startsWith(`${line}.`)) : [];
-  const preset = ofLine.includes(number) ? number : ofLine[0];
-  if (preset === undefined)
+  if (!SUPPORTED_RELEASE_LINES.includes(line) || !isPreset(number))
     throw jarError(
       `ZooKeeper ${version} isn't supported as a real server. Use a release from ${SUPPORTED_RELEASE_LINES[0]} to ${SUPPORTED_RELEASE_LINES.at(-1)}.`,
     );
-  return { version, preset };
+  return { version, preset: modeledRelease(number) };
 }
 
 /** Returns the error for a server log that shows an incomplete class path, or null. Such a failure says nothing about ZooKeeper. */

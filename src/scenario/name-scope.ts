@@ -20,7 +20,6 @@ export interface KnownNames {
   readonly outside: readonly string[];
   readonly realClients: RealClientNames;
   readonly sites: readonly string[];
-  readonly presets: readonly string[];
   readonly mutations: readonly string[];
   readonly properties: readonly string[];
   /** The names that `as` has given to paths. */

@@ -8,6 +8,7 @@ import { fillTemplate } from './rules/match.ts';
 import type { LogEvent, LogQuote } from './source.ts';
 import { correctClockSkew, buildLogTimeline, type LogTimeline } from './timeline.ts';
 import { longestSpan, findLeaderOverlaps, type LeaderOverlap } from './two-leaders.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
 
 export interface UnrecognizedWarning extends LogQuote {
   readonly server: string;
@@ -58,6 +59,7 @@ function fileCaveats({ name, lines, unread, firstUnread, isTruncated, isLog }: L
 function caveatsOf({ servers }: LogTimeline, omitted: number): string[] {
   const clocks = servers.filter(({ aheadMs }) => aheadMs !== 0);
   return [
+    ...describeAssumedReleases(servers.flatMap(({ release }) => release ?? [])).map((note) => `${note}.`),
     ...clocks.map(
       ({ name, aheadMs }) =>
         `${name}'s clock is ${roughDurationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead' : 'behind'}. Its times are corrected here.`,

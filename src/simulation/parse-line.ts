@@ -4,7 +4,6 @@
  */
 import { assert } from '../base/assert.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
-import { RELEASE_PRESETS } from '../mutations/presets.ts';
 import { validateScenarioNames } from '../scenario/check-names.ts';
 import type { ManualAction } from '../scenario/click.ts';
 import { applicationsOf } from '../ensemble/applications.ts';
@@ -140,7 +139,6 @@ function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
       outside,
       realClients: realClientNames(ensemble, parsed.lines),
       sites: siteNames(ensemble.spec.network),
-      presets: RELEASE_PRESETS,
       mutations: [],
       properties: [],
       pathNames: listPathNames(ensemble.world),

@@ -6,6 +6,7 @@ import { BUG_FREE_DECISIONS, type EnsembleSpec } from '../ensemble/spec.ts';
 import { sortMutations } from '../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type DecisionTable, type Mutation } from '../mutations/mutation.ts';
 import { presetMutations } from '../mutations/presets.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
 import { InputError } from '../scenario/input-error.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { refsInLine } from '../actions/line.ts';
@@ -37,19 +38,31 @@ function release(preset: string, mutations: readonly Mutation[]): DecisionTable 
 }
 
 /** Throws InputError if the scenario names a release that conflicts with the run's mutations. `preset` is the release of the run. */
-export function checkReleases({ document, lines, placeOf }: Scenario, preset: string, decisionsOf: DecisionsOf): void {
-  const { servers } = document.ensemble ?? {};
-  const listed = typeof servers === 'object' ? servers : [];
-  const named = [
-    ...listed.map((server, i) => ({ release: server.preset ?? preset, place: placeOf(['ensemble', 'servers', i, 'preset']) })),
-    ...lines.flatMap((line) =>
-      refsInLine(line).flatMap(({ names, text }) => (names === 'preset' ? [{ release: text, place: line.place }] : [])),
-    ),
-  ];
-  const flaw = named.find(({ release: name }) => name !== preset && decisionsOf(name) === null);
+export function checkReleases(scenario: Scenario, preset: string, decisionsOf: DecisionsOf): void {
+  const flaw = locateReleases(scenario, preset).find(({ release: name }) => name !== preset && decisionsOf(name) === null);
   if (flaw !== undefined)
     throw new InputError(
       flaw.place,
       `release ${flaw.release} conflicts with the bugs enabled in this run. Disable them or choose another release.`,
     );
+}
+
+/** The releases that the servers start with, and those that the script upgrades to. `preset` overrides the scenario's. */
+export function listNamedReleases(scenario: Scenario, preset = scenario.document.preset ?? 'fixed'): string[] {
+  return [preset, ...locateReleases(scenario, preset).map((each) => each.release)];
+}
+
+export function describeLaterPatches(scenario: Scenario, preset: string | null): string[] {
+  return describeAssumedReleases(listNamedReleases(scenario, preset ?? undefined));
+}
+
+function locateReleases({ document, lines, placeOf }: Scenario, preset: string) {
+  const { servers } = document.ensemble ?? {};
+  const listed = typeof servers === 'object' ? servers : [];
+  return [
+    ...listed.map((server, i) => ({ release: server.preset ?? preset, place: placeOf(['ensemble', 'servers', i, 'preset']) })),
+    ...lines.flatMap((line) =>
+      refsInLine(line).flatMap(({ names, text }) => (names === 'preset' ? [{ release: text, place: line.place }] : [])),
+    ),
+  ];
 }

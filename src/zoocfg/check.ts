@@ -7,6 +7,7 @@ import { findStartupError, formatStartupError } from './zoo-cfg-errors.ts';
 import { parseSettings, unknownSettingWarnings } from './zoo-cfg-settings.ts';
 import type { RawSetting } from '../scenario/settings/setting-handlers.ts';
 import { findZooCfgWarnings, NO_CLIENT_PORT_WARNING, type ZooCfgTarget } from './zoo-cfg-warnings.ts';
+import { describeAssumedReleases } from '../mutations/releases.ts';
 
 export interface ConfigCheck {
   readonly name: string;
@@ -190,7 +191,13 @@ function checkService(service: ComposeService, name: string, earlier: readonly C
     refusal === undefined
       ? checkZooCfg({ name, text, readFile: () => null }, settings, preset, { release: preset ?? release, sid }, unchecked)
       : refusedResult(name, refusal);
-  const notes = [...ignored.map((key) => `${key} has no effect, because this image doesn't read it.`), ...findConflicts(service, earlier)];
+  const isFirstOfRelease = preset === null && release !== null && earlier.every((other) => other.release !== release);
+  const assumed = describeAssumedReleases(isFirstOfRelease ? [release] : []).map((note) => `${note}.`);
+  const notes = [
+    ...assumed,
+    ...ignored.map((key) => `${key} has no effect, because this image doesn't read it.`),
+    ...findConflicts(service, earlier),
+  ];
   return { ...result, warnings: [...result.warnings, ...notes.map((each) => `${name}: warning: ${each}`)] };
 }
 

@@ -53,7 +53,8 @@ test.each(['3.4.15', '3.9', 'trunk', '3.5.0-alpha', '3.5.2-3.5.1', '3.4.0-3.4.1-
   '%s is rejected as a release range',
   (versions) => {
     expect(() => isInReleases(versions, '3.9.4')).toThrow(/is no/);
-    expect(isRelease(versions)).toBe(false);
+    // A user may name a later patch release, but a bug's range may not.
+    expect(isRelease(versions)).toBe(versions === '3.4.15');
   },
 );
 
@@ -70,8 +71,6 @@ test('the presets are fixed, master, and every release since 3.4.9, newest first
 
 test.each([
   ['3.4.8', '3.4.9'],
-  ['3.4.15', '3.4.14'],
-  ['3.8.7', '3.8.6'],
   ['v3.6.9', '3.6.4'],
   ['3.10.0', '3.9.5'],
   ['3.8', '3.8.0'],

@@ -55,7 +55,7 @@ test('a fork keeps the releases that servers had when it was made', () => {
 });
 
 test("a release that is unknown or conflicts with the run's mutations is rejected with its location", () => {
-  expect(() => runOf(SCRIPT.replace('to: 3.4.14', 'to: 3.4.99'))).toThrow(/"3\.4\.99"/);
+  expect(() => runOf(SCRIPT.replace('to: 3.4.14', 'to: 3.12.0'))).toThrow(/"3\.12\.0"/);
   expect(() => runOf(SCRIPT.replace('s2, preset: 3.9.5', 's2, preset: 3.9'))).toThrow(/"3\.9"/);
   const run = (): unknown => runOf(SCRIPT, { preset: 'fixed', mutations: ['ZOOKEEPER-2172'] });
   expect(run).toThrow('upgrade.yaml:3:57: release 3.9.5 conflicts');

@@ -6,6 +6,7 @@ import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
+import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
   full: 'Full: every kind of run',
@@ -155,7 +156,8 @@ export const emptySeedRangeError = (first: number, last: string): string =>
 export const undetectableBugsError = (mutations: readonly string[]): string =>
   `${mutations.join(' and ')} ${mutations.length === 1 ? "doesn't" : "don't"} violate any invariant, so a hunt would find nothing. Add another bug.`;
 
-export const presetName = (preset: string): string => (preset === 'fixed' ? 'All fixes' : `ZooKeeper ${preset}`);
+export const presetName = (preset: string): string =>
+  preset === 'fixed' ? 'All fixes' : `ZooKeeper ${preset}${assumedReleaseSuffix(preset)}`;
 
 export const changeName = (rules: readonly string[], servers: string): string =>
   `your change to ${joinWithAnd(rules)}${servers === '' ? '' : `, on ${servers} servers`}`;

@@ -56,7 +56,6 @@ export const silentLeaderText = ({ fromMs, toMs }: TimeSpan): string => `Still l
 export const twoLeadersText = ({ fromMs, toMs }: TimeSpan): string => `Two leaders for ${roughDurationText(toMs - fromMs)}`;
 export const removeFileLabel = (name: string): string => `Remove ${name}`;
 export const moreFilesText = (count: number): string => `${count} more`;
-export const knownBugText = (id: string): string => `This release has ${id}, which can cause this`;
 export const simulatedReleaseText = (preset: string): string => `Simulated as ZooKeeper ${preset}`;
 export const outcomeText = (outcome: string): string => outcome.replace(/^no /, 'No ');
 export const stepThroughText = (shown: number, all: number): string =>

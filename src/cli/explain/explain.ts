@@ -30,6 +30,7 @@ import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { explainWithReplays } from '../../explain/explain-violation.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
   readonly against?: string;
@@ -40,6 +41,7 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const read = await readRunInput(named, choices, terminal);
   const { scenario, options } = read;
   const run = openRun(scenario, options);
+  warnOfAssumedReleases(terminal, run.preset, scenario);
   const isSilent = json === true || quiet === true;
   const result = await terminal.atOnce(() => (against === undefined ? runToEnd(run) : nullOnInternalError(() => runToEnd(run))));
   const violation = result && violationToExplain(scenario, result);

@@ -26,6 +26,7 @@ import { explainViolationSteps, type ViolationSteps } from './steps.ts';
 import { openTraceFile } from '../run/trace-file.ts';
 import { assertNotInput, keepOriginal } from '../io/overwrite.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ReportFlags extends OutputFlags {
   readonly out: string;
@@ -54,6 +55,7 @@ interface ReportContents {
 export async function reportCommand(named: string, flags: ReportFlags, terminal: Terminal): Promise<ExitCode> {
   const runs = parseOnsetRuns(flags.onset);
   const opened = await readRunInput(named, {}, terminal);
+  warnOfAssumedReleases(terminal, opened.options.preset, opened.scenario);
   ensureWritableDirectory('--out', flags.out);
   assertNotInput('--out', join(flags.out, 'trace.ndjson'), [named]);
   const progress = makeProgressLine(terminal);

@@ -20,6 +20,7 @@ import { keepOriginal } from '../io/overwrite.ts';
 import { withSeed } from '../../scenario/edit-entry.ts';
 import { tenthsText } from '../../text/time.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ShrinkFlags extends OutputFlags {
   readonly out?: string;
@@ -46,6 +47,7 @@ export async function shrinkCommand(named: string, flags: ShrinkFlags, terminal:
   }
   const isComplete = await runShrinkPasses(open, terminal);
   const smallest = currentShrinkResult(open);
+  warnOfAssumedReleases(terminal, undefined, smallest.scenario);
   const code = await carryCode(smallest.text, smallest.result.mutations);
   const shrunk = { ...smallest, text: code.text };
   const worked: ShrinkOutcome = { open, shrunk, code, isComplete, wallMs: performance.now() - start };

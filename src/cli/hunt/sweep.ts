@@ -24,6 +24,7 @@ import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { DEFAULT_BUDGET_MS, parseBudget, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
 import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'strategy', 'shard', 'queue', 'resume', 'coverage'] as const;
 const SEEDS_MAX = 100_000;
@@ -105,6 +106,7 @@ async function readSweptScenario(named: string, { set = [], preset, mutate }: Hu
   const own = parseScenario(text, file);
   if (own.lines.length === 0) throw usageError('needs a scenario with a script. To hunt with random faults, leave it out.');
   const chosen = parseRunOptions({ ...(preset === undefined ? {} : { preset }), ...(mutate === undefined ? {} : { mutate }) }, link);
+  warnOfAssumedReleases(terminal, chosen.preset, own);
   let changed = writeSweptText(own, chosen, link?.clicks ?? []);
   // Findings are saved in another folder.
   const servers = own.document.ensemble?.servers;

@@ -14,6 +14,7 @@ import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
 import { expectedViolations } from '../../simulation/outcome.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface HuntTarget {
   readonly base: HuntBaseScenario | null;
@@ -27,12 +28,14 @@ export interface HuntTarget {
 export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
   const { fromScript = false, set = [] } = flags;
   if (named === undefined) {
+    warnOfAssumedReleases(terminal, flags.preset);
     if (!fromScript && set.length === 0) return { base: null, code: null, suggestsSweep: false };
     const example = 'For example: zablab hunt failures/leader-crash --from-script';
     throw new InputError(wholeFileLocation(fromScript ? '--from-script' : '--set'), `needs a scenario or a link. ${example}`);
   }
   const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
   const scenario = parseScenario(text, file);
+  warnOfAssumedReleases(terminal, flags.preset ?? link?.choices.preset, scenario);
   const { document } = scenario;
   const code = document.code === undefined ? null : text;
   // A script that expects a violation already shows its bug, so a sweep has nothing to add.

@@ -39,7 +39,10 @@ export function overwriteError(flag: string, path: string): InputError {
 
 /** For a command that may replace a scenario with a new version of it, such as `shrink a.yaml --out a.yaml`. */
 export function keepOriginal(output: string, input: string, terminal: Terminal): void {
-  if (!isAmong(output, [input])) return;
+  if (isAmong(output, [input])) keepCopy(output, terminal);
+}
+
+export function keepCopy(output: string, terminal: Terminal): void {
   let copy = `${output}.orig`;
   for (let i = 2; existsSync(copy); i++) copy = `${output}.${i}.orig`;
   copyFileSync(output, copy);

@@ -5,7 +5,7 @@ import { findInvariant, INVARIANT_NAMES } from '../../properties/names.ts';
 import { BUG_FREE_DECISIONS } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations, MUTATIONS } from '../../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type Mutation } from '../../mutations/mutation.ts';
-import { presetMutations, RELEASE_PRESETS } from '../../mutations/presets.ts';
+import { isPreset, presetMutations, RELEASE_PRESETS } from '../../mutations/presets.ts';
 import { DURATION_FORM, formatDuration, parseDuration } from '../../base/duration.ts';
 import { InputError, unknownNameMessage } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
@@ -50,11 +50,9 @@ export function parseRunOptions(flags: RunFlags, link: RunLink | null): RunOptio
   const { seed, preset, mutate, until, mode, check } = { ...link?.choices, ...flags };
   const blame = (key: keyof RunFlags): string => (key in flags ? flagName(key) : `link, ${key}`);
   if (seed === '') throw inputError(blame('seed'), "can't be empty. Use any string or number, such as 7.");
-  if (preset !== undefined && !RELEASE_PRESETS.includes(preset))
-    throw inputError(blame('preset'), unknownNameMessage('preset', preset, RELEASE_PRESETS));
   return {
     ...(seed === undefined ? {} : { seed }),
-    ...(preset === undefined ? {} : { preset }),
+    ...(preset === undefined ? {} : { preset: parsePreset(preset, blame('preset')) }),
     ...(mutate === undefined ? {} : { mutations: parseMutations(mutate, preset ?? 'fixed', blame('mutate')) }),
     ...(until === undefined ? {} : { untilUs: parseTimeFlag(until, blame('until')) }),
     ...(check === undefined ? {} : { check: parseInvariantIds(check, blame('check')) }),
@@ -62,6 +60,10 @@ export function parseRunOptions(flags: RunFlags, link: RunLink | null): RunOptio
     ...(flags.maxData === undefined ? {} : { dataMbMax: parseMegabytes(flags.maxData) }),
     ...(link === null ? {} : { entries: readClicks(link.clicks) }),
   };
+}
+
+export function parsePreset(name: string, blamed: string): string {
+  return isPreset(name) ? name : parseChoice(name, RELEASE_PRESETS, blamed, 'preset');
 }
 
 function parseMegabytes(text: string): number {

@@ -11,7 +11,7 @@ import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
 import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT, type SettingText } from '../../text/settings.ts';
 import { makeBugCatalogEntry, bugScenarioId } from '../../text/bugs/entry.ts';
 import { bugDocument, scenarioDocument, settingDocument } from '../../text/search/documents.ts';
-import { searchDocuments, makeSearchIndex } from '../../text/search/search-index.ts';
+import { releasesInQuery, searchDocuments, makeSearchIndex } from '../../text/search/search-index.ts';
 import { indirectMatches, type MatchReason } from '../../text/search/match-reasons.ts';
 import { explainLogMessage } from '../../serverlog/rules/match.ts';
 import { unsupportedSettings } from '../../scenario/settings/setting-table.ts';
@@ -24,6 +24,7 @@ import { parseChoice } from '../io/run-options.ts';
 import { listBuiltInScenarios, readBuiltInScenario } from '../io/scenario-input.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { isModelOnly, markBugId, modelOnlyMark } from '../../text/bugs/model-only.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ListFlags extends OutputFlags {
   readonly search?: string;
@@ -64,6 +65,7 @@ export function listCommand(kind: string | undefined, flags: ListFlags, terminal
     flags.search === undefined
       ? buildLists(kinds)
       : searchLists(buildLists(SEARCHABLE_KINDS.filter((each) => kinds.includes(each))), flags.search);
+  for (const release of releasesInQuery(flags.search ?? '')) warnOfAssumedReleases(terminal, release);
   if (kind === undefined && flags.search === undefined)
     printResult(terminal, flags, { json: list, answer: formatCounts(list), rest: COUNTS_ADVICE });
   else

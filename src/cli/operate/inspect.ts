@@ -6,7 +6,6 @@ import { zxidHex } from '../../base/zxid.ts';
 import { compareDirectories, type ZxidRangeWithHolders } from '../../datadir/compare.ts';
 import type { LogFile, SnapshotFile } from '../../datadir/directory.ts';
 import type { ZxidRange } from '../../datadir/log-file.ts';
-import { RELEASE_PRESETS } from '../../mutations/presets.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import {
   buildDirectoryReport,
@@ -24,11 +23,12 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import type { InspectJson } from './inspect-json.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { isAbridged, printResult, type OutputFlags } from '../io/printer.ts';
-import { parseChoice } from '../io/run-options.ts';
+import { parsePreset } from '../io/run-options.ts';
 import { SCENARIO_BYTES_MAX } from '../io/scenario-input.ts';
 import { makeProgressLine, formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { isDataFile } from '../../datadir/server-directories.ts';
 import { overwriteError } from '../io/overwrite.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface InspectFlags extends OutputFlags {
   readonly preset?: string;
@@ -46,8 +46,9 @@ export function inspectCommand(paths: readonly string[], flags: InspectFlags, te
     );
   if (flags.save !== undefined) assertWritableFile('--out', flags.save);
   if (flags.save !== undefined && existsSync(flags.save) && isServerFile(basename(flags.save))) throw overwriteError('--out', flags.save);
-  const preset = flags.preset === undefined ? undefined : parseChoice(flags.preset, RELEASE_PRESETS, '--preset', 'preset');
+  const preset = flags.preset === undefined ? undefined : parsePreset(flags.preset, '--preset');
   const servers = readDataDirectories(paths, flags, terminal);
+  warnOfAssumedReleases(terminal, preset);
   const next = predictStart(servers, preset);
   const history = compareDirectories(servers.map(({ directory }) => directory));
   printResult(terminal, flags, {

@@ -5,6 +5,7 @@ import { adviceForEvent, shortExceptionText, type IncidentReport } from '../../s
 import { RULE_WEIGHTS } from '../../serverlog/rules/rule.ts';
 import type { LogEvent, LogQuote } from '../../serverlog/source.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
+import { modeledRelease } from '../../mutations/releases.ts';
 
 const quote = z.strictObject({ file: z.string(), line: z.number(), at: z.string(), message: z.string(), exception: z.string().nullable() });
 
@@ -45,6 +46,8 @@ export const logsJson = z.strictObject({
       /** Null if no line shows whether a server or a client wrote the log. */
       role: z.enum(['server', 'client']).nullable(),
       release: z.string().nullable(),
+      /** The release whose bugs are assumed, if `release` is later than the last known one of its line. */
+      modeledAs: z.string().optional(),
     }),
   ),
   /** Times at which two servers led. */
@@ -119,6 +122,7 @@ function reportJsonWithoutEvents({
       clockAheadMs: aheadMs,
       role,
       release,
+      ...(release !== null && modeledRelease(release) !== release && { modeledAs: modeledRelease(release) }),
     })),
     twoLeaders: twoLeaders.map(({ old, next, fromMs, toMs, clients }) => ({
       old,

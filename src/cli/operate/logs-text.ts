@@ -1,7 +1,7 @@
 /** Prints an incident report: the verdict first, then the timeline. */
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { occurrencesText, type Finding } from '../../serverlog/diagnosis/finding.ts';
+import { knownBugText, occurrencesText, type Finding } from '../../serverlog/diagnosis/finding.ts';
 import { formatTimeOfDay, hasDate } from '../../serverlog/read/timestamp.ts';
 import {
   formatLogEvent,
@@ -78,10 +78,10 @@ function formatListItem(marker: string, text: string, columns: number): string {
   return `${marker}${wrapText(text, columns, ' '.repeat(marker.length)).trimStart()}\n`;
 }
 
-function stepsOf({ steps, scenario, bug }: Finding): string[] {
+function stepsOf({ steps, scenario, bug, release }: Finding): string[] {
   return [
     ...steps,
-    ...(bug === null ? [] : [`This release has ${bug}, which can cause this: zablab run ${bugScenarioId({ id: bug })}`]),
+    ...(bug === null ? [] : [`${knownBugText(bug, release)}: zablab run ${bugScenarioId({ id: bug })}`]),
     ...(scenario === null ? [] : [`Simulate this kind of failure: zablab run ${scenario}`]),
   ];
 }

@@ -18,6 +18,8 @@ export const releasesJson = z.strictObject({
       }),
     )
     .readonly(),
+  /** Requested releases that are later than the last known one of their line. The other fields name that one instead. */
+  assumed: z.array(z.strictObject({ release: z.string(), modeledAs: z.string() })).optional(),
   /** Bugs in any of these releases, the most harmful first. Equally harmful bugs are sorted by how often a hunt finds them. */
   defects: z
     .array(

@@ -1,8 +1,8 @@
 /** `zablab releases`: lists the known bugs of ZooKeeper releases, the most harmful first, and the effect of an upgrade on them. */
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import { BUG_IMPACTS, type Mutation } from '../../mutations/mutation.ts';
-import { RELEASE_PRESETS } from '../../mutations/presets.ts';
-import { isInReleases, NEWEST_RELEASE, fixingReleasesAfter } from '../../mutations/releases.ts';
+import { isPreset, RELEASE_PRESETS } from '../../mutations/presets.ts';
+import { describeAssumedReleases, modeledRelease, isInReleases, NEWEST_RELEASE, fixingReleasesAfter } from '../../mutations/releases.ts';
 import { UNMODELED_BUGS } from '../../text/bugs/descriptions.ts';
 import { bugEvidenceOf } from '../../text/bugs/evidence.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
@@ -15,17 +15,27 @@ import { formatReleasesOverview, formatReleaseDetails } from './releases-text.ts
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { parseChoice } from '../io/run-options.ts';
 import { listBuiltInScenarios } from '../io/scenario-input.ts';
-import type { Terminal } from '../io/terminal.ts';
+import { wrapText, type Terminal } from '../io/terminal.ts';
 
 /** All presets except `fixed`, which is not a release. */
 const RELEASES = RELEASE_PRESETS.filter((preset) => preset !== 'fixed');
 
 export function releasesCommand(named: readonly string[], flags: OutputFlags, terminal: Terminal): ExitCode {
-  const requested = [...new Set(named.map((name) => parseChoice(name, RELEASES, 'releases', 'release')))];
-  const found = buildReleasesJson(requested.length === 0 ? RELEASES : requested, upgradePairs(requested));
+  const requested = [...new Set(named.map(parseRelease))];
+  const assumed = [...new Set(named)].map((release) => ({ release, modeledAs: modeledRelease(release) }));
+  const found = {
+    ...buildReleasesJson(requested.length === 0 ? RELEASES : requested, upgradePairs(requested)),
+    assumed: assumed.filter(({ release, modeledAs }) => release !== modeledAs),
+  };
+  const notes = describeAssumedReleases(named).map((note) => `${wrapText(`${note}.`, terminal.columns, '')}\n`);
   const text = (requested.length === 0 ? formatReleasesOverview : formatReleaseDetails)(found, isDetailed(flags), terminal);
-  printResult(terminal, flags, { json: found, ...text });
+  printResult(terminal, flags, { json: found, ...text, answer: notes.join('') + text.answer });
   return EXIT_CODE.ok;
+}
+
+/** The answer is about the known release, because nothing is known about a later one. */
+function parseRelease(name: string): string {
+  return parseChoice(isPreset(name) ? modeledRelease(name) : name, RELEASES, 'releases', 'release');
 }
 
 type UpgradePair = readonly [from: string, to: string];

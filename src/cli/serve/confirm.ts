@@ -11,6 +11,7 @@ import { checkRealServerName, resolveClassPath } from './real-flags.ts';
 import type { RunFlags } from '../io/run-options.ts';
 import { printResult } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ConfirmFlags extends Pick<RunFlags, 'seed' | 'preset' | 'mutate'> {
   readonly real: string;
@@ -33,6 +34,7 @@ export async function confirmCommand(named: string, flags: ConfirmFlags, termina
   const start = performance.now();
   const { scenario, options } = await readRunInput(named, flags, terminal);
   checkRealServerName(flags.real, scenario);
+  warnOfAssumedReleases(terminal, options.preset, scenario);
   const keepIn = flags.keep === undefined ? null : newFolder(flags.keep);
   if (flags.record !== undefined) assertWritableFile('--record', flags.record);
   if (keepIn !== null) tryNewFolder(keepIn);

@@ -8,6 +8,7 @@ import { parseRunOptions } from '../io/run-options.ts';
 import { readFileWithLimit } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { relativeFileReader, decodeLatin1 } from './zoo-cfg-file.ts';
+import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface ConfigCheckFlags {
   readonly check?: readonly string[];
@@ -18,6 +19,7 @@ export interface ConfigCheckFlags {
 export function checkConfigFiles({ check: files = [], preset: named, quiet }: ConfigCheckFlags, terminal: Terminal): ExitCode {
   const { preset = null } = parseRunOptions(named === undefined ? {} : { preset: named }, null);
   const results = files.flatMap((file) => checkFile(file, preset));
+  if (quiet !== true) warnOfAssumedReleases(terminal, named);
   for (const { name, outcome, verdict } of results) {
     const line = escapeControlChars(`${name}: ${verdict}`);
     if (outcome === 'unchecked' || outcome === 'skipped' || outcome === 'summary') terminal.err(`zablab: ${line}\n`);

@@ -1,6 +1,6 @@
 /** A finding is one problem in the logs, with its evidence. */
 import { pluralize } from '../../base/english.ts';
-import { isInReleases, isRelease } from '../../mutations/releases.ts';
+import { isInReleases, isRelease, modeledRelease } from '../../mutations/releases.ts';
 import { MUTATIONS } from '../../mutations/catalog.ts';
 import type { LogRule, RuleWeight } from '../rules/rule.ts';
 import type { LogQuote, TimeSpan } from '../source.ts';
@@ -22,6 +22,8 @@ export interface Finding {
   readonly steps: readonly string[];
   readonly scenario: string | null;
   readonly bug: string | null;
+  /** The release that the log names, if it has a `bug`. */
+  readonly release?: string | null;
   /** Number of log entries that show the problem. */
   readonly count: number;
   /** How many of those differ from the title, because they name another server, file, or value. */
@@ -39,6 +41,12 @@ export interface Finding {
 export function knownBugInRelease({ bug }: LogRule, release: string | null): string | null {
   if (bug === undefined || release === null || !isRelease(release)) return null;
   return MUTATIONS.some(({ id, versions }) => id === bug && isInReleases(versions, release)) ? bug : null;
+}
+
+/** Nobody has checked whether a later patch release still has the bug. */
+export function knownBugText(bug: string, release: string | null = null): string {
+  if (release === null || modeledRelease(release) === release) return `This release has ${bug}, which can cause this`;
+  return `${modeledRelease(release)} has ${bug}, which can cause this, and ${release} may have it too`;
 }
 
 /** Such as "3 times", or "once, and 5 similar entries". */

@@ -127,6 +127,7 @@ function findingOf(all: readonly ServerRuleMatches[]): Finding[] {
       steps: (rule.steps ?? []).map((step) => text(step)),
       scenario: rule.scenario ?? null,
       bug: knownBugInRelease(rule, server.release),
+      release: server.release,
       count,
       similar: count - repeats,
       atMs: quote.atMs,

@@ -16,20 +16,24 @@ import { hasOwnMutations } from '../verdict.ts';
 import { expectedViolations } from '../outcome.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import { describeOpenWarning } from './program-warnings.ts';
+import { describeAssumedReleases } from '../../mutations/releases.ts';
+import { listNamedReleases } from '../releases.ts';
+import { serverProgramOf } from '../../ensemble/server-program.ts';
 
 /** Returns them in the order of the file. Until the run `isOver`, it leaves out whatever could still happen. */
 export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: boolean): RunWarning[] {
   const { scenario, seed } = run;
   const { account, decided } = simulation.monitor.outcome;
   const inPrograms = account.programWarnings.map(describeOpenWarning).map(programWarning);
+  const assumed = assumedReleaseWarnings(run, simulation);
   // Nobody wrote a counterexample's lines, and most of them are meant to fail.
-  if (scenario.document.traceHash !== undefined) return inPrograms;
+  if (scenario.document.traceHash !== undefined) return [...assumed, ...inPrograms];
   // A lesson's steps continue its script.
   const isFinal = isOver && scenario.document.beats === undefined;
   const happened = isDemonstration(run, simulation, isOver)
     ? []
     : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : [])];
-  const found = [...misreadSeed(scenario, seed), ...account.misread, ...happened, ...inPrograms];
+  const found = [...assumed, ...misreadSeed(scenario, seed), ...account.misread, ...happened, ...inPrograms];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
   for (const warning of found) if (!failed.has(warning.place) && !warnings.some((each) => isRepeat(each, warning))) warnings.push(warning);
@@ -45,6 +49,13 @@ function isDemonstration(run: Run, { ensemble, monitor: { checker } }: ScenarioS
   if (expected.length === 0) return false;
   if (!isOver || !hasOwnMutations(run) || checker.violations.some(({ property }) => expected.includes(property))) return true;
   return finalPropertyReports(checker, ensemble).some(({ id, status }) => status === 'violated' && expected.includes(id));
+}
+
+/** A click or the library may have upgraded a server to a release that the scenario doesn't name. */
+function assumedReleaseWarnings({ scenario, preset }: Run, { ensemble }: ScenarioSimulation): RunWarning[] {
+  const running = ensemble.world.nodes.flatMap((node) => serverProgramOf(node)?.preset ?? []);
+  const notes = describeAssumedReleases([...listNamedReleases(scenario, preset), ...running]);
+  return notes.map((text) => ({ kind: 'not-modeled', text, place: NO_PLACE }));
 }
 
 function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunWarning[] {

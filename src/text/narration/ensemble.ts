@@ -18,6 +18,7 @@ import { timeoutText, timeSpanText } from '../time.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { thereIsNo } from '../../base/english.ts';
 import { EVERY_PACKET } from '../../actions/fault-settings.ts';
+import { assumedReleaseSuffix } from '../../mutations/releases.ts';
 
 function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   const parts = [match.packet ?? 'packet'];
@@ -161,6 +162,7 @@ export function describeActionNote({ action, upshot: result, packets }: ActionNo
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
   if (result === 'already' && action.type !== 'recover')
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
+  if (action.type === 'upgrade') return words + assumedReleaseSuffix(action.to);
   if (packets === undefined || action.type !== 'packets') return words;
   const some =
     action.times === 1 ? '' : action.times === EVERY_PACKET ? ` (${packets.done} in all)` : ` (${packets.done} of up to ${action.times})`;

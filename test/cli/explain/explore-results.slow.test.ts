@@ -1,6 +1,6 @@
 // The results that `explore` says clients can see.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -177,4 +177,15 @@ test('a saved schedule delivers a stale reply before the COMMIT that would contr
   const { out } = await zablab(['run', file, '--level', 'detail']);
   expect(out).toMatch(/bob +get \/x → "0".*s2 +applies 1\.\d/s);
   expect(out).not.toMatch(/s2 +replies .*get \/x → "0".*s2 +applies .*bob +get \/x → "0"/s);
+});
+
+test('a second search warns of the results that it replaces or leaves behind, and deletes none', async () => {
+  const folder = newFolder();
+  const stdin = scenarioOf([{ alice: 'set /x 1' }], { clients: APART });
+  const explore = async (): Promise<string> => (await zablab(['explore', '-', '--out', join(folder, 'r.yaml')], { stdin })).err;
+  expect([await explore(), await explore()]).toEqual(['', '']);
+  for (const name of ['r-result-1.yaml', 'r-result-2.yaml', 'rr-result-3.yaml']) writeFileSync(join(folder, name), '# mine');
+  const warnings = await explore();
+  expect(warnings).toMatch(/replacing \S+r-result-1\.yaml[^]*warning: \S+r-result-2\.yaml is left from before/);
+  for (const name of ['r-result-1.yaml.orig', 'r-result-2.yaml']) expect(readFileSync(join(folder, name), 'utf8')).toBe('# mine');
 });

@@ -46,7 +46,7 @@ test('serve --check accepts a purge interval with a unit only for master', async
   expect(await check('--preset', 'master')).toMatchObject({ code: 0, err: '' });
   for (const flags of [[], ['--preset', '3.9.5']])
     expect(await check(...flags)).toMatchObject({ code: 1, out: expect.stringMatching(/: refused: .*"24h" \(autopurge\.purgeInterval: /) });
-  expect(await check('--preset', '3.9.99')).toMatchObject({ code: 2 });
+  expect(await check('--preset', '3.12.0')).toMatchObject({ code: 2 });
 });
 
 test('serve --check warns about unknown keys alongside its result', async () => {

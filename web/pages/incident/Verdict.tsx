@@ -1,6 +1,6 @@
 /** The incident report: the likely root cause, its evidence, and what to do, followed by the timeline. */
 import type { ReactElement } from 'react';
-import { occurrencesText, type Finding } from '../../../src/serverlog/diagnosis/finding.ts';
+import { knownBugText, occurrencesText, type Finding } from '../../../src/serverlog/diagnosis/finding.ts';
 import { hasDate } from '../../../src/serverlog/read/timestamp.ts';
 import { NO_ROOT_CAUSE } from '../../../src/serverlog/report.ts';
 import type { Incident } from '../../../src/view/incident.ts';
@@ -8,7 +8,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { openFromLibrary } from '../../run/open-run.ts';
 import { addressOf } from '../../store/route.ts';
-import { knownBugText, coverageText, dateText, INCIDENT_TEXT, UNRECOGNIZED_NOTE } from '../../text/incident.ts';
+import { coverageText, dateText, INCIDENT_TEXT, UNRECOGNIZED_NOTE } from '../../text/incident.ts';
 import { IncidentTimeline } from './IncidentTimeline.tsx';
 import { QuotedLogLine } from './QuotedLine.tsx';
 
@@ -74,7 +74,7 @@ function Evidence({ cause: { evidence } }: { readonly cause: Finding }): ReactEl
 }
 
 function RecommendedSteps({
-  cause: { steps, scenario, bug },
+  cause: { steps, scenario, bug, release },
   incident,
 }: {
   readonly cause: Finding;
@@ -96,7 +96,7 @@ function RecommendedSteps({
           </p>
         );
       })}
-      {bug !== null && <a href={addressOf('bug', bug)}>{knownBugText(bug)}</a>}
+      {bug !== null && <a href={addressOf('bug', bug)}>{knownBugText(bug, release)}</a>}
       {scenario !== null && (
         <Button variant="primary" icon="play" onPress={() => openFromLibrary(scenario)}>
           {INCIDENT_TEXT.simulate}

@@ -8,39 +8,43 @@ import { PALETTE_TEXT } from '../../text/palette.ts';
 import { labelWords } from './query-words.ts';
 import '../../pages/docs/bundled-pages.ts';
 import { buildPaletteSections } from './sections.ts';
+import { AssumedReleases } from '../../pages/search/AssumedReleases.tsx';
 
 export function PaletteResults({ query }: { readonly query: string }): ReactElement {
   // Read the state only once, so that the list doesn't change while the run plays.
   const [state] = useState(getState);
   const sections = useMemo(() => buildPaletteSections(state, query), [state, query]);
   return (
-    <Menu
-      className="palette-results"
-      aria-label={PALETTE_TEXT.results}
-      autoFocus="first"
-      renderEmptyState={() => <p>{PALETTE_TEXT.nothing(query)}</p>}
-    >
-      {sections.map(({ group, commands }) => (
-        <MenuSection key={group} id={group}>
-          <Header className="ui-menu-title">{PALETTE_TEXT.groups[group]}</Header>
-          {commands.map(({ label, hint, icon = 'arrow', keys, run }, i) => {
-            const id = `${query}/${group}/${i}`;
-            const onAction = (): void => {
-              showPopup(null);
-              run();
-            };
-            return (
-              <MenuItem key={id} id={id} className="ui-item" textValue={label} onAction={onAction}>
-                <Icon name={icon} />
-                <span slot="label">{highlightMatches(label, query)}</span>
-                <span slot="description">{highlightMatches(hint ?? '', query)}</span>
-                {keys !== undefined && <kbd>{keys}</kbd>}
-              </MenuItem>
-            );
-          })}
-        </MenuSection>
-      ))}
-    </Menu>
+    <>
+      <AssumedReleases query={query} />
+      <Menu
+        className="palette-results"
+        aria-label={PALETTE_TEXT.results}
+        autoFocus="first"
+        renderEmptyState={() => <p>{PALETTE_TEXT.nothing(query)}</p>}
+      >
+        {sections.map(({ group, commands }) => (
+          <MenuSection key={group} id={group}>
+            <Header className="ui-menu-title">{PALETTE_TEXT.groups[group]}</Header>
+            {commands.map(({ label, hint, icon = 'arrow', keys, run }, i) => {
+              const id = `${query}/${group}/${i}`;
+              const onAction = (): void => {
+                showPopup(null);
+                run();
+              };
+              return (
+                <MenuItem key={id} id={id} className="ui-item" textValue={label} onAction={onAction}>
+                  <Icon name={icon} />
+                  <span slot="label">{highlightMatches(label, query)}</span>
+                  <span slot="description">{highlightMatches(hint ?? '', query)}</span>
+                  {keys !== undefined && <kbd>{keys}</kbd>}
+                </MenuItem>
+              );
+            })}
+          </MenuSection>
+        ))}
+      </Menu>
+    </>
   );
 }
 
