@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { runCommand, workbench } from './workbench.ts';
+import { runCommand, titled, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -17,5 +19,25 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.lesson').waitFor();
     expect(page.url()).toContain('lessons/04-');
     expect(bench.problems).toEqual([]);
+  });
+
+  test('a link from another site opens in both boxes without contacting it, and Share says so', async () => {
+    let connections = 0;
+    const other = createServer((socket) => ((connections += 1), socket.destroy())).listen(0, '127.0.0.1');
+    onTestFinished(() => void other.close());
+    await once(other, 'listening');
+    const site = `http://127.0.0.1:${(other.address() as AddressInfo).port}/zablab/`;
+    const page = await bench.open('#docs=tutorial');
+    const box = page.getByRole('searchbox', { name: 'Search the docs' });
+    await box.fill('3.9.7');
+    await page.getByText('so it assumes the bugs of 3.9.5').waitFor();
+    await box.fill(`${site}#s=basics/first-steps&seed=1&e=100`);
+    await box.press('Enter');
+    await titled(page, 'First steps').waitFor();
+    await runCommand(page, `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`, /Open this link/);
+    await titled(page, 'Leader crash').waitFor();
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    await page.getByText('can paste the link into its search box').waitFor();
+    expect([page.url().startsWith(bench.address), connections, bench.problems]).toEqual([true, 0, []]);
   });
 });

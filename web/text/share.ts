@@ -7,9 +7,16 @@ import { invariantLabel } from '../../src/properties/names.ts';
 /** Longest link, in characters, that other programs reliably accept. */
 const LINK_LENGTH_MAX = 8000;
 
+const LOCAL_ADDRESS = /^file:|^https?:\/\/(?:(?:[\w.-]+\.)?localhost|127(?:\.\d+){3}|0\.0\.0\.0|\[::1?\])[:/]/;
+
 export const SHARE_TEXT = {
   link: 'Link to this moment',
   linkHint: 'The link contains the scenario, the seed, your actions, and the current event. Nothing is uploaded.',
+  /** Empty unless the link has an address that only this computer can open. */
+  receiver: (address: string): string =>
+    LOCAL_ADDRESS.test(address)
+      ? 'This address is on your own computer, so the receiver has to run Zablab too, and can paste the link into its search box.'
+      : '',
   test: 'Test',
   testHint: 'A short scenario that repeats the run up to here, and expects the same result.',
   image: 'Picture',

@@ -13,6 +13,9 @@ import { DocText } from './DocText.tsx';
 import { docChapters, registerDocImages, findPage, type DocPage } from './pages.ts';
 import { currentAddress } from './moved-addresses.ts';
 import { splitIntoPassages } from './passages.ts';
+import { AssumedReleases } from '../search/AssumedReleases.tsx';
+import { openPastedLink, readPastedLink } from '../search/pasted-link.ts';
+import { PALETTE_TEXT } from '../../text/palette.ts';
 import './bundled-pages.ts';
 import './docs.css';
 
@@ -51,6 +54,7 @@ export function DocsPage(): ReactElement {
             placeholder={DOCS_TEXT.search}
             value={query}
             onChange={(event) => setQuery(event.target.value)}
+            onKeyDown={({ key }) => key === 'Enter' && openPastedLink(query) && clear()}
           />
         </label>
         <TableOfContents key={id} current={id} onFollow={clear} />
@@ -120,10 +124,18 @@ function Page({ id }: { readonly id: string }): ReactElement {
 }
 
 function SearchResults({ query, onFollow }: { readonly query: string; readonly onFollow: () => void }): ReactElement {
-  const hits = useMemo(() => searchSite(query), [query]);
+  const link = readPastedLink(query);
+  const hits = useMemo(() => (link === null ? searchSite(query) : []), [query, link]);
+  if (link !== null)
+    return (
+      <a className="docs-hit" href={link} onClick={onFollow}>
+        <b>{PALETTE_TEXT.openLink}</b> <span>{PALETTE_TEXT.openLinkHint}</span>
+      </a>
+    );
   return (
     <>
       <h1>{hits.length === 0 ? DOCS_TEXT.nothing(query) : DOCS_TEXT.results(query)}</h1>
+      <AssumedReleases query={query} />
       {hits.map((hit, rank) => (
         <a key={rank} className="docs-hit" href={addressOfResult(hit)} onClick={onFollow}>
           <b>{hit.title === hit.page ? hit.title : `${describeSource(hit)} › ${hit.title}`}</b> <span>{hit.text}</span>

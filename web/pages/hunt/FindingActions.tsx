@@ -60,7 +60,11 @@ function SharedLink({ address, isCopied }: Shared): ReactElement {
   return (
     <>
       <output className="small">{isCopied ? HUNT_TEXT.copied : HUNT_TEXT.notCopied}</output>
-      <CopyableText title={HUNT_TEXT.link} text={address} hint={SHARE_TEXT.length(address.length)} />
+      <CopyableText
+        title={HUNT_TEXT.link}
+        text={address}
+        hint={`${SHARE_TEXT.receiver(address)} ${SHARE_TEXT.length(address.length)}`.trim()}
+      />
       <CopyableText title={HUNT_TEXT.terminal} text={linkCommand('explain', address)} hint="" />
     </>
   );

@@ -24,7 +24,7 @@ export function LessonShare({ step }: { readonly step: number }): ReactElement {
   const snippet = address === '' ? '' : iframeSnippet(embedAddress(address, []), SHARE_TEXT.frameTitle, EMBED_HEIGHT);
   return (
     <div className="share-content">
-      <CopyableText title={GUIDE_TEXT.shareLink} text={address} hint={GUIDE_TEXT.shareHint} />
+      <CopyableText title={GUIDE_TEXT.shareLink} text={address} hint={`${GUIDE_TEXT.shareHint} ${SHARE_TEXT.receiver(address)}`.trim()} />
       <CopyableText title={SHARE_TEXT.embed} text={snippet} hint="" />
       {step > 1 && (
         <label>

@@ -8,6 +8,10 @@ import { useStore } from '../../store/store.ts';
 import { PALETTE_TEXT } from '../../text/palette.ts';
 import { usePopup } from '../../run/use-popup.ts';
 import { withLibrary } from '../../run/load-library.ts';
+import { readPastedLink } from '../../pages/search/pasted-link.ts';
+
+/** A link may be much longer. */
+const QUERY_LENGTH_MAX = 500;
 
 const Results = lazy(async () => ({ default: (await withLibrary(import('./Results.tsx'))).PaletteResults }));
 
@@ -24,13 +28,13 @@ function Search(): ReactElement {
   const showsRun = useStore(hasRunBar);
   return (
     <Autocomplete inputValue={query} onInputChange={setQuery}>
-      <TextField className="palette-field" aria-label={PALETTE_TEXT.prompt} maxLength={500} autoFocus>
+      <TextField className="palette-field" aria-label={PALETTE_TEXT.prompt} autoFocus>
         <Icon name="find" />
         {/* oxlint-disable-next-line jsx-a11y/prefer-tag-over-role, jsx-a11y/role-has-required-aria-props -- Input is an input, and Autocomplete adds aria-controls. */}
         <Input role="combobox" aria-expanded placeholder={PALETTE_TEXT.prompt} />
       </TextField>
       <Suspense fallback={null}>
-        <Results query={query} />
+        <Results query={readPastedLink(query) === null ? query.slice(0, QUERY_LENGTH_MAX) : query} />
       </Suspense>
       {showsRun && (
         <p className="palette-foot">

@@ -11,6 +11,8 @@ import { SITE_COMMANDS } from './frame-commands.ts';
 import { matchesQueryWords, labelWords } from './query-words.ts';
 import { COMMAND_SOURCES } from './sources.ts';
 import { commandsFromQuery } from './typed-commands.ts';
+import { openPastedLink, readPastedLink } from '../../pages/search/pasted-link.ts';
+import { PALETTE_TEXT } from '../../text/palette.ts';
 
 const GROUPS: readonly PaletteCommand['group'][] = ['fault', 'go', 'run', 'view', 'open'];
 /** Each section shows this many commands before anything is typed. */
@@ -25,6 +27,10 @@ export interface PaletteSection {
 
 /** Commands for the run are offered only while it's on the screen, so that nothing changes out of sight. */
 export function buildPaletteSections(state: State, query: string): PaletteSection[] {
+  if (readPastedLink(query) !== null) {
+    const run = (): void => void openPastedLink(query);
+    return [{ group: 'open', commands: [{ group: 'open', label: PALETTE_TEXT.openLink, hint: PALETTE_TEXT.openLinkHint, run }] }];
+  }
   const showsRun = hasRunBar(state) && state.run !== null;
   const commands = [...(showsRun ? COMMAND_SOURCES.flatMap((source) => source(state)) : []), ...FILE_COMMANDS, ...SITE_COMMANDS];
   if (query.trim() === '') return groupIntoSections(GROUPS, commands, SUGGESTIONS_PER_SECTION);

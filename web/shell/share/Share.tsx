@@ -26,7 +26,11 @@ export function ShareOptions(): ReactElement {
   }, [address]);
   return (
     <div className="share-content" ref={content}>
-      <CopyableText title={SHARE_TEXT.link} text={address} hint={`${SHARE_TEXT.linkHint} ${SHARE_TEXT.length(address.length)}`.trim()} />
+      <CopyableText
+        title={SHARE_TEXT.link}
+        text={address}
+        hint={`${SHARE_TEXT.linkHint} ${SHARE_TEXT.receiver(address)} ${SHARE_TEXT.length(address.length)}`.trim()}
+      />
       {isScenario && (
         <section>
           <h2>{SHARE_TEXT.test}</h2>
