@@ -51,7 +51,7 @@ export const listText = (names: readonly string[], noun: string): string =>
 /** The sentences that are true of the state, the most informative first. A caption that's already showing may stay while it's among them. */
 export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cursor' | 'live' | 'light'>): [Caption, ...Caption[]] {
   const { condition } = live;
-  const prefix = light.first === null ? '' : `${light.first.id} was violated. `;
+  const prefix = light.first === null ? '' : 'An invariant was violated. ';
   const captionOf = (sentence: string): Caption => ({
     // Figures don't count, except for those in names.
     key: prefix + sentence.replaceAll(/\b[\d.]+ [mµ]?s\b/g, ''),
