@@ -146,7 +146,7 @@ test('a violation in another placement is only a warning', async () => {
     '--states',
     '20000',
   );
-  expect(warnings).toContainEqual(expect.stringMatching(/^I-\w+ is violated with alice on /));
+  expect(warnings).toContainEqual(expect.stringMatching(/^I-\w+ \(.+\) is violated with alice on /));
 });
 
 test('--out saves a run for each result, whose link opens at the race', async () => {

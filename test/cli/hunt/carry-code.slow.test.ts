@@ -155,10 +155,10 @@ test.for([
   ['export const leaderAppliesAt = "never";', /leaderAppliesAt must be one of commit, proposal/],
   ['export default { id: "x", edits: [{ plan: "flushPlan", insert: "x", before: "end" }] };', /isn't an edit/],
   ['export const commits = () => process.pid > 0;', /'?process'? is not defined/],
-] as const)('carried code is named when it fails: %s', async ([source, message]) => {
+] as const)('carried code is located when it fails: %s', async ([source, message]) => {
   const { code, err } = await zablab(['run', '-'], { stdin: carrying(source) });
   expect(err).toMatch(message);
-  expect([code, err.includes('carried.ts')]).toEqual([2, true]);
+  expect([code, /<stdin>:\d+:\d+: /.test(err)]).toEqual([2, true]);
 });
 
 test("the editor checks a draft with its own code, and shows the code's errors at its key", async () => {
