@@ -4,7 +4,7 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
-import { taskForLab } from '../../src/lab/directory/load.ts';
+import { taskForLab, withoutHiddenFiles } from '../../src/lab/directory/load.ts';
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -12,7 +12,9 @@ import { edited } from './log/edits.ts';
 import { FIXES, REPAIRED, STARTER } from './repair/fixes.ts';
 import { skipPacking } from './skip-packing.ts';
 
-const grade = (source: string) => gradeInSandbox({ ...taskForLab(requireLab('5', 'test')), source, file: 'repair.ts', seed: 1, seeds: 3 });
+const LAB = requireLab('5', 'test');
+const grade = (source: string, files = LAB.files) =>
+  gradeInSandbox({ ...taskForLab({ ...LAB, files }), source, file: 'repair.ts', seed: 1, seeds: 3 });
 const pointsOf = async (source: string): Promise<number[]> => (await grade(source)).marks.map(({ points }) => points);
 
 test('each fix earns the points of one scenario, and all three pass the hunt', async () => {
@@ -22,7 +24,8 @@ test('each fix earns the points of one scenario, and all three pass the hunt', a
 
 test('the hunt catches a fix that only suits its scenario', async () => {
   const [, [separate, atomic]] = FIXES;
-  const { marks } = await grade(edited(REPAIRED, [[atomic, separate.replace(';', ".catch(ignore('CONNECTIONLOSS'));")]]));
+  const source = edited(REPAIRED, [[atomic, separate.replace(';', ".catch(ignore('CONNECTIONLOSS'));")]]);
+  const { marks } = await grade(source, withoutHiddenFiles(LAB));
   expect(marks.map(({ points }) => points)).toEqual([10, 10, 10, 0]);
   expect(marks[3]).toMatchObject({
     why: [expect.stringContaining('shop failed an assertion')],

@@ -47,16 +47,24 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
 export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, GradedItem[]> {
   const { source, scenarios, seed, seeds, isPractice = false } = task;
   const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
-  const failures = embedded.map(findFailure);
+  const failures = embedded.slice(0, scenarios.length).map(findFailure);
   const marks = scenarios.map(({ file }, i): GradedItem => {
     const of = publicPoints(lab, i, scenarios.length);
     return lap({ title: file, points: failures[i] === null ? of : 0, of, ...(failures[i] ?? PASSED) });
   });
   const failure = marks.some(({ why }) => why.length > 0)
     ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
-    : (failures.find((each) => each !== null) ?? (yield* hunt(embedded, seed, seeds)));
+    : (findFirstFailure(embedded.slice(scenarios.length)) ?? (yield* hunt(embedded, seed, seeds)));
   const of = lab.points.hidden;
   return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
+}
+
+function findFirstFailure(scenarios: readonly PublicScenario[]): Failure | null {
+  for (const scenario of scenarios) {
+    const failure = findFailure(scenario);
+    if (failure !== null) return failure;
+  }
+  return null;
 }
 
 /** Runs a scenario that has its programs in it. Returns null if it passes. */

@@ -1,0 +1,27 @@
+name: A worker pauses, another loses its session, and so does the frontend
+program: starter.ts
+clients:
+  - { name: frontend, run: frontend, timeout: 4s, start: none }
+  - { name: worker, count: 2, run: worker, timeout: 4s, start: none, spare: 1 }
+  - { name: shop, program: shop.ts, run: shop, timeout: 4s, start: none, faults: [] }
+  - { name: setup, timeout: 4s, faults: [] }
+script:
+  - until: all serving
+  - setup: multi { create /queue; create /claims; create /state; create /balance 0 }
+  - setup: close
+  - start: [frontend, worker1, shop]
+  - until: shop reports asked worker1
+  - pause: worker1
+  - start: worker2
+  - until: shop reports booked above 1
+    within: 30s
+  - resume: worker1
+  - until: shop reports asked worker2
+  - kill: worker2
+  - expire: frontend
+  - until: shop reports asked worker1
+    within: 30s
+  - expire: worker1
+  - until: shop reports booked above 3
+    within: 30s
+  - start: worker2

@@ -1,0 +1,35 @@
+// The graders of labs 1 to 5, on answers that nobody picked. `npm run mutate:labs` tries more of them, with a much longer hunt.
+
+import { expect, test } from 'vitest';
+import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
+import { passesWithRecipe } from '../../src/lab/lock/judge.ts';
+import { repeats } from '../support/sample.ts';
+import { sampleChanges } from './changed-answers/changes.ts';
+import { checkAnswer } from './changed-answers/check.ts';
+import { huntLong, randomLockScenario } from './changed-answers/long-hunt.ts';
+
+const changeOf = (lab: string, title: string) => sampleChanges(lab, '', Infinity).find((change) => change.title.includes(title))!;
+
+test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, 'fixed sample', repeats(10, 2))))(
+  'a random change gets the points that a hunt would give it: $lab, line $title',
+  async (change) => {
+    expect((await checkAnswer(change, repeats(100, 10))).gap).toBeNull();
+  },
+);
+
+test.for([
+  ['vote', '2 → (3)'],
+  ['sync', '→ peerLastZxid >= lastProcessedZxid'],
+  ['repair', "→ ignore('NONODE', 'BADVERSION')"],
+  ['repair', "→ { set: '/balance', data: String(Number(text) + price) }"],
+  ['repair', "role: 'accepting' })); → ;"],
+] as const)('a scripted situation exposes a change that random runs can miss: %s, %s', async ([lab, title]) => {
+  const { graded, points } = await checkAnswer(changeOf(lab, title), 0, lab === 'repair' ? 0 : undefined);
+  expect([graded, points < 60]).toEqual(['unsafe', true]);
+});
+
+test('the hunt finds an unsafe answer and a stuck one by itself', () => {
+  expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });
+  expect(huntLong('lock', changeOf('lock', '→ (() => zk.delete(own))()').source, 20)).toMatchObject({ harm: 'stuck' });
+  expect([0, 1, 2].filter((seed) => !passesWithRecipe(LOCK_LAB, randomLockScenario(seed)))).toEqual([]);
+});
