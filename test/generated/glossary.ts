@@ -25,8 +25,6 @@ export function glossaryPage(): string {
   const section = (title: string, lines: string[]) => [`## ${title}`, '', '| Term | Meaning |', '|---|---|', ...lines, ''];
   const about =
     "[Concepts](concepts.md) shows how Zablab's terms fit together. In a lesson, click one of ZooKeeper's to see its definition.";
-  const labelled =
-    '"Model-labelled" has nothing to do with the model of ZooKeeper. It marks a judgment that a language model made, and no person.';
-  const page = ['# Glossary', '', about, '', ...section("Zablab's terms", own), labelled, '', ...section("ZooKeeper's terms", rows)];
+  const page = ['# Glossary', '', about, '', ...section("Zablab's terms", own), ...section("ZooKeeper's terms", rows)];
   return page.join('\n');
 }
