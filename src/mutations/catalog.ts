@@ -73,6 +73,7 @@ import { commitMissedBeforeUptodate } from './bugs/uptodate-commit-point.ts';
 import { voteWithoutEpoch } from './bugs/vote-without-epoch.ts';
 import { watchAfterRead } from './bugs/watch-after-read.ts';
 import { watchNotRearmed } from './bugs/watch-not-rearmed.ts';
+import { writeWaitsForOldVoters } from './bugs/write-waits-for-old-voters.ts';
 import { zookeeper1090 } from './bugs/zookeeper-1090.ts';
 import { zookeeper1154 } from './bugs/zookeeper-1154.ts';
 import { zookeeper1156 } from './bugs/zookeeper-1156.ts';
@@ -255,6 +256,7 @@ export const MUTATIONS: readonly Mutation[] = [
   rootTrackedUnderTwoPaths,
   sequenceNumberSticks,
   readOnlyServesUncommitted,
+  writeWaitsForOldVoters,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -118,6 +118,10 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     about: ['failures/leader-in-minority', 'basics/election-of-three', 'I-LIVE'],
   },
   {
+    words: ['writes hang after reconfig'],
+    about: ['bugs/write-waits-for-old-voters', 'I-STUCK'],
+  },
+  {
     words: ['reconfig refused', 'add a server', 'remove a server', 'replace a server'],
     log: ['KeeperErrorCode = NewConfigNoQuorum', 'KeeperErrorCode = ReconfigInProgress', 'KeeperErrorCode = ReconfigDisabled'],
     about: ['basics/members-change', 'services/replace-three-of-five', 'I-CFG'],

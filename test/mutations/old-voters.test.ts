@@ -1,0 +1,12 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+
+test('a second reconfig that waits behind the stranded write commits with it', () => {
+  const text = readFileSync('scenarios/bugs/write-waits-for-old-voters.yaml', 'utf8')
+    .replace(/^mutations: .*$/m, 'check: [I-SPEC, I-DUR, I-RULE, I-CAUSE]')
+    .replace('  - calm: all\n', '  - calm: all\n  - alice: reconfig -remove 1\n    expect: ok\n  - bob: set /a 2\n')
+    .replace('violates: I-LIVE', '/a = 2 on s3');
+  expect(runToEnd(openRun(parseScenario(text, 'second.yaml')))).toMatchObject({ ok: true, violation: null });
+});
