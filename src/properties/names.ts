@@ -42,6 +42,7 @@ export const INVARIANT_NAMES: Readonly<Record<PropertyId, InvariantNames>> = {
   'I-WORK': { name: 'working-ensemble', title: 'a recovered ensemble works' },
   'I-APP': { name: 'application', title: 'the application keeps its rules' },
   'I-TIME': { name: 'leader-timeouts', title: 'leaders keep their time limits' },
+  'I-STUCK': { name: 'intact-quorum', title: 'an intact quorum makes progress' },
 };
 
 const isInvariantId = (id: string): id is PropertyId => Object.hasOwn(INVARIANT_NAMES, id);

@@ -5,7 +5,8 @@
  */
 import { assert } from '../base/assert.ts';
 import { counterOf, epochOf, type Zxid } from '../base/zxid.ts';
-import { isQuorum, type QuorumVerifier } from '../zookeeper/zab/quorum-verifier.ts';
+import type { QuorumVerifier } from '../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from './quorum.ts';
 
 /** Stands for a server, an epoch, or a history that isn't known yet. */
 export const NONE = -1;
@@ -183,7 +184,7 @@ export function serversWhere<T>(zab: Zab, byServer: readonly T[], test: (entry: 
 
 export function isQuorumOf({ verifier }: Config, servers: readonly Server[]): boolean {
   const sids = servers.map(({ sid }) => sid);
-  return isQuorum(verifier, sids);
+  return formsQuorum(verifier, sids);
 }
 
 export function at<T>(entries: readonly (T | undefined)[], index: number): T {

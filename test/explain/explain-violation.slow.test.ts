@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest';
 import { notesOf, type EventNote } from '../../src/actions/note.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
-import { logView } from '../../src/ensemble/views.ts';
+import { logView, serverView } from '../../src/ensemble/views.ts';
+import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
+import { addCustomMutation } from '../../src/mutations/custom-mutations.ts';
 import { PROPERTY_IDS, type Violation } from '../../src/properties/catalog.ts';
 import { parseScenario, type Scenario } from '../../src/scenario/parse-scenario.ts';
 import { explainViolation } from '../../src/explain/explain-violation.ts';
@@ -47,6 +49,10 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
     const { record } = ensemble.world;
     if (record.id !== event || record.at !== at) flaws.push(`"${title}" is out of order`);
     if (/undefined|NaN|nobody|\[object/.test(`${title} ${text} ${sequel}`)) flaws.push(`"${title}" has a placeholder`);
+    const sitting = /(\w+) still leads epoch \d+, so there are two leaders/.exec(text)?.[1];
+    const leads = (name: string) =>
+      ensemble.servers.some((each) => each.name === name && serverView(ensemble, each.node).state === 'LEADING');
+    if (sitting !== undefined && !leads(sitting)) flaws.push(`"${text}" isn't true`);
     if (title.includes(' truncates ') && zxids.some((zxid) => has(node, zxid))) flaws.push(`"${title}" isn't true`);
     for (const [pattern, isProof] of CLAIMS) {
       const match = pattern.exec(title);
@@ -91,7 +97,7 @@ test('every violation of every bug has three to five true steps, and together th
   });
   expect(flaws).toEqual([]);
   // The tests of applications' hunts explain I-APP.
-  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME']);
+  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-STUCK']);
 });
 
 test.for([
@@ -122,4 +128,40 @@ test("an explanation works in slices, so a long run doesn't block its caller", (
   const scenario = read('bugs/newer-epoch-ignored');
   const work = explainViolation(scenario, {}, earliestViolation(runToEnd(openRun(scenario)))!);
   expect([work.next().done, work.next().done]).toEqual([false, false]);
+});
+
+function withQuorumRule(id: string, to: (sids: readonly number[], voters: readonly number[]) => boolean, text: string): Scenario {
+  const bug = addCustomMutation({ id, edits: [{ layer: 'zab', set: 'containsQuorum', to }] }, '', BUG_FREE_DECISIONS);
+  return parseScenario(`name: own\nmutations: ${bug.id}\n${text}`, 'own.yaml');
+}
+
+test.for([
+  ['the old leader commits', 's4'],
+  ['the new leader commits', 's1'],
+] as const)('a step says that two servers lead if %s', ([, server]) => {
+  const scenario = withQuorumRule(
+    'half',
+    (sids, voters) => 2 * sids.length >= voters.length,
+    `ensemble: { servers: 4 }
+clients: [{ name: alice, servers: ${server}, timeout: 40s }]
+script: [until: all serving, alice: create /a, partition: [[s1, s2${server === 's1' ? ', alice' : ''}]], wait: 15s, alice: set /a 1, kill: [s1, s2], kill: s3, start: s3,
+  wait: 1s, kill: s4, start: s4, wait: 5s]`,
+  );
+  const explanation = explain(scenario);
+  expect(flawsOf(scenario, explanation)).toEqual([]);
+  expect(explanation.steps.map(({ text }) => text).join(' ')).toContain('s4 still leads epoch 1, so there are two leaders.');
+});
+
+test.for([
+  ['isolate: s2, { alice: set /a 1, async: true }, wait: 5s', 'A request hangs although a quorum is intact'],
+  ['kill: s3, wait: 5min', 'An intact quorum elects no leader'],
+] as const)('I-STUCK is explained after "%s"', ([lines, headline]) => {
+  const scenario = withQuorumRule(
+    'unanimous',
+    (sids, voters) => sids.length === voters.length,
+    `check: I-STUCK\nclients: [{ name: alice, servers: s1 }]\nscript: [until: all serving, alice: create /a, ${lines}]`,
+  );
+  const explanation = explain(scenario);
+  expect(explanation.headline).toBe(headline);
+  expect(flawsOf(scenario, explanation)).toEqual([]);
 });

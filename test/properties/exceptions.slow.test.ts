@@ -5,7 +5,7 @@ import { checkDeadlines, checkEndOfRun, checkNote, firstViolation, makeChecker }
 import { makeWorldReader } from '../../src/properties/ensemble-reader.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
-import { EXCEPTIONS, type Alteration } from './exceptions.ts';
+import { change, EXCEPTIONS, script, type Alteration } from './exceptions.ts';
 
 function violation(id: PropertyId, text: string, { note: alter = (note) => note, reader, spec }: Alteration) {
   const run = openRun(parseScenario(text, id));
@@ -25,4 +25,21 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
 test.for(EXCEPTIONS)('%s: "%s" is excused only if "%s"', ([id, , , scenario, ...outside]) => {
   expect(violation(id, scenario, {})).toBeNull();
   for (const alteration of outside) expect(violation(id, scenario, alteration)).not.toBeNull();
+});
+
+/** Alice writes once the ensemble has settled, while s2's restart still counts as recent. */
+const afterFault = (head = '') => script(['kill: s2', 'start: s2', 'wait: 20s', 'alice: set /a 1', 'alice: set /a 2'], head);
+const isLastWrite = (note: { operation: { op: string }; result: unknown }) => JSON.stringify(note.result).includes('"version":2');
+const failsWith = (error: string) => change('client-returned', (note) => (isLastWrite(note) ? { error } : {}));
+const thenSees = (fields: object) => change('client-returned', (note) => (isLastWrite(note) ? [{}, { server: 0, ...fields }] : {}));
+
+test.for([
+  ['SESSIONMOVED', failsWith('SESSIONMOVED')],
+  ['SESSIONEXPIRED', failsWith('SESSIONEXPIRED')],
+  ['the end of a connection that has worked since', thenSees({ type: 'client-state', state: 'CONNECTING', why: 'eof' })],
+] as const)('neither a recent fault nor a limit on requests excuses %s', ([, alteration]) => {
+  for (const head of ['', 'ensemble: { request_throttle_max_requests: 5 }']) {
+    expect(violation('I-CAUSE', afterFault(head), {})).toBeNull();
+    expect(violation('I-CAUSE', afterFault(head), alteration)).not.toBeNull();
+  }
 });

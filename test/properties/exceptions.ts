@@ -15,7 +15,7 @@ export interface Alteration {
 
 type Exception = readonly [id: PropertyId, excused: string, onlyIf: string, scenario: string, ...outside: Alteration[]];
 
-const change = <T extends NoteType>(type: T, to: (note: NoteOf<T>) => object | object[]): Alteration => ({
+export const change = <T extends NoteType>(type: T, to: (note: NoteOf<T>) => object | object[]): Alteration => ({
   note: (note) => (note.type === type ? [to(note as NoteOf<T>)].flat().map((fields) => ({ ...note, ...fields })) : note),
 });
 const hide = (type: NoteType) => change(type, () => []);
@@ -27,7 +27,7 @@ const defaultSettings: Alteration = { spec: () => ({ server: {} }) };
 const falseAlarm = (name: string) => readFileSync(`test/properties/false-alarms/${name}.yaml`, 'utf8');
 
 /** Alice is on the follower s1, and Bob is on the leader s3. */
-function script(lines: readonly string[], head = ''): string {
+export function script(lines: readonly string[], head = ''): string {
   const all = ['until: all serving', 'alice: create /a', 'bob: sync /', ...lines].map((line) => `  - ${line}\n`);
   return `name: exception\n${head}\nclients: [{ name: alice, servers: s1 }, { name: bob, servers: s3 }]\nscript:\n${all.join('')}`;
 }
@@ -77,6 +77,13 @@ export const EXCEPTIONS: readonly Exception[] = [
     asFollower,
   ],
   [
+    'I-FIFO',
+    'A late commit of a request from an earlier connection',
+    "It's an empty multi, or the container manager's kind of request",
+    falseAlarm('empty-multi-after-a-move'),
+    change('broadcast', ({ txn }) => ('txns' in txn.body ? { txn: { ...txn, body: { type: 'delete', path: '/a' } } } : {})),
+  ],
+  [
     'I-MONO',
     'Older data than the client has seen',
     'The client has a new session',
@@ -97,6 +104,13 @@ export const EXCEPTIONS: readonly Exception[] = [
           ? { ...note, session: 'same' }
           : note,
     },
+  ],
+  [
+    'I-MONO',
+    'A reply with zxid 0',
+    "It's a refusal by `enableEagerACLCheck`",
+    falseAlarm('eager-refusal-without-a-zxid'),
+    change('client-returned', ({ zxid }) => (zxid === 0 ? { error: 'NONODE' } : {})),
   ],
   [
     'I-CODE',
@@ -256,10 +270,25 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-CAUSE',
-    'A lost role, connection, or session, or a slow reply',
+    'A lost role or connection, or a slow reply',
     "A fault that can reach it ended at most `initLimit` + 2 × `syncLimit` ticks ago, and the ensemble hasn't settled since",
     script(['isolate: s1', 'wait: 15s']),
     noFaults,
+  ],
+  [
+    'I-CAUSE',
+    'The loss of a session that no server has ended',
+    "It's a local session, a read-only server doesn't know it, or a disk has just lost data",
+    script([
+      'kill: all',
+      'wipe: all',
+      'start: all',
+      'until: all serving',
+      'open: bob',
+      ...['b', 'c', 'd'].map((path) => `bob: create /${path}`),
+      'wait: 5s',
+    ]),
+    change('acted', ({ action }) => (action.type === 'wipe' ? [] : {})),
   ],
   [
     'I-CAUSE',
@@ -284,7 +313,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-CAUSE',
-    'A delay or disconnect outside the final recovery check',
+    'A delay or timeout outside the final recovery check',
     '`request_throttle_max_requests` is set',
     script(
       [

@@ -7,7 +7,7 @@ import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 
 function check(script: string, assumed: object): string | undefined {
   const text = `name: test
-ensemble: { tickTime: 200ms, syncLimit: 5, initLimit: 10 }
+ensemble: { tickTime: 200ms, syncLimit: 5, initLimit: 10, reconfigEnabled: true }
 clients: [{ name: alice, servers: s3 }]
 script: [until: all serving, until: alice is connected, wait: 1s, ${script}, wait: 3s]`;
   const run = openRun(parseScenario(text, 'test.yaml'));

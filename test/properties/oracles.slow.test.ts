@@ -19,6 +19,7 @@ const OF_HISTORIES: readonly PropertyId[] = [
   'I-WORK',
   'I-APP',
   'I-TIME',
+  'I-STUCK',
 ];
 const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;

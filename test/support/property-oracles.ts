@@ -110,7 +110,19 @@ const ORACLES: Readonly<
   Record<
     Exclude<
       PropertyId,
-      'I-LIVE' | 'I-EXP' | 'I-LIN' | 'I-SYNC' | 'I-DUR' | 'I-REF' | 'I-CAUSE' | 'I-RULE' | 'I-SPEC' | 'I-WORK' | 'I-APP' | 'I-TIME'
+      | 'I-LIVE'
+      | 'I-EXP'
+      | 'I-LIN'
+      | 'I-SYNC'
+      | 'I-DUR'
+      | 'I-REF'
+      | 'I-CAUSE'
+      | 'I-RULE'
+      | 'I-SPEC'
+      | 'I-WORK'
+      | 'I-APP'
+      | 'I-TIME'
+      | 'I-STUCK'
     >,
     Oracle
   >

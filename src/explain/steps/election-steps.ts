@@ -5,7 +5,7 @@ import { describeLeaveReason } from '../../text/narration/zab.ts';
 import type { VoteOperands } from '../../zookeeper/zab/note.ts';
 import { subjectAndVerb, stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
-import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
+import { notesOfType, latestNote, type RecordedNoteOf, type RunHistory } from './history.ts';
 
 /** Invariants that are about the leader itself, so its election is part of the cause. */
 const LEADER_INVARIANTS: readonly string[] = ['I-LOSS', 'I-LEAD'];
@@ -75,23 +75,54 @@ function voteComparisonReason(winner: VoteOperands, loser: VoteOperands): { read
     : { clause: '', callout: 'Won the election' };
 }
 
-/** Returns a step for the other leader: the first of two in the same epoch, or the newer leader that an old one conflicts with. */
+/**
+ * Returns a step for the other leader: the first of two in the same epoch, the newer leader that an old one conflicts with, or the last one
+ * that took over while an old one kept leading.
+ */
 function rivalLeaderSteps({ history, names, violation }: ViolationEvidence): StepCandidate[] {
   const { operands } = violation;
-  const epoch = violation.property === 'I-LEAD' ? violation.operands.epoch : 'laterEpoch' in operands ? operands.laterEpoch : null;
-  const rival = notesOfType(history, 'established').find(({ note }) => note.epoch === epoch);
+  const named = violation.property === 'I-LEAD' ? violation.operands.epoch : 'laterEpoch' in operands ? operands.laterEpoch : null;
+  const established = notesOfType(history, 'established');
+  const rival =
+    named === null
+      ? established.findLast((each) => isSplitBrain(history, each, findSittingLeader(history, each)))
+      : established.find(({ note }) => note.epoch === named);
   if (rival === undefined) return [];
+  const { epoch } = rival.note;
+  const sitting = findSittingLeader(history, rival);
   return [
     {
       ...stepPosition(rival),
       kind: 'election',
       weight: STEP_WEIGHTS.subject,
       title: `${names.node(rival.node)} becomes the leader of epoch ${epoch}`,
-      sentences: [],
+      sentences:
+        sitting === undefined ? [] : [`${names.node(sitting.node)} still leads epoch ${sitting.note.epoch}, so there are two leaders.`],
       servers: [rival.node],
       callouts: [{ node: rival.node, text: `Became the leader of epoch ${epoch}` }],
     },
   ];
+}
+
+type Establishment = RecordedNoteOf<'established'>;
+
+/** Returns another server that's an established leader when `next` becomes one. */
+function findSittingLeader(history: RunHistory, next: Establishment): Establishment | undefined {
+  return notesOfType(history, 'established').findLast(
+    (each) => each.event < next.event && each.node !== next.node && endOfTerm(history, each) > next.event,
+  );
+}
+
+function endOfTerm(history: RunHistory, { node, event }: Establishment): number {
+  const endings = [...notesOfType(history, 'left-role'), ...notesOfType(history, 'node-down'), ...notesOfType(history, 'node-up')];
+  return Math.min(...endings.filter((each) => each.node === node && each.event > event).map((each) => each.event));
+}
+
+/** A deposed leader often takes a while to notice. That's worth a step only if something commits meanwhile. */
+function isSplitBrain(history: RunHistory, next: Establishment, sitting: Establishment | undefined): boolean {
+  if (sitting === undefined) return false;
+  const end = endOfTerm(history, sitting);
+  return notesOfType(history, 'committed').some(({ event }) => event > next.event && event < end);
 }
 
 /**

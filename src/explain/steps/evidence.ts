@@ -1,15 +1,12 @@
 /** Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that it concerns. */
-import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
+import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { isServer } from '../../ensemble/views.ts';
 import type { Violation } from '../../properties/catalog.ts';
-import { isSameTxn } from '../../properties/fact.ts';
-import { isCommitted } from '../../properties/ghost/applied-history.ts';
+import { findLostWrite } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
 import type { CallIdentity } from '../../properties/history/history.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { violationLabels, type ViolationLabels } from './headlines.ts';
 import { notesOfType, latestNote, type RunHistory } from './history.ts';
 import { findMismatchedZnode, type MismatchedZnode } from './digest-mismatch.ts';
@@ -60,27 +57,18 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
   const wrongZnode = violation.kind === 'digest' ? findMismatchedZnode(replayed, servers[0] ?? -1) : null;
   const harm = violationLabels(violation.property, violation);
   const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) => path.startsWith('/'));
-  const lostWrite = findLostWrite(replayed, servers[0] ?? -1);
+  const lostWrite = findRecordedLoss(replayed);
   const zxids = (lostWrite === null ? (harm.zxids ?? []) : [lostWrite]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
   const names = withSessionOwners(makeNameLookup(ensemble), history);
   return { ...replayed, harm, names, servers, clients, sessions, calls, zxids: unique(zxids), paths: unique(paths), wrongZnode };
 }
 
 /** I-LOSS names the first missing transaction, which may only have opened a session. Returns the first missing one that changed a znode. */
-function findLostWrite({ violation, history, ghost }: ReplayedRun, leader: number): Zxid | null {
+function findRecordedLoss({ violation, history, ghost }: ReplayedRun): Zxid | null {
   if (violation.property !== 'I-LOSS' || violation.kind !== 'lost') return null;
-  const { zxid, epoch } = violation.operands;
-  const held = ghost.servers[leader]?.line.tail ?? [];
-  const isLost = (txn: Txn): boolean =>
-    txn.zxid >= zxid &&
-    // A belated leader can't be expected to have what later epochs wrote.
-    epochOf(txn.zxid) <= Math.max(epochOf(zxid), epoch - 1) &&
-    isCommitted(ghost.committed, txn) &&
-    !held.some((own) => isSameTxn(own, txn));
-  const txns = notesOfType(history, 'broadcast').map(({ note }) => note.txn);
   // The history may begin after it, as when a scenario starts with data.
-  if (!txns.some((txn) => txn.zxid === zxid)) return null;
-  return txns.find((txn) => classifyTxn(txn) === 'changes-nodes' && isLost(txn))?.zxid ?? null;
+  const isRecorded = notesOfType(history, 'broadcast').some(({ note }) => note.txn.zxid === violation.operands.zxid);
+  return isRecorded ? (findLostWrite(ghost, violation)?.zxid ?? null) : null;
 }
 
 function impliedServers({ history, ensemble }: ReplayedRun, [client = -1]: readonly number[]): number[] {

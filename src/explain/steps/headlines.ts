@@ -181,6 +181,11 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       'recipe-succeeded': { headline: 'A recipe reported success too early', node: 'returned early' },
       'recipe-hangs': { headline: 'A recipe hangs', node: 'kept waiting' },
     })[kind],
+  'I-STUCK': ({ kind }) =>
+    ({
+      unanswered: { headline: 'A request hangs although a quorum is intact', node: 'kept waiting' },
+      'no-leader': { headline: 'An intact quorum elects no leader', node: 'no leader' },
+    })[kind],
   'I-TIME': ({ kind }) =>
     ({
       'early-drop': { headline: 'A leader gave up on a learner too early', node: 'timed out early' },

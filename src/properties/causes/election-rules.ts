@@ -7,7 +7,7 @@ import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
 import type { ReceivedVote } from '../../zookeeper/zab/vote-set.ts';
 import type { Vote } from '../../zookeeper/zab/vote.ts';
 import type { NoteOf } from '../fact.ts';
-import { formsQuorum } from '../reference/quorum.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 
 /** What a server knows in its current or last election. */
 export interface ElectionView {

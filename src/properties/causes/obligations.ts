@@ -1,5 +1,5 @@
 /** Duties that a server or client must fulfill in time. Omitting one corrupts nothing, so no other invariant notices. */
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { ClientGhost, ServerGhost } from '../ghost/ghost.ts';
 import { clientFaultHistory, hadRecentFault, serverFaultHistory } from './recent-faults.ts';
@@ -61,7 +61,7 @@ function hasLongLostQuorum(moment: FailureContext, leader: ServerGhost): boolean
     const mayCount = (server.state !== 'LOOKING' && !hasLaterLeader) || isRecent(lostAt, syncLimit) || isRecent(gaveUpAt, initLimit);
     return mayCount ? [server.sid] : [];
   });
-  return !isQuorum(ghost.config.verifier, supporters) && ghost.servers.every((server) => (server?.editedVoters ?? null) === null);
+  return !formsQuorum(ghost.config.verifier, supporters) && ghost.servers.every((server) => (server?.editedVoters ?? null) === null);
 }
 
 /** Whether a learner still serves long after its leader is gone (LIVE-10). */

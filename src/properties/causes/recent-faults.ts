@@ -149,6 +149,7 @@ export const recentFaultsMemory: PropertyMemory<RecentFaults> = {
       'sync-plan',
       'logged',
       'snapshot-begun',
+      'snapshot-done',
       'client-session',
       'state',
       'zab-state',
@@ -235,7 +236,9 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
       return change({ isStopping: true });
     case 'config-seen':
       return change({ seenConfig: note.version, seenVoters: note.voters });
+    // A server skips the snapshots that fall due while it's writing one (LOGT-07).
     case 'snapshot-begun':
+    case 'snapshot-done':
       past.logged[node] = 0;
       return change({ snapshotDueAt: Infinity });
     case 'sync-plan': {
@@ -253,7 +256,7 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
   }
 }
 
-/** Tracks when a snapshot is due. It allows extra transactions, because a server skips a snapshot while it's writing another (LOGT-07). */
+/** Tracks when a snapshot is due. It allows extra transactions, which may be logged while the previous one is being written. */
 function recordLoggedTxn(past: RecentFaults, { reader, faults }: GhostState, { at, node }: NoteOrigin): void {
   // A fault may be holding up the previous snapshot.
   const logged = at <= faults.delays ? 0 : (past.logged[node] ?? 0) + 1;

@@ -1,7 +1,7 @@
 /** Decides whether a server had a reason to give up its role or to exit. */
 import { counterOf } from '../../base/zxid.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import type { NoteOf } from '../fact.ts';
 import { serverFaultsEndAt } from '../ghost/fault-windows.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
@@ -67,7 +67,7 @@ function hasUndisturbedQuorum(moment: FailureContext, leader: ServerGhost): bool
     return servingAt < at - 1000 * spec.zoo.tickTimeMs && !isStopping && !hadRecentFault(moment, faultsEndAt);
   };
   const supporters = ghost.servers.filter(isUndisturbed).map(({ sid }) => sid);
-  return isQuorum(ghost.config.verifier, supporters);
+  return formsQuorum(ghost.config.verifier, supporters);
 }
 
 /** Whether a server had a reason to exit, such as a TRUNC to a zxid before its snapshot (SYNC-34). I-BOOT checks refusals to start. */

@@ -6,7 +6,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { counterOf } from '../../base/zxid.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 
 /** Time for which the roles must stay the same, in microseconds. The two extra ticks cover the leader's periodic check. */
@@ -30,5 +30,5 @@ export function findServingLeader({ servers, config }: GhostState, { zoo }: Ense
   const sids = running.map(({ sid }) => sid);
   const hasJoined = ({ zabState, editedVoters }: ServerGhost): boolean =>
     zabState === 'BROADCAST' && String(editedVoters) === String(leader.editedVoters);
-  return running.every(hasJoined) && isQuorum(config.verifier, sids) ? leader : null;
+  return running.every(hasJoined) && formsQuorum(config.verifier, sids) ? leader : null;
 }

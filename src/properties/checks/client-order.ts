@@ -16,7 +16,7 @@ import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { classifyTxn } from '../../ensemble/txn-view.ts';
+import { isSessionWrite } from '../../ensemble/txn-view.ts';
 import type { ClientPacket, ServerPacket } from '../../zookeeper/server/protocol.ts';
 import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
@@ -149,7 +149,7 @@ function checkEffect({ book: broadcasts, sessions, committed }: GhostState, { no
   if (txn === undefined || isCommitted(committed, txn)) return null;
   const { session, cxid: xid } = txn;
   const known = sessions.get(session);
-  if (known === undefined || known.client === -1 || xid > known.lastCxid || classifyTxn(txn) !== 'changes-nodes') return null;
+  if (known === undefined || known.client === -1 || xid > known.lastCxid || !isSessionWrite(txn)) return null;
   return { property: 'I-FIFO', kind: 'effects', operands: { session, zxid, xid, last: known.lastCxid } };
 }
 

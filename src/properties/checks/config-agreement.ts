@@ -11,7 +11,7 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { firstBroadcastAt } from '../ghost/broadcast-index.ts';
-import { formsQuorum } from '../reference/quorum.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import type { CheckState } from '../check-state.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';

@@ -13,7 +13,7 @@ import { endangersDurability } from '../../actions/catalog.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { formsQuorum } from '../reference/quorum.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';

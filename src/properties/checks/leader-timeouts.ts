@@ -11,7 +11,8 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventRecord } from '../../kernel/world.ts';
 import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
+import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { LEARNER_HANDLER, LEARNER_HANDLER_SENDER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
@@ -45,11 +46,13 @@ interface Memory {
   connections: Connection[];
   /** The servers whose clock was changed. Their limits don't follow virtual time. */
   skewed: readonly number[];
+  /** Whether a reconfiguration was ever proposed. */
+  hasReconfig: boolean;
 }
 
 const MEMORY: PropertyMemory<Memory> = {
-  make: () => ({ connections: [], skewed: [] }),
-  copy: ({ connections, skewed }) => ({ connections: connections.map((each) => ({ ...each })), skewed }),
+  make: () => ({ connections: [], skewed: [], hasReconfig: false }),
+  copy: (memory) => ({ ...memory, connections: memory.connections.map((each) => ({ ...each })) }),
   key: null,
 };
 
@@ -60,7 +63,7 @@ export const leaderTimeoutsInvariant = defineInvariant({
   statement: 'a leader waits for a learner as long as initLimit and syncLimit allow, and drops a follower that stops acking',
   exercisedBy: 'a learner acks NEWLEADER',
   memory: MEMORY,
-  types: ['acted', 'state', 'left-role'],
+  types: ['acted', 'broadcast', 'state', 'left-role'],
   onNote: checkNote,
   onEvent: checkEvent,
   sentence,
@@ -75,17 +78,21 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
     if (note.applied && note.action.type === 'clock') memory.skewed = [...memory.skewed, note.action.node];
     return null;
   }
+  if (note.type === 'broadcast') {
+    memory.hasReconfig ||= configIn(note.txn) !== null;
+    return null;
+  }
   const found = note.type === 'left-role' && note.why === 'no-quorum' ? checkStepDown(check, where, memory) : null;
   memory.connections = memory.connections.filter(({ node }) => node !== where.node);
   return found;
 }
 
 /** A learner counts toward the quorum for initLimit after it connects, and then for syncLimit after each packet (LIVE-03, LIVE-04). */
-function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, skewed }: Memory): Finding | null {
+function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, skewed, hasReconfig }: Memory): Finding | null {
   const { ghost } = check;
   const zoo = ghost.reader?.spec.zoo;
   // A reconfiguration needs a second quorum, and servers with edited member lists disagree about the first.
-  if (zoo === undefined || zoo.reconfigEnabled || skewed.includes(node)) return null;
+  if (zoo === undefined || hasReconfig || skewed.includes(node)) return null;
   if (ghost.servers.some((server) => (server?.editedVoters ?? null) !== null)) return null;
   const limitOf = ({ stage }: Connection): Limit => (stage === 'following' ? 'syncLimit' : 'initLimit');
   const timely = connections.filter(
@@ -94,7 +101,9 @@ function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connection
   );
   const sids = new Set([sidOfNode(ghost, node), ...timely.flatMap(({ sid }) => sid ?? [])]);
   const last = timely.findLast(({ sid }) => sid !== null);
-  return last !== undefined && isQuorum(ghost.config.verifier, [...sids]) ? finding('early-step-down', check, last, limitOf(last)) : null;
+  return last !== undefined && formsQuorum(ghost.config.verifier, [...sids])
+    ? finding('early-step-down', check, last, limitOf(last))
+    : null;
 }
 
 function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Finding | null {

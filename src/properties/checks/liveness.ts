@@ -18,7 +18,7 @@ import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import { describeLivelock, type Livelock } from '../ghost/livelock.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
@@ -207,7 +207,7 @@ function haveVotersLeftLeadersRound({ servers, config, reader }: GhostState): bo
   const sidsUpTo = (round: number): number[] =>
     live.filter(({ node }) => reader.election(node).state.logicalclock <= round).map(({ sid }) => sid);
   return live.some(
-    ({ state, node }) => state === 'LEADING' && !isQuorum(config.verifier, sidsUpTo(reader.election(node).state.logicalclock)),
+    ({ state, node }) => state === 'LEADING' && !formsQuorum(config.verifier, sidsUpTo(reader.election(node).state.logicalclock)),
   );
 }
 
@@ -223,7 +223,7 @@ function isVoteSplit({ servers, config, reader }: GhostState): boolean {
     .filter(({ state, node }) => state === 'LOOKING' && reader.election(node).state.proposal.leader !== leader.sid)
     .map(({ sid }) => sid);
   const supporters = live.map(({ sid }) => sid).filter((sid) => !rivals.includes(sid));
-  return !isQuorum(config.verifier, rivals) && !isQuorum(config.verifier, supporters);
+  return !formsQuorum(config.verifier, rivals) && !formsQuorum(config.verifier, supporters);
 }
 
 /** Zxid that a server reads from its disk at its start. */
@@ -240,7 +240,7 @@ function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
   return (
     live.every(({ zabState }) => zabState === 'BROADCAST') &&
     live.filter(({ state }) => state === 'LEADING').length === 1 &&
-    isQuorum(
+    formsQuorum(
       config.verifier,
       live.map(({ sid }) => sid),
     )
@@ -258,7 +258,7 @@ function findExemption({ servers, config }: GhostState): CheckState['live']['exc
   // Servers with different member lists may each have a quorum of their own, or none.
   const lists = new Set(servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])));
   if (lists.size > 1) return 'different-members';
-  if (isQuorum(config.verifier, live)) return null;
+  if (formsQuorum(config.verifier, live)) return null;
   return refused > 0 ? 'refused-to-start' : 'no-quorum';
 }
 

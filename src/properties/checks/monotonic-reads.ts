@@ -39,6 +39,8 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
   if (client === undefined) return null;
   if (note.type === 'client-session' && note.session !== client.session) seen.delete(node);
   if (note.type !== 'client-returned' || note.zxid === -1 || note.session !== client.session) return null;
+  // The eager ACL check refuses a write without a zxid (WIRE-08).
+  if (note.zxid === 0 && (note.error === 'NOAUTH' || note.error === 'INVALIDACL')) return null;
   const { name, session, lastXid } = client;
   const last = seen.get(node) ?? 0;
   if (lastXid > 0) counts['I-MONO'] += 1;

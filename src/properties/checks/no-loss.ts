@@ -12,10 +12,11 @@ import { assert, unreachable } from '../../base/assert.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
+import { classifyTxn } from '../../ensemble/txn-view.ts';
+import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
-import { isSameTxn, type NoteOrigin } from '../fact.ts';
+import { isSameTxn, type NoteOrigin, type Txn } from '../fact.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { countCommittedUpTo, isCommitted, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
@@ -115,6 +116,20 @@ function checkLateLeader(ghost: GhostState, { line, sid: leader }: ServerGhost, 
   const extra = line.tail[0] ?? (line.agree > length ? itemAt(ghost.committed, length) : undefined);
   if (extra === undefined) return null;
   return { property: 'I-LOSS', kind: 'not-prefix', operands: { epoch, leader, zxid: extra.zxid, laterEpoch } };
+}
+
+/** Returns the first of the lost transactions that changes znodes, or null if only sessions and failed requests are lost. */
+export function findLostWrite({ committed, servers, book }: GhostState, { kind, operands: { zxid, epoch, leader } }: Finding): Txn | null {
+  const writes = (txn: Txn | undefined): txn is Txn => txn !== undefined && classifyTxn(txn) === 'changes-nodes';
+  if (kind !== 'lost') return [firstBroadcastAt(book, zxid)?.txn].find(writes) ?? null;
+  const held = servers.find((server) => server?.sid === leader)?.line.tail ?? [];
+  // A belated leader can't be expected to have what later epochs wrote.
+  const end = countCommittedUpTo(committed, makeZxid(Math.max(epochOf(zxid) + 1, epoch), 0));
+  for (let i = countCommittedUpTo(committed, zxid) - 1; i < end; i++) {
+    const txn = itemAt(committed, i);
+    if (writes(txn) && !held.some((own) => isSameTxn(own, txn))) return txn;
+  }
+  return null;
 }
 
 function sentence(f: Finding, w: NameLookup): string {

@@ -11,10 +11,9 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
-import { absorbCommittedTail } from '../ghost/applied-history.ts';
+import type { ServerGhost } from '../ghost/ghost.ts';
+import { findExposedTxns, isReadOnly } from '../ghost/exposed-txns.ts';
 import { defineInvariant } from '../property.ts';
-import { changesZnodes } from '../../zookeeper/server/tree/txn-body.ts';
 
 /** A server sent a reply or a watch event while its tree contained `uncommitted`. */
 interface Finding {
@@ -37,26 +36,19 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   const server = check.ghost.servers[where.node];
   if (server === undefined) return null;
   if (note.type === 'watch-fired') return checkExposedHistory(check, server, 'fired', note.session);
-  if (note.type === 'replied' && note.operation.op === 'closeSession' && isReadOnly(check.ghost, server.state)) return null;
+  if (note.type === 'replied' && note.operation.op === 'closeSession' && isReadOnly(check.ghost, server)) return null;
   return note.type === 'replied' && note.operation.op !== 'ping' ? checkExposedHistory(check, server, 'replied', note.session) : null;
 }
 
 function checkExposedHistory(
   { ghost, counts }: CheckState,
-  { line, sid, state }: ServerGhost,
+  server: ServerGhost,
   kind: 'replied' | 'fired',
   session: string,
 ): Finding | null {
   counts['I-UNC'] += 1;
-  if (line.tail.length === 0) return null;
-  absorbCommittedTail(line, ghost.committed);
-  // A read-only server has replayed its log, but its clients can't see the transactions that change no znode.
-  const first = isReadOnly(ghost, state) ? line.tail.find(changesZnodes) : line.tail[0];
-  return first === undefined ? null : { property: 'I-UNC', kind, operands: { sid, session, uncommitted: first.zxid } };
-}
-
-function isReadOnly({ reader }: GhostState, state: string): boolean {
-  return state === 'LOOKING' && reader?.spec.zoo.readOnlyModeEnabled === true;
+  const [first] = findExposedTxns(ghost, server);
+  return first === undefined ? null : { property: 'I-UNC', kind, operands: { sid: server.sid, session, uncommitted: first.zxid } };
 }
 
 function sentence({ kind, operands: { sid, session, uncommitted } }: Finding, w: NameLookup): string {

@@ -14,7 +14,7 @@ import { unreachable } from '../../base/assert.ts';
 import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { classifyTxn } from '../../ensemble/txn-view.ts';
+import { classifyTxn, isSessionWrite } from '../../ensemble/txn-view.ts';
 import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
@@ -105,7 +105,7 @@ function checkOwner(ghost: GhostState, { sid, node }: ServerGhost, note: NoteOf<
   const known = ghost.sessions.get(session);
   if (known === undefined || known.owner === -1 || known.owner === node || known.ownerEpoch !== epochOf(txnZxid)) return null;
   const entry = firstBroadcastAt(ghost.book, txnZxid);
-  if (entry === null || entry.event <= known.ownerEvent || classifyTxn(entry.txn) === 'nothing') return null;
+  if (entry === null || entry.event <= known.ownerEvent || !isSessionWrite(entry.txn)) return null;
   return { property: 'I-SESS', kind: 'stale-owner', operands: { sid, session, owner: sidOfNode(ghost, known.owner), zxid: txnZxid } };
 }
 

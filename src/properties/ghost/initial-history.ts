@@ -2,7 +2,7 @@
  * The initial history of a run that starts from existing data directories. The invariants treat what's on disk as if they had observed it
  * being written, and check only what follows.
  */
-import { isQuorum } from '../../zookeeper/zab/quorum-verifier.ts';
+import { formsQuorum } from '../../spec/quorum.ts';
 import { recordBroadcast } from './broadcast-index.ts';
 import type { Txn } from '../fact.ts';
 import type { GhostState } from './ghost.ts';
@@ -38,6 +38,6 @@ export function recordInitialHistory(ghost: GhostState, { nodes, txns }: Initial
     recordBroadcast(ghost.book, txn, first.node, EVENT_BEFORE_RUN);
     for (const server of servers) [server.previousLogged, server.lastLogged] = [server.lastLogged, txn.zxid];
     const sids = servers.map(({ sid }) => sid);
-    if (isQuorum(ghost.config.verifier, sids)) pushCommitted(ghost, txn);
+    if (formsQuorum(ghost.config.verifier, sids)) pushCommitted(ghost, txn);
   }
 }

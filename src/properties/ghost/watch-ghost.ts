@@ -109,6 +109,9 @@ function recordClientNote(watches: WatchGhost, ghost: GhostState, note: EventNot
         disarmWatchForRemoval(client, note.operation.path, note.operation.watcherType);
       return;
     case 'client-returned':
+      // The reply to an earlier addWatch may have armed the watch again since the removal was sent.
+      if (client !== undefined && note.operation.op === 'removeWatches' && note.error === 'OK')
+        disarmWatchForRemoval(client, note.operation.path, note.operation.watcherType);
       if (client !== undefined) markOverdue(client, note.zxid, where.at);
       register(watches, ghost, note, where.node);
       return discardServerWatchEvents(watches, where.node, note.zxid);

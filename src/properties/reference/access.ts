@@ -9,6 +9,8 @@ export interface ClientIdentities {
 
 /** A client, with the settings that decide what it may do. */
 export interface AclCaller extends ClientIdentities {
+  /** Null if the scenario gives it none. It then has one in 10.0.0.0/16. */
+  readonly address: string | null;
   readonly skipACL: boolean;
   readonly superDigest: string | null;
 }
@@ -35,8 +37,8 @@ function matchesAclEntry(caller: AclCaller, { scheme, id }: AclEntry): BooleanOr
   if (scheme === 'world') return true;
   if (scheme === 'digest') return hasIdentity(caller, id);
   if (scheme !== 'ip') return null;
-  // Simulated clients have addresses in 10.0.0.0/24.
-  return id === '0.0.0.0/0' ? true : /^(?!10\.)\d+\.\d+\.\d+\.\d+$/.test(id) ? false : null;
+  if (id === '0.0.0.0/0' || id === caller.address) return true;
+  return /^(?!10\.)\d+\.\d+\.\d+\.\d+$/.test(id) ? false : null;
 }
 
 /** Whether a server must refuse the ACL (ACL-05). */

@@ -46,9 +46,11 @@ export function copyClientModel({ ids, open, synced, lastWrite, reported, at }: 
 const NO_IDENTITIES: readonly string[] = [];
 const NO_CALL = -1;
 
-export function aclCallerFor({ ids, open }: ClientModel, { reader }: GhostState, node: number, call: number): AclCaller {
+export function aclCallerFor({ ids, open }: ClientModel, { reader, clients }: GhostState, node: number, call: number): AclCaller {
   const { skipACL = false, superDigest = null } = reader?.spec.server ?? {};
-  return { certain: open.get(`${node}/${call}`)?.ids ?? NO_IDENTITIES, possible: ids.get(node) ?? NO_IDENTITIES, skipACL, superDigest };
+  const address = reader?.spec.clients.find(({ name }) => name === clients[node]?.name)?.address ?? null;
+  const certain = open.get(`${node}/${call}`)?.ids ?? NO_IDENTITIES;
+  return { certain, possible: ids.get(node) ?? NO_IDENTITIES, address, skipACL, superDigest };
 }
 
 export function updateClientModel(memory: ClientModel, note: EventNote, { node }: NoteOrigin): void {

@@ -12,14 +12,26 @@ type WorkingHandler = Extract<SettingHandler, { use: 'works' }>;
 
 const TEXTS: Readonly<Record<string, SettingText>> = { ...ZOO_CFG_SETTING_TEXT, ...SYSTEM_PROPERTY_TEXT };
 
-/** Adds each modeled setting that `own` lacks. The added keys have no static types, and their values are ConfigChanges. */
-export function withTableSettings<Shape extends object>(own: Shape): Shape {
-  const added = ZOOKEEPER_SETTINGS.flatMap((row) => {
+interface TableSetting {
+  readonly name: string;
+  readonly handler: WorkingHandler;
+  readonly text: SettingText | undefined;
+}
+
+/** Lists the settings that a scenario can have although `own` has no key for them. */
+export function tableOnlySettings(own: object): TableSetting[] {
+  return ZOOKEEPER_SETTINGS.flatMap((row) => {
     const name = settingName(row);
     if (row.meaning.use !== 'works' || row.meaning.isServeOnly === true || name in own) return [];
-    const description = `As in ZooKeeper: ${TEXTS[row.property ?? row.key]?.does}.`;
-    return [[name, optionalSchema(settingSchema(name, row.meaning), description)] as const];
+    return [{ name, handler: row.meaning, text: TEXTS[row.property ?? row.key] }];
   });
+}
+
+/** Adds each modeled setting that `own` lacks. The added keys have no static types, and their values are ConfigChanges. */
+export function withTableSettings<Shape extends object>(own: Shape): Shape {
+  const added = tableOnlySettings(own).map(
+    ({ name, handler, text }) => [name, optionalSchema(settingSchema(name, handler), `As in ZooKeeper: ${text?.does}.`)] as const,
+  );
   return { ...own, ...Object.fromEntries(added) };
 }
 

@@ -14,6 +14,7 @@ import { selectedMutations } from '../hunt/required-mutations.ts';
 import { findResponsibleBugs } from '../hunt/responsible-bugs.ts';
 import { clicksOf, countSteps, isRecoveryLine, readRunKeys, withKey, type PlainMapping } from '../shrink/document.ts';
 import { withMutations } from '../shrink/mutations.ts';
+import { strategyForScript } from '../strategies/strategy.ts';
 import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
 import { playScript, scriptHuntProperties, shareStartingPoint } from './starting-point.ts';
 import { runsPrograms } from '../../scenario/programs/client-programs.ts';
@@ -22,7 +23,8 @@ import { makeFirstStartRunner } from './first-start.ts';
 import { mergeFindings } from '../hunt/program-findings.ts';
 
 export function makeScriptSeedRunner(text: string, settings: HuntSettings): SeedRunner {
-  const { strategy, properties } = settings;
+  const { properties } = settings;
+  const strategy = strategyForScript(settings.strategy);
   const scenario = parseScenario(text, 'scenario');
   const bugs = selectedMutations(settings).map(({ id }) => id);
   // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.

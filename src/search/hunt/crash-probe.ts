@@ -50,6 +50,7 @@ export function runCrashProbe(ensemble: Ensemble, checked: Checker): ProbeViolat
   const driver = own(world.parts, world.driver);
   driver.state = makeReplayState([crashAction(node, drawBelow(world.key, CRASH_KIND_STREAM, id, 18)), { type: 'start', node }]);
   driver.watching = false;
+  driver.timer = null;
   // One microsecond later, so that a script line with that time reproduces it.
   driver.dueAt = world.now + 1;
   const acts: TimedAction[] = [];

@@ -47,7 +47,7 @@ export function isBrokenRule(property: string): boolean {
 export function harmLevelOf({ property, kind }: ViolationKind): HarmLevel {
   if (UNNOTICED_KINDS[property]?.includes(kind) === true) return 'state';
   if (property === 'I-LOSS') return 'loss';
-  if (['I-LIVE', 'I-BOOT', 'I-WORK', 'I-CAUSE'].includes(property)) return 'outage';
+  if (['I-LIVE', 'I-BOOT', 'I-WORK', 'I-CAUSE', 'I-STUCK'].includes(property)) return 'outage';
   if ([...HARM_PROPERTIES, 'I-SYNC', 'I-APP'].includes(property)) return 'client';
   return isBrokenRule(property) ? 'rule' : 'state';
 }

@@ -80,7 +80,8 @@ function recordObservations(world: World, checker: Checker, observations: RunObs
   for (const note of notesOf(world.record)) {
     recordRareStates(observations.rareStates, note, checker.state.ghost.servers[world.record.node]);
     if (note.type === 'acted' && affectsRun(note)) {
-      const { state } = peek(world.parts, world.driver);
+      const { input } = world.record;
+      const state = input !== null && isGeneratorState(input) ? input : peek(world.parts, world.driver).state;
       if (note.applied && isGeneratorState(state) && state.last !== null) incrementTally(faults, state.last);
       acts.push({ event: world.events, at: world.now, action: note.action });
     } else if (note.type === 'sync-plan') {

@@ -1,6 +1,7 @@
 /** Turns a hunt's find into what its user sees: it extends a broken rule into harm, and minimizes the counterexample. */
 import { countSteps } from '../shrink/document.ts';
 import { currentShrinkResult } from '../shrink/shrink.ts';
+import { strategyForSeed } from '../strategies/strategy.ts';
 import { unreproducedRun } from './aborted-runs.ts';
 import type { HuntSettings } from './campaign.ts';
 import { runCatchingCrash, type AbortedRun } from './chunk.ts';
@@ -42,7 +43,9 @@ export function startRefinement(
     extended: found,
     result: () => found,
   };
-  return { refinement, steps: refine(refinement, found, settings, { minimizes, isLate }) };
+  // A bug that a plain run has shown needs no load or settings, and its other runs are quicker without them.
+  const own = { ...settings, strategy: strategyForSeed(settings.strategy, found.seed) };
+  return { refinement, steps: refine(refinement, found, own, { minimizes, isLate }) };
 }
 
 function* refine(

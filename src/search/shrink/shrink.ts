@@ -4,8 +4,10 @@
  */
 import { assert } from '../../base/assert.ts';
 import { formatDuration } from '../../base/duration.ts';
+import { joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { VERSION } from '../../base/version.ts';
+import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { expectedViolations } from '../../simulation/outcome.ts';
 import { parseScenario, scenarioFromPlainData, type Scenario } from '../../scenario/parse-scenario.ts';
@@ -220,6 +222,8 @@ function formatScenarioFile({ clients, script, schedule, clicks, expect, program
 function titleOf(document: PlainMapping, { property }: WantedViolation): string {
   const mutations = parseNameList(document['mutations']);
   const preset = asText(document['preset']) ?? 'fixed';
+  const rules = mutations.flatMap(customMutationRules);
+  if (rules.length > 0 && mutations.every(isCustomMutation)) return `${property} violated after a change to ${joinFirstFew(rules)}`;
   return `${property} violated, ${[...(preset === 'fixed' && mutations.length > 0 ? [] : [preset]), ...mutations].join(' + ')}`;
 }
 

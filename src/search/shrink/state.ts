@@ -43,8 +43,10 @@ export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapp
   const text = JSON.stringify(candidate);
   if (refused.has(text) || text === JSON.stringify(best)) return false;
   const checked = run(shrinking, candidate);
-  // A smaller script may show a different bug, which exists even without the mutations.
-  const isOther = checked !== null && needsMutations && run(shrinking, withoutMutations(candidate)) !== null;
+  // A smaller script may lose just a session where the larger one lost a write, or show a different bug, which exists even without the mutations.
+  const isOther =
+    checked !== null &&
+    ((shrinking.checked.losesWrite && !checked.losesWrite) || (needsMutations && run(shrinking, withoutMutations(candidate)) !== null));
   if (checked === null || isOther) refused.add(text);
   else {
     shrinking.best = candidate;

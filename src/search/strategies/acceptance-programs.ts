@@ -70,7 +70,7 @@ function drawBarrierProgram({ path, clients }: RoundContext): ProgramStep[] {
 const DISRUPTIVE_OPERATIONS: readonly string[] = ['closeSession', 'check', 'deleteContainer', 'reconfig'];
 
 /** Sends random requests to the znodes that the rest of the run has used. */
-function drawRequestRound({ below, servers }: RoundContext): AcceptanceRound {
+export function drawRequestRound({ below, servers }: Pick<RoundContext, 'below' | 'servers'>): AcceptanceRound {
   const drawn = (below(4) === 0 ? drawWorkload : drawFocusedWorkload)(below, servers);
   const workload = { ...drawn, operations: drawn.operations.filter((op) => !DISRUPTIVE_OPERATIONS.includes(op)) };
   const request: ProgramStep = (world, node) => {

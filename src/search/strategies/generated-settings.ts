@@ -8,9 +8,9 @@ import { allowedSettingValues, type SettingSection } from '../../scenario/settin
 import { makeRandomInt, pickFrom, drawLogUniform, type RandomInt } from './plan.ts';
 
 type SettingName = { [S in SettingSection]: `${S}.${keyof (typeof SETTING_SCHEMAS)[S]['shape'] & string}` }[SettingSection];
-type ValueGenerator = (below: RandomInt) => string;
+export type ValueGenerator = (below: RandomInt) => string;
 
-const OPT_IN = "drawing it would change this strategy's released runs, so a hunt takes it from a scenario";
+export const OPT_IN = "drawing it would change this strategy's released runs, so only `varied` does";
 
 /** Settings that aren't drawn here, with the reason. */
 export const EXCLUDED_SETTINGS: Readonly<Partial<Record<SettingName, string>>> = {
@@ -31,7 +31,7 @@ export const EXCLUDED_SETTINGS: Readonly<Partial<Record<SettingName, string>>> =
   'client.servers': 'runs move clients between servers anyway',
 };
 
-function between(low: number, high: number, unit = ''): ValueGenerator {
+export function between(low: number, high: number, unit = ''): ValueGenerator {
   return (below) => `${low + drawLogUniform(below, high - low)}${unit}`;
 }
 
@@ -46,7 +46,7 @@ function latency(lowUs: number, highUs: number): ValueGenerator {
  * Ranges for durations and text, which the schema doesn't bound, and for numbers whose full range would make runs too large. Together they keep
  * timeouts well above latencies, because an ensemble that is configured otherwise fails without any bug.
  */
-const RANGES: Readonly<Partial<Record<SettingName, ValueGenerator>>> = {
+export const SETTING_RANGES: Readonly<Partial<Record<SettingName, ValueGenerator>>> = {
   'ensemble.servers': between(1, 7),
   'ensemble.observers': between(0, 2),
   'ensemble.tickTime': between(150, 400, 'ms'),
@@ -75,7 +75,7 @@ const RANGES: Readonly<Partial<Record<SettingName, ValueGenerator>>> = {
 function generatorOf(section: SettingSection, name: string): ValueGenerator | null {
   const path = `${section}.${name}`;
   if (path in EXCLUDED_SETTINGS) return null;
-  const given = Object.entries(RANGES).find(([each]) => each === path);
+  const given = Object.entries(SETTING_RANGES).find(([each]) => each === path);
   if (given !== undefined) return given[1];
   const allowed = allowedSettingValues(section, name);
   if (allowed === 'flag') return (below) => pickFrom(below, ['true', 'false']);
@@ -83,7 +83,7 @@ function generatorOf(section: SettingSection, name: string): ValueGenerator | nu
 }
 
 /** Runs have at most a few hundred requests, so larger limits all behave alike. */
-const INTEGER_SPAN_MAX = 1000;
+export const INTEGER_SPAN_MAX = 1000;
 
 /** Draws a value for about one in three of a section's settings. `owner` gives each client its own values. */
 export function drawSettings(key: DrawKey, section: SettingSection, owner = ''): Record<string, string> {

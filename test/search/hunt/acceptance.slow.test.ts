@@ -2,30 +2,31 @@ import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS, type Decisions } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import type { PropertyId } from '../../../src/properties/catalog.ts';
 import { addRunToTotals, checkedProperties, makeHuntTotals, runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { ACCEPTED, RARE_STATE_NAMES } from '../../../src/search/hunt/rare-states.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
 import { currentShrinkResult } from '../../../src/search/shrink/shrink.ts';
-import { DEFAULT_STRATEGY, HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
+import { HUNT_STRATEGIES, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { acquireLock } from '../../../src/zookeeper/client/lock-recipe.ts';
 
-const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: DEFAULT_STRATEGY, properties: [], ensemble: null };
+const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'full', properties: [], ensemble: null };
 
 function firstFind(settings: Partial<HuntSettings>, seeds: number) {
   for (const { find } of runSeedRange({ ...FIXED, ...settings }, 1, seeds)) if (find !== null) return find;
   throw new Error(`nothing found in ${seeds} runs`);
 }
 
-test('the default hunt reaches every rare state, and its runs end with a working ensemble', () => {
+test('the strategy `full` reaches every rare state, and its runs end with a working ensemble', () => {
   const totals = makeHuntTotals();
   const unfinished: number[] = [];
   for (const run of runSeedRange(FIXED, 1, 300)) {
     expect(run.find, `seed ${run.seed}`).toBeNull();
     addRunToTotals(totals, run);
     // A leader that runs out of zxids steps down by design, which ends the phase.
-    if (!run.result.rareStates.has(ACCEPTED) && !('maxCounter' in makeHuntPlan(DEFAULT_STRATEGY, String(run.seed)).head.ensemble))
+    if (!run.result.rareStates.has(ACCEPTED) && !('maxCounter' in makeHuntPlan('full', String(run.seed)).head.ensemble))
       unfinished.push(run.seed);
     if (run.seed >= 20 && totals.rareStates.size === RARE_STATE_NAMES.length) break;
   }
@@ -34,13 +35,15 @@ test('the default hunt reaches every rare state, and its runs end with a working
   expect(totals.exercised.get('I-WORK')).toBeGreaterThan(0.8 * totals.runs);
 });
 
-test('only the default strategy has an acceptance phase and checks I-WORK', () => {
-  expect(HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes('I-WORK'))).toEqual([DEFAULT_STRATEGY]);
-  expect(HUNT_STRATEGIES.filter((strategy) => makeHuntPlan(strategy, '1').hasAcceptancePhase === true)).toEqual([DEFAULT_STRATEGY]);
+test('only `varied` and `full` have an acceptance phase and check I-WORK, and only `varied` checks I-STUCK', () => {
+  const checking = (id: PropertyId) => HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
+  expect(checking('I-WORK')).toEqual(['varied', 'full']);
+  expect(checking('I-STUCK')).toEqual(['varied']);
+  expect(HUNT_STRATEGIES.filter((strategy) => makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual(['varied', 'full']);
 });
 
 test('packet loss ends with the other faults', () => {
-  const plans = Array.from({ length: 300 }, (_, seed) => makeHuntPlan(DEFAULT_STRATEGY, String(seed)));
+  const plans = Array.from({ length: 300 }, (_, seed) => makeHuntPlan('full', String(seed)));
   const generated = plans.filter(({ strategy }) => strategy === 'generated');
   expect(generated.filter(({ head }) => 'loss' in head.network)).toEqual([]);
   expect(generated.some((plan) => runHuntPlan(plan, BUG_FREE_DECISIONS).faults.has('packet-loss'))).toBe(true);
@@ -57,7 +60,7 @@ test('a lock that hangs is a counterexample that replays and shrinks', () => {
   const find = firstFind({ mutations: [id] }, 20);
   expect(find).toMatchObject({ property: 'I-WORK', kind: 'recipe-hangs', mutations: [id] });
   expect(runToEnd(openRun(parseScenario(find.repro ?? '', 'found.yaml')))).toMatchObject({ ok: true, violation: { id: 'I-WORK' } });
-  const shrinker = startCounterexampleShrinker(find, { ensemble: null });
+  const shrinker = startCounterexampleShrinker(find, FIXED);
   if (shrinker === null) throw new Error('the counterexample violates nothing');
   while (shrinker.passes.next().done !== true);
   expect(currentShrinkResult(shrinker.smallest.open).deviations).toBeLessThanOrEqual(6);

@@ -180,7 +180,7 @@ test('a counterexample that stays long is replaced by a shorter one for the same
   const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
   expect(counterexamples).toHaveLength(1);
   for (const find of counterexamples) {
-    const open = startCounterexampleShrinker(find, { ensemble: null }, 5);
+    const open = startCounterexampleShrinker(find, settings, 5);
     if (open === null) throw new Error('the find violates nothing');
     const { smallest, passes } = open;
     const first = smallest.open;

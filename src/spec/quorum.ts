@@ -1,5 +1,5 @@
-/** Quorums for the invariants. They don't use the servers' own quorum code, which may have an injected bug. */
-import type { QuorumVerifier } from '../../zookeeper/zab/quorum-verifier.ts';
+/** Quorums for the specification and the invariants. They don't use the servers' own quorum code, which may have an injected bug. */
+import type { QuorumVerifier } from '../zookeeper/zab/quorum-verifier.ts';
 
 export function formsQuorum({ voters, groups }: QuorumVerifier, sids: readonly number[]): boolean {
   if (groups === undefined) return 2 * voters.filter((sid) => sids.includes(sid)).length > voters.length;

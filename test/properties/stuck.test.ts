@@ -1,0 +1,72 @@
+// Tests I-STUCK with servers that want every voter's ack or vote, and with correct ones that something holds up.
+
+import { expect, test } from 'vitest';
+import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
+import { addCustomMutation } from '../../src/mutations/custom-mutations.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+
+const everyVoter = (sids: readonly number[], voters: readonly number[]) => voters.every((sid) => sids.includes(sid));
+const { id: UNANIMOUS } = addCustomMutation(
+  { id: 'unanimous', edits: [{ layer: 'zab', set: 'containsQuorum', to: everyVoter }] },
+  '',
+  BUG_FREE_DECISIONS,
+);
+
+/** Alice is on the follower s1, and s3 leads. */
+function report(lines: string, mutations: string[] = []) {
+  const text = `name: test
+check: I-STUCK
+ensemble: { tickTime: 200ms, syncLimit: 15, maxNotificationInterval: 1s }
+clients: [{ name: alice, servers: s1, timeout: 4s }]
+script: [until: all serving, alice: create /a, ${lines}]`;
+  return runToEnd(openRun(parseScenario(text, 'test.yaml'), { mutations })).properties.find(({ id }) => id === 'I-STUCK');
+}
+
+const WRITE = '{ alice: set /a 1, async: true }, wait: 1500ms';
+
+test.for([
+  'hold: { type: ACK, from: s2 }',
+  'isolate: s2',
+  'pause: s2',
+  'stall: { server: s2, thread: SyncThread }',
+  'disk: { server: s2, slow: 10000 }',
+])('a request must be answered while only a spare server has "%s"', (fault) => {
+  expect(report(`${fault}, ${WRITE}`, [UNANIMOUS])?.violation).toMatchObject({
+    kind: 'unanswered',
+    operands: { client: 'alice', sid: 1 },
+  });
+  expect(report(`${fault}, ${WRITE}`)?.violation).toBeNull();
+});
+
+test('a quorum must elect a leader while the other server stays down', () => {
+  expect(report('kill: s3, wait: 20s', [UNANIMOUS])?.violation).toMatchObject({ kind: 'no-leader', operands: { sids: [1, 2] } });
+  expect(report('kill: s3, wait: 20s')?.violation).toBeNull();
+});
+
+test.for([
+  'kill: s1',
+  'pause: s1',
+  'pause: s3',
+  'pause: alice',
+  'cut: s1 > s3',
+  'cut: s3 > s1',
+  'cut-off: alice',
+  'power-loss: s1',
+  'stall: { server: s3, thread: PrepRequestProcessor }',
+  'stall: { server: s1, thread: CommitProcessor }',
+  'hold: { type: COMMIT, to: s1 }',
+  'hold: { type: REPLY, client: alice }',
+  'delay: { type: ACK, from: s1, by: 1s }',
+  'disk: { server: s1, slow: 10000 }',
+  'network: { latency: 300ms }',
+])('a bare quorum may keep a request waiting after "%s"', (fault) => {
+  expect(report(`kill: s2, ${fault}, ${WRITE}`)?.violation).toBeNull();
+});
+
+test.for(['kill: s2', 'pause: s2', 'cut: s1 > s2', 'hold: { type: NOTIFICATION, times: 1000 }', 'disk: { server: s2, full: true }'])(
+  'an election may fail after "%s"',
+  (fault) => {
+    expect(report(`${fault}, kill: s3, wait: 20s`)?.violation).toBeNull();
+  },
+);

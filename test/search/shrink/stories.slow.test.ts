@@ -1,0 +1,67 @@
+// A finding stays a short story: without needless load or settings, about an ordinary write, and named after the user's change.
+
+import { expect, test } from 'vitest';
+import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
+import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
+import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
+import { runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
+import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
+import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
+
+const half = (sids: readonly number[], voters: readonly number[]) => 2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
+const { id: HALF } = addCustomMutation({ id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] }, '', BUG_FREE_DECISIONS);
+
+function minimizeFirst(settings: HuntSettings, isWanted: (seed: number, repro: string) => boolean) {
+  for (const { find } of runSeedRange(settings, 1, 400)) {
+    if (find === null || !isWanted(find.seed, find.repro ?? '')) continue;
+    const shrinker = startCounterexampleShrinker(find, settings);
+    if (shrinker === null) throw new Error('the find violates nothing');
+    while (shrinker.passes.next().done !== true);
+    return { before: find, after: currentShrinkResult(shrinker.smallest.open), open: shrinker.smallest.open };
+  }
+  throw new Error('nothing found');
+}
+
+const settingsFor = (bug: string, more: Partial<HuntSettings>): HuntSettings => ({
+  preset: 'fixed',
+  mutations: [bug],
+  without: [],
+  strategy: 'varied',
+  properties: [],
+  ensemble: null,
+  ...more,
+});
+
+test("minimizing removes the load and the settings that didn't matter", () => {
+  const isCrowded = (seed: number): boolean => {
+    const { load, head } = makeHuntPlan('varied', String(seed));
+    return load !== undefined && Object.keys(head.ensemble).length > 20;
+  };
+  const { after } = minimizeFirst(settingsFor('commit-with-minority', {}), isCrowded);
+  expect(after.deviations).toBeLessThanOrEqual(3);
+  expect(Object.keys(after.scenario.document.ensemble ?? {})).toEqual([]);
+});
+
+/** s3 and s4 commit a session and a write, and then s1 and s2 go on without either. */
+const SPLIT = `name: split
+mutations: ${HALF}
+ensemble: { servers: 4 }
+clients: [{ name: alice, servers: s4, start: none }]
+script: [until: all serving, kill: [s1, s2], start: alice, alice: create /a, kill: [s3, s4], start: [s1, s2], wait: 5s]
+expect: [violates: I-LOSS]`;
+
+test("minimizing keeps a lost write, although the session alone would do, and names the run after the user's rule", () => {
+  const job = prepareShrinkJob(SPLIT, 'split.yaml');
+  if (job === null) throw new Error('the scenario violates nothing');
+  while (job.passes.next().done !== true);
+  const { text } = currentShrinkResult(job);
+  expect(text).toContain('create /a');
+  expect(parseScenario(text, 'small.yaml').document.name).toBe('I-LOSS violated after a change to containsQuorum');
+});
+
+test('a run that loses only a session or a reconfiguration gives way to one that loses a write', () => {
+  const losesNoWrite = (_: number, repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
+  const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), losesNoWrite);
+  expect(open.shrinking.checked.losesWrite).toBe(true);
+});
