@@ -4,7 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
+import { VERSION } from '../../src/base/version.ts';
 import { gradingReportJson, gradeJson } from '../../src/cli/lab/json.ts';
+import { readSavedGrade } from '../../src/cli/lab/saved-grades.ts';
 import { prepareStudentProgram } from '../../src/cli/workers/student-command.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -126,6 +128,19 @@ test('`--out` says once that the grader changed, and whose points moved', async 
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
   const { regraded } = gradingReportJson.parse(JSON.parse((await zablab([...argv.with(4, '1'), '--json'])).out));
   expect(regraded).toMatchObject([{ student: 'eve', before: 100, isSameInput: false }, { student: 'fay' }]);
+});
+
+test('a saved grade that records its version opens, and only another version says that it regrades', async () => {
+  const file = 'test/kept/lab/grades-0.8.0/fay-sync.json';
+  const kept = readSavedGrade(file);
+  expect(kept).toMatchObject({ student: 'fay', version: '0.8.0', points: 91 });
+  const regrade = async (version: string) => {
+    const saved = folderWith({ 'fay-sync.json': JSON.stringify({ ...kept, version }) });
+    const { out } = await grade('test/kept/lab/sync-class/fay', '--secret', 'winter', '--out', saved, '--json');
+    return gradingReportJson.parse(JSON.parse(out)).regraded;
+  };
+  expect(await regrade(VERSION)).toEqual([]);
+  expect(await regrade('0.7.9')).toMatchObject([{ student: 'fay', before: 91, after: 91 }]);
 });
 
 test('a lab 7 grade that was saved before the scripted runs existed is not reused', async () => {
