@@ -17,6 +17,14 @@ test.for(['vote', 'order', 'sync', 'lock'].flatMap((lab) => sampleChanges(lab, '
   },
 );
 
+// Lab 5's runs are slow, so only its scenarios give the grade. The last change removes the claims, which only save work.
+test.for(
+  [...sampleChanges('repair', 'fixed sample', 2), changeOf('repair', 'continue; → ;')].map((change, i) => ({ ...change, works: i > 0 })),
+)("lab 5's scenarios give a change the points that a hunt would: line $title", async (change) => {
+  const { points, gap } = await checkAnswer(change, repeats(8, 1), 0);
+  expect([points === 100, gap]).toEqual([change.works, null]);
+});
+
 test.for([
   ['vote', '2 → (3)'],
   ['sync', '→ peerLastZxid >= lastProcessedZxid'],
@@ -31,5 +39,6 @@ test.for([
 test('the hunt finds an unsafe answer and a stuck one by itself', () => {
   expect(huntLong('vote', changeOf('vote', '2 → (3)').source, 30)).toMatchObject({ harm: 'unsafe' });
   expect(huntLong('lock', changeOf('lock', '→ (() => zk.delete(own))()').source, 20)).toMatchObject({ harm: 'stuck' });
+  expect(huntLong('repair', changeOf('repair', '→ (Number(text)) - (price)').source, 1)).not.toBeNull();
   expect([0, 1, 2].filter((seed) => !passesWithRecipe(LOCK_LAB, randomLockScenario(seed)))).toEqual([]);
 });
