@@ -87,6 +87,11 @@ export interface Mutation {
   readonly isSealed?: boolean;
 }
 
+/** Whether a run has a sealed bug that isn't among the `causes` of its violation, which are bug IDs. */
+export function staysSealed(mutations: readonly Mutation[], causes: readonly string[]): boolean {
+  return mutations.some(({ id, isSealed }) => isSealed === true && !causes.includes(id));
+}
+
 export class MutationConflict extends Error {
   override readonly name = 'MutationConflict';
 }

@@ -11,6 +11,7 @@ import { loadSealedBug, sealBug } from '../../src/lab/sealed-bug.ts';
 import { customMutationName } from '../../src/mutations/custom-mutations.ts';
 import { compareWith, runAgain } from '../../web/worker/compare.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
+import { protocolAt } from '../../web/worker/protocol/steps.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { chooseBranch } from '../../web/worker/branches.ts';
 import { zablab } from '../support/command-line.ts';
@@ -18,7 +19,9 @@ import { newFolder } from '../support/folder.ts';
 import { sampleOf } from '../support/sample.ts';
 
 /** `commits` is also an ordinary word, so it counts only with its layer or as the student's own. */
-const RULE = new RegExp(`zab\\.\\w|your commits|append-synced|pass-on|${DECISION_NAMES.filter((name) => name !== 'commits').join('|')}`);
+const RULE = new RegExp(
+  `zab\\.\\w|rule of Zab|your commits|append-synced|pass-on|${DECISION_NAMES.filter((name) => name !== 'commits').join('|')}`,
+);
 const HARMLESS = 'clients: [alice]\nscript: [{ until: all serving }, { alice: create /a }]';
 const FAILING_LINE = `${HARMLESS.slice(0, -1)}, { check: no leader }]`;
 /** Wiping every server loses the write with or without the bug. */
@@ -75,6 +78,20 @@ test("a conflict with another bug doesn't name the rule", async () => {
   for (const id of ids) loadSealedBug('find', sealedOf(id), open);
   const bugs = ids.flatMap((id) => ['--bug', customMutationName('find', sealedOf(id))]);
   expect(await outputOf('run', 'epoch-not-kept', HARMLESS, ...bugs)).toContain('both change the same rule');
+});
+
+test('the Protocol tab shows the broken condition only after the bug has violated an invariant', () => {
+  const id = 'never-forced';
+  loadSealedBug('find', sealedOf(id), open);
+  const protocolOf = (answer: string) => {
+    const session = openSession({ text: scenarioOf(id, answer), file: 'run.yaml', seed: null, event: 0 });
+    moveTo(session, { time: 30_000_000 });
+    let view = protocolAt(session);
+    while (!view.isDone) view = protocolAt(session);
+    return view;
+  };
+  for (const answer of [HARMLESS, UNRELATED]) expect(protocolOf(answer)).toMatchObject({ isSealed: true, firings: [], end: null });
+  expect(protocolOf(solutionOf(id))).toMatchObject({ end: { type: 'broken' } });
 });
 
 test('Compare shows the differences from the fix only after a violation', () => {

@@ -12,6 +12,7 @@ export const PROTOCOL_TEXT = {
   fails: "Doesn't hold",
   stopped: (event: number): string => `Checking stopped at event ${event}, where a condition didn't hold.`,
   outOfScope: (reason: string): string => `Checking stopped: ${reason}.`,
+  sealed: "This bug is sealed, so Zab's steps stay hidden until it makes your run violate an invariant.",
   page: 'Zab on one page',
   broken: (server: string, time: string): string => `${server} breaks a rule of Zab at ${time}`,
   tryIt: 'See this condition on the Zab page',

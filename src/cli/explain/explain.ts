@@ -11,6 +11,7 @@ import { findFirstDifference, type FirstDifference } from '../../explain/diverge
 import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
 import { brokenRuleText, replaysText } from '../../explain/explanation-text.ts';
 import { findPreventingChanges, type PreventingChanges } from '../../explain/prevention.ts';
+import { staysSealed } from '../../mutations/mutation.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { violationToExplain } from '../../explain/run-in-slices.ts';
@@ -99,8 +100,7 @@ function analyze(
       ? nothing
       : analyzeWithoutBug(scenario, options, explanation?.replays?.rows.some(({ isNeeded }) => isNeeded) === true);
   const causes = explanation?.causes.flat() ?? [];
-  if (causes.length === 0 && mutations.some(({ isSealed }) => isSealed === true))
-    return { found: {}, text: `${hasLine ? '\n' : ''}${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
+  if (staysSealed(mutations, causes)) return { found: {}, text: `${hasLine ? '\n' : ''}${DIFFERENCE_TEXT.sealed}\n`, isUseful: true };
   // A built-in bug's steps already contrast it with its fix. A user's own change has only its rule to go by.
   const hasOwnChange = mutations.some(({ file }) => file !== undefined);
   const hasContrast = isLineOnly || (explanation?.steps.some(({ contrast }) => contrast !== null) ?? false);

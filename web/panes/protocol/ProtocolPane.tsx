@@ -31,6 +31,7 @@ export function ProtocolPane(): ReactElement {
     const firing = viewModel?.end?.type === 'out-of-scope' ? undefined : viewModel?.firings.find((each) => each.rule === rule);
     return firing && (brokenCondition(firing) === undefined ? 'fired' : 'broken');
   };
+  const isSealed = viewModel?.isSealed === true;
   return (
     <div className="protocol">
       <div>
@@ -52,6 +53,7 @@ export function ProtocolPane(): ReactElement {
                     type="button"
                     title={PROTOCOL_TEXT.jump(RULES[rule].title)}
                     data-rule={stateOf(rule)}
+                    disabled={isSealed}
                     aria-current={stateOf(rule) !== undefined}
                     onClick={() => void jumpTo(rule)}
                   >
@@ -68,7 +70,8 @@ export function ProtocolPane(): ReactElement {
   );
 }
 
-function LatestSteps({ viewModel: { event, firings, end } }: { readonly viewModel: ProtocolViewModel }): ReactElement {
+function LatestSteps({ viewModel: { event, firings, end, isSealed } }: { readonly viewModel: ProtocolViewModel }): ReactElement {
+  if (isSealed === true) return <p>{PROTOCOL_TEXT.sealed}</p>;
   if (end?.type === 'out-of-scope') return <p>{PROTOCOL_TEXT.outOfScope(outOfScopeText(end))}</p>;
   if (firings.length === 0) return <p className="muted">{PROTOCOL_TEXT.nothingYet}</p>;
   return (

@@ -3,6 +3,7 @@
  * run checks I-SPEC, and costs nothing while it's hidden.
  */
 import type { Ensemble } from '../../../src/ensemble/ensemble.ts';
+import { staysSealed } from '../../../src/mutations/mutation.ts';
 import type { ScenarioSimulation } from '../../../src/simulation/scenario-checker.ts';
 import { checkpointsOf } from '../../../src/simulation/simulation.ts';
 import { replayTo, seek } from '../../../src/simulation/timeline.ts';
@@ -11,6 +12,7 @@ import { copyRefinement, openRefinement, type RefinementEnd } from '../../../src
 import { describeLoggedStep, logSteps, makeStepLog, type StepLog } from '../../../src/spec/step-log.ts';
 import type { RuleName } from '../../../src/spec/step.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
+import { continueExplanation } from '../explanation.ts';
 import { previewBranch } from '../preview.ts';
 import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Session } from '../session.ts';
 
@@ -23,6 +25,8 @@ export interface ProtocolViewModel {
   readonly firings: readonly Firing[];
   /** Null while the run conforms up to the cursor. */
   readonly end: RefinementEnd | null;
+  /** Set if all steps are left out, because even the place where they stop would give a sealed bug away. */
+  readonly isSealed?: boolean;
 }
 
 export interface NextFiring {
@@ -41,6 +45,11 @@ interface Replay {
 const replays = new WeakMap<ScenarioSimulation, Replay>();
 
 export function protocolAt(session: Session): ProtocolViewModel {
+  const { mutations } = activeBranch(session).run;
+  if (staysSealed(mutations, [])) {
+    const { explanation, isDone } = continueExplanation(session);
+    if (staysSealed(mutations, explanation?.causes.flat() ?? [])) return { isDone, event: 0, firings: [], end: null, isSealed: true };
+  }
   const cursor = cursorEvent(session);
   const { log, isDone } = continueReplay(session, cursor);
   const { steps, refinement } = log;
