@@ -18,6 +18,7 @@ export const LAB_TEXT = {
   otherVote: (candidate: Vote, mine: Vote, answer: boolean, { server }: NameLookup): string => {
     const theirs = voteText(candidate, server(candidate.leader));
     const own = voteText(mine, server(mine.leader));
+    if (theirs === own) return `your \`voteBeats\` said that ${own} beats an identical vote`;
     return answer
       ? `your \`voteBeats\` preferred ${theirs} to ${own}, which is the better vote`
       : `your \`voteBeats\` kept ${own} although ${theirs} is the better vote`;

@@ -132,7 +132,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   [
     'I-SESS',
     'A write through a server that the session has left',
-    'It was proposed before the client moved, or closes the session',
+    'It was prepared before the client moved, or closes the session',
     script([
       'stall: { server: s1, thread: CommitProcessor }',
       '{ alice: set /a 1, async: true }',
@@ -168,7 +168,7 @@ export const EXCEPTIONS: readonly Exception[] = [
       note: (note) =>
         note.type === 'client-event'
           ? []
-          : note.type === 'client-invoked' && note.operation.op === 'removeWatches'
+          : (note.type === 'client-invoked' || note.type === 'client-returned') && note.operation.op === 'removeWatches'
             ? { ...note, operation: { ...note.operation, watcherType: 1 } }
             : note,
     },

@@ -45,7 +45,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--seed', 'for the "log" lab: repeats one run'))
     .addOption(sharedOption('--level', 'for the "log" lab, detail prints every event'))
     .addOption(sharedOption('--bugs', 'the one that you passed to `lab start`'))
-    .addOption(sharedOption('--runs', 'hidden from students; default: 400', ['--seeds']))
+    .addOption(sharedOption('--runs', 'hidden from students; under 60 can miss a mistake; default: 400', ['--seeds']))
     .addOption(sharedOption('--jobs'))
     .addOption(sharedOption('--queue'))
     .addOption(sharedOption('--budget', 'for each submission; default: 10min', ['--limit']))

@@ -81,9 +81,13 @@ function checkTable(ghost: GhostState, { sid, node, line }: ServerGhost): Findin
   absorbCommittedTail(line, ghost.committed);
   if (line.tail.length > 0) return null;
   const table = new Set(ghost.reader.sessions(node));
+  // A fuzzy snapshot may already show a committed change that an observer hadn't logged yet, and gets only after it has begun to serve.
+  const isFuzzy = ghost.reader.treeDigest(node) === null;
   for (const [session, { opened, closed }] of ghost.sessions) {
     const isOpen = opened < line.agree && closed >= line.agree;
-    if (isOpen !== table.delete(session)) return { property: 'I-SESS', kind: isOpen ? 'missing' : 'unknown', operands: { sid, session } };
+    const isListed = table.delete(session);
+    const mayBeAhead = isFuzzy && (isOpen ? closed !== Infinity : opened >= line.agree && opened !== Infinity);
+    if (isOpen !== isListed && !mayBeAhead) return { property: 'I-SESS', kind: isOpen ? 'missing' : 'unknown', operands: { sid, session } };
   }
   for (const session of table) return { property: 'I-SESS', kind: 'unknown', operands: { sid, session } };
   return null;
@@ -106,6 +110,8 @@ function checkOwner(ghost: GhostState, { sid, node }: ServerGhost, note: NoteOf<
   if (known === undefined || known.owner === -1 || known.owner === node || known.ownerEpoch !== epochOf(txnZxid)) return null;
   const entry = firstBroadcastAt(ghost.book, txnZxid);
   if (entry === null || entry.event <= known.ownerEvent || !isSessionWrite(entry.txn)) return null;
+  // PrepRequestProcessor checks the owner when it stamps the transaction, and the client may move before it proposes.
+  if (1000 * entry.txn.timeMs <= (ghost.clients[known.client]?.connectedAt ?? -Infinity)) return null;
   return { property: 'I-SESS', kind: 'stale-owner', operands: { sid, session, owner: sidOfNode(ghost, known.owner), zxid: txnZxid } };
 }
 
