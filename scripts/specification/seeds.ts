@@ -2,7 +2,7 @@
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../src/properties/catalog.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
-import { DEFAULT_STRATEGY, makeHuntPlan, type StrategyName } from '../../src/search/strategies/strategy.ts';
+import { makeHuntPlan, type StrategyName } from '../../src/search/strategies/strategy.ts';
 
 export function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
@@ -28,7 +28,7 @@ export function measureOverhead(seeds: number): number {
   for (let seed = 1; seed <= seeds; seed++) {
     for (const side of seed % 2 === 0 ? sides : sides.toReversed()) {
       const start = cpuSeconds();
-      runHuntPlan(makeHuntPlan(DEFAULT_STRATEGY, String(seed)), BUG_FREE_DECISIONS, { properties: side.properties });
+      runHuntPlan(makeHuntPlan('full', String(seed)), BUG_FREE_DECISIONS, { properties: side.properties });
       // The first runs are spent compiling.
       if (seed > seeds / 4) side.seconds += cpuSeconds() - start;
     }
