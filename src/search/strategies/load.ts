@@ -31,7 +31,7 @@ export interface LoadConfig {
   readonly gapUs: number;
   /** The load gets one request for this many events of the run, so it lasts as long as the faults do, and its cost is in proportion. */
   readonly eventsPerRequest: number;
-  /** One in this many steps of a busy server's threads is followed by a stall; 0 for none. */
+  /** One in this many steps of the servers' threads is followed by a stall; 0 for none. */
   readonly stallOneIn: number;
   readonly sideFault: SideFault;
 }

@@ -77,8 +77,8 @@ function drawQuorumGroups(below: RandomInt): Settings {
   const sids = Array.from({ length: 3 + below(4) }, (_, i) => i + 1);
   const count = pickFrom(below, [1, 3, 3]);
   const groupOf = sids.map((sid) => (sid <= count ? sid : 1 + below(count)));
-  const groups = sids.slice(0, count).map((group) => [`group.${group}`, sids.filter((_, i) => groupOf[i] === group).join(':')]);
-  const weights = below(2) === 0 ? [] : sids.map((sid) => [`weight.${sid}`, String(1 + below(3))]);
+  const groups = sids.slice(0, count).map((group) => [`group.${group}`, sids.filter((_, i) => groupOf[i] === group).join(':')] as const);
+  const weights = below(2) === 0 ? [] : sids.map((sid) => [`weight.${sid}`, String(1 + below(3))] as const);
   return { servers: String(sids.length), ...Object.fromEntries([...groups, ...weights]) };
 }
 
