@@ -1,7 +1,8 @@
 // A scenario's code runs however the YAML is laid out, and its errors name a line of the scenario's file.
 
+import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -31,4 +32,16 @@ test.for([
   [`|\n    ${RULE}\n    export const helper = 1;`, 'warning: own.yaml:7:5: "helper" is ignored'],
 ] as const)('a problem in the code %j is reported at its line of the scenario', async ([code, message]) => {
   expect((await run(`mutations: mine\nclients: [ann]\nscript: [ann: create /a]\ncode:\n  mine: ${code}\n`)).err).toContain(message);
+});
+
+test.for([
+  ['run --seeds 1..2 --jobs 1', 'own.yaml:5:5: `commits` threw'],
+  ['hunt --runs 1 --jobs 1', 'scenario:5:5: `commits` threw'],
+] as const)('`%s` reports an error in a worker at its line of the scenario', { timeout: 120_000 }, ([line, message]) => {
+  const text =
+    'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
+  const cwd = newFolder();
+  writeFileSync(join(cwd, 'own.yaml'), text);
+  const argv = [resolve('src/cli/zablab.mjs'), ...line.split(' '), 'own.yaml'];
+  expect(spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' }).stdout).toContain(message);
 });

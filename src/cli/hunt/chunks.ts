@@ -2,7 +2,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { formatCount } from '../../base/english.ts';
-import { runChunk, type ChunkReport, type ChunkTask } from '../../search/hunt/chunk.ts';
+import type { ChunkReport, ChunkTask } from '../../search/hunt/chunk.ts';
 import {
   addChunkFailure,
   addChunkReport,
@@ -18,10 +18,9 @@ import { InputError } from '../../scenario/input-error.ts';
 import { isHeapFullError } from '../../simulation/run-guard.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
-import type { HuntTask } from '../workers/hunt-worker.ts';
+import { runHuntChunk, type HuntTask } from '../workers/hunt-chunk.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
 import { openThreadPool, openWorkerPool } from '../workers/pool.ts';
-import { NODE_CHUNK_HOST } from '../workers/watchdog.ts';
 
 export type HuntRunner = TaskRunner<HuntTask, ChunkReport>;
 
@@ -41,7 +40,7 @@ export async function openHuntRunner({ queue, jobs }: HuntOptions, terminal: Ter
   // Even one job gets a thread, because a run that hangs in this one would block Ctrl-C.
   const pool = HAS_WORKER_SCRIPT
     ? openThreadPool<HuntTask, ChunkReport>(jobs, startHuntWorker)
-    : openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, (task) => runChunk(task, NODE_CHUNK_HOST));
+    : openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, runHuntChunk);
   return makeLocalTaskRunner(jobs, pool);
 }
 

@@ -5,7 +5,7 @@ import { findLab } from '../../lab/labs.ts';
 import type { LabTask } from '../../lab/sandbox/grade-task.ts';
 import { customMutations } from '../../mutations/custom-mutations.ts';
 import type { ExperimentTask } from '../workers/experiment-worker.ts';
-import type { HuntTask } from '../workers/hunt-worker.ts';
+import type { HuntTask } from '../workers/hunt-chunk.ts';
 import type { QueueParticipant } from './redis.ts';
 
 export type QueueJob =

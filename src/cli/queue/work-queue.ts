@@ -11,7 +11,7 @@ import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { TaskRunner } from '../workers/task-runner.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
-import type { HuntTask } from '../workers/hunt-worker.ts';
+import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { currentBuildId } from './build-id.ts';
 import { flagForRequirement, customMutationRequirement, queueName, type QueueJob } from './job.ts';
 import { serializeForQueue, deserializeFromQueue } from './serialize.ts';

@@ -13,7 +13,7 @@ import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { openGraderPool, type GraderPool } from '../workers/graders.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
 import { openExperimentThreads } from '../experiment/threads.ts';
-import type { HuntTask } from '../workers/hunt-worker.ts';
+import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
 import { openThreadPool, type WorkerPool } from '../workers/pool.ts';
 import { currentBuildId } from './build-id.ts';

@@ -9,6 +9,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import { findBlamedBugs } from '../../explain/blamed-bugs.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import { placeInScenario } from '../io/scenario-code.ts';
 import { guardHeap } from '../run/heap-guard.ts';
 import { loadCustomMutations } from './custom-mutations.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
@@ -59,7 +60,7 @@ async function runTask(task: ExperimentTask): Promise<ExperimentReport> {
     if (task.wanted === 'latencies') return { latencies: recordLatencies(openRun(scenario, options)) };
     return { bugs: runToCompletion(findBlamedBugs(scenario, options, task.wanted)) };
   } catch (error) {
-    return { outcome: crashedOutcome(task, error) };
+    return { outcome: crashedOutcome(task, placeInScenario(error, task.text, task.file)) };
   }
 }
 

@@ -1,17 +1,10 @@
 /** Worker thread of a hunt. It runs one chunk of seeds at a time, or minimizes one counterexample. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
-import { runChunk, type ChunkTask } from '../../search/hunt/chunk.ts';
 import { loadCustomMutations } from './custom-mutations.ts';
 import { runRefineTask, type RefineTask } from './refine-task.ts';
-import { NODE_CHUNK_HOST } from './watchdog.ts';
+import { runHuntChunk, type HuntTask } from './hunt-chunk.ts';
 import { guardHeap } from '../run/heap-guard.ts';
-
-/** A chunk of seeds, with the code that its mutations need. */
-export interface HuntTask extends ChunkTask {
-  /** Text of a scenario that contains this code; null if none is needed. */
-  readonly code: string | null;
-}
 
 guardHeap();
 for (const file of workerData as readonly string[]) await loadCustomMutations(file);
@@ -24,7 +17,7 @@ async function runTask(task: HuntTask | RefineTask): Promise<void> {
   if (code !== null) opened.add(code);
   await loadPrograms(task.settings.script ?? '');
   // oxlint-disable-next-line unicorn/require-post-message-target-origin -- between threads there are no origins
-  parentPort?.postMessage('shared' in task ? await runRefineTask(task) : runChunk(task, NODE_CHUNK_HOST));
+  parentPort?.postMessage('shared' in task ? await runRefineTask(task) : runHuntChunk(task));
 }
 
 parentPort?.on('message', (task: HuntTask | RefineTask) => void runTask(task));

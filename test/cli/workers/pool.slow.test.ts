@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from 'vitest';
 import { openWorkerPool, type WorkerPool } from '../../../src/cli/workers/pool.ts';
-import type { HuntTask } from '../../../src/cli/workers/hunt-worker.ts';
+import type { HuntTask } from '../../../src/cli/workers/hunt-chunk.ts';
 import { NODE_CHUNK_HOST } from '../../../src/cli/workers/watchdog.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
 
