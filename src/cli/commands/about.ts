@@ -31,7 +31,7 @@ export function addList(program: ZablabCommand, terminal: Terminal, finish: Exit
     .description('list scenarios, presets, bugs, invariants, rules, or settings')
     .argument('[kind]', 'scenarios, presets, bugs, invariants, rules, or settings (default: how many there are of each)')
     .option('--search <words>', 'search by keywords, a log line, an issue number, or a release')
-    .addOption(sharedOption('--level', "detail lists every match, and each preset's bugs"))
+    .addOption(sharedOption('--level', "detail, or a pipe, gives every match and each preset's bugs"))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--quiet', 'the names'))
     .examples(HELP_EXAMPLES.list)

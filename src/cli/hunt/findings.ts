@@ -111,13 +111,14 @@ function countText(json: HuntJson, count: number): string {
   const others = ids.filter((id) => !known.includes(id));
   const unknown = found.filter(({ mutations }) => mutations.length === 0).length;
   const added = others.filter((id) => findMutation(id)?.shownOnlyBy === undefined);
+  const rare = others.length - added.length;
   const more = [
     ...added.map((id) => escapeControlChars(id) + evidenceMark(id)),
-    ...(added.length === others.length ? [] : [`${others.length - added.length} not expected in production`]),
+    ...(rare === 0 ? [] : [`${pluralize(rare, 'bug')} that ${rare === 1 ? "isn't" : "aren't"} expected in production`]),
     ...(unknown === 0 ? [] : [`${pluralize(unknown, 'violation')} that no known bug explains`]),
   ];
   const counted = `Found ${ids.length - others.length} of the ${pluralize(known.length, 'known bug')} in ${escapeControlChars(preset)}`;
-  return more.length === 0 ? `${counted}.` : `${counted}, and also ${joinWithAnd(more)}.`;
+  return more.length === 0 ? `${counted}.` : `${counted}. The hunt also found ${joinWithAnd(more)}.`;
 }
 
 export function evidenceMark(id: string): string {

@@ -7,6 +7,7 @@ import { findMutation, MUTATIONS } from '../../mutations/catalog.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { resolveLegacyName } from '../../scenario/legacy-names.ts';
 import { isRelease } from '../../mutations/releases.ts';
+import { findInvariant, propertyTitle } from '../../properties/names.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { RunLink } from '../../scenario/link.ts';
 import { RECORDING_BYTES_MAX, isRecordingFile } from '../../simulation/recording-format.ts';
@@ -125,6 +126,12 @@ function readBuiltInOrThrow(named: string, blamed: string): { file: string; text
     throw new InputError(wholeFileLocation(blamed), `this is a release, not a scenario. To simulate it, write --preset ${named}`);
   if (blamed !== 'link' && findMutation(named) !== null)
     throw new InputError(wholeFileLocation(blamed), `this bug has no built-in scenario. To add it to another, write --bug ${named}`);
+  const invariant = blamed === 'link' || !/^I-/i.test(named) ? null : findInvariant(named);
+  if (invariant !== null)
+    throw new InputError(
+      wholeFileLocation(blamed),
+      `this is an invariant (${propertyTitle(invariant)}), not a scenario. Run \`zablab list invariants\` to see what it demands.`,
+    );
   const near = names.find((one) => one.endsWith(`/${wanted}`)) ?? closestMatch(wanted, [...names, ...MUTATIONS.map(({ id }) => id)]);
   const what = blamed === 'link' ? `scenario "${named}"` : 'scenario or file';
   throw new InputError(

@@ -82,6 +82,6 @@ test("a release's count leaves out exactly the bugs that its list marks as not e
     mutations: [],
     found: ids.map((id) => ({ ...one!, mutation: id, mutations: [id] })),
   }));
-  expect(text).toMatch(/^Found 2 of the \d+ known bugs in 3.9.5, and also 2 not expected in production\./);
+  expect(text).toMatch(/^Found 2 of the \d+ known bugs in 3.9.5\. The hunt also found 2 bugs that aren't expected in production\./);
   expect(text.split('Cause:')[0]!.match(/\(not expected in production/g)).toHaveLength(2);
 });

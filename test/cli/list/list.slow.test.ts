@@ -69,3 +69,7 @@ test('list can read every built-in scenario', async () => {
   const { scenarios } = await list('scenarios');
   expect(scenarios?.filter(({ about }) => about.startsWith('scenarios/'))).toEqual([]);
 });
+
+test("an invariant's ID in place of a scenario leads to the list of invariants", async () => {
+  expect((await zablab(['explain', 'I-LOSS'])).err).toMatch(/no committed write is lost[^]*zablab list invariants/);
+});
