@@ -37,7 +37,7 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, `${site}?${'long'.repeat(200)}#s=failures/leader-crash&preset=3.9.7&e=100`, /Open this link/);
     await titled(page, 'Leader crash').waitFor();
     await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await page.getByText('can paste the link into its search box').waitFor();
+    await page.getByText('open Docs there, and paste the link into the search box').waitFor();
     expect([page.url().startsWith(bench.address), connections, bench.problems]).toEqual([true, 0, []]);
   });
 });

@@ -7,7 +7,7 @@ export const PALETTE_TEXT = {
   results: 'Results',
   nothing: (query: string): string => `Nothing matches “${query}”. Try a command, a symptom, or an issue number.`,
   openLink: 'Open this link',
-  openLinkHint: 'It opens here, whichever site it came from.',
+  openLinkHint: 'On this site',
   groups: { fault: 'Inject a fault', go: 'Go to', run: 'This run', view: 'View', open: 'Open' },
   kinds: { scenario: 'Scenario', lesson: 'Lesson', bug: 'Bug', lab: 'Lab' },
   examples: [

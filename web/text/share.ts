@@ -15,7 +15,7 @@ export const SHARE_TEXT = {
   /** Empty unless the link has an address that only this computer can open. */
   receiver: (address: string): string =>
     LOCAL_ADDRESS.test(address)
-      ? 'This address is on your own computer, so the receiver has to run Zablab too, and can paste the link into its search box.'
+      ? 'This address is on your own computer, so the receiver has to run Zablab too. They can open Docs there, and paste the link into the search box.'
       : '',
   test: 'Test',
   testHint: 'A short scenario that repeats the run up to here, and expects the same result.',

@@ -34,6 +34,8 @@ test.for([
   ['how do I add my own invariant', 'reference/programs#check-and-measure-it'],
   ['architecture', 'architecture'],
   ['how do I contribute', 'contributing'],
+  ['can I add my own scenario to the project', 'contributing#your-first-change'],
+  ['how do I add a new verb to Zablab', 'contributing#where-a-change-goes'],
   ['changelog', 'changelog'],
   ['how is the leader chosen', 'Who becomes the leader?'],
   ['how is Zab different from Raft', 'Why not Paxos?'],

@@ -45,6 +45,8 @@ const LISTING_PAGES = new Set(['api', 'rules', 'bug-evidence']);
 const PROJECT_PAGES = new Set(['architecture', 'contributing', 'changelog']);
 const WEIGHTS = { guide: 1, lesson: 1, reference: 0.75, scenario: 0.7, lab: 0.6, bug: 0.35, listing: 0.35, project: 0.15 } as const;
 
+export const isProjectEntry = ({ key }: SearchEntry): boolean => PROJECT_PAGES.has(key.replace(/#.*/, ''));
+
 export function listEntries(): SearchEntry[] {
   const bugs = listBugs();
   const scenarios = libraryScenarios().filter(({ id }) => !isSuperseded(id) && !bugs.some(({ scenario }) => scenario === id));

@@ -3,7 +3,7 @@ import { isInReleases } from '../../../src/mutations/releases.ts';
 import { splitIntoWords, splitQuery, type QueryPart } from '../../../src/text/search/query-parts.ts';
 import { releasesInQuery } from '../../../src/text/search/search-index.ts';
 import { libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
-import { listEntries, type SearchEntry } from './entries.ts';
+import { isProjectEntry, listEntries, type SearchEntry } from './entries.ts';
 import { indexWords, scoreEntries, stemsOf, type RankedEntry, type WordIndex } from './ranking.ts';
 
 const HITS_MAX = 20;
@@ -22,6 +22,9 @@ const FILLER_WORDS = new Set(
     ' ',
   ),
 );
+/** Such a query lifts the penalty on the pages about Zablab's own development. */
+const ABOUT_THE_PROJECT =
+  /\b(?:contribut|pull request|(?:the|this|your) (?:project|repo|codebase|source code)|add\b.* to zablab|built-in (?:scenario|lesson))/i;
 const QUESTION = /^\W*(?:how|what|which|where|when|who|why|can|could|should|is|are|do|does)\b/i;
 
 let cache: { readonly of: readonly LibraryScenario[]; readonly index: WordIndex } | null = null;
@@ -55,6 +58,7 @@ const byScore = (a: RankedEntry, b: RankedEntry): number => b.score - a.score;
 
 /** The form of a query says what kind of result it's after. */
 function makeIntentWeight(query: string, parts: readonly QueryPart[]): (each: RankedEntry) => number {
+  if (ABOUT_THE_PROJECT.test(query)) return ({ entry }) => (isProjectEntry(entry) ? MANUAL_BONUS / entry.weight : 1);
   if (ABOUT_THE_READER.test(query) && QUESTION.test(query)) return ({ entry }) => (entry.page === '' ? 1 : MANUAL_BONUS);
   const isStatement = !QUESTION.test(query) && parts.flatMap(({ said }) => said.split(' ')).length > 2;
   return ({ entry, isWhole }) => (isStatement && isWhole && entry.kind === 'bug' ? SYMPTOM_BONUS : 1);
