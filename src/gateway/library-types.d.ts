@@ -117,7 +117,7 @@ export interface ServerStatus {
   readonly zxid: string;
 }
 
-/** A connected client. A fault can name it by its name, its address, its session, or the path of an ephemeral znode that it owns. */
+/** A connected client. A fault can select it by name, address, session, or the path of an ephemeral znode that it owns. */
 export interface ClientStatus {
   /** Address of the client: `127.0.0.1:51806`. */
   readonly address: string;

@@ -256,9 +256,9 @@ export interface Client {
 
 /** Repeats `work` after CONNECTIONLOSS or SESSIONEXPIRED, in a new session if necessary, up to `tries` times in all. Default: no limit. */
 export declare function retry<T>(zk: Client, work: () => Promise<T>, tries?: number): Promise<T>;
-/** Runs `work` once in each session, and opens the next when one ends. If a lost connection interrupts it, it starts over. */
+/** Runs `work` once per session, and opens a new session whenever one ends. A lost connection restarts `work`. */
 export declare function eachSession(zk: Client, work: () => Promise<unknown>): Promise<never>;
-/** Calls `read` with a watcher, and waits until that fires or the session ends. If `read` resolves with null, it doesn't wait. */
+/** Calls `read` with a watcher, and waits until the watch fires or the session ends. Returns at once if `read` resolves with null. */
 export declare function untilChange(zk: Client, read: (watcher: Watcher) => Promise<unknown>): Promise<void>;
 /** Waits until this session owns an ephemeral znode at `path`, and resolves with its Stat. */
 export declare function own(zk: Client, path: string): Promise<Stat>;
@@ -332,7 +332,7 @@ export interface Note {
   readonly [operand: string]: unknown;
 }
 
-/** Something that didn't happen as it was written. */
+/** A sign that a run didn't test what you meant. */
 export interface Warning {
   /** never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, not-modeled, or program. The list may grow. */
   readonly kind: string;
@@ -352,7 +352,7 @@ export interface Done {
   readonly already: boolean;
 }
 
-/** The error from a failed client call. If it escapes `run`, its `cause` gives the client, request, time, seed, why a connection was lost, and a link. */
+/** The error from a failed client call. If `run` rejects with it, `cause` gives the client, request, time, seed, why a connection was lost, and a link. */
 export declare class ZooKeeperError extends Error {
   /** ZooKeeper's error code: NONODE, NODEEXISTS, BADVERSION, CONNECTIONLOSS, SESSIONEXPIRED, and so on. */
   readonly code: string;
@@ -396,7 +396,7 @@ export interface ExperimentOptions {
   readonly signal?: { readonly aborted: boolean };
 }
 
-/** Times are in milliseconds. A value of null means "never". */
+/** Times are in milliseconds, and null is a wait that never ended. */
 export interface ExperimentResult {
   /** The scenario's name. */
   readonly experiment: string;
@@ -434,7 +434,7 @@ export interface ExperimentSetting {
 export interface ExperimentFigure {
   readonly value: number | null;
   readonly seed: string;
-  /** Set if only this lower bound is known. */
+  /** A lower bound, if the measurement is unfinished. */
   readonly atLeast?: number;
 }
 

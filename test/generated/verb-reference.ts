@@ -73,15 +73,15 @@ function keysTable({ fields }: MapShape): string {
 
 function takesText(verb: VerbName): string {
   const { takes, beside = [] } = VERBS_BY_NAME[verb];
-  const also = beside.length === 0 ? '' : ` The line can also have ${anyOf(beside.map(code))}.`;
-  if (takes.is !== 'map') return `It takes ${formText(takes)}.${also}\n`;
+  const also = beside.length === 0 ? '' : ` The line can add ${anyOf(beside.map(code))}.`;
+  if (takes.is !== 'map') return `Takes ${formText(takes)}.${also}\n`;
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].takes === takes);
-  if (first !== verb) return `It takes the same keys as [\`${first}\`](#${first}).${also}\n`;
+  if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).${also}\n`;
   const short = takes.short === undefined ? '' : `, or just the value of ${code(takes.short)}`;
   // These share their keys with the verbs for packets.
   if (verb === 'lose-reply' || verb === 'lose-request')
-    return `It takes ${anyOf(Object.keys(takes.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
-  return `It takes these keys${short}.${also}\n\n${keysTable(takes)}`;
+    return `Takes ${anyOf(Object.keys(takes.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
+  return `Takes the keys below${short}.${also}\n\n${keysTable(takes)}`;
 }
 
 /** A short example, and the one with every key if there is one. */

@@ -16,7 +16,7 @@ export const checkVerb = defineControlVerb({
 });
 
 export const pickVerb = defineControlVerb({
-  does: 'Gives the servers or clients that match right now the name in `as`, for use in later lines.',
+  does: 'Remembers which servers or clients match right now, under the name in `as`.',
   takes: NODE_LIST_SHAPE,
   beside: ['as'],
   flaw: (_, { as }) => (as === undefined ? '"pick" needs "as" to name the result. For example: { pick: leader, as: old }' : null),

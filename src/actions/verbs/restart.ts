@@ -10,7 +10,7 @@ const NODES = z.exactOptional(z.array(NODE_INDEX_SCHEMA));
 
 export const restartVerb = defineActionVerb({
   type: 'restart',
-  does: 'Restarts servers with the same data and, optionally, new members or another release. Other settings stay the same on all servers.',
+  does: 'Restarts servers with the same data and, optionally, new members or another release. Their other settings stay.',
   example: '{ server: s1, voters: "s1, s2", observers: s3, to: 3.9.1, snapshot.trust.empty: true }',
   takes: {
     is: 'map',
