@@ -27,7 +27,7 @@ export type TrialResult =
   | (Effort & Failure & { readonly outcome: 'found'; readonly seed: number })
   | (Effort & { readonly outcome: 'unnoticed' | 'unchanged'; readonly changedSeeds: readonly number[] });
 
-/** Runs seeds from 1 until one fails because of the bug, or the CPU time is spent. As in `zablab bench museum`, the last run may overrun it. */
+/** Runs seeds from 1 until one fails because of the bug, or the CPU time is spent. As in `zablab bench all-bugs`, the last run may overrun it. */
 export async function huntPlantedBug(edited: SeedRunner, unedited: SeedRunner, cpuLimitSeconds: number): Promise<TrialResult> {
   const hashes = new Map<number, string>();
   const falseAlarms: number[] = [];

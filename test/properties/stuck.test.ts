@@ -64,9 +64,13 @@ test.for([
   expect(report(`kill: s2, ${fault}, ${WRITE}`)?.violation).toBeNull();
 });
 
-test.for(['kill: s2', 'pause: s2', 'cut: s1 > s2', 'hold: { type: NOTIFICATION, times: 1000 }', 'disk: { server: s2, full: true }'])(
-  'an election may fail after "%s"',
-  (fault) => {
-    expect(report(`${fault}, kill: s3, wait: 20s`)?.violation).toBeNull();
-  },
-);
+test.for([
+  'kill: s2',
+  'pause: s2',
+  'cut: s1 > s2',
+  'hold: { type: NOTIFICATION, times: 1000 }',
+  'disk: { server: s2, full: true }',
+  'disk: { server: s2, fail: rename, times: 1000 }',
+])('an election may fail after "%s"', (fault) => {
+  expect(report(`${fault}, kill: s3, wait: 20s`)?.violation).toBeNull();
+});

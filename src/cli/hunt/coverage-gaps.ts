@@ -2,12 +2,12 @@
 import { formatCount } from '../../base/english.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { findCoverageGaps } from '../../search/hunt/coverage-gaps.ts';
 import { RARE_STATE_NAMES } from '../../search/hunt/rare-states.ts';
 import { findUnreachedSituations } from '../../search/hunt/unreached.ts';
 import type { HuntJson } from './json.ts';
+import { listIdleInvariants } from './request.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
 import { isDetailed } from '../io/printer.ts';
@@ -69,7 +69,8 @@ function missedLines({ missed, chunks }: HuntJson): string[] {
   ];
 }
 
-function coverageLines({ unreached, gaps, properties, exercised }: HuntJson, isVerbose: boolean): string[] {
+function coverageLines(json: HuntJson, isVerbose: boolean): string[] {
+  const { unreached, gaps } = json;
   if (unreached === undefined) return [];
   const never = (kind: string): string[] =>
     unreached.never.flatMap((fact) => (fact.startsWith(`${kind} `) ? fact.slice(kind.length + 1) : []));
@@ -83,10 +84,7 @@ function coverageLines({ unreached, gaps, properties, exercised }: HuntJson, isV
     ...formatLabeledList('No fault hit a server right after it sent', boundaries('sends ')),
     ...formatLabeledList('No fault hit a server right after it received', boundaries('receives ')),
     ...formatLabeledList('Threads that never ran', never('thread')),
-    ...formatLabeledList(
-      'Invariants that were never exercised',
-      (properties.length > 0 ? properties : FAULT_SEARCH_PROPERTIES).filter((id) => exercised[id] === undefined).map(invariantLabel),
-    ),
+    ...formatLabeledList('Invariants that were never exercised', listIdleInvariants(json).map(invariantLabel)),
     ...(isVerbose ? formatLabeledList('Rules that were never evaluated', never('rule')) : []),
     ...(gaps === undefined ? ["This hunt didn't record its settings, requests, or messages."] : []),
   ];

@@ -10,7 +10,7 @@ import { describeCrashes } from '../../search/hunt/aborted-runs.ts';
 import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm-level.ts';
 import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
-import { APPLICATION_STRATEGY, DEFAULT_STRATEGY, strategyForScript } from '../../search/strategies/strategy.ts';
+import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
 import { carriedCodeLines } from '../io/carry-code.ts';
@@ -21,7 +21,7 @@ import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
-import { bugArguments, huntCommandText, unrequestedSeeds, type HuntRequest } from './request.ts';
+import { bugArguments, huntCommandText, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { tenthsText } from '../../text/time.ts';
 import { invariantLabel } from '../../properties/names.ts';
 
@@ -229,7 +229,6 @@ function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntR
   if (merge !== undefined) return `zablab hunt --merge ${merge.map(shellQuote).join(' ')}`;
   const { seed, mutations } = found;
   const isFirst = found === json.found[0];
-  const usual = json.script === undefined ? DEFAULT_STRATEGY : strategyForScript(DEFAULT_STRATEGY);
   const alone = {
     ...rest,
     ...(rest.named === undefined ? {} : { preset: 'fixed' }),
@@ -238,7 +237,7 @@ function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntR
   return [
     huntCommandText(isFirst ? request : alone),
     ...(request.fromScript === true ? ['--from-script'] : []),
-    ...(json.strategy === usual || json.strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${json.strategy}`]),
+    ...strategyFlags(json),
     ...json.properties.map((id) => `--invariant ${id}`),
     isFirst ? `--seed ${seed}` : `--seeds ${seed}..${seed + REPEAT_SEEDS}`,
   ].join(' ');

@@ -55,7 +55,7 @@ function rejectHuntOptions({
     );
 }
 
-/** Earlier versions in which every strategy makes the same run from a seed as it does now, so their hunts can be merged and resumed. */
+/** Earlier versions in which every strategy gives a seed the same ensemble and faults as it does now, so their hunts can be merged and resumed. */
 const COMPATIBLE_VERSIONS: readonly string[] = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
 
 /** Describes the settings of a hunt. Hunts can be merged if these texts are equal. */

@@ -2,7 +2,7 @@
 import { formatCount } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { checkedProperties } from '../../search/hunt/campaign.ts';
-import { PROPERTY_IDS, PROPERTIES_BY_ID, FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
+import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { VERSION } from '../../base/version.ts';
 import type { CanaryResult, FinishedChunk, HuntCounterexample, Hunt } from '../../search/hunt/hunt-state.ts';
@@ -22,7 +22,7 @@ import { markBugId } from '../../text/bugs/model-only.ts';
 import { DISTURBED_START } from '../../search/hunt/rare-states.ts';
 import { formatFindings } from './findings.ts';
 import { unusedOutFlag } from './output-directory.ts';
-import { huntCommandText, type HuntRequest } from './request.ts';
+import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
 import { nextSeedLines, testedLines } from './scope.ts';
 import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
 import { tenthsText } from '../../text/time.ts';
@@ -173,8 +173,8 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
 
 /** Returns the statistics that only `--level detail` prints. */
 function statisticsLines(json: HuntJson): string[] {
-  const { properties, undecided, canary, firstSync } = json;
-  const idle = (properties.length > 0 ? properties : FAULT_SEARCH_PROPERTIES).filter((id) => json.exercised[id] === undefined);
+  const { undecided, canary, firstSync } = json;
+  const idle = listIdleInvariants(json);
   const synced = firstSync === null ? '' : `; the first with data from an earlier epoch came after ${runsText(firstSync.runs)}`;
   return [
     `Runs stopped for being too long: ${formatCount(undecided)}`,
@@ -215,7 +215,7 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
   const { found, aborted } = json;
   const lines = [
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
-    ...aborted.flatMap((each) => abortedLines(each, terminal)),
+    ...aborted.flatMap((each) => abortedLines(each, request.resume === true ? strategyFlags(json) : [], terminal)),
     ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),
@@ -269,12 +269,16 @@ function nextHuntLines({ preset, mutations, strategy, found, aborted }: HuntJson
   ];
 }
 
-function abortedLines(aborted: AbortedRunGroup, { colors, columns }: Terminal): string[] {
+function abortedLines(aborted: AbortedRunGroup, flags: readonly string[], { colors, columns }: Terminal): string[] {
   const { seeds } = aborted;
   const list = `${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}${seeds.length === ABORTED_SEEDS_MAX ? ', and possibly more' : ''}`;
   return [
     colors.red(hangingIndent(abortedGroupTitle(aborted), columns)),
-    wrapText(`${list} (use --seed ${seeds[0]} to repeat ${seeds.length === 1 ? 'it' : 'the first'})`, columns, '  '),
+    wrapText(
+      `${list} (use ${[`--seed ${seeds[0]}`, ...flags].join(' ')} to repeat ${seeds.length === 1 ? 'it' : 'the first'})`,
+      columns,
+      '  ',
+    ),
   ];
 }
 

@@ -1,6 +1,8 @@
 /** What the user typed, so that a report can print commands that run where the hunt ran. */
 import { findMutation } from '../../mutations/catalog.ts';
 import { shellQuote } from '../io/run-options.ts';
+import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
+import { APPLICATION_STRATEGY, DEFAULT_STRATEGY, strategyForScript } from '../../search/strategies/strategy.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 
@@ -29,4 +31,16 @@ export function bugArguments(ids: readonly string[]): string[] {
 export function unrequestedSeeds({ seeds, chunks }: HuntJson): HuntJson['seeds'] {
   const [first, last] = [chunks[0]?.first, chunks.at(-1)?.last];
   return seeds !== null || first === undefined || last === undefined ? null : { first, last };
+}
+
+/** Returns the flag that selects a hunt's strategy, unless that's the default. A resumed hunt may have had it without the flag. */
+export function strategyFlags({ strategy, script }: HuntJson): string[] {
+  const usual = script === undefined ? DEFAULT_STRATEGY : strategyForScript(DEFAULT_STRATEGY);
+  return strategy === usual || strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${strategy}`];
+}
+
+/** Returns the invariants that had nothing to check. I-STUCK counts only for the strategy that checks it. */
+export function listIdleInvariants({ properties, strategy, exercised }: HuntJson): string[] {
+  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-STUCK' || strategy === 'varied');
+  return (properties.length > 0 ? properties : hunted).filter((id) => exercised[id] === undefined);
 }

@@ -5,7 +5,7 @@ import { customMutationRules, isCustomMutation } from '../../mutations/custom-mu
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import type { HuntJson } from './json.ts';
 import { unusedOutFlag } from './output-directory.ts';
-import { unrequestedSeeds, type HuntRequest } from './request.ts';
+import { strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 
 const NEXT_SEEDS_MIN = 1000;
 
@@ -28,10 +28,11 @@ function changeText(id: string): string {
 }
 
 /** Names the next seeds, because the same command would run the same ones again. */
-export function nextSeedLines(json: HuntJson, { out, merge }: HuntRequest): string[] {
+export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntRequest): string[] {
   const { runs, found, seeds } = json;
+  const others = [...(out === undefined ? [] : [unusedOutFlag()]), ...(resume === true ? strategyFlags(json) : [])];
   const flagsAfter = (last: number): string =>
-    `\`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}${out === undefined ? '' : ` ${unusedOutFlag()}`}\``;
+    `\`${[`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}`, ...others].join(' ')}\``;
   const isOwn = getsLongSearch(json, json);
   if (isOwn && found.length > 0 && found.every(({ harmlessRuns }) => harmlessRuns > 0))
     return [`To search longer, hunt with ${flagsAfter(Math.max(...found.map(({ seed }) => seed)) + OWN_CHANGE_SEEDS)}.`];

@@ -2,9 +2,10 @@
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
+import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { isServer } from '../../ensemble/views.ts';
 import type { Violation } from '../../properties/catalog.ts';
-import { findLostWrite } from '../../properties/checks/no-loss.ts';
+import { listLostTxns } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
 import type { CallIdentity } from '../../properties/history/history.ts';
 import { violationLabels, type ViolationLabels } from './headlines.ts';
@@ -57,18 +58,19 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
   const wrongZnode = violation.kind === 'digest' ? findMismatchedZnode(replayed, servers[0] ?? -1) : null;
   const harm = violationLabels(violation.property, violation);
   const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) => path.startsWith('/'));
-  const lostWrite = findRecordedLoss(replayed);
+  const lostWrite = findLostWrite(replayed);
   const zxids = (lostWrite === null ? (harm.zxids ?? []) : [lostWrite]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
   const names = withSessionOwners(makeNameLookup(ensemble), history);
   return { ...replayed, harm, names, servers, clients, sessions, calls, zxids: unique(zxids), paths: unique(paths), wrongZnode };
 }
 
 /** I-LOSS names the first missing transaction, which may only have opened a session. Returns the first missing one that changed a znode. */
-function findRecordedLoss({ violation, history, ghost }: ReplayedRun): Zxid | null {
+function findLostWrite({ violation, history, ghost }: ReplayedRun): Zxid | null {
   if (violation.property !== 'I-LOSS' || violation.kind !== 'lost') return null;
   // The history may begin after it, as when a scenario starts with data.
   const isRecorded = notesOfType(history, 'broadcast').some(({ note }) => note.txn.zxid === violation.operands.zxid);
-  return isRecorded ? (findLostWrite(ghost, violation)?.zxid ?? null) : null;
+  const lost = isRecorded ? listLostTxns(ghost, violation) : [];
+  return lost.find((txn) => classifyTxn(txn) === 'changes-nodes')?.zxid ?? null;
 }
 
 function impliedServers({ history, ensemble }: ReplayedRun, [client = -1]: readonly number[]): number[] {

@@ -73,7 +73,7 @@ function isUnhindered(ensemble: Ensemble, node: number): boolean {
   const { power, paused, stalls, clock } = peek(world.parts, part);
   if (power !== 'up' || paused || (clock?.percent ?? 100) !== 100 || stalls.some(({ until }) => until > world.now)) return false;
   const { faults, pending } = peek(world.parts, disk);
-  return !faults.full && faults.slow === 1 && pending.every(({ at }) => isSoon(ensemble, at));
+  return faults.failing === null && !faults.full && faults.slow === 1 && pending.every(({ at }) => isSoon(ensemble, at));
 }
 
 /** Whether the connection is open at both ends, has its usual speed, and has no packet that's held back or late. */

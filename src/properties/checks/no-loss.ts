@@ -12,7 +12,6 @@ import { assert, unreachable } from '../../base/assert.ts';
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { classifyTxn } from '../../ensemble/txn-view.ts';
 import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
@@ -118,18 +117,16 @@ function checkLateLeader(ghost: GhostState, { line, sid: leader }: ServerGhost, 
   return { property: 'I-LOSS', kind: 'not-prefix', operands: { epoch, leader, zxid: extra.zxid, laterEpoch } };
 }
 
-/** Returns the first of the lost transactions that changes znodes, or null if only sessions and failed requests are lost. */
-export function findLostWrite({ committed, servers, book }: GhostState, { kind, operands: { zxid, epoch, leader } }: Finding): Txn | null {
-  const writes = (txn: Txn | undefined): txn is Txn => txn !== undefined && classifyTxn(txn) === 'changes-nodes';
-  if (kind !== 'lost') return [firstBroadcastAt(book, zxid)?.txn].find(writes) ?? null;
+/** Returns the transactions that the new leader lacks, oldest first. */
+export function listLostTxns({ committed, servers, book }: GhostState, { kind, operands: { zxid, epoch, leader } }: Finding): Txn[] {
+  if (kind === 'stray') return [];
+  if (kind !== 'lost') return [firstBroadcastAt(book, zxid)].flatMap((entry) => entry?.txn ?? []);
   const held = servers.find((server) => server?.sid === leader)?.line.tail ?? [];
+  const first = countCommittedUpTo(committed, zxid) - 1;
   // A belated leader can't be expected to have what later epochs wrote.
   const end = countCommittedUpTo(committed, makeZxid(Math.max(epochOf(zxid) + 1, epoch), 0));
-  for (let i = countCommittedUpTo(committed, zxid) - 1; i < end; i++) {
-    const txn = itemAt(committed, i);
-    if (writes(txn) && !held.some((own) => isSameTxn(own, txn))) return txn;
-  }
-  return null;
+  const required = Array.from({ length: end - first }, (_, i) => itemAt(committed, first + i) ?? []).flat();
+  return required.filter((txn) => !held.some((own) => isSameTxn(own, txn)));
 }
 
 function sentence(f: Finding, w: NameLookup): string {
