@@ -9,8 +9,8 @@ import { invariantLabel } from '../../src/properties/names.ts';
 import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
-  varied: 'Varied: any faults, with any settings and load',
-  full: 'Full: every kind of run, with its own settings',
+  varied: 'Varied: any settings and load',
+  full: 'Full: every kind of run',
   all: 'All: mixed, dense, generated, and steady',
   mixed: 'Mixed: episodes, themes, random, and members',
   episodes: 'Episodes: crashes at critical moments',

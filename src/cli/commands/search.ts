@@ -23,7 +23,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))
     .option(
       '--strategy <name>',
-      'how to generate runs: full, all, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages (default: full)',
+      'how to generate runs: varied, full, all, mixed, random, episodes, themes, members, dense, generated, steady, races, features, quorums, or messages (default: varied)',
     )
     .optionsGroup('How long to search:')
     .addOption(sharedOption('--runs', 'with the seeds from 1 to n'))

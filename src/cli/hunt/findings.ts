@@ -185,7 +185,7 @@ function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[
 
 function searchLines({ seed, strategy, runsToFind, wallMsToFind, brokenRule }: CounterexampleJson): string[] {
   return [
-    `Found with seed ${seed} (strategy ${strategy}) after ${pluralize(runsToFind, 'run')} and ${tenthsText(wallMsToFind * 1000)}.`,
+    `Found with seed ${seed} (faults: ${strategy}) after ${pluralize(runsToFind, 'run')} and ${tenthsText(wallMsToFind * 1000)}.`,
     ...(brokenRule === null ? [] : [`That run violated ${brokenRule}, so the hunt looked for worse harm.`]),
   ];
 }

@@ -5,8 +5,9 @@ import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { isUp } from '../../../src/kernel/node.ts';
 import { ensembleSpecForPlan, runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
 import { makeFixedEnsemble } from '../../../src/search/strategies/plan.ts';
-import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
+import { DEFAULT_STRATEGY, HUNT_STRATEGIES, makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
 import { drawVariedSettings } from '../../../src/search/strategies/varied-settings.ts';
+import { zablab } from '../../support/command-line.ts';
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => PLAIN_SEEDS + i + 1);
@@ -85,4 +86,9 @@ test('some runs get replies in their old sessions from a bare quorum before the 
   // These strategies' own faults stop no server.
   expect(onBareQuorum.length).toBeGreaterThan(0);
   expect(onBareQuorum.length).toBeLessThan(steady.length);
+});
+
+test('help lists every strategy, and names the default one', async () => {
+  const help = (await zablab(['hunt', '--help'])).out.replaceAll(/\s+/g, ' ');
+  expect(help).toContain(`${HUNT_STRATEGIES.slice(0, -1).join(', ')}, or ${HUNT_STRATEGIES.at(-1)} (default: ${DEFAULT_STRATEGY})`);
 });
