@@ -111,7 +111,7 @@ function checkOwner(ghost: GhostState, { sid, node }: ServerGhost, note: NoteOf<
   const entry = firstBroadcastAt(ghost.book, txnZxid);
   if (entry === null || entry.event <= known.ownerEvent || !isSessionWrite(entry.txn)) return null;
   // PrepRequestProcessor checks the owner when it stamps the transaction, and the client may move before it proposes.
-  if (1000 * entry.txn.timeMs <= (ghost.clients[known.client]?.connectedAt ?? -Infinity)) return null;
+  if (1000 * entry.txn.timeMs < (ghost.clients[known.client]?.connectedAt ?? -Infinity)) return null;
   return { property: 'I-SESS', kind: 'stale-owner', operands: { sid, session, owner: sidOfNode(ghost, known.owner), zxid: txnZxid } };
 }
 
