@@ -241,8 +241,11 @@ describe('I-SESS', () => {
     connect(run, C1, 1);
     say(run, 0, broadcast(makeTxn(z(1, 1))));
     connect(run, C1, 2, 'reattached');
-    say(run, 0, broadcast(makeTxn(z(1, 2))));
+    say(run, 0, broadcast({ ...makeTxn(z(1, 2)), timeMs: run.at }));
+    // This one was prepared before the move, and proposed after it.
+    say(run, 0, broadcast(makeTxn(z(1, 3))));
     say(run, 1, replied(z(1, 1), { txnZxid: z(1, 1) }));
+    say(run, 1, replied(z(1, 3), { txnZxid: z(1, 3) }));
     say(run, 2, replied(z(1, 2), { txnZxid: z(1, 2) }));
     say(run, 1, replied(z(1, 2), { xid: 2, txnZxid: z(1, 2), operation: { op: 'closeSession' } }));
     expect(verdictOf(run, 'I-SESS')).toBe('not-exercised');

@@ -342,7 +342,7 @@ const ORACLES: Readonly<
     );
     const made = before.find((each) => each.note.type === 'broadcast' && each.note.zxid === note.txnZxid);
     if (newestThen !== epochOf(note.txnZxid) || made === undefined || made.note.type !== 'broadcast') return false;
-    return made.where.event > at.where.event && classifyTxn(made.note.txn) !== 'nothing';
+    return made.where.event > at.where.event && classifyTxn(made.note.txn) === 'changes-nodes';
   },
 
   'I-BOOT': (_, { note }) => note.type === 'refused-to-start',

@@ -113,11 +113,12 @@ function slips(scene: Scene, n = 25): boolean {
 function propose(scene: Scene, body = randomBody(scene)): void {
   const { run, below, leader } = scene;
   scene.counter += slips(scene, 60) ? 2 : 1;
-  const txn = makeTxn(z(scene.epoch, scene.counter), {
+  const unstamped = makeTxn(z(scene.epoch, scene.counter), {
     session: SESSIONS[below(2)]!,
     cxid: slips(scene) ? 1 : run.notes.length,
     body,
   });
+  const txn = { ...unstamped, timeMs: Math.ceil(scene.run.at / 1000) };
   scene.pending.push(txn);
   say(run, leader, broadcast(txn));
   for (let node = 0; node < SERVERS; node++) {
