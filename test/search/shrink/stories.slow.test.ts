@@ -48,7 +48,7 @@ const SPLIT = `name: split
 mutations: ${HALF}
 ensemble: { servers: 4 }
 clients: [{ name: alice, servers: s4, start: none }]
-script: [until: all serving, kill: [s1, s2], start: alice, alice: create /a, kill: [s3, s4], start: [s1, s2], wait: 5s]
+script: [until: all serving, kill: [s1, s2], start: alice, until: alice is connected, alice: create /a, kill: [s3, s4], start: [s1, s2], wait: 5s]
 expect: [violates: I-LOSS]`;
 
 test("minimizing keeps a lost write, although the session alone would do, and names the run after the user's rule", () => {
