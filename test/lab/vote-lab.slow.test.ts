@@ -38,7 +38,12 @@ test.for<[string, string, Edited, RegExp]>([
   ['the epoch is forgotten', 'newer epoch', [[EPOCH, '']], /your `voteBeats` (preferred|kept) s3/],
   ['the epoch comes second', 'newer epoch', [[`${EPOCH}\n  ${ZXID}`, `${ZXID}\n  ${EPOCH}`]], /your `voteBeats`/],
   ['no tie-break', 'missed a write', [[NUMBER, 'return false;']], /your `voteBeats` kept s1 .* although s\d .* is the better vote/],
-  ['a vote beats its equal', 'missed a write', [[NUMBER, 'return candidate.leader >= mine.leader;']], /your `voteBeats` preferred/],
+  [
+    'a vote beats its equal',
+    'missed a write',
+    [[NUMBER, 'return candidate.leader >= mine.leader;']],
+    /your `voteBeats` said that .* beats an identical vote/,
+  ],
   [
     'any larger number will do',
     'higher ID has missed a write',
