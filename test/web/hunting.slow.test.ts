@@ -98,7 +98,10 @@ test("a release's hunt has nothing on from the known bug's, and a longer search 
   chooseTarget('release', { release: '3.9.5', last: '40' });
   await submitHuntForm();
   await isOver();
-  expect(huntStore.get().order).toMatchObject({ first: 1, settings: { preset: '3.9.5', mutations: [], strategy: 'full', properties: [] } });
+  expect(huntStore.get().order).toMatchObject({
+    first: 1,
+    settings: { preset: '3.9.5', mutations: [], strategy: 'varied', properties: [] },
+  });
   searchLonger();
   await isOver();
   expect(huntStore.get().order).toMatchObject({ first: 41, last: 80 });
