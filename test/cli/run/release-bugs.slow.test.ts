@@ -28,7 +28,7 @@ test("a run that meets its expectations but hits a release's bug says both, and 
   expect([ok, knownBugs]).toEqual([false, ['ZOOKEEPER-3023']]);
   expect(out).toContain('ZOOKEEPER-3023: ');
   expect((await run(OUTAGE, '--bug', knownBugs[0], '--quiet')).out).toContain(
-    `but an invariant was violated.\n  ${violation.property} violated`,
+    `but an invariant was violated.\n  ${violation.property} (no impossible states) violated`,
   );
 });
 
