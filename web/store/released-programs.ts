@@ -5,7 +5,7 @@ import { listWork, makeWorkId, readWork, saveWork, UNDATED } from './saved-work.
 /** `discarded-` is the code that Start over replaced. `given-` is the last code from a link, which only tells that from the user's own. */
 const RELEASED_SETTING = /^(discarded-)?lab-(.+)$/s;
 
-/** A text that can't be stored anew also stays where it is. */
+/** A text that can't be migrated also stays where it is. */
 export function migrateReleasedPrograms(): void {
   for (const setting of listSettings()) {
     const [, discarded, program] = RELEASED_SETTING.exec(setting) ?? [];

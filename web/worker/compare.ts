@@ -71,11 +71,11 @@ export function compareWith(session: Session, { branch, since, keepsActions = fa
   const shown = activeBranch(session);
   const named = session.branches[branch];
   if (named === undefined) return null;
-  const mended = since === null ? null : runWithFixFrom(session, named, since);
+  const withFix = since === null ? null : runWithFixFrom(session, named, since);
   const aligned: AlignedBranches =
-    mended === null
+    withFix === null
       ? alignBranches(shown, named, !keepsActions)
-      : { mine: shown, theirs: mended.branch, borrowed: { mine: [], theirs: [] }, until: shown.simulation.ensemble.world.now };
+      : { mine: shown, theirs: withFix.branch, borrowed: { mine: [], theirs: [] }, until: shown.simulation.ensemble.world.now };
   const { mine, theirs, borrowed } = aligned;
   const until = Math.max(aligned.until, session.time);
   const unfinished = [mine, theirs].filter(
@@ -93,7 +93,7 @@ export function compareWith(session: Session, { branch, since, keepsActions = fa
     if (keepsSecret(shown, named, ...sides) || keepsSecret(named, shown, sides[1], sides[0])) return sealedDivergence(...sides);
     return divergenceViewModel(
       ...sides,
-      mended === null ? relationBetween(session, named, sides) : relationToFixedBranch(session, mended, sides),
+      withFix === null ? relationBetween(session, named, sides) : relationToFixedBranch(session, withFix, sides),
     );
   });
   const behind = unfinished.length === 0 ? null : Math.min(...unfinished.map(({ simulation }) => simulation.ensemble.world.now));

@@ -84,7 +84,7 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
       return find === null || open === null ? null : { find, open };
     };
   };
-  // `full` has the same faults without the load and the settings. It aims them anew, which removing script lines can't do.
+  // `full` has the same faults without the load and the settings. It chooses their targets again, which removing script lines can't do.
   const plain = settings.strategy === 'varied' && mutations.length > 0 ? runnerFor('full')(seed) : null;
   const isPlainEnough = plain?.find.kind === smallest.find.kind && (losesWrite(plain.open) || !losesWrite(smallest.open));
   if (isPlainEnough) Object.assign(smallest, plain);

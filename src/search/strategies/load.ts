@@ -150,7 +150,7 @@ function isStallAllowed({ events }: World, { isCalm, stalls }: LoadState): boole
   return !isCalm && stalls < events / EVENTS_PER_STALL;
 }
 
-/** Stalls the thread that has just taken a step. Sometimes another fault comes while it stands still. */
+/** Stalls the thread that has just taken a step. Sometimes another fault strikes during the stall. */
 function drawStall(world: World, { servers, clients, sideFault }: LoadConfig, below: RandomInt): Action[] {
   const { node, thread } = world.record;
   const forUs = 1000 * (2 + drawLogUniform(below, STALL_MS_MAX));
