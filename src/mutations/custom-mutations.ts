@@ -68,12 +68,16 @@ export function embeddedMutationCode(names: readonly string[]): { readonly code?
 /** Calls `work` as if no mutation were registered, and forgets those that it registers. */
 export function withoutCustomMutations<T>(work: () => T): T {
   const outer = known;
-  known = new Map();
+  forgetCustomMutations(() => true);
   try {
     return work();
   } finally {
     known = outer;
   }
+}
+
+export function forgetCustomMutations(isForgotten: (mutation: Mutation) => boolean): void {
+  known = new Map([...known].filter(([, mutation]) => !isForgotten(mutation)));
 }
 
 /** Returns the registered mutations, oldest first. */
