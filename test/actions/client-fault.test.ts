@@ -14,6 +14,13 @@ import {
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { expireSession } from '../../src/actions/act-on-client.ts';
+import { threadId } from '../../src/base/step.ts';
+import { serverRefsAt } from '../../src/ensemble/memory.ts';
+import { threadRef } from '../../src/kernel/node-index.ts';
+import { SESSION_TRACKER } from '../../src/zookeeper/server/thread-kinds.ts';
+import { nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
+import { QUORUM_PEER } from '../../src/zookeeper/zab/thread-kinds.ts';
 import { expectAnswers, refusalOf } from '../support/messages.ts';
 
 const SECOND = 1_000_000;
@@ -106,4 +113,21 @@ test('a script fails at the line that names an unknown client', () => {
   const text = 'name: x\nclients: [alice]\nscript:\n  - until: alice is connected\n  - expire: /a\n';
   const { ok, expectations } = runToEnd(openRun(parseScenario(text, 'x.yaml')));
   expect([ok, expectations.find((one) => !one.ok)?.text]).toEqual([false, 'expire: /a']);
+});
+
+test('`expire` ends the session even at the first event at which a new leader accepts it', () => {
+  const text = 'mode: fine\nclients: [alice]\nscript: [until: all serving, alice: create -e /a, kill: leader]';
+  const { ensemble } = openRun(parseScenario(text, 'x.yaml'));
+  const { world } = ensemble;
+  const simulation = openSimulation({ ensemble, monitor: NO_MONITOR });
+  const hasNote = (type: string) => () => notesOf(world.record).some((note) => note.type === type);
+  advanceSimulation(simulation, { until: 5 * SECOND, stops: hasNote('node-down') });
+  const leader = 1;
+  const isTracking = () =>
+    threadRef(world, leader, threadId(SESSION_TRACKER, peek(world.parts, serverRefsAt(world, leader).peer).incarnation)) !== null;
+  advanceSimulation(simulation, { until: 5 * SECOND, stops: isTracking });
+  applyInput(simulation, { type: 'stall', node: leader, kind: QUORUM_PEER, forUs: 10_000, onlyLiving: false });
+  while (world.now < 5 * SECOND && expireSession(world, { node: 3 }) !== 'done') advanceSimulation(simulation, { events: 1 });
+  advanceSimulation(simulation, { until: 6 * SECOND });
+  expect(nodeAt(world.parts, serverRefsAt(world, leader), '/a')).toBeNull();
 });
