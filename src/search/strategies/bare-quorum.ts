@@ -2,15 +2,15 @@
  * Delays the end of a run's faults: first only a majority of the voters runs, and the old sessions use it. With every server up, the others
  * would hide one that has stopped doing its part. This checks nothing itself. I-STUCK does.
  */
-import { streamOf } from '../../base/random.ts';
+import { makeKey, streamOf } from '../../base/random.ts';
 import type { Item } from '../../base/step.ts';
 import type { DriverPart } from '../../kernel/driver.ts';
 import type { World } from '../../kernel/world.ts';
-import type { EpisodeMove } from './episode-moves.ts';
+import type { Disturbance, EpisodeMove } from './episode-moves.ts';
 import { makeEpisodePlan, type EpisodeConfig } from './episodes.ts';
-import { isGeneratorState, makeRandomInt, type ActionGenerator, type GeneratorState } from './plan.ts';
+import { isGeneratorState, makeRandomInt, pickFrom, type ActionGenerator, type GeneratorState, type RandomInt } from './plan.ts';
 import { findLeader, isUp } from './roles.ts';
-import { waitMove } from './theme-moves.ts';
+import { drawCrash, faultMove, waitMove } from './theme-moves.ts';
 
 type Setup = Omit<EpisodeConfig, 'moves' | 'flavor'>;
 
@@ -23,8 +23,11 @@ interface InterludeState extends GeneratorState {
 }
 
 const ABSENT_STREAM = streamOf('bare-quorum');
+const FAULT_STREAM = streamOf('bare-quorum-fault');
 /** Longer than I-STUCK waits for an election. A run that's stuck ends before this. */
 const ELECTION_US = 60_000_000;
+/** Lets a server whose disk has failed exit, so that it's started again. */
+const EXIT_US = 400_000;
 const REPLY_US = 3_000_000;
 
 /** Follows `hunter`, but puts the time on a bare quorum right behind its `calm`, in the same instant. */
@@ -76,7 +79,7 @@ function withInner(state: InterludeState, inner: Item): InterludeState {
   return { ...state, inner, last: isGeneratorState(inner) ? inner.last : null };
 }
 
-function interludeMoves(away: number, { clients }: Setup): EpisodeMove[] {
+function interludeMoves(away: number, { seed, clients }: Setup): EpisodeMove[] {
   const settle: EpisodeMove[] = [
     waitMove(1000),
     { type: 'until', what: 'joined', withinUs: ELECTION_US },
@@ -87,5 +90,21 @@ function interludeMoves(away: number, { clients }: Setup): EpisodeMove[] {
     { type: 'invoke', who, operation: { op: 'sync', path: '/' } },
     { type: 'invoke', who, operation: { op: 'multi', ops: [] } },
   ]).flat();
-  return [{ type: 'quorum', away }, ...settle, ...requests, ...settle, { type: 'calm' }];
+  const gather: EpisodeMove[] = [{ type: 'quorum', away }, ...settle];
+  const below = makeRandomInt(makeKey(seed), FAULT_STREAM);
+  const setback = below(3) === 0 ? [...drawPassingFault(requests, below), ...gather] : [];
+  return [...gather, ...setback, ...requests, ...settle, { type: 'calm' }];
+}
+
+/** A server that mishandles a fault is usually restarted by a later one. After this fault there's none, and the quorum needs that server. */
+function drawPassingFault(requests: readonly EpisodeMove[], below: RandomInt): EpisodeMove[] {
+  const disk = (what: 'failing' | 'full' | 'healthy'): Disturbance => ({ type: 'disk', what, draw: below(2) });
+  const fault = pickFrom<Disturbance>(below, [disk('failing'), disk('full'), { type: 'break' }, { type: 'isolate' }, drawCrash(below)]);
+  return [
+    faultMove('up', fault),
+    ...requests,
+    waitMove(pickFrom(below, [10_000, 100_000, 1_000_000])),
+    faultMove('touched', disk('healthy')),
+    waitMove(EXIT_US),
+  ];
 }

@@ -10,12 +10,13 @@ import { drawBelow, streamOf, subStream, type DrawKey } from '../../base/random.
 import { keyOf, kindOf, type Item } from '../../base/step.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import type { DriverPart } from '../../kernel/driver.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
 import { MAIN } from '../../kernel/thread-state.ts';
 import type { World } from '../../kernel/world.ts';
 import type { NoteType } from '../../properties/fact.ts';
 import type { RequestMix } from './load-requests.ts';
 import { drawLogUniform, makeRandomInt, pickFrom, type GeneratorState, type Load, type RandomInt } from './plan.ts';
-import { hasServingLeader, isUp } from './roles.ts';
+import { findLeader, hasServingLeader, isUp } from './roles.ts';
 import { drawLikelyValidCall } from './valid-operations.ts';
 
 export interface LoadConfig {
@@ -34,6 +35,10 @@ export interface LoadConfig {
   /** One in this many steps of the servers' threads is followed by a stall; 0 for none. */
   readonly stallOneIn: number;
   readonly sideFault: SideFault;
+  /** Whether a thread stalls as each burst begins, so that the requests pile up behind it. */
+  readonly hasBottlenecks: boolean;
+  /** In one of this many turns, a client with open requests moves or closes its session; 0 for never. */
+  readonly churnOneIn: number;
 }
 
 /** Returns a fault to go with a stall. `client` and `server` are random. */
@@ -99,6 +104,8 @@ const LEAD_US = 3000;
 /** How long bursts continue after the faults' last move, in microseconds, so that they meet the recovery. */
 const AFTERMATH_US = 600_000;
 const STALL_MS_MAX = 60;
+/** Enough for a client to connect to another server, in microseconds. */
+const RECONNECT_US = 5000;
 const EVENTS_PER_STALL = 300;
 /** Limits a load whose own events keep paying for more requests. */
 const REQUESTS_MAX = 250;
@@ -159,6 +166,21 @@ function drawStall(world: World, { servers, clients, sideFault }: LoadConfig, be
   return below(4) === 0 ? [stall, sideFault({ world, servers, stalled: node, client, server: below(servers) })] : [stall];
 }
 
+/**
+ * Stalls the thread whose change of state began the burst, or else a random kind of thread. Every kind is equally likely, because stalls after
+ * random steps rarely hit a thread that takes few of them.
+ */
+function drawBottleneck(world: World, { servers }: LoadConfig, below: RandomInt): Action[] {
+  const { record } = world;
+  const isChanging = record.actor === 'thread' && record.node < servers && below(2) === 0;
+  const leader = below(2) === 0 ? findLeader(world, servers) : null;
+  const node = isChanging ? record.node : (leader ?? below(servers));
+  const threads = isChanging ? [record.thread] : [...peek(world.parts, nodeOf(world, node).part).threads.keys()];
+  const kinds = [...new Set(threads.map(kindOf))].filter((kind) => kind !== MAIN).toSorted((a, b) => a - b);
+  if (kinds.length === 0) return [];
+  return [{ type: 'stall', node, kind: pickFrom(below, kinds), forUs: 1000 * (2 + below(STALL_MS_MAX)), onlyLiving: false }];
+}
+
 /** An action follows the event that caused it by at least a microsecond, so that a script line with that time reproduces it. */
 function beginBurst(world: World, at: number, config: LoadConfig, drawOpening?: typeof drawStall): void {
   const hand = peek(world.parts, world.driver);
@@ -170,6 +192,7 @@ function beginBurst(world: World, at: number, config: LoadConfig, drawOpening?: 
   const size = 1 + below(config.burstMax);
   const left = Math.max(state.left, size <= allowed ? size : 0);
   if (opening.length === 0 && (left === 0 || at >= (hand.timer?.at ?? Infinity))) return;
+  if (opening.length === 0 && config.hasBottlenecks && isStallAllowed(world, state)) opening.push(...drawBottleneck(world, config, below));
   change(world, { left, opening, stalls: state.stalls + Math.min(1, opening.length) }, at);
 }
 
@@ -183,14 +206,27 @@ function next(world: World, hand: DriverPart, config: LoadConfig): Action | null
     step,
     sent,
     left,
+    isCalm,
     opening: [first, ...opening],
   } = stateOf(hand);
   const below = makeRandomInt(config.key, subStream(TURN_STREAM, step));
-  const action = first ?? drawRequest(world, config, below, step);
+  const fault = first ?? (isCalm ? null : drawChurn(world, config, below));
+  const action = fault ?? drawRequest(world, config, below, step);
   const fields = first === undefined ? { sent: sent + (action === null ? 0 : 1), left: left - 1 } : { sent, left };
-  const at = fields.left + opening.length > 0 ? world.now + 1 + below(config.gapUs) : Infinity;
-  change(world, { ...fields, step: step + 1, last: first?.type ?? null, opening }, at);
+  const gapUs = below(config.gapUs) + (action?.type === 'move-client' ? RECONNECT_US : 0);
+  const at = fields.left + opening.length > 0 ? world.now + 1 + gapUs : Infinity;
+  change(world, { ...fields, step: step + 1, last: fault === null || fault.type === 'invoke' ? null : fault.type, opening }, at);
   return action;
+}
+
+/** Leaves requests behind on a server, where they race with what their session does next. */
+function drawChurn(world: World, { servers, clients, churnOneIn }: LoadConfig, below: RandomInt): Action | null {
+  if (churnOneIn === 0 || below(churnOneIn) > 0) return null;
+  const busy = clients.filter((node) => isUp(world, node) && lengthOf(peek(world.parts, clientRefAt(world, node)).pending) > 0);
+  if (busy.length === 0) return null;
+  const node = pickFrom(below, busy);
+  if (below(4) === 0) return { type: 'invoke', node, call: world.record.id, operation: { op: 'closeSession' } };
+  return { type: 'move-client', node, server: below(servers) };
 }
 
 /** Values are named after the step that drew them, and this keeps the load's apart from those of the faults' own requests. */

@@ -75,6 +75,8 @@ function withLoad(plan: HuntPlan, key: DrawKey, isFixed: boolean): HuntPlan {
     eventsPerRequest: pick([80, 160, 320]),
     stallOneIn: pick([0, 150, 600]),
     sideFault: pick(SIDE_FAULTS),
+    hasBottlenecks: below(2) === 0,
+    churnOneIn: pick([0, 0, 3, 8]),
   };
   // A load multiplies the disk writes, and with them the cost of crash probes.
   return { ...plan, head, load: makeLoad(config), isProbed: plan.isProbed === true && below(2) === 0 };

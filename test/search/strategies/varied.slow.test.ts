@@ -4,7 +4,11 @@ import { makeKey } from '../../../src/base/random.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { isUp } from '../../../src/kernel/node.ts';
 import { ensembleSpecForPlan, runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
-import { makeFixedEnsemble } from '../../../src/search/strategies/plan.ts';
+import { withBareQuorum } from '../../../src/search/strategies/bare-quorum.ts';
+import { makeEpisodePlan, SESSION_SETUP_MOVES, type EpisodeConfig } from '../../../src/search/strategies/episodes.ts';
+import { makeLoad, SIDE_FAULTS } from '../../../src/search/strategies/load.ts';
+import { waitMove } from '../../../src/search/strategies/theme-moves.ts';
+import { makeFixedEnsemble, type HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { DEFAULT_STRATEGY, HUNT_STRATEGIES, makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
 import { drawVariedSettings } from '../../../src/search/strategies/varied-settings.ts';
 import { zablab } from '../../support/command-line.ts';
@@ -12,6 +16,15 @@ import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const seeds = (count: number): number[] => Array.from({ length: count }, (_, i) => PLAIN_SEEDS + i + 1);
 const plans = seeds(300).map((seed) => makeHuntPlan('varied', String(seed)));
+
+const actionsOf = (plan: HuntPlan) =>
+  runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none' }, BUG_FREE_DECISIONS, { properties: [] }).acts.map(({ action }) => action);
+
+function withoutFaults(seed: number, waits: EpisodeConfig['moves']): EpisodeConfig {
+  const moves = [...SESSION_SETUP_MOVES, ...waits, { type: 'calm' } as const];
+  const head = { ...makeFixedEnsemble(3).head, mode: 'fine' } as const;
+  return { seed: String(seed), flavor: 'episodes', voters: 3, observers: 0, clients: 2, head, moves, watchUs: 600_000 };
+}
 
 test('the first seeds have the runs of `full`', () => {
   for (const seed of ['1', String(PLAIN_SEEDS)]) {
@@ -86,6 +99,44 @@ test('some runs get replies in their old sessions from a bare quorum before the 
   // These strategies' own faults stop no server.
   expect(onBareQuorum.length).toBeGreaterThan(0);
   expect(onBareQuorum.length).toBeLessThan(steady.length);
+});
+
+test("a disk sometimes fails on the bare quorum, after the strategy's own faults have ended", () => {
+  const hasLateFault = (seed: number) => {
+    const config = withoutFaults(seed, []);
+    const plan = makeEpisodePlan(config);
+    const types = actionsOf({ ...plan, hunter: withBareQuorum(plan.hunter, config) }).map(({ type }) => type);
+    return /calm.* kill.* disk.* invoke.* calm/.test(types.join(' '));
+  };
+  expect(seeds(60).some(hasLateFault)).toBe(true);
+});
+
+test.for([
+  [{}, []],
+  [{ hasBottlenecks: true }, ['stall']],
+  [{ churnOneIn: 2 }, ['closeSession', 'move-client']],
+] as const)('a load with %j adds %j to its requests', ([fields, added]) => {
+  const waits = Array.from({ length: 60 }, () => waitMove(50_000));
+  const plan = makeEpisodePlan(withoutFaults(1, waits));
+  const load = makeLoad({
+    key: makeKey('load'),
+    servers: 3,
+    clients: [3, 4],
+    requests: { draw: () => ({ op: 'sync', path: '/' }), settings: {} },
+    burstMax: 12,
+    inFlightMax: 8,
+    gapUs: 600,
+    eventsPerRequest: 20,
+    stallOneIn: 0,
+    sideFault: SIDE_FAULTS[0]!,
+    hasBottlenecks: false,
+    churnOneIn: 0,
+    ...fields,
+  });
+  const kinds = new Set<string>(
+    actionsOf({ ...plan, load }).map((action) => (action.type === 'invoke' ? action.operation.op : action.type)),
+  );
+  expect([...kinds].filter((kind) => kind !== 'calm' && kind !== 'open-client').toSorted()).toEqual([...added, 'sync']);
 });
 
 test('help lists every strategy, and names the default one', async () => {
