@@ -44,6 +44,7 @@ import { pr1993 } from './bugs/pr-1993.ts';
 import { pr2111 } from './bugs/pr-2111.ts';
 import { purgeBeforeSnapshotSynced } from './bugs/purge-before-snapshot-synced.ts';
 import { readOnlyNeedsLocalSessions } from './bugs/read-only-needs-local-sessions.ts';
+import { upgradedSessionIgnored } from './bugs/upgraded-session-ignored.ts';
 import { throttledSetWatches } from './bugs/throttled-set-watches.ts';
 import { joiningServerMissesReconfig } from './bugs/reconfig-behind-commit.ts';
 import { reconfigWithoutHeader } from './bugs/reconfig-without-header.ts';
@@ -215,6 +216,7 @@ export const MUTATIONS: readonly Mutation[] = [
   zookeeper2623,
   zookeeper4306,
   throttledSetWatches,
+  upgradedSessionIgnored,
   readOnlyNeedsLocalSessions,
   zookeeper4728,
   release380VersionString,

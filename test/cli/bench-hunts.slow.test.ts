@@ -21,7 +21,7 @@ test('the benchmark finds what the default hunt finds, tells a broken rule from 
 });
 
 /** These are newer than the stored results, so `releases` says that they weren't measured. */
-const UNMEASURED = ['write-waits-for-old-voters'];
+const UNMEASURED = ['upgraded-session-ignored', 'write-waits-for-old-voters'];
 
 test('the stored results cover every other bug that violates an invariant', () => {
   const stored = [...readHuntResults().hunts.map(({ mutation }) => mutation), ...UNMEASURED];

@@ -119,6 +119,7 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     on: ['3.6.3', '3.9.4', 'master'],
     note: 'On 3.9.4, the server sometimes refuses to start after the crash instead.',
   },
+  'upgraded-session-ignored': { isInSource: true },
   'write-waits-for-old-voters': { isInSource: true, note: NEEDS_RECONFIG },
 };
 

@@ -109,6 +109,10 @@ export const SERVER_DECISION_TEXT: DecisionTextTable<ServerDecisions> = {
   decodesDeleteContainer: { ask: ({ who }) => `Does ${who} decode the path of a deleteContainer request correctly?`, answer: yesIf },
   existsChecksAcl: { ask: () => 'A client lacks read permission on a znode. Can it find out that the znode exists?', answer: noIf },
   throttlesSetWatches: { ask: ({ who }) => `A request to restore watches has waited too long. Does ${who} refuse it?`, answer: yesIf },
+  servesRevalidatedSession: {
+    ask: ({ who }) => `${who} has resumed a session before applying its creation. Does it serve that session?`,
+    answer: yesIf,
+  },
   servesTopLevelCheck: { ask: ({ who }) => `A client sends a check outside a multi. Does ${who} accept it?`, answer: yesIf },
   undecodableReconfigIsTxn: { ask: ({ who }) => `${who} can't decode a reconfig request. Does it reply?`, answer: yesIf },
   reconfigAsksNewMembers: { ask: ({ who }) => `Does ${who} check that a quorum of the new voters is connected?`, answer: yesIf },
