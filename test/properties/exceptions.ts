@@ -350,13 +350,6 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-CAUSE',
-    'A dropped request',
-    'Its local session changed servers while being upgraded',
-    falseAlarm('moved-during-an-upgrade'),
-    hide('broadcast'),
-  ],
-  [
-    'I-CAUSE',
     'An exit',
     "The server's disk was full, failing, or damaged",
     'name: alone\nensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, disk: { server: s1, full: true }, alice: set /a 1]',

@@ -1,4 +1,4 @@
-name: A server drops the requests of a local session whose upgrade it hasn't applied yet
+name: A server serves a local session whose upgrade it hasn't applied yet
 check: I-CAUSE
 seed: 3
 mode: coarse
