@@ -57,7 +57,7 @@ export async function replayCommand(named: string, flags: ReplayFlags, terminal:
   const verdict = verdictOf(scenario, played);
   const json: ReplayJson = { formatVersion: 1, ...verdict, run: buildRunJson(run, named, played) };
   const answer = verdict.reproduces
-    ? terminal.colors.green(formatReproducedMessage(expectedViolations(scenario)))
+    ? terminal.colors.green(formatReproducedMessage(expectedViolations(scenario).map(invariantLabel)))
     : terminal.colors.red(`Not reproduced: ${verdict.why}.`);
   const lines = [
     ...(verdict.reproduces && verdict.sameTrace === false ? [`The trace differs, though: ${describeTraceMismatch(scenario)}.`] : []),

@@ -118,6 +118,10 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     about: ['failures/leader-in-minority', 'basics/election-of-three', 'I-LIVE'],
   },
   {
+    words: ['local session upgrade'],
+    about: ['bugs/upgraded-session-ignored'],
+  },
+  {
     words: ['writes hang after reconfig'],
     about: ['bugs/write-waits-for-old-voters', 'I-STUCK'],
   },
