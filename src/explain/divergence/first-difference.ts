@@ -116,7 +116,9 @@ export function runUntilDifference(
     assert(one.events === event && other.events === event, 'both go on by one event');
     const state = hashRunState(mutated);
     const otherState = hashRunState(fixed);
-    if (state.lo !== otherState.lo || state.hi !== otherState.hi) return { event, what: 'state', lastUsed: requested };
+    // What a recipe returns to its application is in neither hash, but the invariants see it.
+    const isJudgedAlike = left.monitor.checker.violations.length === right.monitor.checker.violations.length;
+    if (!isJudgedAlike || state.lo !== otherState.lo || state.hi !== otherState.hi) return { event, what: 'state', lastUsed: requested };
   }
   return null;
 }

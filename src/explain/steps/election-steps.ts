@@ -130,7 +130,7 @@ function isSplitBrain(history: RunHistory, next: Establishment, sitting: Establi
  * times.
  */
 function leftRoleSteps({ history, names, servers, violation }: ViolationEvidence): StepCandidate[] {
-  if (violation.property !== 'I-LIVE') return [];
+  if (violation.property !== 'I-LIVE' && !(violation.property === 'I-STUCK' && violation.kind === 'no-leader')) return [];
   const left = notesOfType(history, 'left-role').filter(({ node, note }) => servers.includes(node) && note.why !== 'stopped');
   const last = left.at(-1);
   const own = left.filter(({ node }) => node === last?.node);

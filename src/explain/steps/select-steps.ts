@@ -97,7 +97,9 @@ function withEarlierFaults(
   const [opening] = earlier;
   if (first === undefined || opening === undefined) return steps;
   const [request = '', ...more] = first.sentences;
-  const circumstances = whileDownClause(evidence, earlier, first.requestEvent ?? 0);
+  // A client's request can outlive it, but it wasn't sent while the client was down.
+  const hitsSender = earlier.some(({ nodes }) => nodes.some((node) => first.clients?.includes(node) === true));
+  const circumstances = hitsSender ? null : whileDownClause(evidence, earlier, first.requestEvent ?? 0);
   if (circumstances !== null) return [{ ...first, sentences: [`${circumstances}, ${request}`, ...more] }, ...later];
   return [...faultSteps(evidence, [{ ...opening, role: 'fault' }], concerned), ...steps];
 }

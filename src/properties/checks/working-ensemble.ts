@@ -248,7 +248,7 @@ const LEFTOVERS: Readonly<Record<Leftover | Backlog, string>> = {
 };
 
 function sentence(f: Finding, w: NameLookup): string {
-  const since = 'even though the ensemble had recovered from all faults';
+  const since = 'even though the ensemble had settled and had no faults';
   switch (f.kind) {
     case 'lost-role': {
       const what = f.operands.role === 'LEADING' ? 'stepped down' : 'left its leader';

@@ -107,6 +107,6 @@ function* minimize(refinement: Refinement, found: HuntCounterexample, settings: 
     refinement.progress = { stage: 'minimizing', runs: smallest.runs, deviations: countSteps(smallest.open.shrinking.best) };
     yield;
   }
-  const minimized = { ...refinement.result(), shrunk: true, deviationsBefore: found.deviations };
+  const minimized = { ...refinement.result(), shrunk: true, deviationsBefore: smallest.open.from };
   refinement.result = () => minimized;
 }

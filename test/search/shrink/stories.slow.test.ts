@@ -1,5 +1,7 @@
 // A finding stays a short story: without needless load or settings, about an ordinary write, and named after the user's change.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
@@ -8,6 +10,8 @@ import { runSeedRange, type HuntSettings } from '../../../src/search/hunt/campai
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
+import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
 
 const half = (sids: readonly number[], voters: readonly number[]) => 2 * voters.filter((sid) => sids.includes(sid)).length >= voters.length;
 const { id: HALF } = addCustomMutation({ id: 'half', edits: [{ layer: 'zab', set: 'containsQuorum', to: half }] }, '', BUG_FREE_DECISIONS);
@@ -64,4 +68,43 @@ test('a run that loses only a session or a reconfiguration gives way to one that
   const losesNoWrite = (_: number, repro: string): boolean => prepareShrinkJob(repro, 'found.yaml')?.shrinking.checked.losesWrite === false;
   const { open } = minimizeFirst(settingsFor(HALF, { properties: ['I-LOSS'] }), losesNoWrite);
   expect(open.shrinking.checked.losesWrite).toBe(true);
+});
+
+const SHORT_TICKS = 'tickTime: 200ms, maxNotificationInterval: 1s';
+
+test.for([
+  [
+    "compares the bug with its fix, although only a recipe's result differs",
+    `mutations: take-when-read
+script: [until: all serving, { c1: create /q, async: true }, { c1: offer /q, async: true }, { c1: take /q, async: true }, { c1: take /q, async: true }]`,
+    /Outcome: bug I-RECIPE .* fix no invariant/,
+  ],
+  [
+    "doesn't say that a client sent a request while it was down",
+    `mutations: ephemerals-not-deleted
+script: [until: c1 is connected, { c1: create -e /a, async: true }, until: REQUEST from s1 to s3 in flight, kill: c1, wait: 15s]`,
+    /^(?!.*While c1).*c1 is killed.*c1 creates/,
+  ],
+  [
+    'has the reconfiguration that left too few voters',
+    `mutations: three-acks
+code: { three-acks: 'export const commits = (isQuorum, acks) => acks.length >= 3;' }
+check: I-STUCK
+ensemble: { ${SHORT_TICKS}, reconfigEnabled: true, skipACL: true }
+script: [until: all serving, c1: ls /, { c1: reconfig -remove 3, async: true }, wait: 3s, { c1: create /a, async: true }, wait: 2s]`,
+    /commits 1\.2 .*reconfig/,
+  ],
+  [
+    "says why an election's winner never leads",
+    `mutations: lowest-id
+code: { lowest-id: 'export const voteBeats = (a, b) => a.leader < b.leader && a.leader > 0;' }
+check: I-STUCK
+ensemble: { ${SHORT_TICKS} }
+script: [kill: s1, wait: 4s, calm: all, kill: s2, wait: 9s]`,
+    /It gives up because .*elected no leader/,
+  ],
+] as const)('the story %s', async ([, text, expected]) => {
+  const file = join(newFolder(), 'story.yaml');
+  writeFileSync(file, `clients: [c1]\n${text}\n`);
+  expect((await zablab(['explain', file])).out.replaceAll(/\s+/g, ' ')).toMatch(expected);
 });
