@@ -254,7 +254,10 @@ export interface Client {
   random(): number;
 }
 
-/** Repeats `work` after CONNECTIONLOSS or SESSIONEXPIRED, in a new session if necessary, up to `tries` times in all. Default: no limit. */
+/**
+ * Repeats `work` after CONNECTIONLOSS or SESSIONEXPIRED, in a new session if necessary, up to `tries` times in all. Default: no limit.
+ * A write that failed this way may have succeeded.
+ */
 export declare function retry<T>(zk: Client, work: () => Promise<T>, tries?: number): Promise<T>;
 /** Runs `work` once per session, and opens a new session whenever one ends. A lost connection restarts `work`. */
 export declare function eachSession(zk: Client, work: () => Promise<unknown>): Promise<never>;

@@ -111,7 +111,7 @@ export async function settingsPage(): Promise<string> {
 
 export function invariantsPage(): string {
   return [
-    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. The exception is I-SYNC, which ZooKeeper doesn't guarantee.\n\nTo check an invariant that's checked only on request, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
+    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. The exception is I-SYNC, which ZooKeeper doesn't guarantee.\n\nAn ordinary run skips the invariants marked "on request". To turn one on, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
       ['ID', 'Name', 'What must hold', 'Checked'],
       PROPERTIES.map(({ id, statement, isOptional, isHunted }) => [
         id,

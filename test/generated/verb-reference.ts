@@ -73,14 +73,14 @@ function keysTable({ fields }: MapShape): string {
 
 function takesText(verb: VerbName): string {
   const { takes, beside = [] } = VERBS_BY_NAME[verb];
-  const also = beside.length === 0 ? '' : ` The line can add ${anyOf(beside.map(code))}.`;
+  const also = beside.length === 0 ? '' : ` The line can [also have](../scenario-format.md#script-lines) ${anyOf(beside.map(code))}.`;
   if (takes.is !== 'map') return `Takes ${formText(takes)}.${also}\n`;
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].takes === takes);
   if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).${also}\n`;
   const short = takes.short === undefined ? '' : `, or just the value of ${code(takes.short)}`;
   // These share their keys with the verbs for packets.
   if (verb === 'lose-reply' || verb === 'lose-request')
-    return `Takes ${anyOf(Object.keys(takes.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
+    return `Takes any of ${anyOf(Object.keys(takes.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
   return `Takes the keys below${short}.${also}\n\n${keysTable(takes)}`;
 }
 
