@@ -350,6 +350,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-CAUSE',
+    'A new session that a server calls expired',
+    "That server is still in an epoch before the session's",
+    falseAlarm('deposed-leader-lacks-a-new-session'),
+    change('client-dials', () => ({ server: 1 })),
+  ],
+  [
+    'I-CAUSE',
     'An exit',
     "The server's disk was full, failing, or damaged",
     'name: alone\nensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, disk: { server: s1, full: true }, alice: set /a 1]',
