@@ -97,7 +97,7 @@ test('every violation of every bug has three to five true steps, and together th
   });
   expect(flaws).toEqual([]);
   // The tests of applications' hunts explain I-APP.
-  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-STUCK']);
+  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME']);
 });
 
 test.for([
