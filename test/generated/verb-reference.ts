@@ -73,7 +73,7 @@ function keysTable({ fields }: MapShape): string {
 
 function takesText(verb: VerbName): string {
   const { takes, beside = [] } = VERBS_BY_NAME[verb];
-  const also = beside.length === 0 ? '' : ` The line can [also have](../scenario-format.md#script-lines) ${anyOf(beside.map(code))}.`;
+  const also = beside.length === 0 ? '' : ` The line can [have](../scenario-format.md#script-lines) ${anyOf(beside.map(code))}.`;
   if (takes.is !== 'map') return `Takes ${formText(takes)}.${also}\n`;
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].takes === takes);
   if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).${also}\n`;
