@@ -1,5 +1,5 @@
 /** Menus with sections and submenus. On a phone, each level opens as a titled drawer at the bottom of the screen. */
-import { useRef, type ReactElement, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import {
   Header,
   Keyboard,
@@ -37,9 +37,16 @@ function MenuList(props: MenuProps<object>): ReactElement {
   const isBottomDrawer = useMediaQuery(NARROW_SCREEN_QUERY);
   const isPressed = useRef(false);
   const isStray = useRef(false);
+  const list = useRef<HTMLDivElement>(null);
+  // After Enter on a plain button, React Aria delays the focus until no transition runs anywhere. Keys would be lost meanwhile, and the late focus
+  // would close a submenu.
+  useEffect(() => {
+    if (props.autoFocus === true) list.current?.focus({ preventScroll: true });
+  }, [props.autoFocus]);
   return (
     <AriaMenu
       {...props}
+      ref={list}
       className="ui-menu"
       onPointerDownCapture={() => void (isPressed.current = true)}
       onPointerUpCapture={() => void (isStray.current = isBottomDrawer && !isPressed.current)}

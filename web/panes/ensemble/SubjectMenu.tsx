@@ -2,6 +2,7 @@
 import { Fragment, useEffect, useState, type ReactElement, type ReactNode, type RefObject } from 'react';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
+import { useStillAnchor } from '../../browser/ui/use-still-anchor.ts';
 import { stepNarration } from '../../run/next-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { mayChangeLinks, mayPerform } from '../../store/current-step.ts';
@@ -32,6 +33,7 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
   const [subject, setSubject] = useState(first);
   // The items stay as they were when the menu opened, so they don't shift under the pointer during playback.
   const [content] = useState(() => buildMenuContent(getState().stage, first));
+  const anchor = useStillAnchor();
   const [closing, setClosing] = useState<MenuTarget | null>(null);
   // Picking an item always asks to close the menu, even if the item has just opened a link in its place.
   useEffect(() => (closing === subject ? onClose() : undefined), [closing, subject, onClose]);
@@ -52,6 +54,7 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
       subtitle={subtitle}
       className="subject-menu"
       triggerRef={triggerRef}
+      getTargetRect={anchor}
       placement="end top"
       offset={10}
       isOpen
