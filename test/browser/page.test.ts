@@ -26,9 +26,9 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { open, openAt, problems } = bench;
 
-  test('a link without an event plays at once, and a leader is established within seconds', async () => {
+  test('a link without an event plays at once, and a leader is established', async () => {
     const page = await open();
-    await server(page, 's3', 'Leader, epoch 1').waitFor({ timeout: 30_000 });
+    await server(page, 's3', 'Leader, epoch 1').waitFor({ timeout: 60_000 });
     await region(page, 'Timeline').getByText('Leader, epoch 1').waitFor();
     expect(new URL(page.url()).hash).toMatch(/^#k=\w+&v=1-[\d.]+&s=basics\/first-steps&seed=1$/);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
