@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import type { EventNote } from '../../src/actions/note.ts';
+import { makeZxid } from '../../src/base/zxid.ts';
 import type { EnsembleSpec } from '../../src/ensemble/spec.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import type { NoteOf, NoteType, WorldReader } from '../../src/properties/fact.ts';
@@ -351,9 +352,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   [
     'I-CAUSE',
     'A new session that a server calls expired',
-    "That server is still in an epoch before the session's",
+    "Neither it nor the client had seen the session's epoch",
     falseAlarm('deposed-leader-lacks-a-new-session'),
     change('client-dials', () => ({ server: 1 })),
+    change('client-dials', () => [
+      { type: 'client-returned', call: 0, zxid: makeZxid(2, 1), error: 'OK', operation: { op: 'sync', path: '/' } },
+      {},
+    ]),
   ],
   [
     'I-CAUSE',

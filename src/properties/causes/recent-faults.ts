@@ -65,9 +65,11 @@ export interface ClientFaultHistory {
   readonly pendingCheck: number | null;
   /** When the client last got a reply or a connection. */
   readonly heardAt: number;
+  /** The zxid of the handle's last reply that had one. */
+  readonly seenZxid: Zxid;
   readonly timeoutMs: number;
-  /** Servers that the client has tried to connect to since it last had a connection. */
-  readonly tried: readonly { readonly server: number; readonly at: number }[];
+  /** Servers that the client has tried to connect to since it last had a connection, each with its epoch at that time. */
+  readonly tried: readonly { readonly server: number; readonly at: number; readonly epoch: number }[];
   /** Whether the handle has sent credentials that a server may reject. */
   readonly hasBadAuth: boolean;
   /** Whether a `move-client` action ever sent the client to a specific server, which interrupts its rotation through the server list. */
@@ -119,6 +121,7 @@ const NEW_CLIENT: ClientFaultHistory = {
   provokedAt: NEVER,
   pendingCheck: null,
   heardAt: NEVER,
+  seenZxid: 0,
   timeoutMs: Infinity,
   tried: [],
   hasBadAuth: false,
@@ -187,7 +190,7 @@ function learn(past: RecentFaults, ghost: GhostState, note: EventNote, where: No
   past.lastAt = where.at;
   if (note.type === 'acted') recordAction(past, note, where);
   else if (note.type === 'logged') recordLoggedTxn(past, ghost, where);
-  else if (ghost.clients[where.node] !== undefined) recordClientNote(past, note, where);
+  else if (ghost.clients[where.node] !== undefined) recordClientNote(past, ghost, note, where);
   else recordServerNote(past, ghost, note, where);
 }
 
@@ -280,11 +283,12 @@ function recordSessionNote(past: RecentFaults, { clients }: GhostState, note: Ev
 
 const TRIED_SERVERS_MAX = 16;
 
-function recordClientNote(past: RecentFaults, note: EventNote, { at, node }: NoteOrigin): void {
+function recordClientNote(past: RecentFaults, { servers }: GhostState, note: EventNote, { at, node }: NoteOrigin): void {
   const client = clientFaultHistory(past, node);
-  if (note.type === 'client-dials')
-    past.clients[node] = { ...client, dialedAt: at, tried: [...client.tried, { server: note.server, at }].slice(-TRIED_SERVERS_MAX) };
-  else if (note.type === 'client-attempt-failed') past.clients[node] = { ...client, hasRival: true, waitingAt: at };
+  if (note.type === 'client-dials') {
+    const attempt = { server: note.server, at, epoch: servers[note.server]?.currentEpoch ?? Infinity };
+    past.clients[node] = { ...client, dialedAt: at, tried: [...client.tried, attempt].slice(-TRIED_SERVERS_MAX) };
+  } else if (note.type === 'client-attempt-failed') past.clients[node] = { ...client, hasRival: true, waitingAt: at };
   else if (note.type === 'client-state') past.clients[node] = applyClientStateChange(client, note, at);
   else if (note.type === 'client-session') past.clients[node] = { ...client, timeoutMs: note.timeoutMs };
   else if (note.type === 'client-invoked' && note.operation.op === 'auth' && !isAuthAccepted(note.operation))
@@ -298,7 +302,7 @@ function recordClientNote(past: RecentFaults, note: EventNote, { at, node }: Not
 
 function applyReturn(client: ClientFaultHistory, { call, zxid, error }: NoteOf<'client-returned'>, at: number): ClientFaultHistory {
   const pendingCheck = call === client.pendingCheck ? null : client.pendingCheck;
-  if (zxid !== -1) return { ...client, pendingCheck, heardAt: at };
+  if (zxid !== -1) return { ...client, pendingCheck, heardAt: at, seenZxid: zxid > 0 ? zxid : client.seenZxid };
   return { ...client, pendingCheck, provokedAt: error === 'UNIMPLEMENTED' ? at : client.provokedAt };
 }
 
