@@ -132,11 +132,15 @@ function isSplitBrain(history: RunHistory, next: Establishment, sitting: Establi
 function leftRoleSteps({ history, names, servers, violation }: ViolationEvidence): StepCandidate[] {
   if (violation.property !== 'I-LIVE' && !(violation.property === 'I-STUCK' && violation.kind === 'no-leader')) return [];
   const left = notesOfType(history, 'left-role').filter(({ node, note }) => servers.includes(node) && note.why !== 'stopped');
-  const last = left.at(-1);
-  const own = left.filter(({ node }) => node === last?.node);
+  const calm = notesOfType(history, 'calm').at(-1)?.event ?? 0;
+  const recent = left.filter(({ event }) => event >= calm);
+  // A winner's reason says more about why nobody leads than its followers' lost connections do.
+  const leading = violation.property === 'I-STUCK' ? recent.findLast(({ note }) => note.role === 'LEADING') : undefined;
+  const last = leading ?? recent.at(-1);
+  const own = left.filter(({ node, event }) => node === last?.node && event <= last.event);
   const repeats = own.slice(own.findLastIndex(({ note }) => note.why !== last?.note.why) + 1);
   const [first] = repeats;
-  if (first === undefined || (last?.event ?? 0) < (notesOfType(history, 'calm').at(-1)?.event ?? 0)) return [];
+  if (first === undefined) return [];
   const title = `${names.node(first.node)} ${first.note.role === 'LEADING' ? 'steps down' : 'leaves its leader'}`;
   const again = repeats.length === 1 ? [] : [`This happens ${pluralize(repeats.length - 1, 'more time')}.`];
   const sentences = [`It gives up because ${describeLeaveReason(first.note)}.`, ...again];

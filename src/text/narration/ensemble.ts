@@ -192,7 +192,7 @@ function defaultMissingTargetText(action: Action, missing: MissingTarget, w: Nam
     case 'no-session':
       return `no running server has a session for ${node}`;
     case 'no-leader':
-      return `there is no leader that knows ${node}'s session`;
+      return `no serving leader knows ${node}'s session`;
     case 'no-packet':
       return `no ${packet} is in flight`;
     case 'partition':

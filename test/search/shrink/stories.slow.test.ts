@@ -7,6 +7,9 @@ import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
 import { runSeedRange, type HuntSettings } from '../../../src/search/hunt/campaign.ts';
+import { runChunk } from '../../../src/search/hunt/chunk.ts';
+import { addChunkReport, makeHunt, nextChunkTask } from '../../../src/search/hunt/hunt-state.ts';
+import { startRefinement } from '../../../src/search/hunt/refine.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
 import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
@@ -47,6 +50,20 @@ test("minimizing removes the load and the settings that didn't matter", () => {
   expect(Object.keys(after.scenario.document.ensemble ?? {})).toEqual([]);
 });
 
+test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
+  const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
+  const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  const host = { now: () => 0, supervise: <T>(run: (onProgress: () => void) => T): T => run(() => undefined) };
+  for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
+  const found = hunt.found[0]!;
+  const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
+  while (steps.next().done !== true);
+  const { reproSeed, deviationsBefore } = refinement.result();
+  const [plain] = runSeedRange({ ...settings, strategy: 'full' }, reproSeed, reproSeed);
+  expect(deviationsBefore).not.toBe(found.deviations);
+  expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
+});
+
 /** s3 and s4 commit a session and a write, and then s1 and s2 go on without either. */
 const SPLIT = `name: split
 mutations: ${HALF}
@@ -83,7 +100,13 @@ script: [until: all serving, { c1: create /q, async: true }, { c1: offer /q, asy
     "doesn't say that a client sent a request while it was down",
     `mutations: ephemerals-not-deleted
 script: [until: c1 is connected, { c1: create -e /a, async: true }, until: REQUEST from s1 to s3 in flight, kill: c1, wait: 15s]`,
-    /^(?!.*While c1).*c1 is killed.*c1 creates/,
+    /^(?!.*While c1).*c1 is killed.*c1 creates.*c1 sent the request before it was killed/,
+  ],
+  [
+    "doesn't relate a request to its client's crash before or after the step",
+    `mutations: ephemerals-not-deleted
+script: [until: c1 is connected, kill: c1, start: c1, until: c1 is connected, c1: create -e /a, kill: c1, wait: 15s]`,
+    /^(?!.*sent the request).*c1 creates/,
   ],
   [
     'has the reconfiguration that left too few voters',
@@ -101,7 +124,7 @@ code: { lowest-id: 'export const voteBeats = (a, b) => a.leader < b.leader && a.
 check: I-STUCK
 ensemble: { ${SHORT_TICKS} }
 script: [kill: s1, wait: 4s, calm: all, kill: s2, wait: 9s]`,
-    /It gives up because .*elected no leader/,
+    /s1 steps down It gives up because it timed out waiting for a quorum.*elected no leader/,
   ],
 ] as const)('the story %s', async ([, text, expected]) => {
   const file = join(newFolder(), 'story.yaml');
