@@ -218,7 +218,8 @@ function mixCachedText(text: string): void {
   if (text.length > textLengthMax) return;
   if (slotOfText.size === textsMax) slotOfText.clear();
   const free = 2 * slotOfText.size;
-  slotOfText.set(text, free);
   textLanes[free] = mixedLo();
   textLanes[free + 1] = mixedHi();
+  // The key is stored last, because a watchdog can interrupt any call.
+  slotOfText.set(text, free);
 }

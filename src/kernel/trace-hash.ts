@@ -117,8 +117,10 @@ function codeOf(name: string): number {
   const place =
     length === 0 ? 0 : (length * 131 + name.charCodeAt(0) * 29 + name.charCodeAt(length >> 1) * 7 + name.charCodeAt(length - 1)) % PLACES;
   if (names[place] !== name) {
-    names[place] = name;
+    // The key is stored last, because a watchdog can interrupt any call.
+    names[place] = null;
     codes[place] = hashString(name);
+    names[place] = name;
   }
   return codes[place] ?? 0;
 }

@@ -46,8 +46,10 @@ const texts: string[] = Array.from({ length: memorySize }, () => '');
 export function digestText(sum: number): string {
   const slot = sum & (memorySize - 1);
   if (sums[slot] !== sum) {
-    sums[slot] = sum;
+    // The key is stored last, because a watchdog can interrupt any call.
+    sums[slot] = NaN;
     texts[slot] = int64OfNumber(sum);
+    sums[slot] = sum;
   }
   return texts[slot] ?? '';
 }
