@@ -1,6 +1,7 @@
 /** Text of the Now tab. */
 import type { StepRow } from '../../src/view/live/progress.ts';
-import type { StepFacts } from '../../src/view/live/steps.ts';
+import type { Step } from '../../src/view/live/steps.ts';
+import type { LogReport } from '../../src/view/live/syncs.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { expiryText } from './application.ts';
 import { stepText } from './steps.ts';
@@ -32,7 +33,11 @@ export const DEMONSTRATIONS: ReadonlyMap<string, string> = new Map([
   ['basics/add-a-server', 'Adding a server'],
 ]);
 
-export function stepTitle(facts: StepFacts): string {
+const joinText = ({ learner, leader }: LogReport): string => `${leader} synchronizes ${learner}`;
+
+export function stepTitle({ facts, sequence }: Step): string {
+  if (facts.kind === 'report') return joinText(facts.report);
+  if ('sync' in facts && sequence.topic === 'sync') return joinText(facts.sync);
   if (facts.kind === 'winner') return wonElectionText(facts.server);
   if (facts.kind === 'epoch') return `${facts.server} proposes epoch ${facts.epoch}`;
   if (facts.kind === 'established') return leadsEpochText(facts.server, facts.epoch);
@@ -68,10 +73,16 @@ export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
   return { ...summary, result, remark: answer === null && blocker !== null ? `It waited behind “${blocker.command}”.` : '' };
 }
 
+/** What the server discarded or got wrong, or else what it was sent. */
+function isGistOfSync({ facts }: Step): boolean {
+  return facts.kind === 'sync' || (facts.kind === 'synced' && (facts.end.discarded.length > 0 || facts.end.outcome === 'differs'));
+}
+
 /** A row's result in one sentence: who won its election, or else its latest step. */
 export function rowText({ steps }: StepRow, run: RunInfo | null): string {
   const last = steps.at(-1) ?? steps[0];
   if (last.facts.kind === 'session-end') return `${expiryText(last.facts.client, last.facts.deleted, last.facts.old)}.`;
+  if (last.facts.kind === 'up-to-date') return stepText((steps.findLast(isGistOfSync) ?? last).facts, false, run);
   if (last.sequence.topic === 'connection') return steps.map((step) => stepText(step.facts, false, run)).join(' ');
   const { facts } = steps.findLast((step) => step.facts.kind === 'winner') ?? last;
   if (facts.kind !== 'winner' || last.facts.kind === 'called-off') return stepText(last.facts, false, run);
@@ -89,7 +100,8 @@ export function rowText({ steps }: StepRow, run: RunInfo | null): string {
 export function rowTitle({ steps }: StepRow, run: RunInfo | null): string {
   const { facts } = steps.findLast((step) => step.facts.kind === 'winner') ?? steps[0];
   if (facts.kind === 'winner') return `${facts.server} wins the election.`;
-  if ('sync' in facts) return `${facts.sync.leader} synchronizes ${facts.sync.learner}.`;
+  if (facts.kind === 'report') return `${joinText(facts.report)}.`;
+  if ('sync' in facts) return `${joinText(facts.sync)}.`;
   if (facts.kind === 'expiry') return `${expiryText(facts.client, [], facts.old)}.`;
   const [{ sequence }] = steps;
   if (sequence.topic !== 'connection') return 'The servers hold an election.';

@@ -7,7 +7,7 @@ import { applicationStepText } from './application.ts';
 import { asSentence, listText, voteText, type Caption } from './captions.ts';
 import { clientStepText } from './client-steps.ts';
 import { clauseText, faultsText } from './injected-faults.ts';
-import { syncChoiceText, syncEndText } from './sync.ts';
+import { logReportText, syncChoiceText, syncEndText, upToDateText } from './sync.ts';
 
 /** `isSlow` is set when the earlier steps of a brief sequence have been shown. */
 export function stepCaption({ event, facts, sequence }: Step, { run }: { readonly run: RunInfo | null }, isSlow: boolean): Caption {
@@ -39,6 +39,10 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
       return `${facts.server} wins the election with a quorum of votes.`;
     case 'epoch':
       return `${facts.server} proposes epoch ${facts.epoch}. Servers that accept it will refuse any older leader.`;
+    case 'report':
+      return logReportText(facts.report);
+    case 'up-to-date':
+      return upToDateText(facts.sync);
     case 'sync':
       return syncChoiceText(facts.sync);
     case 'synced':

@@ -2,11 +2,17 @@
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { shortenMiddle } from '../../src/base/text.ts';
 import { zxidText, type Zxid } from '../../src/base/zxid.ts';
-import type { Sync, SyncEnd } from '../../src/view/live/syncs.ts';
+import type { LogReport, Sync, SyncEnd } from '../../src/view/live/syncs.ts';
 
 const PATH_LENGTH_MAX = 20;
 
-export function syncChoiceText({ leader, learner, reason, lastZxid, proposals }: Sync): string {
+export function logReportText({ leader, learner, lastZxid }: LogReport): string {
+  return `${learner} tells its leader, ${leader}, that its log ${lastZxid <= 0 ? 'is empty' : `ends at ${zxidText(lastZxid)}`}.`;
+}
+
+export const upToDateText = ({ leader, learner }: Sync): string => `${leader} tells ${learner} that it may serve clients (UPTODATE).`;
+
+export function syncChoiceText({ leader, learner, mode, reason, lastZxid, proposals }: Sync): string {
   const snap = `so ${leader} sends a full snapshot (SNAP).`;
   const extra = `${learner}’s log ends at ${zxidText(lastZxid)}, which ${leader} hasn’t committed`;
   return {
@@ -17,6 +23,7 @@ export function syncChoiceText({ leader, learner, reason, lastZxid, proposals }:
     unsafe: `Truncating ${learner}’s log from ${zxidText(lastZxid)} isn’t safe, ${snap}`,
     'too-old': lastZxid <= 0 ? `${learner} has no data, ${snap}` : `${learner} is too far behind for a DIFF, ${snap}`,
     forced: `forceSnapshotSync is set, so ${leader} sends ${learner} a full snapshot (SNAP).`,
+    mistaken: `${leader} sends ${learner} ${mode === 'DIFF' && proposals === 0 ? 'an empty' : 'a'} ${mode}, which doesn’t match how their logs differ.`,
     unknown: `${leader} sends ${learner} a full snapshot (SNAP).`,
   }[reason];
 }
@@ -31,10 +38,17 @@ export function zxidsText(zxids: readonly Zxid[]): string {
 /** `who` names `count` learners. */
 export function syncEndText(who: string, count: number, { leader }: Sync, end: SyncEnd): string {
   const { discarded, hasLostCommit } = end;
-  if (discarded.length === 0) return `${who} ${count === 1 ? 'has' : 'have'} caught up with ${leader}.`;
+  if (discarded.length === 0) return ackText(who, leader, end);
   const what = `${who} ${count === 1 ? 'discards' : 'discard'} ${zxidsText(discarded)}${contentsText(end)}`;
   if (hasLostCommit) return `${what}, so committed data is lost.`;
+  if (end.outcome === 'differs') return `${what}, but the data still differs from ${leader}’s.`;
   return `${what}. ${discarded.length === 1 ? 'It was' : 'They were'} never committed, so never confirmed.`;
+}
+
+function ackText(learner: string, leader: string, { outcome, isOnDisk }: SyncEnd): string {
+  if (outcome === 'differs') return `${learner} acks NEWLEADER, but its data still differs from ${leader}’s.`;
+  if (!isOnDisk) return `${learner} acks NEWLEADER before ${leader}’s history is safely on its disk.`;
+  return `${learner} now has ${leader}’s history on its disk, so it acks NEWLEADER.`;
 }
 
 function contentsText({ discarded, clients, paths, isOnlySessionEnds }: SyncEnd): string {
@@ -46,7 +60,8 @@ function contentsText({ discarded, clients, paths, isOnlySessionEnds }: SyncEnd)
 
 /** A learner's row in the Now tab. */
 export function syncStateText({ mode, proposals, end }: Sync): string {
-  if (end !== null) return end.discarded.length === 0 ? 'In sync' : `Discarded ${zxidsText(end.discarded)}`;
-  if (mode === 'DIFF') return proposals === 0 ? 'Nothing is missing' : `Getting ${pluralize(proposals, 'transaction')}`;
+  if (end !== null && end.outcome !== 'differs' && end.discarded.length > 0) return `Discarded ${zxidsText(end.discarded)}`;
+  if (end !== null) return { repaired: 'In sync', pending: 'Acked', differs: 'Still differs' }[end.outcome];
+  if (mode === 'DIFF') return `Getting ${proposals === 0 ? 'no transactions' : pluralize(proposals, 'transaction')}`;
   return mode === 'SNAP' ? 'Getting a full snapshot' : 'Truncating its log';
 }

@@ -27,7 +27,7 @@ const ELECTION_NOTES: ReadonlySet<EventNote['type']> = new Set([
 ]);
 
 /** The latest step of the election that's under way. */
-function findOpenStep(steps: readonly Step[]): Step | undefined {
+export function findOpenStep(steps: readonly Step[]): Step | undefined {
   const last = steps.findLast(({ sequence }) => sequence.topic === 'election');
   return last?.index === last?.sequence.count ? undefined : last;
 }
@@ -36,7 +36,14 @@ export function isElectionOpen(steps: readonly Step[]): boolean {
   return findOpenStep(steps) !== undefined;
 }
 
-export function electionStep(steps: readonly Step[], ensemble: Ensemble, note: EventNote, isChaosOn: boolean): NextStep | null {
+/** A new leader's step names only the followers that `syncs` show to be repaired. */
+export function electionStep(
+  steps: readonly Step[],
+  ensemble: Ensemble,
+  note: EventNote,
+  isChaosOn: boolean,
+  syncs: readonly Sync[] = [],
+): NextStep | null {
   if (!ELECTION_NOTES.has(note.type)) return null;
   const server = findServer(ensemble, ensemble.world.record.node);
   if (server === undefined) return null;
@@ -62,7 +69,8 @@ export function electionStep(steps: readonly Step[], ensemble: Ensemble, note: E
   }
   if (note.type === 'established') {
     const acks = peek(ensemble.world.parts, server.refs.leader).newLeaderAcks.filter((sid) => sid !== server.sid);
-    const followers = acks.map(makeNameLookup(ensemble).server);
+    const isRepaired = (name: string): boolean => syncs.findLast(({ learner }) => learner === name)?.end?.outcome === 'repaired';
+    const followers = acks.map(makeNameLookup(ensemble).server).filter(isRepaired);
     return { sequence, index: INDEXES.established, facts: { kind: 'established', server: server.name, epoch: note.epoch, followers } };
   }
   const leader = note.type === 'serving' && note.serving ? findWorkingQuorum(ensemble)?.leader.name : undefined;
@@ -84,7 +92,9 @@ export function winnerPacketStep(steps: readonly Step[], ensemble: Ensemble, syn
   const server = makeNameLookup(ensemble).node(ensemble.world.record.node);
   if (sync === null && facts.kind === 'winner' && facts.server === server)
     return { sequence, index: INDEXES.epoch, facts: { kind: 'epoch', server, epoch: epochOf(sent.zxid) } };
-  if (sync !== null && facts.kind === 'epoch' && facts.server === server)
+  // A follower whose log needs repair has steps of its own, which take this one's place.
+  const isTold = steps.slice(steps.lastIndexOf(last)).some((step) => step.facts.kind === 'sync');
+  if (sync !== null && !isTold && facts.kind === 'epoch' && facts.server === server)
     return { sequence, index: INDEXES.sync, facts: { kind: 'sync', sync } };
   return null;
 }

@@ -113,7 +113,7 @@ export function recordFollowed(history: StepHistory, ensemble: Ensemble): Follow
   // A thread may still write to a connection that's gone.
   const to = linkOf(ensemble.world, link)?.ends.find(({ node }) => node !== record.node)?.node ?? -1;
   const owner = findOwner(history, ensemble, packet, to);
-  if (owner !== undefined || isJoining(ensemble, packet, to)) history.followed.sends.push({ event: record.id });
+  if (owner !== undefined || isJoining(history, ensemble, packet, to)) history.followed.sends.push({ event: record.id });
   if (owner === undefined) return null;
   if (packet.type === 'ACK' && packet.zxid !== undefined)
     history.followed.acks.push({ event: record.id, zxid: packet.zxid, node: record.node, state: 'sent' });
@@ -203,9 +203,10 @@ function recordCall(
 }
 
 /** Whether the packet brings a learner up to date, or connects a client to a server that can serve it. */
-function isJoining(ensemble: Ensemble, packet: Item, to: number): boolean {
+function isJoining({ syncs }: StepHistory, ensemble: Ensemble, packet: Item, to: number): boolean {
+  const { id, node: sender } = ensemble.world.record;
   if (packet.type === 'CONNECTED') return true;
-  if (packet.type === 'ACK') return counterOf(packet.zxid ?? 0) === 0 && !isServing(ensemble, ensemble.world.record.node);
+  if (packet.type === 'ACK') return counterOf(packet.zxid ?? 0) === 0 && syncs.findLast(({ node }) => node === sender)?.end?.event === id;
   if (packet.type === 'CONNECT') return isServing(ensemble, to);
   return packet.type === 'PROPOSAL' && !isServing(ensemble, to);
 }

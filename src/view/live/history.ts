@@ -30,7 +30,7 @@ export interface LiveHistory extends StepHistory {
 export function makeLiveHistory(): LiveHistory {
   return {
     requests: makeRequestHistory(),
-    ...makeStepHistory({ steps: [], followed: makeFollowedHistory(), syncs: [], begin: 0 }),
+    ...makeStepHistory({ steps: [], followed: makeFollowedHistory(), reports: [], syncs: [], begin: 0 }),
     faults: makeFaultHistory(),
     application: makeApplicationHistory(),
     departures: new Map(),
@@ -41,12 +41,13 @@ export function makeLiveHistory(): LiveHistory {
 }
 
 export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
-  const { requests, steps, followed, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
+  const { requests, steps, followed, reports, syncs, begin, faults, application, departures, isDemonstration, takenOver } = live;
   return {
     requests: requestHistoryUpTo(requests, id),
     ...makeStepHistory({
       steps: steps.slice(0, countUpToEvent(steps, id)),
       followed: followedHistoryUpTo(followed, id),
+      reports: reports.slice(0, countUpToEvent(reports, id)),
       syncs: syncsUpTo(syncs, id),
       begin: begin <= id ? begin : Infinity,
     }),

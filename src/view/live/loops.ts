@@ -52,10 +52,11 @@ export function currentLoops({ departures, faults: { actions } }: LiveHistory, i
 export function isLoopEvent(live: LiveHistory, { world: { record } }: Ensemble): boolean {
   const notes = notesOf(record);
   if (notes.some(({ type }) => type === 'acted' || type === 'node-down')) return false;
+  const isSentTo = (node: number): boolean => {
+    const sync = live.syncs.findLast((each) => each.node === node);
+    return sync?.sent === record.id || sync?.released === record.id;
+  };
   return currentLoops(live, record.id, record.at).some(
-    ({ node, sid }) =>
-      node === record.node ||
-      live.syncs.findLast((sync) => sync.node === node)?.sent === record.id ||
-      notes.some((note) => note.type === 'sync-plan' && note.sid === sid),
+    ({ node, sid }) => node === record.node || isSentTo(node) || notes.some((note) => note.type === 'sync-plan' && note.sid === sid),
   );
 }

@@ -2,7 +2,7 @@
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { LiveHistory } from './history.ts';
 import type { Step } from './steps.ts';
-import { syncsUpTo, type Sync } from './syncs.ts';
+import { RECENT_SYNCS_MAX, syncsUpTo, type Sync } from './syncs.ts';
 
 /** A request, a notification, a fault, an election, or the like. */
 export interface StepRow {
@@ -31,9 +31,8 @@ const STUCK_US = 1_500_000;
 const LINGER_US = 100_000;
 const ROWS_MAX = 30;
 const ROW_STEPS_MAX = 14;
-/** These limit the work per frame. */
+/** Limits the work per frame. */
 const RECENT_STEPS_MAX = 2000;
-const RECENT_SYNCS_MAX = 200;
 
 export function progressViewModel({ steps, syncs, begin }: LiveHistory, id: number, time: number): ProgressViewModel {
   const count = countUpToEvent(steps, id);

@@ -1,50 +1,98 @@
-/** The two steps in which a learner catches up: the leader's packet sets out, and the learner has stored it. Learners that are alike share them. */
+/** The four steps in which a server rejoins: it reports its log, the leader sends a parcel, the server acks that, and it may serve. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import type { NextStep, Step } from './steps.ts';
-import { findSentPacket, type Sync } from './syncs.ts';
+import { hasGap } from '../logs/gap.ts';
+import { firstIndexBeyond } from '../record/binary-search.ts';
+import { findOpenStep } from './election-steps.ts';
+import type { NextStep, Step, StepHistory, StepSequence } from './steps.ts';
+import { findSentPacket, type LogReport, type Sync, type SyncEnd } from './syncs.ts';
 
-/** Synchronizations that begin within this time of each other can share their steps. */
+const INDEXES = { report: 1, parcel: 2, ack: 3, upToDate: 4 } as const;
+/** Of the servers that rejoin alike within this time, only so many get steps. Playback pauses for the first one. */
 const TOGETHER_US = 2_000_000;
-/** Stragglers get a step for what they discard, but only so many. */
-const ENDS_MAX = 2;
+const ALIKE_MAX = 2;
 
-export function syncStep(steps: readonly Step[], syncs: readonly Sync[], ensemble: Ensemble, sync: Sync): NextStep | null {
-  // An ensemble that's starting has no history to catch up on.
-  if (sync.epoch === 1 && sync.lastZxid <= 0 && sync.at < TOGETHER_US && isStarting(steps)) return null;
-  if (sync.reason === 'equal') return rejoinStep(steps, ensemble, sync);
-  const isAlike = ({ epoch, mode, reason, at }: Sync): boolean =>
-    epoch === sync.epoch && mode === sync.mode && reason === sync.reason && Math.abs(at - sync.at) <= TOGETHER_US;
-  const alike = steps.filter(
-    ({ facts }) => 'sync' in facts && isAlike(facts.sync) && (facts.sync.node !== sync.node || facts.sync.event === sync.event),
+/** `sync` is the synchronization whose parcel, ACK, or UPTODATE the latest event sent. */
+export function syncStep({ steps, reports, syncs }: StepHistory, ensemble: Ensemble, sync: Sync | null): NextStep | null {
+  const { id } = ensemble.world.record;
+  const report = reports.at(-1);
+  if (report?.event === id) return hasGap(report.gap) ? reportStep(steps, report) : null;
+  if (sync === null) return null;
+
+  const first = steps.find(({ sequence }) => sequence.topic === 'sync' && sequence.link === sync.link && sequence.count > 1);
+  if (sync.sent === id) return findSentPacket(ensemble, [sync.mode]) === null ? null : parcelStep(steps, sync, id, first);
+  if (sync.end?.event === id) return ackStep(steps, syncs, sync, sync.end, first);
+  if (first === undefined) return null;
+  return quietIf(first.isQuiet === true, { sequence: first.sequence, index: INDEXES.upToDate, facts: { kind: 'up-to-date', sync } });
+}
+
+function reportStep(steps: readonly Step[], report: LogReport): NextStep | null {
+  const shapeOf = ({ epoch, gap }: LogReport): string => `${epoch} ${gap.extra.length > 0} ${gap.missing.length > 0}`;
+  const alike = stepsAround(steps, report).filter(
+    ({ facts }) => facts.kind === 'report' && facts.report.node !== report.node && shapeOf(facts.report) === shapeOf(report),
   );
-  const sequence = { topic: 'sync', first: ensemble.world.record.id, count: 2, isBrief: false } as const;
-  const { end } = sync;
-  if (end === null) {
-    const sent = alike.length === 0 ? findSentPacket(ensemble, [sync.mode]) : null;
-    return sent === null ? null : { sequence, index: 1, facts: { kind: 'sync', sync } };
+  if (alike.length >= ALIKE_MAX) return null;
+
+  const step = { sequence: makeSequence(report.event, report), index: INDEXES.report, facts: { kind: 'report', report } } as const;
+  return quietIf(alike.length > 0 || findOpenStep(steps) !== undefined, step);
+}
+
+/** Without a report's step, the logs agreed. A leader may still send a snapshot, or have committed more since. */
+function parcelStep(steps: readonly Step[], sync: Sync, event: number, report: Step | undefined): NextStep | null {
+  const alike = stepsAround(steps, sync).filter(({ facts }) => facts.kind === 'sync' && isAlikePeer(facts.sync, sync));
+  if (report === undefined) {
+    // An ensemble that's starting has no history to catch up on.
+    if (sync.epoch === 1 && sync.lastZxid <= 0 && sync.at < TOGETHER_US && isStarting(steps)) return null;
+    if (sync.reason === 'equal') return emptyDiffStep(steps, sync, event);
+    if (alike.length > 0) return null;
   }
-  const last = alike.at(-1);
-  const begun = last?.sequence.topic === 'sync' && last.index === 1 ? last.sequence : null;
-  const ends = alike.filter(({ facts }) => facts.kind === 'synced');
-  if (begun === null && (end.discarded.length === 0 || ends.length >= ENDS_MAX)) return null;
-  const peers = syncs.filter((each) => isAlike(each) && each.lastZxid === sync.lastZxid);
-  if (peers.some((each) => each.end === null && each.node !== sync.node)) return null;
-  const named = peers.filter((each) => each.end?.discarded.join() === end.discarded.join()).sort((a, b) => a.node - b.node);
-  const facts = { kind: 'synced', sync, end, learners: [...new Set(named.map(({ learner }) => learner))] } as const;
-  return begun === null ? { sequence: { ...sequence, count: 1 }, index: 1, facts } : { sequence: begun, index: 2, facts };
+
+  const isQuiet = alike.length > 0 || findOpenStep(steps)?.sequence.isBrief === true;
+  return quietIf(isQuiet, {
+    sequence: report?.sequence ?? makeSequence(event, sync),
+    index: INDEXES.parcel,
+    facts: { kind: 'sync', sync },
+  });
 }
 
 /** A learner that missed nothing is only news outside an election. */
-function rejoinStep(steps: readonly Step[], { world }: Ensemble, sync: Sync): NextStep | null {
+function emptyDiffStep(steps: readonly Step[], sync: Sync, event: number): NextStep | null {
   const elected = steps.findLast(({ sequence }) => sequence.topic === 'election');
-  if (sync.end !== null || sync.at - (elected?.at ?? 0) <= TOGETHER_US) return null;
-  return {
-    sequence: { topic: 'sync', first: world.record.id, count: 1, isBrief: false },
-    index: 1,
-    facts: { kind: 'sync', sync },
-    isQuiet: true,
-  };
+  if (sync.at - (elected?.at ?? 0) <= TOGETHER_US || elected?.facts.kind === 'epoch') return null;
+  return { sequence: makeSequence(event, sync, 1), index: 1, facts: { kind: 'sync', sync }, isQuiet: true };
 }
+
+/** The servers that have no steps of their own share one for what they discard. */
+function ackStep(steps: readonly Step[], syncs: readonly Sync[], sync: Sync, end: SyncEnd, first: Step | undefined): NextStep | null {
+  const hasDiscards = end.discarded.length > 0;
+  if (first !== undefined) {
+    const facts = { kind: 'synced', sync, end, learners: [sync.learner] } as const;
+    return quietIf(first.isQuiet === true && !hasDiscards, { sequence: first.sequence, index: INDEXES.ack, facts });
+  }
+  if (!hasDiscards) return null;
+
+  const peers = syncs.filter((each) => isAlikePeer(each, sync) && each.lastZxid === sync.lastZxid);
+  const shared = stepsAround(steps, sync).filter(({ facts, sequence }) => facts.kind === 'synced' && sequence.count === 1);
+  if (shared.length >= ALIKE_MAX || peers.some((each) => each.end === null)) return null;
+
+  const named = [sync, ...peers].filter((each) => each.end?.discarded.join() === end.discarded.join()).sort((a, b) => a.node - b.node);
+  const learners = [...new Set(named.map(({ learner }) => learner))];
+  return { sequence: makeSequence(end.event, sync, 1), index: 1, facts: { kind: 'synced', sync, end, learners } };
+}
+
+function isAlikePeer(one: Sync, other: Sync): boolean {
+  const isSameChoice = one.epoch === other.epoch && one.mode === other.mode && one.reason === other.reason;
+  return isSameChoice && one.node !== other.node && Math.abs(one.at - other.at) <= TOGETHER_US;
+}
+
+function stepsAround(steps: readonly Step[], { at }: LogReport): readonly Step[] {
+  return steps.slice(firstIndexBeyond(steps.length, (i) => (steps[i]?.at ?? Infinity) >= at - TOGETHER_US));
+}
+
+function makeSequence(first: number, { link }: LogReport, count: number = INDEXES.upToDate): StepSequence {
+  return { topic: 'sync', link, first, count, isBrief: false };
+}
+
+const quietIf = (isQuiet: boolean, step: NextStep): NextStep => (isQuiet ? { ...step, isQuiet } : step);
 
 function isStarting(steps: readonly Step[]): boolean {
   return steps.every(({ sequence, isQuiet }) => sequence.topic === 'election' || isQuiet === true);

@@ -7,6 +7,10 @@ export interface ZxidRange {
   readonly to: Zxid;
 }
 
+export function countZxids(ranges: readonly ZxidRange[]): number {
+  return ranges.reduce((sum, { from, to }) => sum + to - from + 1, 0);
+}
+
 /** Splits the ranges before every zxid in `cuts`, then gives the newest zxids their own columns: at most `newestMax`, and until there are `room` columns. */
 export function foldColumns<R extends ZxidRange>(ranges: readonly R[], cuts: readonly Zxid[], room: number, newestMax = room): R[] {
   const sorted = [...new Set(cuts)].sort((a, b) => a - b);

@@ -1,6 +1,6 @@
 /** Aligns all logs by zxid and cuts them into segments. Within a segment, nothing changes from one zxid to the next on any server. */
 import { epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
-import { isCommitted, type CommittedCounters } from '../record/commits.ts';
+import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { cellsKey } from './collapse.ts';
 import { conflictingZxids, txnRunAt, type TxnRun, type ServerLog } from './server-log.ts';
 
@@ -85,5 +85,5 @@ const ABSENT: LogCell = { storage: 'absent', committed: false, applied: false, i
 
 /** SNAP doesn't truncate the log, so uncommitted records of an earlier epoch can stay behind a snapshot. Recovery never replays them. */
 export function isSuperseded({ snapshot }: Pick<ServerLog, 'snapshot'>, zxid: Zxid, committed: CommittedCounters): boolean {
-  return epochOf(zxid) < epochOf(snapshot) && committed.has(epochOf(zxid)) && !isCommitted(committed, zxid);
+  return epochOf(zxid) < epochOf(snapshot) && isUncommitted(committed, zxid);
 }

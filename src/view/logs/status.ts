@@ -2,7 +2,7 @@
 import { noZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { blockedDirections, messageViews } from '../stage/network.ts';
-import type { ZxidRange } from './collapse.ts';
+import { countZxids, type ZxidRange } from './collapse.ts';
 import { outstandingProposals, type OutstandingProposal } from './proposals.ts';
 import { isStored, type LogComparison, type LogSegment } from './segments.ts';
 import type { ServerLog } from './server-log.ts';
@@ -42,7 +42,7 @@ export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segme
     const [oldest] = proposals;
     if (oldest !== undefined) return { kind: 'acks', zxid: oldest.txn.zxid, acks: oldest.acks.length, waiting: proposals.length };
     if (log === candidate && state === 'LOOKING' && segments.length > 0) return { kind: 'best-candidate' };
-    const records = sizeOf(segments.filter((segment) => lacks(segment, row) && !lacks(segment, logs.indexOf(newest))));
+    const records = countZxids(segments.filter((segment) => lacks(segment, row) && !lacks(segment, logs.indexOf(newest))));
     if (records > 0) return { kind: 'behind', records, isCutOff: deaf.has(node) };
     if (lastSyncedZxid < lastLoggedZxid) return { kind: 'unsynced' };
     return acking.has(node) ? { kind: 'ack-in-flight' } : null;
@@ -58,10 +58,6 @@ export function mostUpToDateLog(logs: readonly ServerLog[]): ServerLog | undefin
 function lacks({ committed, cells }: LogSegment, row: number): boolean {
   const cell = cells[row];
   return committed && cell !== undefined && !isStored(cell);
-}
-
-function sizeOf(ranges: readonly ZxidRange[]): number {
-  return ranges.reduce((sum, { from, to }) => sum + to - from + 1, 0);
 }
 
 function divergenceOf(
@@ -82,7 +78,7 @@ function divergenceOf(
     kind: 'diverged',
     from: first.from,
     to: alike.at(-1)?.to ?? first.to,
-    records: sizeOf(alike),
+    records: countZxids(alike),
     after: shared?.to ?? noZxid,
     how,
     newest,

@@ -104,6 +104,11 @@ export function isCommitted(committed: CommittedCounters, zxid: Zxid): boolean {
   return counterOf(zxid) <= counter && !holes.some(({ from, to }) => from <= zxid && zxid <= to);
 }
 
+/** Unlike `!isCommitted`, it's false for the epochs that ended before the run began, about which nothing is known. */
+export function isUncommitted(committed: CommittedCounters, zxid: Zxid): boolean {
+  return !isCommitted(committed, zxid) && [...committed.keys()].some((epoch) => epoch <= epochOf(zxid));
+}
+
 /** The rollback that undid this commit by event `id`; undefined if it still stands. */
 export function findRollback({ rollbacks }: CommitRecord, { event, txn }: Proposal, id = Infinity): Rollback | undefined {
   return rollbacks.find((each) => each.event > event && each.event <= id && each.history < txn.zxid);

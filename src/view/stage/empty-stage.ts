@@ -21,5 +21,6 @@ export const EMPTY_STAGE: StageViewModel = {
   incidents: [],
   application: null,
   subject: null,
+  rejoins: [],
   election: { ballots: [], comparisons: [] },
 };

@@ -9,7 +9,7 @@ import { useStore } from '../../store/store.ts';
 import { listText } from '../../text/captions.ts';
 import { ELECTION_TEXT, tallyLabel, voteComparisonTitle, votesToWinText, ZAB_PHASES } from '../../text/election.ts';
 import { NOW_TEXT, stepTitle } from '../../text/now.ts';
-import { syncChoiceText, syncStateText } from '../../text/sync.ts';
+import { syncStateText } from '../../text/sync.ts';
 import { JumpButtons, Phases } from '../election/Phases.tsx';
 import { VoteComparisonTable } from '../election/VoteComparisonTable.tsx';
 import { tallyVotes } from '../ensemble/lookups.ts';
@@ -17,8 +17,10 @@ import { tallyVotes } from '../ensemble/lookups.ts';
 const [ELECTION, DISCOVERY, SYNC, BROADCAST] = ZAB_PHASES;
 const PHASES: Partial<Record<StepFacts['kind'], (typeof ZAB_PHASES)[number]>> = {
   epoch: DISCOVERY,
+  report: DISCOVERY,
   sync: SYNC,
   synced: SYNC,
+  'up-to-date': SYNC,
   established: BROADCAST,
 };
 /** Longer lists merge the rows that are alike. */
@@ -31,17 +33,16 @@ export function StepDetails({ step }: { readonly step: Step }): ReactElement {
   return (
     <div className="election election-block now-head">
       <h3 className="election-title">
-        {comparison === undefined || facts.kind === 'winner' ? stepTitle(facts) : voteComparisonTitle(comparison)}
+        {comparison === undefined || facts.kind === 'winner' ? stepTitle(step) : voteComparisonTitle(comparison)}
       </h3>
       <Phases current={phase.id} />
       {sequence.topic === 'election' && <JumpButtons />}
       {phase === ELECTION && (comparison === undefined ? <p>{ELECTION_TEXT.rule}</p> : <VoteComparisonTable comparison={comparison} />)}
       {phase === ELECTION && facts.kind !== 'winner' && <Tally />}
       {facts.kind === 'epoch' && <Promises leader={facts.server} epoch={facts.epoch} />}
-      {(phase === SYNC || phase === BROADCAST) && <Syncs />}
-      {facts.kind === 'sync' && <p className="election-reason">{syncChoiceText(facts.sync)}</p>}
-      {phase === DISCOVERY && <p>{phase.text}</p>}
-      {(facts.kind === 'established' || facts.kind === 'synced') && <QuorumOverlap />}
+      {sequence.topic === 'election' && (phase === SYNC || phase === BROADCAST) && <Syncs />}
+      {facts.kind === 'epoch' && <p>{phase.text}</p>}
+      {facts.kind === 'established' && <QuorumOverlap />}
     </div>
   );
 }
@@ -81,7 +82,12 @@ function Promises({ leader, epoch }: { readonly leader: string; readonly epoch: 
 
 function Syncs(): ReactElement {
   const syncs = useStore(({ live }) => live.progress.syncs);
-  const rows = syncs.map((sync) => ({ name: sync.learner, tag: sync.mode, text: syncStateText(sync), isDone: sync.end !== null }));
+  const rows = syncs.map((sync) => ({
+    name: sync.learner,
+    tag: sync.mode,
+    text: syncStateText(sync),
+    isDone: sync.end !== null && sync.end.outcome !== 'differs',
+  }));
   return <Checklist label={NOW_TEXT.learners} rows={rows} />;
 }
 

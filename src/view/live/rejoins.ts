@@ -1,0 +1,78 @@
+/** The servers that are rejoining their leader, or just have. Their cards and the Logs pane tell that story. */
+import { peek } from '../../base/parts.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { processStatus, serverAt } from '../../ensemble/views.ts';
+import { countZxids } from '../logs/collapse.ts';
+import { findLogGap, hasGap } from '../logs/gap.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import type { CommittedCounters } from '../record/commits.ts';
+import type { LiveHistory } from './history.ts';
+import { findSyncOutcome } from './sync-outcome.ts';
+import { RECENT_SYNCS_MAX, syncsUpTo, type LogReport, type Sync } from './syncs.ts';
+
+export interface Rejoin {
+  readonly report: LogReport;
+  /** Null until the leader has chosen. */
+  readonly sync: Sync | null;
+  readonly state: 'under-way' | 'serving' | 'interrupted';
+  readonly isRepaired: boolean;
+}
+
+/** What a rejoining server's card shows. */
+export interface RejoinProgress {
+  readonly node: number;
+  readonly isCompared: boolean;
+  readonly isRepaired: boolean;
+  readonly isServing: boolean;
+  /** The transactions that it still lacks, and those that it has but shouldn't. */
+  readonly behind: number;
+  readonly extra: number;
+}
+
+/** A story stays in the picture for this long after its last step, unless a write or a new leader takes over. */
+const LINGER_US = 3_000_000;
+
+/** Servers that were already up to date have no story. */
+export function listRejoins(ensemble: Ensemble, live: LiveHistory, committed: CommittedCounters, time: number): Rejoin[] {
+  const { events } = ensemble.world;
+  const count = countUpToEvent(live.reports, events);
+  const recent = live.reports.slice(Math.max(0, count - RECENT_SYNCS_MAX), count);
+  const latest = new Map(recent.filter(({ epoch }) => epoch === recent.at(-1)?.epoch).map((report) => [report.node, report]));
+  const syncs = new Map(syncsUpTo(live.syncs, events, RECENT_SYNCS_MAX).map((sync) => [sync.link, sync]));
+  const lastWrite = live.followed.writes[countUpToEvent(live.followed.writes, events) - 1]?.event ?? 0;
+
+  return [...latest.values()].flatMap((report): Rejoin[] => {
+    const sync = syncs.get(report.link) ?? null;
+    const isReplaced = sync?.mode === 'SNAP' && sync.gap.last > 0;
+    if (!hasGap(report.gap) && !hasGap((sync ?? report).gap) && !isReplaced) return [];
+
+    const state = findRejoinState(ensemble, report);
+    const end = sync?.end ?? null;
+    const isPast = time - (end ?? report).at > LINGER_US || lastWrite > (sync?.released ?? report.event);
+    if (state !== 'under-way' && isPast) return [];
+
+    const outcome = sync !== null && end?.outcome === 'pending' ? findSyncOutcome(ensemble, committed, sync) : end?.outcome;
+    return [{ report, sync, state, isRepaired: state !== 'interrupted' && outcome === 'repaired' }];
+  });
+}
+
+export function findRejoinState(ensemble: Ensemble, { node, link }: LogReport): Rejoin['state'] {
+  const { world } = ensemble;
+  const { refs } = serverAt(ensemble, node);
+  const learner = peek(world.parts, refs.learner);
+  const hasLeft = learner.link !== link || learner.stage === 'shutdown' || learner.stage === 'idle';
+  if (hasLeft || processStatus(world, node) !== 'up') return 'interrupted';
+  return learner.running ? 'serving' : 'under-way';
+}
+
+export function rejoinProgress(ensemble: Ensemble, committed: CommittedCounters, rejoins: readonly Rejoin[]): RejoinProgress[] {
+  return rejoins
+    .filter(({ state }) => state !== 'interrupted')
+    .map(({ report, sync, state, isRepaired }) => {
+      // Once it has acked, the leader's newer proposals are ordinary traffic.
+      const upTo = sync === null || sync.end === null ? Infinity : sync.gap.last;
+      const { missing, extra } = isRepaired ? { missing: [], extra: [] } : findLogGap(ensemble, committed, report, upTo);
+      const stages = { isCompared: sync !== null, isRepaired, isServing: state === 'serving' };
+      return { node: report.node, ...stages, behind: countZxids(missing), extra: countZxids(extra) };
+    });
+}
