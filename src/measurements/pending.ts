@@ -1,5 +1,6 @@
 /** Tells whether a count could still rise because of what has already happened. */
-import { hasExpired } from '../actions/script-memory.ts';
+import { sessionRecordOf } from '../actions/script-memory.ts';
+import { hasExpired } from '../actions/session-record.ts';
 import { peek } from '../base/parts.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible } from '../ensemble/health.ts';
@@ -30,7 +31,7 @@ export function hasUnservedSession(ensemble: Ensemble, clients: readonly Pick<Cl
   const quorum = findWorkingQuorum(ensemble);
   return clients.some((client) => {
     const { session, closing } = peek(world.parts, clientRefAt(world, client.node));
-    const isOpen = session !== NO_SESSION && !closing && !hasExpired(world, session);
+    const isOpen = session !== NO_SESSION && !closing && !hasExpired(sessionRecordOf(world), session);
     return isOpen && !canBeServed(ensemble, quorum, client);
   });
 }

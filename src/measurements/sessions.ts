@@ -1,5 +1,5 @@
 /** Follows the clients' sessions: a process's first connection isn't measured, and each expiry counts once. */
-import { scriptMemoryOf } from '../actions/script-memory.ts';
+import { sessionRecordOf } from '../actions/script-memory.ts';
 import type { EventRecord, World } from '../kernel/world.ts';
 import { isOnlyConnecting } from './outages.ts';
 import { updateRequest } from './requests.ts';
@@ -26,12 +26,12 @@ export function onFirstConnection(state: MeasurementState, { node, at }: EventRe
 
 /** Charges each new expiry to the workloads that its client is part of. */
 export function countExpiries(state: MeasurementState, world: World): void {
-  const { expired } = scriptMemoryOf(world);
-  for (const { client: node } of expired.slice(state.countedExpiries)) {
+  const { expiries } = sessionRecordOf(world);
+  for (const { client: node } of expiries.slice(state.countedExpiries)) {
     for (const tally of state.workloads.values()) {
       const client = node === null ? undefined : tally.clients.get(node);
       if (client !== undefined && (world.record.at < client.to || client.waiting > 0)) tally.expired += 1;
     }
   }
-  state.countedExpiries = expired.length;
+  state.countedExpiries = expiries.length;
 }

@@ -8,7 +8,7 @@ import { serverView } from '../ensemble/views.ts';
 import { reportAt } from '../ensemble/with-program.ts';
 import type { Measurement } from '../measurements/measure.ts';
 import { hasUnservedSession } from '../measurements/pending.ts';
-import { scriptMemoryOf } from '../actions/script-memory.ts';
+import { sessionRecordOf } from '../actions/script-memory.ts';
 import { reportedValue } from '../programs/state.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { durationNames, type NumberSource, type Reading } from '../scenario/readings.ts';
@@ -96,7 +96,7 @@ export function measureReadings(state: ReadingState, ensemble: Ensemble, now: nu
         ];
       }
       case 'expired': {
-        const value = scriptMemoryOf(ensemble.world).expired.filter(({ client }) => client !== null && nodes.includes(client)).length;
+        const value = sessionRecordOf(ensemble.world).expiries.filter(({ client }) => client !== null && nodes.includes(client)).length;
         const isPending = hasUnservedSession(
           ensemble,
           nodes.map((node) => ({ node, hasWritten: false })),

@@ -25,5 +25,7 @@ export const SESSION_EXPIRY_TEXT = {
       ? 'It had no ephemeral znodes.'
       : `If the session ends, its ${paths.length === 1 ? 'ephemeral znode is' : `${paths.length} ephemeral znodes are`} deleted: ${paths.join(', ')}.`,
   lastWord: (client: string, word: string): string => `receives the last message from ${client}: ${word}`,
+  /** For a client that kept sending, so that this message needn't be its last. */
+  timelyWord: (client: string, word: string): string => `still hears from ${client}: ${word}`,
   lastPing: (client: string, learner: string): string => `gets the last heartbeat from ${client}, relayed in ${learner}'s ping`,
 } as const;

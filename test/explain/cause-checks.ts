@@ -223,11 +223,25 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
   'session-given-up': ({ client }, run) => run.find('client-expired', client).at(-1)!.note.by === 'client',
   'told-expired': ({ client, session }, run) =>
     run.find('client-expired', client).at(-1)!.note.by === 'server' && closeOf(run, session) === undefined,
+  sessionless: ({ client, hadOne }, run) => {
+    const latest = run.find('client-session', client).at(-1)?.note.session;
+    const isGivenUp = run.find('client-expired', client).some(({ note }) => note.session === latest);
+    return latest === undefined ? !hadOne : hadOne && (isGivenUp || closeOf(run, latest) !== undefined);
+  },
+  stranded: ({ leader, ...ends }, run) =>
+    isConnected(ends, run) &&
+    (leader === null ? !run.isRunning(ends.server) : leaders(run).includes(leader) && !run.reaches(ends.server, leader)),
+  unrelayed: ({ leader, wasPaused, wasCut, ...ends }, run) =>
+    isConnected(ends, run) &&
+    run.isRunning(ends.client) &&
+    run.find('session-expired').at(-1)!.who === leader &&
+    (!wasPaused || run.find('node-paused', leader).length > 0) &&
+    (!wasCut || acted(run, 'partition') || acted(run, 'cut')),
   'session-abandoned': ({ client }, run) =>
     run.find('client-state', client).some(({ note }) => note.state === 'CLOSED') || run.find('node-down', client).length > 0,
   'unaware-of-expiry': ({ name, hasAnswered }, run) =>
     hasAnswered ? run.nameOf(lastReply(run).server) === name : run.client(name).state !== 'CLOSED',
-  'session-alive': isAlive,
+  'session-alive': (facts, run) => isAlive(facts, run) && (facts.restartedAt === null || run.find('established').length > 1),
   'session-stuck': isAlive,
   'session-known': ({ client }, run) => run.find('client-session', client).length > 0,
   'session-survived': (facts, run) =>

@@ -13,6 +13,24 @@ export const ROWS_BY_KIND: readonly Row[] = [
     's1 was down',
   ],
   [
+    'an isolated leader that expires a healthy client',
+    'clients: [{name: api, timeout: 4s, servers: s1}]',
+    'until: all serving, api: create -e /e, {isolate: leader, for: 8s}, wait: 10s, check: no sessions expired',
+    "api was healthy and connected to s1, because the leader, s3, had been cut off from s1 and didn't get its heartbeats",
+  ],
+  [
+    'a client whose server is cut off',
+    'clients: [{name: a, timeout: 30s, servers: s2}]',
+    'until: a is connected, {partition: [[s2, a]]}, wait: 7s, check: session of a expired',
+    "although a's server, s2, was cut off from the leader, s3",
+  ],
+  [
+    'a second expiry without a second session',
+    'clients: [a]',
+    'until: a is connected, expire: a, wait: 3s, check: a has expired above 1',
+    'a had opened no new session',
+  ],
+  [
     'a restart behind a cut',
     'clients: [{name: a, servers: s1, timeout: 4s}]',
     'until: all serving, a: create /a, cut-off: a, restart: s1, {a: get /a, expect: ok}',

@@ -8,7 +8,7 @@ import { momentOf } from './trace-oracle.ts';
 /** The causes of missed measurements have their own test. */
 const CHECKS: Readonly<Record<string, ((facts: never, run: View) => boolean) | undefined>> = CAUSE_CHECKS;
 /** The cause of one of these is about the moment of its `event`. */
-export const REWINDING = ['connection-lost', 'unsent', 'session-expired', 'refused', 'dropped'];
+export const REWINDING = ['connection-lost', 'unsent', 'session-expired', 'session-given-up', 'refused', 'dropped'];
 /** A cause about the network can't blame a fault on a process. */
 const CUTS = ['cut-off', 'alone', 'split', 'unaware-client'];
 const STOPS = ['kill', 'stop', 'pause', 'power-loss'];

@@ -5,13 +5,13 @@ import { operationText } from '../../text/narration/operations.ts';
 import { truncateText } from '../../base/text.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
-import { isWrite } from '../../zookeeper/server/protocol.ts';
+import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { cutsAmong, faultsAmong, isCut, lastFault, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
 import type { Reply } from './changes.ts';
 import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainOutage, explainStopped, quorumHistory } from './servers.ts';
-import { accountForSessionEnd, hasSessionEnded, sessionFacts } from './session.ts';
+import { accountForClientTimeout, accountForGivingUp, accountForSessionEnd, sessionFacts, wasExpiredByServers } from './session.ts';
 
 const REFUSALS: readonly string[] = ['connect-refused-newer-zxid', 'too-many-connections', 'request-too-long', 'session-moved'];
 
@@ -33,18 +33,21 @@ export function accountForConnection(scene: Scene, node: number): Account {
   if (state === 'CONNECTING') return withSteps(accountForConnecting(scene, node), steps);
   if (state === 'CONNECTED') return withSteps(accountForUselessConnection(scene, node, server), steps);
   if (state === 'AUTH_FAILED') return { cause: causeOf('auth-failed', { client }), steps };
+
   const closed = findNotes(scene, 'client-state', node).at(-1)?.note;
   const ended = closed?.session ?? session;
   if (closed?.why === 'closed') return { cause: causeOf('session-closed', sessionFacts(scene, ended)), steps };
-  if (scene.expiries.some((each) => each.session === ended)) return withSteps(accountForSessionEnd(scene, ended), steps);
-  const asked = scene.evidence.hearings.findLast(({ learner, sessions }) => learner === -1 && sessions.includes(ended))?.node;
-  if (closed?.why === 'session-expired' && asked !== undefined && !hasSessionEnded(scene, ended)) {
-    const cause = causeOf('told-expired', { client, session: ended, server: scene.names.node(asked) });
-    return { cause, steps: [...steps, ...quorumHistory(scene, [asked])] };
-  }
-  if (closed?.why !== 'session-timeout') return { cause: null, steps };
-  const cause = causeOf('session-given-up', { ...sessionFacts(scene, ended), client });
-  return { cause, steps: [...steps, ...faultsAmong(scene, [node, ...scene.ensemble.servers.map((each) => each.node)])] };
+  if (wasExpiredByServers(scene, ended)) return withSteps(accountForSessionEnd(scene, ended), steps);
+  if (ended === NO_SESSION) return withSteps(accountForFailedStart(scene, node), steps);
+  return withSteps(accountForGivingUp(scene, ended), steps);
+}
+
+/** Why a client stopped trying before it had a session. */
+function accountForFailedStart(scene: Scene, node: number): Account {
+  const closed = findNotes(scene, 'client-state', node).at(-1);
+  if (closed?.note.why !== 'session-timeout') return { cause: null, steps: [] };
+
+  return accountForClientTimeout(scene, node, NO_SESSION, closed.event);
 }
 
 function accountForUselessConnection(scene: Scene, node: number, server: number): Account {
@@ -137,7 +140,7 @@ export function accountForDisconnect(now: Scene, { node, event }: Reply): Accoun
     return withSteps(accountForConnection(scene, node), steps);
   const loss = why === 'reply-too-long' ? undefined : scene.activity.losses.get(event);
   const lostBecause = (because: Cause | null): Cause => causeOf('connection-lost', { ...ends, event, why }, { because });
-  if (loss?.reason.why === 'expired' && scene.expiries.some((each) => each.session === session)) {
+  if (loss?.reason.why === 'expired' && wasExpiredByServers(scene, session)) {
     const end = accountForSessionEnd(scene, session);
     return { cause: lostBecause(end.cause), steps: [...end.steps, ...steps] };
   }

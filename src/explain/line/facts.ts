@@ -1,19 +1,15 @@
 /** Explains the conditions that fail because something happened: a znode's facts, watch events, and expired sessions. */
-import type { NameBindings } from '../../actions/server-ref.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import { ANY_PATH, type Condition } from '../../scenario/condition.ts';
 import { clientsInCondition } from '../../simulation/conditions/client-state.ts';
-import { listExpiries } from '../../simulation/conditions/expiries.ts';
 import { existingPaths, findOwnedZnode, type FactCondition } from '../../simulation/conditions/znode-facts.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
 import { causeOf } from './cause.ts';
 import { changeFacts, changeStep, childrenTest, parentPath, znodeHistory, type Change, type PathTest } from './changes.ts';
-import { connectionHistory } from './connection.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
-import { accountForLiveSession, accountForSessionEnd, hasSessionEnded } from './session.ts';
 import { accountForDeletion, accountForExisting, accountForMissing, visibleChanges, type Viewpoint } from './znode.ts';
 
 /** The znodes whose changes can affect the fact. */
@@ -100,27 +96,4 @@ export function accountForReceivedEvents(
   const watch = own.at(-1);
   const cause = watch && causeOf('fired-watch', { client, request: operationText(watch.note.operation), watchEvent: last.note.event });
   return { cause: cause ?? null, steps: [...steps, ...znodeHistory(scene, isRelated)] };
-}
-
-export function accountForExpiries(
-  scene: Scene,
-  condition: Extract<Condition, { readonly is: 'expired' }>,
-  bindings: NameBindings,
-  isDenied: boolean,
-): Account {
-  const { ensemble } = scene;
-  const clients = condition.clients === null ? null : clientsInCondition(ensemble, condition.clients, bindings);
-  const expiries = listExpiries(ensemble, clients);
-  const last = expiries.at(-1);
-  if (last !== undefined && (isDenied || expiries.length > (condition.count?.max ?? Infinity)))
-    return withSteps(accountForSessionEnd(scene, last.session), last.client === null ? [] : connectionHistory(scene, last.client));
-  const client = ensemble.clients.find(({ name }) => clients?.includes(name) === true && listExpiries(ensemble, [name]).length === 0);
-  const session = client && findNotes(scene, 'client-session', client.node).at(-1)?.note.session;
-  if (client === undefined || session === undefined) return { cause: null, steps: [] };
-  if (hasSessionEnded(scene, session)) return accountForSessionEnd(scene, session);
-  const live = accountForLiveSession(scene, session);
-  return {
-    cause: causeOf('session-known', { client: client.name }, { because: live.cause }),
-    steps: [...live.steps, ...connectionHistory(scene, client.node)],
-  };
 }

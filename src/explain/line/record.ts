@@ -1,6 +1,8 @@
 /** What a run must remember to explain a failed line. The commits and the lost connections are those of a client's history. */
 import type { Action } from '../../actions/action.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import type { SessionRecord } from '../../actions/session-record.ts';
 import { forkEnsemble, type Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
@@ -22,18 +24,11 @@ interface SessionOwner {
   readonly timeoutMs: number;
 }
 
-export interface Expiry extends Moment {
-  readonly node: number;
-  readonly session: string;
-  readonly isForced: boolean;
-}
-
 export interface LineRecord {
   readonly activity: ClientActivityLog;
   readonly evidence: CauseEvidence;
   readonly commits: CommitRecord;
   readonly owners: Map<string, SessionOwner>;
-  readonly expiries: Expiry[];
   /** Clients' attempts to connect, which aren't narrated. */
   readonly failedConnects: RecordedNote[];
   /** The script's calls that their clients haven't taken up yet, by number. */
@@ -45,6 +40,7 @@ export interface LineRecord {
 /** A run at the moment when a line failed, or at an earlier one. */
 export interface Scene extends LineRecord {
   readonly ensemble: Ensemble;
+  readonly sessions: SessionRecord;
   readonly names: NameLookup;
 }
 
@@ -54,7 +50,7 @@ const FIRST_PASTS = 20;
 export function makeLineRecord(): LineRecord {
   const activity = makeClientActivityLog();
   const { memory: evidence, commits } = activity;
-  return { activity, evidence, commits, owners: new Map(), expiries: [], failedConnects: [], submitted: new Map(), pasts: new Map() };
+  return { activity, evidence, commits, owners: new Map(), failedConnects: [], submitted: new Map(), pasts: new Map() };
 }
 
 export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
@@ -63,12 +59,7 @@ export function makeScene(record: LineRecord, ensemble: Ensemble): Scene {
     const node = record.owners.get(session)?.node;
     return node === undefined ? null : names.node(node);
   };
-  // A leader that has lost its quorum still times sessions out, but they survive.
-  const closes = record.commits.txns.filter(({ txn }) => txn.body.type === 'closeSession');
-  const expiries = record.expiries.filter(({ session, event }) =>
-    closes.some((each) => each.txn.session === session && each.event > event),
-  );
-  return { ...record, expiries, ensemble, names: { ...names, owner } };
+  return { ...record, sessions: sessionRecordOf(ensemble.world), ensemble, names: { ...names, owner } };
 }
 
 /** The run as it was just after an error or an expiry. Null if that moment is no longer kept. */
@@ -93,10 +84,13 @@ export function recordLineEvent(record: LineRecord, ensemble: Ensemble): void {
     else if (note.type === 'acted' && note.applied) recordSubmission(record, { event, at }, note.action);
     else if (note.type === 'client-invoked' && record.submitted.get(note.call)?.node === node) record.submitted.delete(note.call);
     else if (note.type === 'client-attempt-failed') record.failedConnects.push({ event, at, node, note });
-    else if (note.type === 'session-expired')
-      record.expiries.push({ event, at, node, session: note.session, isForced: note.isForced === true });
-    if (note.type === 'session-expired' || (note.type === 'client-returned' && errorOf(note) !== 'OK')) keepPast(record, ensemble);
+    if (isExpiryNote(note) || (note.type === 'client-returned' && errorOf(note) !== 'OK')) keepPast(record, ensemble);
   }
+}
+
+/** Whether a server decides to expire a session, or a client gives its own up. */
+export function isExpiryNote(note: EventNote): boolean {
+  return note.type === 'session-expired' || note.type === 'client-expired' || (note.type === 'local-session' && note.what === 'expired');
 }
 
 function recordSubmission({ submitted }: LineRecord, moment: Moment, action: Action): void {
@@ -105,13 +99,16 @@ function recordSubmission({ submitted }: LineRecord, moment: Moment, action: Act
   submitted.set(call, { ...moment, node, note: { type: 'client-invoked', call, operation } });
 }
 
-function keepPast({ pasts, expiries }: LineRecord, ensemble: Ensemble): void {
+function keepPast({ pasts }: LineRecord, ensemble: Ensemble): void {
   const { events } = ensemble.world;
   if (!pasts.has(events)) pasts.set(events, forkEnsemble(ensemble));
   if (pasts.size <= PASTS_MAX) return;
+
   // A workload's errors must not push out the expiries, or the first errors.
+  const { known } = sessionRecordOf(ensemble.world);
+  const isExpiry = (event: number): boolean => known.some(({ decision, givenUp }) => decision?.event === event || givenUp?.event === event);
   const kept = [...pasts.keys()].slice(FIRST_PASTS);
-  pasts.delete(kept.find((event) => event !== events && !expiries.some((each) => each.event === event)) ?? Math.min(...kept));
+  pasts.delete(kept.find((event) => event !== events && !isExpiry(event)) ?? Math.min(...kept));
 }
 
 /** A process that ends by itself leaves no note. */

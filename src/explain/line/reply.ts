@@ -17,7 +17,7 @@ import { znodeHistory, type Change, type PathTest, type Reply } from './changes.
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, type Scene } from './record.ts';
 import { listFellowVoters, quorumHistory } from './servers.ts';
-import { accountForLiveSession, accountForSessionEnd, explainSurvival } from './session.ts';
+import { accountForLiveSession, accountForSessionEnd, explainSurvival, wasExpiredByServers } from './session.ts';
 import { accountForCreation, accountForData, accountForExisting, accountForLag, accountForMissing } from './znode.ts';
 import { listLiving, visibleChanges, type Viewpoint } from './znode.ts';
 
@@ -67,7 +67,7 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   const error = errorOf(note);
   if (error === 'CONNECTIONLOSS' && note.xid !== 0) return accountForLostReply(scene, reply);
   if (error === 'CONNECTIONLOSS') return accountForUnsent(scene, reply, false);
-  if (error === 'SESSIONEXPIRED' && scene.expiries.some(({ session }) => session === note.session))
+  if (error === 'SESSIONEXPIRED' && wasExpiredByServers(scene, note.session))
     return withSteps(accountForSessionEnd(scene, note.session), connectionHistory(scene, node));
   // The client refuses this by itself.
   if (error === 'NOWATCHER') return accountForNoWatcher(scene, reply);
@@ -321,7 +321,7 @@ function accountForQuota(view: Answered): Account {
 
 function accountForSurvival(view: Answered): Account {
   const { session } = view.reply.note;
-  if (view.expiries.some((each) => each.session === session)) {
+  if (wasExpiredByServers(view, session)) {
     const { cause: because, steps } = accountForSessionEnd(view, session);
     return { cause: causeOf('unaware-of-expiry', { name: view.names.node(view.server), hasAnswered: true }, { because }), steps };
   }

@@ -1,14 +1,14 @@
 /** Explains why a session ended, or why it didn't. */
-import { notesOf } from '../../actions/note.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import { findSession, type Expiry, type ExpiryDecision } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { isClientCutOff } from '../../ensemble/health.ts';
-import { clientView, currentServers } from '../../ensemble/views.ts';
+import type { CausalStep } from '../../view/causes/evidence.ts';
 import { explainExpiry } from '../../view/causes/session-expiry.ts';
-import { findRollback } from '../../view/record/commits.ts';
-import { cutsAmong, decisive, faultsAmong, lastFault, stepOf, stepsWhere, type Account } from './account.ts';
+import { decisive, faultsAmong, lastFault, stepOf, stepsWhere, type Account } from './account.ts';
 import { asConcession, causeOf, type Cause } from './cause.ts';
-import { findNotes, listKnownServers, ownerName, rewindScene, type Scene } from './record.ts';
-import { explainNoQuorum, explainStopped, quorumHistory } from './servers.ts';
+import { explainHindrance, explainNoServer, explainSilence, listThreats } from './heartbeats.ts';
+import { findNotes, isExpiryNote, ownerName, rewindScene, type Scene } from './record.ts';
+import { explainNoQuorum, quorumHistory } from './servers.ts';
 import type { Session } from './wordings/clients.ts';
 
 /** The servers may have granted another timeout than the client asked for. */
@@ -24,95 +24,141 @@ export function sessionFacts(scene: Scene, session: string): Session {
 export function explainSurvival(scene: Scene, session: string): Cause {
   const node = scene.owners.get(session)?.node;
   const isRenewed = findNotes(scene, 'client-session').some((each) => each.node === node && each.note.session !== session);
-  return causeOf('session-survived', { ...sessionFacts(scene, session), isRenewed });
+  return causeOf('session-survived', { ...sessionFacts(scene, session), isRenewed }, { despite: listThreats(scene, session) });
 }
 
-export function hasSessionEnded({ commits }: Scene, session: string): boolean {
-  return commits.txns.some(
-    (each) => each.txn.session === session && each.txn.body.type === 'closeSession' && findRollback(commits, each) === undefined,
-  );
+/** Whether the servers have ended the session, for any reason. */
+export function hasSessionEnded({ sessions }: Pick<Scene, 'sessions'>, session: string): boolean {
+  return (findSession(sessions, session)?.end ?? null) !== null;
 }
 
-/** What keeps a session's client from sending heartbeats. */
-function explainHindrance(scene: Scene, session: string): Cause | null {
-  const { ensemble, names } = scene;
-  const node = scene.owners.get(session)?.node;
-  if (node === undefined) return null;
-  const { name: client, state, session: current } = clientView(ensemble, node);
-  const stopped = explainStopped(scene, [node]);
-  if (stopped !== null) return stopped;
-  if (isClientCutOff(ensemble, node))
-    return causeOf('cut-off', { client, servers: [] }, { blames: ensemble.servers.flatMap((each) => cutsAmong(scene, [node, each.node])) });
-  if (current !== session || state === 'CLOSED') return causeOf('session-abandoned', { client });
-  if (state !== 'CONNECTING') return null;
-  const known = listKnownServers(ensemble, node);
-  return causeOf('disconnected', { client, known: known.length < currentServers(ensemble).length ? known.map(names.node) : [] });
+/** Whether the servers have expired the session, and decided to before event `before`. */
+export function wasExpiredByServers({ sessions }: Scene, session: string, before = Infinity): boolean {
+  const known = findSession(sessions, session);
+  return known?.end === 'expired' && known.decision !== null && known.decision.event < before;
 }
 
-/** Why the servers ended a session. */
+/** Why a session counts as expired. Its client may have given it up before the servers ended it. */
+export function accountForExpiry(scene: Scene, { session, event }: Expiry): Account {
+  const isGivenUp = findSession(scene.sessions, session)?.givenUp?.event === event;
+  return isGivenUp ? accountForGivingUp(scene, session) : accountForSessionEnd(scene, session);
+}
+
+/** Why a client concluded that its session had expired, although the servers hadn't expired it. */
+export function accountForGivingUp(scene: Scene, session: string): Account {
+  const { client: node = null, givenUp = null } = findSession(scene.sessions, session) ?? {};
+  if (node === null || givenUp === null) return { cause: null, steps: [] };
+
+  if (givenUp.by === 'client') return accountForClientTimeout(scene, node, session, givenUp.event);
+
+  const then = rewindScene(scene, givenUp.event);
+  const asked = scene.evidence.hearings.findLast(({ learner, sessions }) => learner === -1 && sessions.includes(session))?.node;
+  if (asked === undefined || hasSessionEnded(then ?? scene, session)) return { cause: null, steps: [] };
+
+  const cause = causeOf('told-expired', { client: scene.names.node(node), session, server: scene.names.node(asked) });
+  return { cause, steps: quorumHistory(scene, [asked]) };
+}
+
+/** Why a client went a whole timeout without a server, and gave up at `event`. */
+export function accountForClientTimeout(scene: Scene, client: number, session: string, event: number): Account {
+  const then = rewindScene(scene, event);
+  const facts = { ...sessionFacts(scene, session), client: scene.names.node(client), event };
+
+  const cause = causeOf('session-given-up', facts, { because: then && explainNoServer(then, client) });
+  return { cause, steps: [...faultsAround(then ?? scene, client), ...expirySteps(scene, event)] };
+}
+
+/** Why the servers ended a session. It's enough that they have committed its end, even if none has applied it. */
 export function accountForSessionEnd(scene: Scene, session: string): Account {
-  const { ensemble, evidence, names, expiries, owners, commits } = scene;
+  const { end = null, decision = null, closeZxid = null } = findSession(scene.sessions, session) ?? {};
   const facts = sessionFacts(scene, session);
-  const expiry = expiries.findLast((each) => each.session === session);
-  // A client's own request to close has a cxid.
-  const isClosed = commits.txns.find(({ txn }) => txn.session === session && txn.body.type === 'closeSession')?.txn.cxid !== 0;
+
+  const isClosed = end === 'closed' || (decision === null && closeZxid !== null);
   if (isClosed) return { cause: causeOf('session-closed', facts), steps: [] };
-  if (expiry === undefined) return { cause: null, steps: [] };
-  const proposal = stepsWhere(
-    scene,
-    (note, { event }) => event === expiry.event && note.type === 'session-expired' && note.session === session,
-  );
-  if (expiry.isForced)
-    return {
-      cause: causeOf('session-killed', facts, { blames: lastFault(scene, ['expire'], expiry.event) }),
-      steps: proposal.map(decisive),
-    };
+  if (decision === null) return { cause: null, steps: [] };
+  if (!decision.isForced) return accountForTimeout(scene, session, decision);
+
+  const blames = lastFault(scene, ['expire'], decision.event);
+  return { cause: causeOf('session-killed', facts, { blames }), steps: expirySteps(scene, decision.event) };
+}
+
+function accountForTimeout(scene: Scene, session: string, decision: ExpiryDecision): Account {
+  const { evidence, names, owners } = scene;
+  const then = rewindScene(scene, decision.event);
+  const because = then && explainSilence(then, session, decision.node);
+
   const began = findNotes(scene, 'client-session').find(({ note }) => note.session === session)?.event ?? 0;
-  const reasons = explainExpiry(ensemble, expiry, evidence, names).steps.filter(({ event }) => event >= began);
-  const node = owners.get(session)?.node ?? -1;
-  const own = faultsAmong(scene, [node], reasons[0]?.event ?? expiry.event).filter(({ event }) => event < expiry.event);
-  const then = rewindScene(scene, expiry.event);
+  const { steps } = explainExpiry((then ?? scene).ensemble, { ...decision, session }, evidence, names);
+  const reasons = steps.filter(({ event }) => event >= began);
+  const faults = faultsAmong(scene, [owners.get(session)?.node ?? -1], reasons[0]?.event ?? decision.event);
+
   return {
-    cause: causeOf('session-expired', { ...facts, event: expiry.event }, { because: then && explainHindrance(then, session) }),
-    steps: [...reasons, ...own, ...proposal.map(decisive)],
+    cause: causeOf('session-expired', { ...sessionFacts(scene, session), event: decision.event }, { because }),
+    steps: [...reasons, ...faults.filter(({ event }) => event < decision.event), ...expirySteps(scene, decision.event)],
   };
 }
 
 /** Why a session still exists. The cause continues a sentence that ends with the session, as in "it belonged to alice's session". */
 export function accountForLiveSession(scene: Scene, session: string): Account {
-  const { ensemble, owners, evidence } = scene;
+  const { ensemble, owners } = scene;
   const facts = sessionFacts(scene, session);
   const owner = owners.get(session);
+  const despite = listThreats(scene, session);
+
   // A delayed reply may describe a session that has ended since.
   const hindrance = hasSessionEnded(scene, session) ? null : explainHindrance(scene, session);
-  if (owner === undefined || hindrance === null) return { cause: causeOf('session-alive', { ...facts, hinderedUs: null }), steps: [] };
-  const faults = faultsAmong(scene, [owner.node, ...ensemble.servers.map((each) => each.node)]);
-  const states = findNotes(scene, 'client-state', owner.node);
-  const lost = states[states.findLastIndex(({ note }) => note.state === 'CONNECTED' && note.session === session) + 1];
-  const isAdrift = hindrance.kind === 'disconnected' || hindrance.kind === 'session-abandoned';
-  const onset = (isAdrift ? lost : evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event)))?.at;
+  if (owner === undefined || hindrance === null) {
+    const steps = owner === undefined ? [] : faultsAround(scene, owner.node).filter(({ event }) => despite.includes(event));
+    return { cause: causeOf('session-alive', { ...facts, hinderedUs: null, restartedAt: null }, { despite }), steps };
+  }
+
+  const faults = faultsAround(scene, owner.node);
+  const onset = findOnset(scene, session, owner.node, hindrance);
   const hinderedUs = onset === undefined ? null : ensemble.world.now - onset;
+  const isOverdue = hinderedUs !== null && hinderedUs > owner.timeoutMs * 1000;
+
   // Before its timeout, it wouldn't have expired with a quorum either.
-  const noQuorum = (hinderedUs ?? 0) > owner.timeoutMs * 1000 ? explainNoQuorum(scene) : null;
-  if (noQuorum !== null)
-    return {
-      // Without the faults that took the quorum, such a client would have kept its connection, and so its session.
-      cause: causeOf('session-stuck', facts, { because: isAdrift ? asConcession(noQuorum) : noQuorum, despite: hindrance.blames }),
-      steps: [...faults, ...quorumHistory(scene)],
-    };
+  const noQuorum = isOverdue ? explainNoQuorum(scene) : null;
+  if (noQuorum !== null) {
+    // Without the faults that took the quorum, such a client would have kept its connection, and so its session.
+    const because = isAdrift(hindrance) ? asConcession(noQuorum) : noQuorum;
+    return { cause: causeOf('session-stuck', facts, { because, despite }), steps: [...faults, ...quorumHistory(scene)] };
+  }
+
   // A new leader gives every session a full timeout.
-  const election = findNotes(scene, 'established')
-    .slice(1)
-    .findLast(({ at }) => at >= (onset ?? 0));
-  const step = election && stepOf(scene, election);
+  const failovers = findNotes(scene, 'established').slice(1);
+  const failover = failovers.findLast(({ at }) => at >= (onset ?? 0));
+  const step = failover && stepOf(scene, failover);
   const restarts = step === undefined ? [] : [{ ...step, text: `${step.text}, and restarts every session's timeout` }];
-  const prospect = { from: ensemble, isOver: (later: Ensemble) => commitsClose(later, session) };
-  const stated = { ...facts, hinderedUs: hindrance.kind === 'session-abandoned' ? null : hinderedUs };
-  return { cause: causeOf('session-alive', stated, { because: asConcession(hindrance), prospect }), steps: [...faults, ...restarts] };
+
+  const stated = {
+    ...facts,
+    hinderedUs: hindrance.kind === 'session-abandoned' ? null : hinderedUs,
+    restartedAt: isOverdue && failover !== undefined ? failover.at : null,
+  };
+  const isOver = ({ world }: Ensemble): boolean => hasSessionEnded({ sessions: sessionRecordOf(world) }, session);
+  const cause = causeOf('session-alive', stated, { because: asConcession(hindrance), despite, prospect: { from: ensemble, isOver } });
+  return { cause, steps: [...faults, ...restarts] };
 }
 
-function commitsClose({ world }: Ensemble, session: string): boolean {
-  return notesOf(world.record).some(
-    (note) => note.type === 'delivered' && note.txn.session === session && note.txn.body.type === 'closeSession',
-  );
+/** Whether the client lacks a connection for its session, with no fault of its own. */
+function isAdrift({ kind }: Cause): boolean {
+  return kind === 'disconnected' || kind === 'session-abandoned';
+}
+
+/** The time at which a hindrance began. */
+function findOnset(scene: Scene, session: string, client: number, hindrance: Cause): number | undefined {
+  if (!isAdrift(hindrance)) return scene.evidence.faultSnapshots.findLast(({ event }) => hindrance.blames.includes(event))?.at;
+
+  const states = findNotes(scene, 'client-state', client);
+  const connected = states.findLastIndex(({ note }) => note.state === 'CONNECTED' && note.session === session);
+  return states[connected + 1]?.at;
+}
+
+function faultsAround(scene: Scene, client: number): CausalStep[] {
+  return faultsAmong(scene, [client, ...scene.ensemble.servers.map(({ node }) => node)]);
+}
+
+function expirySteps(scene: Scene, event: number): CausalStep[] {
+  return stepsWhere(scene, (note, place) => place.event === event && isExpiryNote(note)).map(decisive);
 }

@@ -18,7 +18,7 @@ import {
 } from './changes.ts';
 import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForConnection } from './connection.ts';
-import { accountForSessionEnd } from './session.ts';
+import { accountForSessionEnd, wasExpiredByServers } from './session.ts';
 import { accountForMissing, accountForLag } from './znode.ts';
 
 type Received = Extract<Condition, { readonly is: 'received' }>;
@@ -172,7 +172,7 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
   }
   if (events.some(({ event, note }) => event < change.event && WATCH_REMOVALS.includes(note.event)))
     return { cause: causeOf('removed-watch', { client }), steps };
-  if (scene.expiries.some((each) => each.session === session && each.event < change.event)) {
+  if (wasExpiredByServers(scene, session, change.event)) {
     const end = accountForSessionEnd(scene, session);
     return { cause: causeOf('expired-watch', { client }, { because: end.cause }), steps: [...steps, ...end.steps] };
   }

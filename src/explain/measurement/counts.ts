@@ -1,12 +1,13 @@
 /** Says what a count consists of, by name and time. */
 import type { MeasurementState } from '../../measurements/state.ts';
 import type { RequestTally } from '../../measurements/tally.ts';
-import { decisive, faultsAmong, stepsWhere, type Account } from '../line/account.ts';
+import { faultsAmong, type Account } from '../line/account.ts';
 import { causeOf, type Cause } from '../line/cause.ts';
 import { accountForConnection, accountForDisconnect, accountForUnsent } from '../line/connection.ts';
 import { stepsAround } from '../line/outage.ts';
 import { findNotes, type Scene } from '../line/record.ts';
 import { quorumHistory } from '../line/servers.ts';
+import { accountForExpiry } from '../line/session.ts';
 import type { ErrorCount } from '../line/wordings/measurements.ts';
 import { sum } from './pieces.ts';
 import type { Failures, SubjectRecord } from './record.ts';
@@ -57,9 +58,11 @@ export function accountForElections(scene: Scene, state: MeasurementState): Acco
 export function accountForExpiries(scene: Scene, { expiries }: SubjectRecord): Account {
   const owners = expiries.map(({ client, at }) => ({ name: scene.names.node(client), at }));
   const first = expiries.slice(0, 1);
-  const isOwn = (session: string): boolean => first.some(({ client }) => client === scene.owners.get(session)?.node);
-  const ends = stepsWhere(scene, (note) => (note.type === 'session-expired' || note.type === 'client-expired') && isOwn(note.session));
-  return { cause: causeOf('expired-sessions', { owners }), steps: [...stepsAround(scene, first), ...ends.slice(0, 1).map(decisive)] };
+  const [account] = first.map((expiry) => accountForExpiry(scene, expiry));
+
+  const ends = (account?.steps ?? []).filter(({ isDecisive }) => isDecisive === true);
+  const cause = causeOf('expired-sessions', { owners }, { because: account?.cause ?? null });
+  return { cause, steps: [...stepsAround(scene, first), ...ends] };
 }
 
 export function accountForLosses(scene: Scene, subject: SubjectRecord): Account {

@@ -1,5 +1,7 @@
 /** What a run must remember to explain a missed measurement. Its size doesn't grow with the number of requests. */
 import { notesOf } from '../../actions/note.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import type { Expiry } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { roundLatency } from '../../measurements/latencies.ts';
 import { openWaits, type Wait } from '../../measurements/outages.ts';
@@ -30,7 +32,7 @@ export interface SubjectRecord {
   longestWait: Span | null;
   /** The latest wait that never got its answer. */
   unfinishedWait: Span | null;
-  readonly expiries: (Moment & { readonly client: number })[];
+  readonly expiries: (Expiry & { readonly client: number })[];
   /** When its count of lost writes rose, and to which value. */
   readonly losses: (Moment & { readonly count: number; readonly leader: number })[];
   /** The highest rate that each client was given, by node; Infinity for one that sends as fast as it can. */
@@ -43,15 +45,13 @@ export interface MeasurementRecord {
   readonly subjects: Map<string, SubjectRecord>;
   /** The longest wait that each `measure` has timed. One that timed out counts as longer than any other. */
   readonly waits: Map<string, Span>;
-  /** The node of each session's client. */
-  readonly owners: Map<string, number>;
   enteredAt: number;
   /** The last event that wasn't the script's own. It's what ended a wait. */
   lastEvent: number;
 }
 
 export function makeMeasurementRecord(): MeasurementRecord {
-  return { subjects: new Map(), waits: new Map(), owners: new Map(), enteredAt: 0, lastEvent: 0 };
+  return { subjects: new Map(), waits: new Map(), enteredAt: 0, lastEvent: 0 };
 }
 
 export function subjectOf({ subjects }: MeasurementRecord, name: string): SubjectRecord {
@@ -85,9 +85,9 @@ export function recordMeasurementEvent(record: MeasurementRecord, state: Measure
     for (const name of command === null ? [workload] : [workload, command])
       recordRequest(subjectOf(record, name), change.request, { event, at }, { isMeasured, isScripted: tally?.isScripted === true });
   }
-  for (const { name, expired, outcomes } of state.workloads.values()) {
+  for (const { name, expired, outcomes, clients } of state.workloads.values()) {
     const { expiries, losses } = subjectOf(record, name);
-    while (expired > expiries.length) expiries.push({ event, at, client: findExpiredClient(record, ensemble) });
+    if (expired > expiries.length) expiries.push(...listNewExpiries(ensemble, clients).slice(0, expired - expiries.length));
     if (outcomes.lost > (losses.at(-1)?.count ?? 0))
       losses.push({ event, at, count: outcomes.lost, leader: state.newestLeader?.node ?? node });
   }
@@ -106,8 +106,7 @@ function recordNotes(record: MeasurementRecord, { measuredLines }: MeasurementSt
     if (note.type === 'script' && name !== null) {
       if (note.what === 'entered') record.enteredAt = world.record.at;
       else keepMeasuredWait(record, name, world.record.at, note.what === 'reached' ? record.lastEvent : null);
-    } else if (note.type === 'client-session') record.owners.set(note.session, world.record.node);
-    else if (note.type === 'acted' && note.applied && note.action.type === 'workload') {
+    } else if (note.type === 'acted' && note.applied && note.action.type === 'workload') {
       const { name: workload, nodes, rate } = note.action;
       const { rates, outstanding } = subjectOf(record, workload);
       for (const node of nodes) {
@@ -118,10 +117,10 @@ function recordNotes(record: MeasurementRecord, { measuredLines }: MeasurementSt
   }
 }
 
-/** A session counts as expired when the servers close it, or when its client gives it up. */
-function findExpiredClient({ owners }: MeasurementRecord, { world: { record } }: Ensemble): number {
-  const closed = notesOf(record).find((note) => note.type === 'session-closed');
-  return owners.get(closed?.session ?? '') ?? record.node;
+/** The sessions of these clients that expired in the latest event. */
+function listNewExpiries({ world }: Ensemble, clients: ReadonlyMap<number, unknown>): SubjectRecord['expiries'] {
+  const latest = sessionRecordOf(world).expiries.filter(({ event }) => event === world.record.id);
+  return latest.flatMap(({ client, ...expiry }) => (client !== null && clients.has(client) ? { ...expiry, client } : []));
 }
 
 function keepMeasuredWait({ waits, enteredAt }: MeasurementRecord, name: string, to: number, endEvent: number | null): void {

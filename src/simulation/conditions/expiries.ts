@@ -1,14 +1,15 @@
 /** Conditions on the sessions that have expired so far, such as `session of alice not expired`. */
 import { describeNobody } from '../../actions/client-ref.ts';
-import { scriptMemoryOf, type KnownSession } from '../../actions/script-memory.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
 import type { NameBindings } from '../../actions/server-ref.ts';
+import type { Expiry } from '../../actions/session-record.ts';
 import { joinFirstFew, pluralize } from '../../base/english.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isInRange, type Condition } from '../../scenario/condition.ts';
 import { clientFacts, clientsInCondition } from './client-state.ts';
 
-type ExpiryCondition = Extract<Condition, { readonly is: 'expired' }>;
+export type ExpiryCondition = Extract<Condition, { readonly is: 'expired' }>;
 
 export function expiryHolds(ensemble: Ensemble, condition: ExpiryCondition, bindings: NameBindings): boolean {
   const clients = condition.clients === null ? null : clientsInCondition(ensemble, condition.clients, bindings);
@@ -18,12 +19,13 @@ export function expiryHolds(ensemble: Ensemble, condition: ExpiryCondition, bind
 }
 
 /** Null stands for every client. */
-export function listExpiries(ensemble: Ensemble, clients: readonly string[] | null): readonly KnownSession[] {
-  const { expired } = scriptMemoryOf(ensemble.world);
-  if (clients === null || expired.length === 0) return expired;
+export function listExpiries(ensemble: Ensemble, clients: readonly string[] | null): readonly Expiry[] {
+  const { expiries } = sessionRecordOf(ensemble.world);
+  if (clients === null || expiries.length === 0) return expiries;
+
   const nodes = ensemble.clients.flatMap(({ name, node }) => (clients.includes(name) ? node : []));
   const sessions = clients.flatMap((client) => clientFacts(ensemble, client).sessions);
-  return expired.filter(({ session, client }) => sessions.includes(session) || (client !== null && nodes.includes(client)));
+  return expiries.filter(({ session, client }) => sessions.includes(session) || (client !== null && nodes.includes(client)));
 }
 
 export function describeExpiries(ensemble: Ensemble, condition: ExpiryCondition, bindings: NameBindings): string {

@@ -26,6 +26,7 @@ import {
   unknownPeerWarning,
 } from './client-warnings.ts';
 import { deposedServerWarning } from './deposed-servers.ts';
+import { earlierExpiryWarning } from './earlier-expiry.ts';
 import { checkEarlyFault, isInMinority, listNewcomers, type EnteredLine, type Newcomer } from './early-faults.ts';
 import { findMissingParent } from './missing-parents.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
@@ -180,8 +181,10 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     const { current } = account;
     if (line !== undefined) account.current = { line, at: world.now, acted: [] };
     if (line !== undefined) warn(account, (editsVoters(line) ? unmodeledBugWarning : strangersWarning)(scenario, ensemble));
-    if (note.type === 'script' && note.what === 'reached' && current !== null)
+    if (note.type === 'script' && note.what === 'reached' && current !== null) {
       warn(account, deposedServerWarning(ensemble, current.line, script.bindings));
+      warn(account, earlierExpiryWarning(ensemble, current.line, script.bindings));
+    }
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
     account.current = { ...current, acted: [...current.acted, note] };

@@ -3,7 +3,8 @@
  * run programs, or use the `lock` or `elect` recipe.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
-import { hasExpired } from '../../actions/script-memory.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import { hasExpired } from '../../actions/session-record.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../ensemble/memory.ts';
@@ -132,10 +133,11 @@ export function recordApplication(
   const { id: event, at, node } = world.record;
   if (faultSnapshots.at(-1)?.event === event) recordStatuses(history, ensemble);
   for (const note of notesOf(world.record)) {
-    if (note.type === 'session-closed') {
-      const { session, deleted } = note;
+    if (note.type === 'session-closed' || (note.type === 'local-session' && note.what === 'closed')) {
+      const { session } = note;
+      const deleted = note.type === 'session-closed' ? note.deleted : [];
       const owner = sessionOwners.get(session);
-      const isNew = hasExpired(world, session) && !history.expiries.some((each) => each.session === session);
+      const isNew = hasExpired(sessionRecordOf(world), session) && !history.expiries.some((each) => each.session === session);
       if (isNew && owner !== undefined) history.expiries.push({ event, at, node: owner, session, deleted });
     } else if (node !== -1 && isSimulatedClient(world, node)) {
       recordRole(history, ensemble, note);

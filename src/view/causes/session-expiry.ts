@@ -90,6 +90,8 @@ export function explainExpiry(
   );
   const isUnused = client === -1 && word === null && !past.some(({ notes }) => notes.some((note) => grantsSession(note, session)));
   const timeoutMs = negotiatedTimeoutMs(before, session) ?? 0;
+  const isTimely = !isByHand && word !== null && at - word.at < timeoutMs * 1000;
+  const describeWord = isTimely ? WORDS.timelyWord : WORDS.lastWord;
   const refs = findServer(before, leader)?.refs;
   const isLeading = refs !== undefined && before.world.events <= event && peek(before.world.parts, refs.peer).state === 'LEADING';
   return {
@@ -104,7 +106,7 @@ export function explainExpiry(
       ...(refs === undefined ? [] : [WORDS.owned(ephemeralsOf(before.world.parts, refs, session))]),
     ],
     steps: [
-      ...(word === null ? [] : [stepOf(word, WORDS.lastWord(who, word.word), names)]),
+      ...(word === null ? [] : [stepOf(word, describeWord(who, word.word), names)]),
       ...(lastHeardFrom === null || lastHeardFrom.learner === -1
         ? []
         : [stepOf(lastHeardFrom, WORDS.lastPing(who, names.node(lastHeardFrom.learner)), names)]),

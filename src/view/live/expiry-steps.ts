@@ -1,5 +1,7 @@
 /** The two steps of a session's expiry: the leader gives up on it, and then commits the transaction that deletes its ephemeral znodes. */
 import type { EventNote } from '../../actions/note.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import { findSession } from '../../actions/session-record.ts';
 import { peek } from '../../base/parts.ts';
 import { zxidText } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -39,7 +41,7 @@ export function expiryStep({ steps, isChaosOn }: StepHistory, ensemble: Ensemble
     const names = makeNameLookup(ensemble);
     const owner = eventLog.sessionOwners.get(session);
     const client = owner === undefined ? sessionOwnerName(ensemble, session) : names.node(owner);
-    const old = owner === undefined ? null : findWhyOld(eventLog, ensemble, owner, session);
+    const old = owner === undefined ? null : findWhyOld(ensemble, owner, session);
     return {
       sequence: { topic: 'expiry', first: id, count: 2, isBrief: false, session },
       index: 1,
@@ -82,8 +84,10 @@ function sessionEndStep(steps: readonly Step[], txn: Txn, node: number, leader: 
   };
 }
 
-function findWhyOld({ live }: EventLog, { clients, world }: Ensemble, owner: number, session: string): OldSession {
-  if (live.faults.sessionEnds.some((each) => each.session === session)) return 'given-up';
+function findWhyOld({ clients, world }: Ensemble, owner: number, session: string): OldSession {
+  const givenUp = findSession(sessionRecordOf(world), session)?.givenUp ?? null;
+  if (givenUp !== null) return 'given-up';
+
   const handle = clients.find(({ node }) => node === owner);
   return handle === undefined || [session, NO_SESSION].includes(peek(world.parts, handle.client).session) ? null : 'replaced';
 }

@@ -2,7 +2,7 @@
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
 import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';
 import { DISCONNECT_REASONS } from '../../../text/narration/client.ts';
-import { timeoutText, timeSpanText } from '../../../text/time.ts';
+import { shortTimeText, timeoutText, timeSpanText } from '../../../text/time.ts';
 import { joined, type Context } from './wording.ts';
 
 interface Client {
@@ -17,6 +17,19 @@ export interface Session extends Client {
   readonly session: string;
   /** Null if the session's owner is unknown. */
   readonly timeout: { readonly grantedMs: number; readonly askedMs: number } | null;
+}
+
+interface LiveSession extends Session {
+  readonly hinderedUs: number | null;
+  /** When a new leader took over, if the session has outlasted its timeout. */
+  readonly restartedAt: number | null;
+}
+
+/** What had happened to the leader since it last heard of the session. */
+interface Unrelayed extends Connection {
+  readonly leader: string;
+  readonly wasPaused: boolean;
+  readonly wasCut: boolean;
 }
 
 interface Watched extends Client {
@@ -44,6 +57,22 @@ function timeoutClause({ timeout }: Session): string {
 
 function sessionText(session: Session): string {
   return `${session.client}'s session${timeoutClause(session)}`;
+}
+
+function describeLiveSession(session: LiveSession, { because, yet, leftUs }: Context): string {
+  const { client, hinderedUs, restartedAt } = session;
+  if (because === null) return `${client}'s session, which was still alive`;
+
+  const duration = hinderedUs === null || hinderedUs < 1000 ? '' : ` (for ${timeSpanText(hinderedUs)})`;
+  const restart = restartedAt === null ? '' : `: a failover had restarted its timeout at ${shortTimeText(restartedAt)}`;
+  const left = leftUs === null ? '' : `. It had ${timeSpanText(leftUs)} left`;
+  return `${sessionText(session)}, which hadn't expired${yet} although ${because}${duration}${restart}${left}`;
+}
+
+function describeUnrelayed({ client, server, leader, wasPaused, wasCut }: Unrelayed): string {
+  const faults = [...(wasPaused ? ['paused'] : []), ...(wasCut ? [`cut off from ${server}`] : [])];
+  const why = faults.length === 0 ? '' : `had been ${faults.join(' and ')} and `;
+  return `${client} was healthy and connected to ${server}, because the leader, ${leader}, ${why}didn't get its heartbeats in time`;
 }
 
 function describeTriggers({ client, watchEvent, path, count, since, ignored }: Triggers): string {
@@ -102,19 +131,21 @@ export const CLIENT_WORDINGS = {
   'session-closed': (f: Session) => `${f.client} closed its session`,
   'session-killed': (f: Session) => `an \`expire\` fault ended ${f.client}'s session`,
   'session-expired': (f: Session & { event: number }, { because }: Context) => `${sessionText(f)} expired${joined(' while ', because)}`,
-  'session-given-up': (f: Session) =>
-    `${f.client} had given up on its session${timeoutClause(f)}, because ${DISCONNECT_REASONS['session-timeout']}`,
+  'session-given-up': (f: Session & { event: number }, { because }: Context) =>
+    `${f.client} had given up on its session${timeoutClause(f)}, because ${DISCONNECT_REASONS['session-timeout']}${joined(': ', because)}`,
   'told-expired': (f: Connection & { session: string }) =>
     `${f.server} had told ${f.client} that its session had expired, although no leader had committed that`,
+  sessionless: (f: Client & { hadOne: boolean }) =>
+    f.hadOne ? `${f.client} had opened no new session since its last one expired` : `${f.client} had never had a session`,
+  /** Without a leader, the server itself has stopped. */
+  stranded: (f: Connection & { leader: string | null }) =>
+    `${f.client}'s server, ${f.server}, ${f.leader === null ? "wasn't running" : `was cut off from the leader, ${f.leader}`}`,
+  unrelayed: describeUnrelayed,
   'session-abandoned': (f: Client) => `${f.client} had stopped using it`,
   'unaware-of-expiry': (f: { name: string; hasAnswered: boolean }, { because, yet }: Context) =>
     because && `${because}, but ${f.name} ${f.hasAnswered ? 'had answered without knowing that' : `hadn't found out${yet}`}`,
   // The next two continue a sentence, as in "it belonged to alice's session".
-  'session-alive': (f: Session & { hinderedUs: number | null }, { because, yet, leftUs }: Context) => {
-    if (because === null) return `${f.client}'s session, which was still alive`;
-    const hindered = f.hinderedUs === null || f.hinderedUs < 1000 ? because : `${because} (for ${timeSpanText(f.hinderedUs)})`;
-    return `${sessionText(f)}, which hadn't expired${yet} although ${hindered}${leftUs === null ? '' : `. It had ${timeSpanText(leftUs)} left`}`;
-  },
+  'session-alive': describeLiveSession,
   'session-stuck': (f: Session, { because }: Context) =>
     `${f.client}'s session, which ${because === null ? "hadn't expired" : `couldn't expire because ${because}`}`,
   'session-known': (_: Client, { because }: Context) => because && `the servers still had ${because}`,

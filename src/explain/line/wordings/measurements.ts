@@ -82,10 +82,12 @@ export const MEASUREMENT_WORDINGS = {
     if (later.length === 0) return `no leader was established after the first one, ${first}`;
     return `the first leader doesn't count, and ${formatCount(later.length)} more followed: ${joinFirstFew(later)}`;
   },
-  'expired-sessions': (f: { owners: readonly NamedMoment[] }) =>
-    f.owners.length === 0
-      ? "none of the workload's sessions had expired"
-      : `${pluralize(f.owners.length, 'session')} expired: ${joinFirstFew(f.owners.map(({ name, at }) => `${name}'s at ${shortTimeText(at)}`))}`,
+  'expired-sessions': (f: { owners: readonly NamedMoment[] }, { because }: Context) => {
+    if (f.owners.length === 0) return "none of the workload's sessions had expired";
+
+    const sessions = joinFirstFew(f.owners.map(({ name, at }) => `${name}'s at ${shortTimeText(at)}`));
+    return `${pluralize(f.owners.length, 'session')} expired: ${sessions}${joined('. ', because)}`;
+  },
   'lost-writes': (f: { losses: readonly (NamedMoment & { count: number })[] }) =>
     f.losses.length === 0
       ? 'no confirmed write was known to be lost'

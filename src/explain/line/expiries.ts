@@ -1,0 +1,50 @@
+/** Explains a condition on expired sessions, which fails because there are too many of them or too few. */
+import type { NameBindings } from '../../actions/server-ref.ts';
+import { findLatestSession, hasExpired } from '../../actions/session-record.ts';
+import { clientsInCondition } from '../../simulation/conditions/client-state.ts';
+import { listExpiries, type ExpiryCondition } from '../../simulation/conditions/expiries.ts';
+import { withSteps, type Account } from './account.ts';
+import { causeOf } from './cause.ts';
+import { connectionHistory } from './connection.ts';
+import { listThreats } from './heartbeats.ts';
+import type { Scene } from './record.ts';
+import { accountForExpiry, accountForLiveSession, accountForSessionEnd, hasSessionEnded } from './session.ts';
+
+export function accountForExpiries(scene: Scene, condition: ExpiryCondition, bindings: NameBindings, isDenied: boolean): Account {
+  const { ensemble } = scene;
+  const names = condition.clients === null ? null : clientsInCondition(ensemble, condition.clients, bindings);
+
+  const hasUpperLimit = condition.count !== null && condition.count.max < Infinity;
+  const areTooMany = hasUpperLimit !== isDenied;
+  if (areTooMany) {
+    const last = listExpiries(ensemble, names).at(-1);
+    if (last === undefined) return { cause: null, steps: [] };
+    return withSteps(accountForExpiry(scene, last), last.client === null ? [] : connectionHistory(scene, last.client));
+  }
+
+  // Without a count, one expiry is enough for each client.
+  const named = ensemble.clients.filter(({ name }) => names === null || names.includes(name));
+  const unmet = named.filter(({ name }) => condition.count !== null || listExpiries(ensemble, [name]).length === 0);
+  const client = unmet.find(({ node }) => isThreatened(scene, node)) ?? unmet[0];
+  return client === undefined ? { cause: null, steps: [] } : accountForMissingExpiry(scene, client.node);
+}
+
+/** Whether a fault could have expired the client's latest session, but hasn't. */
+function isThreatened(scene: Scene, client: number): boolean {
+  const session = findLatestSession(scene.sessions, client)?.session;
+  return session !== undefined && !hasExpired(scene.sessions, session) && listThreats(scene, session).length > 0;
+}
+
+function accountForMissingExpiry(scene: Scene, node: number): Account {
+  const client = scene.names.node(node);
+  const steps = connectionHistory(scene, node);
+  const session = findLatestSession(scene.sessions, node)?.session;
+
+  if (session === undefined || hasExpired(scene.sessions, session)) {
+    return { cause: causeOf('sessionless', { client, hadOne: session !== undefined }), steps };
+  }
+  if (hasSessionEnded(scene, session)) return accountForSessionEnd(scene, session);
+
+  const live = accountForLiveSession(scene, session);
+  return { cause: causeOf('session-known', { client }, { because: live.cause }), steps: [...live.steps, ...steps] };
+}

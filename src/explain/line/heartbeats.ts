@@ -1,0 +1,134 @@
+/** Explains what keeps a session's heartbeats from the leader. They travel from the client to its server, which relays them in its pings. */
+import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
+import { clientView, currentServers } from '../../ensemble/views.ts';
+import { countUpToEvent } from '../../view/record/binary-search.ts';
+import type { FaultSnapshot } from '../../view/record/fault-spans.ts';
+import { lastHeard } from '../../view/record/session-contacts.ts';
+import { cutsAmong, isCut } from './account.ts';
+import { causeOf, type Cause } from './cause.ts';
+import { findNotes, listKnownServers, type Scene } from './record.ts';
+import { explainNoQuorum, explainOutage, explainStopped } from './servers.ts';
+
+/** What stands between a session's client and the leader now; null if nothing does. */
+export function explainHindrance(scene: Scene, session: string): Cause | null {
+  return explainClientTrouble(scene, session) ?? explainBlockedRoute(scene, session);
+}
+
+/** Why `leader`, which has just timed a session out, hadn't heard from it. */
+export function explainSilence(scene: Scene, session: string, leader: number): Cause | null {
+  return explainClientTrouble(scene, session) ?? explainUnrelayed(scene, session, leader) ?? explainBlockedRoute(scene, session);
+}
+
+/** Why none of the servers that a client knows would take it; null if there's no single reason. */
+export function explainNoServer(scene: Scene, client: number): Cause | null {
+  const { ensemble, names } = scene;
+  if (isClientCutOff(ensemble, client)) return explainCutOff(scene, client);
+
+  const [server, ...others] = listKnownServers(ensemble, client);
+  if (server === undefined || others.length > 0 || currentServers(ensemble).length === 1) return explainNoQuorum(scene);
+
+  const because = explainOutage(scene, server);
+  return because && causeOf('knows-only', { client: names.node(client), servers: [names.node(server)] }, { because });
+}
+
+/** The events of the faults that could have ended the session. A line that expects its end counts on them. */
+export function listThreats(scene: Scene, session: string): readonly number[] {
+  const opened = findNotes(scene, 'client-session').find(({ note }) => note.session === session);
+  if (opened === undefined) return [];
+
+  const hindrance = explainHindrance(scene, session);
+  if (hindrance !== null && hindrance.blames.length > 0) return hindrance.blames;
+
+  // These include the faults that were over too soon.
+  const client = opened.node;
+  const lastServer = lastServerOf(scene, client);
+  const faults = snapshotsSince(scene, opened.event).flatMap(({ active, obstacles }) => [
+    ...active.filter(({ nodes }) => nodes.length === 1 && nodes.includes(client)),
+    ...obstacles.filter(({ nodes }) => nodes.includes(client) && nodes.includes(lastServer)),
+  ]);
+  const unusable = hindrance === null ? [] : listKnownServers(scene.ensemble, client);
+  const outages = unusable.flatMap((server) => explainOutage(scene, server)?.blames ?? []);
+  return [...new Set([...faults.map(({ event }) => event), ...outages])];
+}
+
+/** What keeps the client itself from sending heartbeats. */
+function explainClientTrouble(scene: Scene, session: string): Cause | null {
+  const { ensemble, names } = scene;
+  const node = scene.owners.get(session)?.node;
+  if (node === undefined) return null;
+
+  const stopped = explainStopped(scene, [node]);
+  if (stopped !== null) return stopped;
+  if (isClientCutOff(ensemble, node)) return explainCutOff(scene, node);
+
+  const { name: client, state, session: current } = clientView(ensemble, node);
+  if (current !== session || state === 'CLOSED') return causeOf('session-abandoned', { client });
+  if (state !== 'CONNECTING') return null;
+
+  const known = listKnownServers(ensemble, node);
+  return causeOf('disconnected', { client, known: known.length < currentServers(ensemble).length ? known.map(names.node) : [] });
+}
+
+/** What blocks a connected client's heartbeats on their way to a working leader. */
+function explainBlockedRoute(scene: Scene, session: string): Cause | null {
+  const { ensemble, names } = scene;
+  const node = scene.owners.get(session)?.node;
+  if (node === undefined) return null;
+
+  const { name: client, state, server } = clientView(ensemble, node);
+  if (state !== 'CONNECTED') return null;
+  if (isCut(scene, node, server)) {
+    return causeOf('cut-off', { client, servers: [names.node(server)] }, { blames: cutsAmong(scene, [node, server]) });
+  }
+
+  const leader = findWorkingQuorum(ensemble)?.leader.node;
+  if (leader === undefined || leader === server) return null;
+
+  const ends = { client, server: names.node(server) };
+  const stopped = explainStopped(scene, [server]);
+  if (stopped !== null) return causeOf('stranded', { ...ends, leader: null }, { blames: stopped.blames });
+  if (!isCut(scene, server, leader)) return null;
+  return causeOf('stranded', { ...ends, leader: names.node(leader) }, { blames: cutsAmong(scene, [server, leader]) });
+}
+
+/** Why the leader missed heartbeats that the client's server got. The fault may be over, since a paused leader expires sessions as it resumes. */
+function explainUnrelayed(scene: Scene, session: string, leader: number): Cause | null {
+  const { ensemble, evidence, names } = scene;
+  const { events, now } = ensemble.world;
+  const owner = scene.owners.get(session);
+  if (owner === undefined) return null;
+
+  const { name: client, state, server } = clientView(ensemble, owner.node);
+  const sent = lastHeard(evidence.hearings, events, server, session);
+  const isHealthy = state === 'CONNECTED' && sent !== null && now - sent.at < owner.timeoutMs * 1000;
+  if (!isHealthy || server === leader) return null;
+
+  // A leader that has just resumed may read a waiting ping, but too late.
+  const earlier = evidence.hearings.findLast(({ at }) => at < now)?.event ?? 0;
+  const heard = lastHeard(evidence.hearings, earlier, leader, session);
+  if (heard !== null && heard.event > sent.event) return null;
+
+  const opened = findNotes(scene, 'client-session', owner.node).at(-1)?.event ?? 0;
+  const snapshots = snapshotsSince(scene, heard?.event ?? opened);
+  const pauses = snapshots.flatMap(({ active }) => active.filter(({ kind, nodes }) => kind === 'paused' && nodes.includes(leader)));
+  const cuts = snapshots.flatMap(({ obstacles }) =>
+    obstacles.filter(({ source, nodes }) => source === 'cut' && nodes.includes(server) && nodes.includes(leader)),
+  );
+
+  const facts = { client, server: names.node(server), leader: names.node(leader), wasPaused: pauses.length > 0, wasCut: cuts.length > 0 };
+  return causeOf('unrelayed', facts, { blames: [...new Set([...pauses, ...cuts].map(({ event }) => event))] });
+}
+
+function explainCutOff(scene: Scene, client: number): Cause {
+  const blames = scene.ensemble.servers.flatMap(({ node }) => cutsAmong(scene, [client, node]));
+  return causeOf('cut-off', { client: scene.names.node(client), servers: [] }, { blames });
+}
+
+function lastServerOf(scene: Scene, client: number): number {
+  return findNotes(scene, 'client-state', client).findLast(({ note }) => note.state === 'CONNECTED')?.note.server ?? -1;
+}
+
+/** The snapshot that was current at an event, and all later ones. */
+function snapshotsSince({ evidence: { faultSnapshots } }: Scene, event: number): FaultSnapshot[] {
+  return faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, event) - 1));
+}
