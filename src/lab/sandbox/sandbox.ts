@@ -28,8 +28,6 @@ export interface Sandbox {
 
 /** Maximum number of interrupts during one call, or while the module is loaded. QuickJS interrupts the code about every ten thousand steps. */
 const INTERRUPTS_MAX = 100;
-/** Maximum number of interrupts during all calls together. */
-const TOTAL_INTERRUPTS_MAX = 20_000;
 const MEMORY_BYTES = 8 * 1024 * 1024;
 /** Memory of the interpreter itself, in pages of 64 KB. Some built-in functions allocate memory that MEMORY_BYTES does not limit. */
 const ENGINE_PAGES = { initial: 256, maximum: 1024 } as const;
@@ -75,8 +73,8 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
   const script = stripTypes(source, file);
   runtime.setMemoryLimit(MEMORY_BYTES);
   runtime.setMaxStackSize(STACK_BYTES);
-  let [interrupts, inAll] = [0, 0];
-  runtime.setInterruptHandler(() => ++interrupts > INTERRUPTS_MAX || ++inAll > TOTAL_INTERRUPTS_MAX);
+  let interrupts = 0;
+  runtime.setInterruptHandler(() => ++interrupts > INTERRUPTS_MAX);
   const inside = <T>(work: () => T): T => {
     interrupts = 0;
     onCall(true);

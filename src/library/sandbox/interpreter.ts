@@ -24,8 +24,6 @@ class QuickJsInterpreter implements Interpreter {
   readonly #loaded = new Map<string, LoadedProgram>();
   /** The runs that have started programs since the last reset. */
   readonly #owners = new Set<ProgramOwner>();
-  /** Stays set if a watchdog interrupts the engine, which leaves its memory in an unknown state. */
-  #isRunning = false;
 
   constructor(engine: Engine) {
     this.#engine = engine;
@@ -42,14 +40,15 @@ class QuickJsInterpreter implements Interpreter {
   start(program: ClientProgram, owner: ProgramOwner): RunningProgram {
     const engine = this.#engine;
     const { code } = this.#load(program.files);
-    if (this.#isRunning || engine.runtimes > SPARE_RUNTIMES + 2 * owner.processes) this.#reset();
+    if (engine.isEntered || engine.runtimes > SPARE_RUNTIMES + 2 * owner.processes) this.#reset();
     this.#owners.add(owner);
     const { generation } = engine;
-    const sandboxed = this.#enter(() => new SandboxedProgram(engine, code, program));
+    const sandboxed = engine.enter(() => new SandboxedProgram(engine, code, program));
     let failure: ProgramOutput | null = null;
     return ({ event, ...view }) => {
+      if (engine.isEntered) this.#reset();
       if (generation !== engine.generation) return failure;
-      const output = this.#enter(() => sandboxed.run(view, sandboxed.host.toGuestEvent(event)));
+      const output = engine.enter(() => sandboxed.run(view, sandboxed.host.toGuestEvent(event)));
       if (sandboxed.exceeded === null) return output;
       // Other runs or ended processes may hold the memory, so the program gets another try without them.
       const isCrowded = this.#owners.size > 1 || engine.runtimes > owner.processes;
@@ -57,13 +56,6 @@ class QuickJsInterpreter implements Interpreter {
       this.#reset();
       return failure;
     };
-  }
-
-  #enter<T>(work: () => T): T {
-    this.#isRunning = true;
-    const result = work();
-    this.#isRunning = false;
-    return result;
   }
 
   #reset(): void {

@@ -25,6 +25,8 @@ export class Engine {
   runtimes = 0;
   /** A program can catch the error, so the host has to remember it. */
   isOutOfMemory = false;
+  /** Stays set if a watchdog interrupts the engine, which leaves its memory in an unknown state until the next reset. */
+  isEntered = false;
   readonly internals: QuickJsInternals;
   readonly #quickJs: QuickJSWASMModule;
   readonly #memory: WebAssembly.Memory;
@@ -75,12 +77,21 @@ export class Engine {
     }
   }
 
+  /** Runs work that changes the engine's memory. If it doesn't return, `isEntered` stays set. */
+  enter<T>(work: () => T): T {
+    this.isEntered = true;
+    const result = work();
+    this.isEntered = false;
+    return result;
+  }
+
   newRuntime(): QuickJSRuntime {
     this.runtimes += 1;
     return this.#quickJs.newRuntime();
   }
 
   reset(): void {
+    this.isEntered = true;
     new Uint8Array(this.#memory.buffer).set(this.#initial.memory);
     this.#stack.value = this.#initial.stack;
     this.generation += 1;
@@ -88,6 +99,7 @@ export class Engine {
     this.isOutOfMemory = false;
     // The wrapper keeps each runtime's callbacks until the runtime is freed.
     for (const table of Object.values(Reflect.get(this.#quickJs, 'callbacks') as object)) if (table instanceof Map) table.clear();
+    this.isEntered = false;
   }
 }
 
