@@ -140,6 +140,7 @@ test.for([
 test.for([
   ['0.4.0', 'I-LOSS'],
   ['0.6.0', 'I-SPEC'],
+  ['0.8.0', 'I-SPEC'],
 ] as const)('a hunt of version %s resumes', async ([version, property]) => {
   const out = newFolder();
   cpSync(`${FOLDER}/hunt-${version}`, out, { recursive: true });

@@ -4,7 +4,7 @@
 import { InputError } from '../src/scenario/input-error.ts';
 import type { FromWorker, WorkerReply, ToWorker } from './protocol/protocol.ts';
 import type { EditorRequest } from './protocol/assist.ts';
-import { onHeartbeat } from './worker/heartbeat.ts';
+import { sendHeartbeats } from './worker/heartbeat.ts';
 import { checkLimits } from './worker/limits.ts';
 import { stripPosition } from './worker/strip-position.ts';
 import { postToPage } from './worker/post.ts';
@@ -21,7 +21,7 @@ let queue: Promise<void> = Promise.resolve();
 let newest = 0;
 let canceledUpTo = 0;
 
-onHeartbeat(() => postToPage({ type: 'busy' }));
+sendHeartbeats(() => postToPage({ type: 'busy' }));
 
 self.addEventListener('message', ({ data: request }: MessageEvent<ToWorker>) => {
   if (request.type === 'cancel' || request.type === 'open') canceledUpTo = newest;

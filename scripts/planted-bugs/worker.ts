@@ -30,9 +30,10 @@ const huntSettings = () => parseHuntOptions(strategy === undefined ? {} : { stra
 const HOST: ChunkHost = {
   ...NODE_CHUNK_HOST,
   supervise: (run, seed, expectedMs) => {
-    const runAfresh: typeof run = (onProgress) => {
+    // With --checkout, another version's watchdog may pass arguments.
+    const runAfresh: typeof run = (...args) => {
       resetRunHash();
-      return run(onProgress);
+      return run(...args);
     };
     return NODE_CHUNK_HOST.supervise(runAfresh, seed, expectedMs);
   },

@@ -27,7 +27,7 @@ async function settingsFor(source: string, servers: number | null = null): Promi
   return { preset: 'fixed', mutations: [change!.mutation], without: [], strategy: 'full', properties: [], ensemble: change!.ensemble };
 }
 
-const HOST = { now: () => 0, supervise: <T>(run: (onProgress: () => void) => T): T => run(() => undefined) };
+const HOST = { now: () => 0, supervise: <T>(run: () => T): T => run() };
 
 function firstFind(settings: HuntSettings): HuntCounterexample {
   const hunt = makeHunt({ settings, first: 1, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });

@@ -82,7 +82,7 @@ test('a seed at which the worker falls silent is reported as a hang, and the hun
   loopsAt = 3;
   huntFormStore.set({ last: '40' });
   await submitHuntForm();
-  await vi.advanceTimersByTimeAsync(20_000);
+  await vi.advanceTimersByTimeAsync(40_000);
   expect(huntStore.get()).toMatchObject({ phase: 'over', problem: '', aborted: [{ kind: 'hang', seeds: [3] }] });
 });
 

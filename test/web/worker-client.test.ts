@@ -39,3 +39,16 @@ test('a worker lives for as long as it sends heartbeats, and for two minutes aft
   expect(deaths).toEqual([true]);
   expect(await first).toMatchObject({ type: 'failed' });
 });
+
+test("a computer that wakes up after an hour doesn't give up on its worker", () => {
+  const due: (() => void)[] = [];
+  for (const timer of ['setTimeout', 'setInterval']) vi.stubGlobal(timer, (fire: () => void) => due.push(fire));
+  const onDeath = vi.fn();
+  void startWorkerClient({ onProgress: () => {}, onDeath }).request({ type: 'acts', note: '', isEarly: false, acts: [] });
+
+  // Each overdue timer fires once.
+  vi.setSystemTime(Date.now() + 3_600_000);
+  for (const fire of due) fire();
+  expect(due).toHaveLength(1);
+  expect(onDeath).not.toHaveBeenCalled();
+});

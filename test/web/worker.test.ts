@@ -2,7 +2,7 @@
 
 import { afterAll, expect, test, vi } from 'vitest';
 import type { FromWorker, WorkerRequest } from '../../web/protocol/protocol.ts';
-import { onHeartbeat } from '../../web/worker/heartbeat.ts';
+import { onHeartbeat } from '../../src/base/heartbeat.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
 /** Starts the worker as the page does. Returns a function that sends a request and resolves to the reply. */

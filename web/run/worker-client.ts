@@ -1,12 +1,13 @@
 /** The page's connection to its worker. It matches replies to requests by number, and reports when the worker dies. */
 import type { FromWorker, WorkerReply, WorkerRequest } from '../protocol/protocol.ts';
 import { WORKER_FAILURES } from '../text/jobs.ts';
+import { watchSilence } from '../worker/silence.ts';
 
 /**
- * Milliseconds without a message after which a worker with open requests counts as dead. It sends a heartbeat while it extends the run, but not
- * while it loads code or checks a saved test, which can take long on a slow computer.
+ * Seconds without a message after which a worker with open requests counts as dead. It sends a heartbeat while it simulates, but not
+ * while it loads code, which can take long on a slow computer.
  */
-const SILENCE_MS = 120_000;
+const SILENCE_SECONDS = 120;
 
 export interface WorkerClient {
   readonly request: (request: WorkerRequest) => Promise<WorkerReply>;
@@ -29,22 +30,22 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
   const worker = new Worker(new URL('../worker.ts', import.meta.url), { type: 'module', name: 'zablab' });
   const waiting = new Map<number, (reply: WorkerReply) => void>();
   let nextId = 1;
-  let timer = 0;
+  let stopWatching: (() => void) | undefined;
   let isOver = false;
   let hasReplied = false;
 
   const die = (why: string): void => {
     if (isOver) return;
     isOver = true;
-    clearTimeout(timer);
+    stopWatching?.();
     worker.terminate();
     onDeath(why, hasReplied);
     for (const resolve of waiting.values()) resolve({ type: 'failed', message: why });
     waiting.clear();
   };
   const watch = (): void => {
-    clearTimeout(timer);
-    if (waiting.size > 0) timer = window.setTimeout(() => die(WORKER_FAILURES.silent), SILENCE_MS);
+    stopWatching?.();
+    if (waiting.size > 0) stopWatching = watchSilence(SILENCE_SECONDS, () => die(WORKER_FAILURES.silent));
   };
 
   worker.addEventListener('error', ({ message }) => die(message || WORKER_FAILURES.notLoaded));
@@ -63,7 +64,7 @@ export function startWorkerClient({ onProgress, onDeath }: WorkerClientEvents): 
   return {
     end: () => {
       isOver = true;
-      clearTimeout(timer);
+      stopWatching?.();
       worker.terminate();
     },
     send: (request) => {

@@ -1,7 +1,8 @@
 /** Text of the Hunt page. */
 import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { isCustomMutation } from '../../src/mutations/custom-mutations.ts';
-import { abortedGroupTitle, describeCrashes, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
+import { abortedGroupTitle, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
+import { describeRefinementFailures, describeWorseHarm } from '../../src/search/hunt/refinement-text.ts';
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
@@ -83,8 +84,6 @@ export const VERDICT_TEXT = {
     outage: 'Your change can cause an outage',
     state: "Your change can make a server's data or behavior wrong",
   },
-  ruleOnly: (runs: number): string =>
-    `A server broke a rule, but ${runs === 0 ? 'no run of the search for harm finished' : `${pluralize(runs, 'more run')} showed no harm`}`,
   nothing: (runs: number): string => `${pluralize(runs, 'run')} found nothing`,
   noRun: 'Stopped before the first run ended',
   aborted: "Some runs didn't finish",
@@ -200,14 +199,14 @@ export function refinementText(
   if (progress?.stage === 'extending')
     return `It violates ${invariantLabel(found.property)}. Looking for harm to a client: ${pluralize(progress.runs, 'run')}…`;
   if (progress !== null) return `Minimizing: ${pluralize(progress.deviations, 'action')} left after ${pluralize(progress.runs, 'run')}…`;
-  const { brokenRule, harmlessRuns, deviations, crashes } = refined;
+  const { brokenRule, deviations } = refined;
   const actions = pluralize(deviations, 'action');
   const size = found.deviations === deviations || !refined.shrunk ? `It has ${actions}.` : `Minimized to ${actions}.`;
   return [
     ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
     size,
-    ...(harmlessRuns > 0 ? [`The search for worse harm found none in ${pluralize(harmlessRuns, 'more run')}.`] : []),
-    ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
+    ...describeWorseHarm(refined),
+    ...describeRefinementFailures(refined),
   ].join(' ');
 }
 

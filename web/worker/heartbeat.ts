@@ -1,16 +1,14 @@
-/** Tells the page that the worker is still simulating. A timer can't do that, because it doesn't fire while a request runs. */
+/** Tells the page that a worker is still simulating. A timer can't do that, because it doesn't fire while a request runs. */
+import { onHeartbeat } from '../../src/base/heartbeat.ts';
+
 const INTERVAL_MS = 1000;
 
-let listener: (() => void) | null = null;
-let lastAt = 0;
-
-export function onHeartbeat(listen: () => void): void {
-  listener = listen;
-}
-
-/** Called after each simulated event. An event that never ends therefore still silences the worker. */
-export function beat(): void {
-  if (listener === null || Date.now() - lastAt < INTERVAL_MS) return;
-  lastAt = Date.now();
-  listener();
+export function sendHeartbeats(send: () => void): void {
+  let lastAt = 0;
+  onHeartbeat(() => {
+    // The system's clock can also be set back.
+    if (Math.abs(Date.now() - lastAt) < INTERVAL_MS) return;
+    lastAt = Date.now();
+    send();
+  });
 }

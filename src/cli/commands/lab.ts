@@ -48,7 +48,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--runs', 'hidden from students; under 60 can miss a mistake; default: 400', ['--seeds']))
     .addOption(sharedOption('--jobs'))
     .addOption(sharedOption('--queue'))
-    .addOption(sharedOption('--budget', 'for each submission; default: 10min', ['--limit']))
+    .addOption(sharedOption('--budget', 'for each submission; default: 10min of CPU time', ['--limit']))
     .addOption(sharedOption('--with', 'otherwise it runs with your permissions'))
     .option('--student-depth <n>', 'which level of the directory holds the students, such as 2 for DIR/section/student')
     .addOption(outOption('<dir>', 'grades and failed runs to this directory, and resume from it if it exists'))

@@ -6,7 +6,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { describeCrashes } from '../../search/hunt/aborted-runs.ts';
+import { describeBrokenRule, describeRefinementFailures, describeWorseHarm, showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm-level.ts';
 import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
@@ -44,7 +44,7 @@ export function formatFindings(json: HuntJson, request: HuntRequest, terminal: T
   const [worst] = sorted;
   if (worst === undefined) return [];
   const inFull = (found: CounterexampleJson): string[] => [
-    ...describeFinding(found, request, terminal),
+    ...describeFinding(json, found, request, terminal),
     ...(request.quiet === true ? [] : ['', ...nextStepLines(json, found, request, `${sizeText(found)} To`, 'it')]),
   ];
   const isOneBug = (isDetailed(request) ? sorted : distinctBugs(json)).length === 1;
@@ -64,8 +64,8 @@ function linesAfterList(json: HuntJson, worst: CounterexampleJson, request: Hunt
   if (example.length === 0) return nextStepLines(json, worst, request, 'To', 'the worst one');
   // A hunt that its budget ended could get through fewer seeds next time.
   const range = request.merge === undefined ? unrequestedSeeds(json) : null;
-  const seeds = range === null ? '' : `--seeds ${range.first}..${range.last} `;
-  return [...example, `To repeat this and save each bug's run as a scenario, add \`${seeds}${unusedOutFlag()}\`.`];
+  const seeds = range === null ? [] : [`--seeds ${range.first}..${range.last}`, ...strategyFlags(json)];
+  return [...example, `To repeat this and save each bug's run as a scenario, add \`${[...seeds, unusedOutFlag()].join(' ')}\`.`];
 }
 
 /** Returns the count, and then each bug under the worst harm that a run has shown. */
@@ -136,7 +136,7 @@ function headlineText({ headline, property }: CounterexampleJson): string {
   return escapeControlChars(headline === '' ? `${invariantLabel(property)} violated` : `${headline} (${property})`);
 }
 
-function describeFinding(found: CounterexampleJson, request: HuntRequest, { colors, columns }: Terminal): string[] {
+function describeFinding(json: HuntJson, found: CounterexampleJson, request: HuntRequest, { colors, columns }: Terminal): string[] {
   const { mutations, sentence, account } = found;
   const indented = (text: string): string => wrapText(escapeControlChars(text), columns, '  ');
   const summary = [
@@ -147,7 +147,7 @@ function describeFinding(found: CounterexampleJson, request: HuntRequest, { colo
   if (request.quiet === true) return summary;
   return [
     ...summary,
-    ...[...evidenceLines(found), ...carriedCodeLines(found)].map(indented),
+    ...[...evidenceLines(json, found), ...carriedCodeLines(found)].map(indented),
     ...(account === undefined || account.blame === '' ? [] : [indented(account.blame)]),
     ...(account?.steps ?? []).map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`),
     ...(isDetailed(request) ? searchLines(found).map(indented) : []),
@@ -155,23 +155,26 @@ function describeFinding(found: CounterexampleJson, request: HuntRequest, { colo
 }
 
 /** Says how much a counterexample proves. */
-function evidenceLines(found: CounterexampleJson): string[] {
-  const { property, mutations, harmlessRuns, crashes, moreSeeds } = found;
-  const noRuns = crashes === undefined ? "the hunt didn't search for harm to a client" : 'no run of the search for harm finished';
-  const search = harmlessRuns > 0 ? `${pluralize(harmlessRuns, 'more run')} showed no harm to a client. Other runs might` : noRuns;
+function evidenceLines(json: HuntJson, found: CounterexampleJson): string[] {
+  const { property, mutations, moreSeeds } = found;
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
-    ...(isBrokenRule(property) ? [`A server broke a rule, but ${search}.`] : []),
-    ...(!isBrokenRule(property) && harmlessRuns > 0
-      ? [`The search for worse harm found none in ${pluralize(harmlessRuns, 'more run')}. Other runs might.`]
-      : []),
+    ...harmSearchLines(found),
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
-    ...(crashes === undefined ? [] : [describeCrashes(crashes)]),
+    ...describeRefinementFailures(found),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
     ...(moreSeeds.length === 0
       ? []
-      : [`It also happened with ${seeds}, possibly for a different reason (use --seed ${moreSeeds[0]} to run just one).`]),
+      : [
+          `It also happened with ${seeds}, possibly for a different reason (use ${[`--seed ${moreSeeds[0]}`, ...strategyFlags(json)].join(' ')} to run just one).`,
+        ]),
   ];
+}
+
+function harmSearchLines(found: CounterexampleJson): string[] {
+  const isHarmless = showedNoHarm(found);
+  if (isBrokenRule(found.property)) return [`${describeBrokenRule(found)}${isHarmless ? ' to a client. Other runs might' : ''}.`];
+  return describeWorseHarm(found).map((sentence) => (isHarmless ? `${sentence} Other runs might.` : sentence));
 }
 
 function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[] {

@@ -6,7 +6,7 @@
  */
 import { hangsTooOften } from '../../search/hunt/aborted-runs.ts';
 import { SEEDS_PER_CHUNK, areAllSeedsScheduled, makeHunt, type Hunt } from '../../search/hunt/hunt-state.ts';
-import { findStrategy } from '../../search/strategies/strategy.ts';
+import { findStrategy, strategyForSeed } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { carryCode } from '../io/carry-code.ts';
@@ -23,6 +23,9 @@ import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { HuntRequest } from './request.ts';
 import { sweepCommand } from './sweep.ts';
+
+/** Through 0.7.0, a printed command named no strategy, and meant this one. */
+const FORMER_DEFAULT_STRATEGY = 'full';
 
 export async function huntCommand(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<ExitCode> {
   if (flags.merge !== undefined && named !== undefined)
@@ -44,19 +47,52 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const skipsFirstStart = folder?.earlier?.disturbsFirstStart === false;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
-  const { json, isInterrupted, unwritten } = await runWholeHunt(
-    {
-      ...options,
-      settings: { ...options.settings, strategy: saved ?? options.settings.strategy, skipsSpecification, skipsTimeouts, skipsFirstStart },
-    },
-    target.code,
-    folder,
-    terminal,
-  );
+
+  const settings = {
+    ...options.settings,
+    strategy: saved ?? options.settings.strategy,
+    skipsSpecification,
+    skipsTimeouts,
+    skipsFirstStart,
+  };
+  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal);
+  const isSeedAmbiguous =
+    flags.seed !== undefined &&
+    flags.strategy === undefined &&
+    saved === null &&
+    strategyForSeed(settings.strategy, options.first) !== FORMER_DEFAULT_STRATEGY;
+  const triesFormerDefault = isSeedAmbiguous && !hasFailures(outcome.json) && !outcome.isInterrupted;
+  const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;
+
+  const { json, isInterrupted, unwritten } = former ?? outcome;
   const request = { ...flags, named, suggestsSweep: target.suggestsSweep };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
   const code = reportHunt(json, request, terminal);
-  return isInterrupted && json.found.length + json.aborted.length === 0 ? EXIT_CODE.interrupted : code;
+  return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;
+}
+
+function hasFailures({ found, aborted }: HuntJson): boolean {
+  return found.length + aborted.length > 0;
+}
+
+/** Hunts the run that 0.7.0 gave a seed. If that finds nothing, it returns null, and leaves the folder as it is. */
+async function tryFormerDefault(
+  options: HuntOptions,
+  code: string | null,
+  folder: HuntFolder | null,
+  terminal: Terminal,
+): Promise<HuntOutcome | null> {
+  const write = (json: HuntJson): void => {
+    if (hasFailures(json)) folder?.write(json);
+  };
+  const settings = { ...options.settings, strategy: FORMER_DEFAULT_STRATEGY } as const;
+  const outcome = await runWholeHunt({ ...options, settings }, code, { earlier: null, write }, terminal);
+  if (!hasFailures(outcome.json)) return null;
+
+  terminal.err(
+    `Seed ${options.first} found nothing with the default strategy. It fails with --strategy ${FORMER_DEFAULT_STRATEGY}, which was the default in 0.7.0.\n`,
+  );
+  return outcome;
 }
 
 /** Prints the results, including the counterexamples that could not be written to the output directory. Then throws the error. */

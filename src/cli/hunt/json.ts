@@ -46,8 +46,12 @@ const found = z.strictObject({
   brokenRule: z.string().nullable().default(null),
   /** Number of runs that tried to extend a broken rule into harm, if none of them succeeded. */
   harmlessRuns: count.default(0),
+  /** Set if that search was stopped, or gave up, before its last run. */
+  isHarmSearchUnfinished: z.boolean().optional(),
   /** Runs of that search that crashed, and the first one's error. */
   crashes: z.strictObject({ runs: count, message: z.string(), line: count.optional() }).optional(),
+  /** Why minimizing gave up, if it did. */
+  minimizingFailure: z.string().optional(),
   /** If the violation needs a bug of the user's own, whether `repro` contains its code. */
   includesCode: z.boolean().optional(),
 });

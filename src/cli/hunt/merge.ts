@@ -3,7 +3,7 @@ import { makeTable, type Table } from '../../base/table.ts';
 import { VERSION } from '../../base/version.ts';
 import { mergeAbortedRunGroups } from '../../search/hunt/aborted-runs.ts';
 import { bugKey, withDuplicateSeeds } from '../../search/hunt/hunt-state.ts';
-import { findStrategy } from '../../search/strategies/strategy.ts';
+import { DEFAULT_STRATEGY, findStrategy } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { ExitCode } from '../io/exit-code.ts';
 import { openHuntFolder, readSavedHunt } from './output-directory.ts';
@@ -21,10 +21,14 @@ export function mergeHunts(folders: readonly string[], flags: HuntFlags, termina
   const [first] = read;
   if (first === undefined) throw new InputError({ file: '--merge', line: 0, column: 0 }, 'needs the directories of earlier hunts.');
   for (const { folder, json } of read) {
-    if (describeHuntSettings(json) === describeHuntSettings(first.json)) continue;
+    if (haveSameSettings(json, first.json)) continue;
+    const [earlier, later] = first.json.strategy === DEFAULT_STRATEGY ? [json, first] : [first.json, { folder, json }];
+    const advice = differsOnlyInStrategy(earlier, later.json)
+      ? ` Repeat the hunt in ${later.folder} with --strategy ${earlier.strategy}.`
+      : '';
     throw new InputError(
       { file: folder, line: 0, column: 0 },
-      `can't merge hunts with different settings. This one used ${describeHuntSettings(json)}, but ${first.folder} used ${describeHuntSettings(first.json)}.`,
+      `can't merge hunts with different settings. This one used ${describeHuntSettings(json)}, but ${first.folder} used ${describeHuntSettings(first.json)}.${advice}`,
     );
   }
   const out = flags.out === undefined ? null : openHuntFolder(flags.out);
@@ -56,13 +60,23 @@ function rejectHuntOptions({
 }
 
 /** Earlier versions in which every strategy gives a seed the same ensemble and faults as it does now, so their hunts can be merged and resumed. */
-const COMPATIBLE_VERSIONS: readonly string[] = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
+const COMPATIBLE_VERSIONS: readonly string[] = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0'];
 
-/** Describes the settings of a hunt. Hunts can be merged if these texts are equal. */
+/** Whether a seed means the same run in both hunts, so that they can be merged. */
+export function haveSameSettings(one: HuntJson, other: HuntJson): boolean {
+  const settingsOf = (json: HuntJson): string =>
+    describeHuntSettings(COMPATIBLE_VERSIONS.includes(json.version) ? { ...json, version: VERSION } : json);
+  return settingsOf(one) === settingsOf(other);
+}
+
+function differsOnlyInStrategy(one: HuntJson, other: HuntJson): boolean {
+  return haveSameSettings(one, { ...other, strategy: one.strategy });
+}
+
 export function describeHuntSettings({ version, preset, mutations, strategy, properties, given, script }: HuntJson): string {
   const start = script === undefined ? 'random ensembles' : `a script with the checksum ${hashString(script) >>> 0}`;
   const ensemble = given === null ? start : `the ensemble ${JSON.stringify(given)}`;
-  return `version ${COMPATIBLE_VERSIONS.includes(version) ? VERSION : version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
+  return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }
 
 function mergeReports(head: HuntJson, hunts: readonly HuntJson[]): HuntJson {

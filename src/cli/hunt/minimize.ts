@@ -7,7 +7,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { needsHarmSearch } from '../../search/hunt/harm-level.ts';
 import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
-import type { RefinementProgress } from '../../search/hunt/refine.ts';
+import { withRefinementFailure, type RefinementProgress } from '../../search/hunt/refine.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
@@ -79,7 +79,9 @@ async function refineOnThreads(
   // A counterexample that kills its threads is still reported, as not minimized.
   const tasks = orders.map((order) => ({
     found: order.found,
-    running: pool.run({ ...order, code, shared }).catch(() => order.found),
+    running: pool
+      .run({ ...order, code, shared })
+      .catch((error: unknown) => withRefinementFailure(order.found, 'minimizing', `its thread failed. ${String(error)}`)),
   }));
   try {
     for (const [done, { found, running }] of tasks.entries()) {

@@ -215,7 +215,7 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
   const { found, aborted } = json;
   const lines = [
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
-    ...aborted.flatMap((each) => abortedLines(each, request.resume === true ? strategyFlags(json) : [], terminal)),
+    ...aborted.flatMap((each) => abortedLines(each, strategyFlags(json), terminal)),
     ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),

@@ -2,7 +2,7 @@
 import { findMutation } from '../../mutations/catalog.ts';
 import { shellQuote } from '../io/run-options.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
-import { APPLICATION_STRATEGY, DEFAULT_STRATEGY, strategyForScript } from '../../search/strategies/strategy.ts';
+import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 
@@ -33,10 +33,9 @@ export function unrequestedSeeds({ seeds, chunks }: HuntJson): HuntJson['seeds']
   return seeds !== null || first === undefined || last === undefined ? null : { first, last };
 }
 
-/** Returns the flag that selects a hunt's strategy, unless that's the default. A resumed hunt may have had it without the flag. */
-export function strategyFlags({ strategy, script }: HuntJson): string[] {
-  const usual = script === undefined ? DEFAULT_STRATEGY : strategyForScript(DEFAULT_STRATEGY);
-  return strategy === usual || strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${strategy}`];
+/** Returns the flag that selects a hunt's strategy. It also names the default, because a later version may have another. */
+export function strategyFlags({ strategy }: HuntJson): string[] {
+  return strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${strategy}`];
 }
 
 /** Returns the invariants that had nothing to check. I-STUCK counts only for the strategy that checks it. */

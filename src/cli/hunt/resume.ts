@@ -4,11 +4,11 @@ import { addTotals, makeHuntTotals, type HuntTotals } from '../../search/hunt/ca
 import { SEEDS_PER_CHUNK, excludeFoundBug, type HuntCounterexample, type Hunt } from '../../search/hunt/hunt-state.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
-import { describeHuntSettings } from './merge.ts';
+import { describeHuntSettings, haveSameSettings } from './merge.ts';
 
 /** Restores `earlier` into `hunt`. `requested` is the report of the new hunt before its first run. Throws InputError if the settings differ. */
 export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): void {
-  if (describeHuntSettings(earlier) !== describeHuntSettings(requested)) {
+  if (!haveSameSettings(earlier, requested)) {
     const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}.`;
     throw new InputError({ file: '--resume', line: 0, column: 0 }, message);
   }

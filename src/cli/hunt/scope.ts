@@ -3,6 +3,7 @@ import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { customMutationRules, isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
+import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import type { HuntJson } from './json.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
@@ -34,7 +35,7 @@ export function nextSeedLines(json: HuntJson, { out, merge, resume }: HuntReques
   const flagsAfter = (last: number): string =>
     `\`${[`--seeds ${last + 1}..${last + Math.max(runs, NEXT_SEEDS_MIN)}`, ...others].join(' ')}\``;
   const isOwn = getsLongSearch(json, json);
-  if (isOwn && found.length > 0 && found.every(({ harmlessRuns }) => harmlessRuns > 0))
+  if (isOwn && found.length > 0 && found.every(showedNoHarm))
     return [`To search longer, hunt with ${flagsAfter(Math.max(...found.map(({ seed }) => seed)) + OWN_CHANGE_SEEDS)}.`];
   const unrequested = unrequestedSeeds(json);
   if (unrequested === null) {

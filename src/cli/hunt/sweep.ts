@@ -21,7 +21,7 @@ import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-inpu
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
-import { DEFAULT_BUDGET_MS, parseBudget, requestedSeeds } from './options.ts';
+import { requestedBudgetMs, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
 import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
@@ -35,7 +35,7 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
   const other = RANDOM_HUNT_FLAGS.find((flag) => request[flag] !== undefined);
   if (other !== undefined) throw usageError(`can't be combined with ${flagName(other)}, which is for random hunts.`);
   if (request.jobs !== undefined) parseIntegerFlag(request.jobs, '--jobs', 256);
-  const budgetMs = request.budget === undefined ? DEFAULT_BUDGET_MS : parseBudget(request.budget);
+  const budgetMs = requestedBudgetMs(request);
   const seeds = listSeeds(request);
   const scenario = await readSweptScenario(named, request, terminal);
   if (out !== undefined) ensureWritableDirectory('--out', out);

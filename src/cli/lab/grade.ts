@@ -69,8 +69,6 @@ export interface LabGradeFlags extends OutputFlags {
 }
 
 const DEFAULT_SEED_COUNT = 400;
-/** Default wall-clock limit for one submission, in milliseconds. The slowest take 90 seconds on an idle core. */
-const LIMIT_MS = 600_000;
 /** Interval at which the command checks for Ctrl-C while threads grade, in milliseconds. */
 const INTERRUPT_POLL_MS = 200;
 /** Similarity in percent from which two submissions are reported as alike. */
@@ -82,7 +80,7 @@ interface Settings extends TraceFolder {
   readonly jobs: number;
   /** Address of the Redis server whose workers grade; null to grade in this process. */
   readonly queue: string | null;
-  readonly limitMs: number;
+  readonly limitMs: number | null;
   /** Command line that wraps programs of lab 7, such as `docker run`; empty for none. */
   readonly around: string;
   readonly out: string | null;
@@ -110,7 +108,7 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
   return {
     secret: secret ?? '',
     seeds: flags.seeds === undefined ? DEFAULT_SEED_COUNT : parseWholeNumber(flags.seeds, '--runs', 100_000),
-    limitMs: flags.limit === undefined ? LIMIT_MS : parseTimeLimit(flags.limit),
+    limitMs: flags.limit === undefined ? null : parseTimeLimit(flags.limit),
     jobs: flags.jobs === undefined ? availableParallelism() : parseWholeNumber(flags.jobs, '--jobs', 256),
     queue: flags.queue ?? null,
     // A rerun is not a grade, so it neither reads nor replaces a saved one.

@@ -11,7 +11,7 @@ import type { QueueParticipant } from './redis.ts';
 export type QueueJob =
   | { readonly hunt: HuntTask }
   | { readonly experiment: ExperimentTask }
-  | { readonly lab: LabTask; readonly limitMs: number };
+  | { readonly lab: LabTask; readonly limitMs: number | null };
 
 /** Requirement for programs of lab 7. They run with the worker's permissions, so a worker must accept them explicitly. */
 export const STUDENT_PROGRAMS_REQUIREMENT = 'programs';

@@ -176,8 +176,8 @@ function openPools(places: number, around: string | null): WorkerPools {
   const start = (): Thread => new Thread(new URL('./hunt-worker.js', import.meta.url), { workerData: customMutationFiles() });
   let hunters: WorkerPool<HuntTask, ChunkReport> | null = null;
   let experiments: WorkerPool<ExperimentTask, ExperimentReport> | null = null;
-  const graders = new Map<number, GraderPool>();
-  const gradersWith = (limitMs: number): GraderPool => {
+  const graders = new Map<number | null, GraderPool>();
+  const gradersWith = (limitMs: number | null): GraderPool => {
     const there = graders.get(limitMs) ?? openGraderPool(limitMs);
     graders.set(limitMs, there);
     return there;

@@ -2,17 +2,20 @@
 import { Session } from 'node:inspector/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import { workerData } from 'node:worker_threads';
+import { startCpuClock } from './clocks.ts';
 import type { RuleWatch } from './endless-rule.ts';
 
 const TICK_MS = 100;
-/** A rule takes microseconds. Ticks are counted instead of time, because none pass while the process is suspended. */
-const STALLED_TICKS = 5;
+/** A rule takes microseconds. A busy or suspended machine doesn't use up CPU time. */
+const STALLED_CPU_MS = 500;
+const TICKS_MIN = 5;
 
 const { call, stopExpression } = workerData as RuleWatch;
 
-/** Whether the call is still in progress after STALLED_TICKS, each of which also awaits `onTick`. */
+/** Whether the call is still in progress after STALLED_CPU_MS. Each tick also awaits `onTick`. */
 async function lasts(id: number, onTick: () => Promise<unknown>): Promise<boolean> {
-  for (let tick = 0; tick < STALLED_TICKS; tick++) {
+  const cpuMs = startCpuClock();
+  for (let tick = 0; tick < TICKS_MIN || cpuMs() < STALLED_CPU_MS; tick++) {
     await Promise.all([pause(TICK_MS), onTick()]);
     if (id === 0 || Atomics.load(call, 0) !== id) return false;
   }

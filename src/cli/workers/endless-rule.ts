@@ -35,9 +35,8 @@ export function watchRules(terminal: Terminal): void {
   if (!import.meta.url.endsWith('.js') || debuggerUrl() !== undefined) return;
   isWatching = true;
   Reflect.set(globalThis, Symbol.for(STOP_KEY), () => {
-    if (running === null) return;
-    const { file, rule } = running;
-    const { message } = new InputError({ file, line: 0, column: 0 }, `${rule} doesn't return. Look for an endless loop in it.`);
+    const message = takeUnfinishedRule();
+    if (message === null) return;
     terminal.err(`${terminal.errIsTerminal ? '\r\u001B[2K' : ''}zablab: ${message}\n`);
     // Node would add "Waiting for the debugger to disconnect".
     process.on('exit', () => closeSync(process.stderr.fd));
@@ -49,8 +48,8 @@ export function watchRules(terminal: Terminal): void {
 
 /** Calls a rule from the user's file. An error that it throws becomes an InputError with the file and line. */
 export function callRule(source: RuleSource, rule: (...args: readonly unknown[]) => unknown, args: readonly unknown[]): unknown {
+  running = source;
   if (isWatching) {
-    running = source;
     lastCallId = (lastCallId % CALL_IDS) + 1;
     Atomics.store(call, 0, lastCallId);
   }
@@ -62,8 +61,17 @@ export function callRule(source: RuleSource, rule: (...args: readonly unknown[])
     const [, line = 0, column = 0] = /^ +at .*:(\d+):(\d+)\)?$/m.exec(stack) ?? [];
     throw new InputError({ file: source.file, line: Number(line), column: Number(column) }, `${source.rule} threw: ${String(error)}`);
   } finally {
+    running = null;
     Atomics.store(call, 0, 0);
   }
+}
+
+/** Returns a message that names the rule that an interruption found running, or null. An interruption skips `finally`, so this forgets that rule. */
+export function takeUnfinishedRule(): string | null {
+  if (running === null) return null;
+  const { file, rule } = running;
+  running = null;
+  return new InputError({ file, line: 0, column: 0 }, `${rule} doesn't return. Look for an endless loop in it.`).message;
 }
 
 /** Runs work that has its own time limit, so an endless rule needn't end the command. `work` is told whether rules are normally watched. */

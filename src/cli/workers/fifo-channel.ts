@@ -4,17 +4,17 @@ import { randomUUID } from 'node:crypto';
 import { closeSync, existsSync, openSync, readSync, rmSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
+import { TICK_MS, wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
 import { addProcessGroup, killProcessGroup } from './student-workspace.ts';
 
-/** State shared with the watchdog: process id (0 while idle), deadline in tenths of a second, a cell to wait on, and 1 after a kill. */
+/** State shared with the watchdog: process id (0 while idle), ticks that are left, a cell to wait on, and 1 after a kill. */
 const watchdogState = new Int32Array(new SharedArrayBuffer(16));
-/** Code of the watchdog thread, which kills a program that misses its deadline. The main thread cannot do so while it blocks on the answer. */
+/** Code of the watchdog thread, which kills a program that runs out of ticks. The main thread cannot do so while it blocks on the answer. */
 const WATCHDOG_SOURCE = `const { workerData: w } = require('node:worker_threads');
 for (;;) {
-  Atomics.wait(w, 2, 0, 200);
+  Atomics.wait(w, 2, 0, ${TICK_MS});
   const pid = Atomics.load(w, 0);
-  if (pid === 0 || Math.floor(Date.now() / 100) % 1e9 <= Atomics.load(w, 1)) continue;
+  if (pid === 0 || Atomics.sub(w, 1, 1) > 0) continue;
   Atomics.store(w, 3, 1);
   Atomics.store(w, 0, 0);
   try { process.kill(-pid, 'SIGKILL'); } catch {}
@@ -57,8 +57,7 @@ export function openFifoChannel({ argv, around, env, workspace, errors }: Progra
   const buffer = Buffer.allocUnsafe(1 << 16);
   let isLate = false;
   /** Returns the number of bytes that `transfer` has moved, which is 0 if the program is gone. */
-  const watched = (deadline: number, transfer: () => number): number => {
-    Atomics.store(watchdogState, 1, Math.ceil(deadline / 100) % 1e9);
+  const watched = (transfer: () => number): number => {
     Atomics.store(watchdogState, 0, child.pid ?? 0);
     try {
       return transfer();
@@ -70,9 +69,12 @@ export function openFifoChannel({ argv, around, env, workspace, errors }: Progra
     }
   };
   return {
-    write: (text, deadline) => void watched(deadline, () => writeSync(pipes.to, text)),
-    read: (deadline) => {
-      const size = watched(deadline, () => readSync(pipes.from, buffer, 0, buffer.length, null));
+    write: (text, patienceMs) => {
+      Atomics.store(watchdogState, 1, Math.ceil(patienceMs / TICK_MS));
+      watched(() => writeSync(pipes.to, text));
+    },
+    read: () => {
+      const size = watched(() => readSync(pipes.from, buffer, 0, buffer.length, null));
       if (size > 0) return { bytes: buffer.toString('latin1', 0, size) };
       return isLate ? 'late' : 'exited';
     },

@@ -8,6 +8,7 @@ import { Worker } from 'node:worker_threads';
 import type { Grade } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { gradeInSandbox, type LabTask } from '../../lab/sandbox/grade-task.ts';
+import { startAwakeClock, startCpuClock } from './clocks.ts';
 import { gradeLogLab } from './log-grader.ts';
 import { clearWorkspace, makeWorkspace, killStudentPrograms, type StudentWorkspace } from './student-workspace.ts';
 
@@ -35,16 +36,20 @@ interface Thread extends GraderSharedState {
 }
 
 /**
- * Time limit for one call into a program, in milliseconds. The sandbox itself ends a call after a million steps, but cannot interrupt a built-in
+ * CPU time for one call into a program, in milliseconds. The sandbox itself ends a call after a million steps, but cannot interrupt a built-in
  * function.
  */
 const CALL_TIMEOUT_MS = 10_000;
+/** CPU time for one submission without `--budget`. The slowest take 90 seconds. */
+const DEFAULT_CPU_LIMIT_MS = 600_000;
+/** Lab 7's programs use CPU time of their own, so waiting has a limit too. It leaves room for a machine that's ten times slower. */
+const DEFAULT_AWAKE_LIMIT_MS = 10 * DEFAULT_CPU_LIMIT_MS;
 const WATCHDOG_POLL_MS = 200;
 
 const WORKER = new URL('./lab-worker.js', import.meta.url);
 
-/** Opens the graders. `limitMs` is the wall-clock limit for one submission, in milliseconds. */
-export function openGraderPool(limitMs: number): GraderPool {
+/** Opens the graders. `limitMs` is the wall-clock limit for one submission, or null if the user set none. */
+export function openGraderPool(limitMs: number | null): GraderPool {
   // Tests run the TypeScript sources, which Node cannot start as a thread. They grade in this thread instead.
   if (!existsSync(fileURLToPath(WORKER))) return { grade: gradeInThisThread, close: () => Promise.resolve() };
   const idle: Thread[] = [];
@@ -92,19 +97,38 @@ async function gradeInThisThread(task: LabTask, onRuns: (runs: number) => void):
   return { grade };
 }
 
-function gradeInWorker({ worker, calls }: Thread, task: LabTask, onRuns: (runs: number) => void, limitMs: number): Promise<GradeResult> {
+/** Returns a function to poll, which names the limit that a submission has exceeded. */
+function watchBudget(limitMs: number | null): () => string | null {
+  const began = performance.now();
+  if (limitMs !== null) return () => (performance.now() - began > limitMs ? `${Math.floor(limitMs / 1000)} s` : null);
+
+  const cpuMs = startCpuClock();
+  const awakeMs = startAwakeClock(WATCHDOG_POLL_MS);
+  return () => {
+    if (cpuMs() > DEFAULT_CPU_LIMIT_MS) return `${DEFAULT_CPU_LIMIT_MS / 1000} s of CPU time`;
+    return awakeMs() > DEFAULT_AWAKE_LIMIT_MS ? `${DEFAULT_AWAKE_LIMIT_MS / 1000} s` : null;
+  };
+}
+
+function gradeInWorker(
+  { worker, calls }: Thread,
+  task: LabTask,
+  onRuns: (runs: number) => void,
+  limitMs: number | null,
+): Promise<GradeResult> {
   return new Promise((resolve) => {
-    const began = performance.now();
-    let last = { count: Atomics.load(calls, 0), at: began };
+    const exceededLimit = watchBudget(limitMs);
+    let last = { count: Atomics.load(calls, 0), cpuMs: startCpuClock() };
     const look = (): void => {
-      const now = performance.now();
       const count = Atomics.load(calls, 0);
-      if (count !== last.count) last = { count, at: now };
-      if (count % 2 === 1 && now - last.at > CALL_TIMEOUT_MS)
-        end({ notJudged: `a single call into the program took more than ${CALL_TIMEOUT_MS / 1000} s` });
-      else if (now - began > limitMs)
-        end({ notJudged: `grading took more than ${Math.floor(limitMs / 1000)} s (use \`--budget\` to allow more)` });
+      if (count !== last.count) last = { count, cpuMs: startCpuClock() };
+
+      const isCallStuck = count % 2 === 1 && last.cpuMs() > CALL_TIMEOUT_MS;
+      const limit = exceededLimit();
+      if (isCallStuck) end({ notJudged: `a single call into the program took more than ${CALL_TIMEOUT_MS / 1000} s` });
+      else if (limit !== null) end({ notJudged: `grading took more than ${limit} (use \`--budget\` to allow more)` });
     };
+
     const timer = setInterval(look, WATCHDOG_POLL_MS);
     const onReport = (report: GraderMessage): void => ('runs' in report ? onRuns(report.runs) : end(report));
     const onError = (error: Error): void => end({ notJudged: `the grader failed: ${error.message}` });

@@ -15,7 +15,7 @@ import { testWrapperCommand } from './student-wrapper.ts';
 
 export type LogGradeResult = { readonly grade: Grade } | { readonly notJudged: string };
 
-/** Wall-clock limit for one answer of the program, in milliseconds. Most answers take 0.1 ms. */
+/** Limit for one answer of the program, in milliseconds. Most answers take 0.1 ms. */
 const RESPONSE_TIMEOUT_MS = 5000;
 
 export async function gradeLogLab(task: LabTask, onRuns: (runs: number) => void, workspace = makeWorkspace()): Promise<LogGradeResult> {

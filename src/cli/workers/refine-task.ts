@@ -1,10 +1,11 @@
 /** Refines one counterexample under a watchdog, in the command's thread or in a worker. */
+import { InputError } from '../../scenario/input-error.ts';
 import type { HuntSettings } from '../../search/hunt/campaign.ts';
-import { runCatchingCrash } from '../../search/hunt/chunk.ts';
+import { HangError } from '../../search/hunt/chunk.ts';
 import type { HuntCounterexample } from '../../search/hunt/hunt-state.ts';
-import { startRefinement, type RefinementProgress } from '../../search/hunt/refine.ts';
+import { startRefinement, withRefinementFailure, type Refinement, type RefinementProgress } from '../../search/hunt/refine.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
-import { runWithTimeout } from './watchdog.ts';
+import { makeWatchdog, runWithWatchdog } from './watchdog.ts';
 
 export interface RefineOrder {
   readonly found: HuntCounterexample;
@@ -20,24 +21,41 @@ export interface RefineTask extends RefineOrder {
   readonly shared: { readonly isStopped: Int32Array; readonly runs: Int32Array };
 }
 
-/** Time limit for one run, in milliseconds. */
-const CANDIDATE_TIMEOUT_MS = 30_000;
-
-const SEARCH_ENDED = 'a run hung or ran out of memory, which ended the search. If you changed a rule, check it for an infinite loop.';
+/** When the watchdog first looks at a step, which can consist of several runs. */
+const STEP_LIMIT_MS = 15_000;
 
 /** Calls `shouldStop` after each run, and returns the best counterexample so far. */
 export async function refineUntil(
   { found, settings, minimizes, deadlineMs }: RefineOrder,
   shouldStop: (progress: RefinementProgress) => boolean | Promise<boolean>,
+  stepLimitMs = STEP_LIMIT_MS,
 ): Promise<HuntCounterexample> {
-  const { refinement, steps } = startRefinement(found, settings, { minimizes, isLate: () => Date.now() > deadlineMs });
-  let step = attempt(() => steps.next());
-  while (step?.done === false && !(await shouldStop(refinement.progress))) step = attempt(() => steps.next());
-  const best = attempt(refinement.result) ?? refinement.extended;
-  if (step !== null || refinement.progress.stage !== 'extending') return best;
-  if (best.crashes === undefined) return { ...best, crashes: { runs: 1, message: SEARCH_ENDED } };
-  const { runs, message } = best.crashes;
-  return { ...best, crashes: { ...best.crashes, runs: runs + 1, message: `${message.replace(/\.$/, '')}. Then ${SEARCH_ENDED}` } };
+  const start = () => ({ ...startRefinement(found, settings, { minimizes, isLate: () => Date.now() > deadlineMs }), stepsDone: 0 });
+  const watch = makeWatchdog(stepLimitMs);
+  let current = start();
+  let furthest = current;
+
+  do {
+    const { steps, stepsDone, refinement } = current;
+    const step = catchFailure(() => watch(() => steps.next(), stepsDone));
+    if (step === null) {
+      // An interrupted search can't continue, but a new one takes the same steps.
+      current = start();
+      continue;
+    }
+    if ('failure' in step) return withRefinementFailure(bestResult(refinement), refinement.progress.stage, step.failure);
+
+    current.stepsDone += 1;
+    if (current.stepsDone >= furthest.stepsDone) furthest = current;
+    if (step.value.done === true) return bestResult(refinement);
+  } while (!(await shouldStop(furthest.refinement.progress)));
+
+  return bestResult(furthest.refinement);
+}
+
+function bestResult({ result, extended }: Refinement): HuntCounterexample {
+  const best = catchFailure(() => runWithWatchdog(result, STEP_LIMIT_MS));
+  return 'failure' in best ? withRefinementFailure(extended, 'minimizing', best.failure) : best;
 }
 
 export async function runRefineTask({ shared, ...order }: RefineTask): Promise<HuntCounterexample> {
@@ -51,11 +69,16 @@ export async function runRefineTask({ shared, ...order }: RefineTask): Promise<H
 
 /** Returns null if the work crashes, hangs, or fills the heap, as a changed script can. */
 export function attempt<T>(work: () => T): T | null {
+  const done = catchFailure(() => ({ value: runWithWatchdog(work, STEP_LIMIT_MS) }));
+  return 'failure' in done ? null : done.value;
+}
+
+function catchFailure<T>(work: () => T): T | { readonly failure: string } {
   try {
-    const done = runCatchingCrash(0, () => runWithTimeout(CANDIDATE_TIMEOUT_MS, () => ({ value: work() })));
-    return done !== null && 'value' in done ? done.value : null;
+    return work();
   } catch (error) {
-    if (error instanceof HeapFullError) return null;
-    throw error;
+    if (error instanceof HeapFullError) return { failure: 'a run ran out of memory.' };
+    if (error instanceof HangError) return { failure: `a run hung. ${error.message}`.trimEnd() };
+    return { failure: `a run crashed. ${error instanceof InputError ? error.message : String(error)}` };
   }
 }

@@ -2,7 +2,8 @@
 import type * as ChildProcesses from 'node:child_process';
 import type * as Files from 'node:fs';
 import { MessageChannel, receiveMessageOnPort, Worker, type MessagePort } from 'node:worker_threads';
-import { RESPONSE_BYTES_MAX, wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
+import { startAwakeClock } from './clocks.ts';
+import { RESPONSE_BYTES_MAX, TICK_MS, wrapperScript, type ProgramLaunch, type StudentChannel } from './student-channel.ts';
 import { killProcessGroup } from './student-workspace.ts';
 
 interface RelayRequest extends ProgramLaunch {
@@ -26,20 +27,26 @@ export function openRelayChannel(launch: ProgramLaunch): StudentChannel {
   const posted = new Int32Array(new SharedArrayBuffer(4));
   const request: RelayRequest = { ...launch, argv: wrappedCommand(launch), port, posted, bytesMax: RESPONSE_BYTES_MAX };
   relay.postMessage(request, [port]);
-  /** Returns undefined at the deadline. */
-  const receive = (deadline: number): unknown => {
+
+  let wait = { limitMs: START_TIMEOUT_MS, awakeMs: startAwakeClock(TICK_MS) };
+  /** Returns undefined when the wait is over. */
+  const receive = (): unknown => {
     for (;;) {
       const count = Atomics.load(posted, 0);
       const received = receiveMessageOnPort(own);
       if (received !== undefined) return received.message;
-      if (Atomics.wait(posted, 0, count, deadline - Date.now()) === 'timed-out') return undefined;
+      if (wait.awakeMs() > wait.limitMs) return undefined;
+      Atomics.wait(posted, 0, count, TICK_MS);
     }
   };
-  const pid = Number(receive(Date.now() + START_TIMEOUT_MS));
+  const pid = Number(receive());
   return {
-    write: (text) => own.postMessage(text, []),
-    read: (deadline) => {
-      const bytes = receive(deadline);
+    write: (text, limitMs) => {
+      wait = { limitMs, awakeMs: startAwakeClock(TICK_MS) };
+      own.postMessage(text, []);
+    },
+    read: () => {
+      const bytes = receive();
       if (typeof bytes === 'string') return { bytes };
       return bytes === null ? 'exited' : 'late';
     },

@@ -12,11 +12,15 @@ export interface ProgramLaunch {
 }
 
 export interface StudentChannel {
-  readonly write: (text: string, deadline: number) => void;
-  /** Waits for more output, until the `Date.now()` given as the deadline. Each character of `bytes` is one byte. */
-  readonly read: (deadline: number) => { readonly bytes: string } | 'exited' | 'late';
+  /** Sends a request. Its whole answer must arrive within `patienceMs`, not counting time in which the grader is suspended. */
+  readonly write: (text: string, patienceMs: number) => void;
+  /** Waits for more of the answer. Each character of `bytes` is one byte. */
+  readonly read: () => { readonly bytes: string } | 'exited' | 'late';
   readonly close: (mayBeStuck: boolean) => void;
 }
+
+/** How often a channel counts the time that it has waited. */
+export const TICK_MS = 100;
 
 export const RESPONSE_BYTES_MAX = 1_000_000;
 

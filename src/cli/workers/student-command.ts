@@ -98,18 +98,24 @@ function mainClassOf(source: string): string {
   return [...before.matchAll(/^\s*(?:public\s+|final\s+)*class\s+(\w+)/gm)].at(-1)?.[1] ?? 'Log';
 }
 
-const COMPILE_MS = 120_000;
+/** A compiler that exceeds the first limit gets another try, because the machine may have been slow or suspended. */
+const COMPILE_MS = { first: 120_000, second: 1_200_000 };
 /** Maximum number of lines quoted from compiler errors. */
 const LINES_MAX = 100;
 
 /** Settings of the Go compiler. They disable C code and downloads of packages, which could run untrusted code. */
 const GO_ENV = { CGO_ENABLED: '0', GOPROXY: 'off', GO111MODULE: 'off', GOTOOLCHAIN: 'local' };
 
-function compile(compiler: string, argv: readonly string[], file: string, folder: string): void {
+function compile(compiler: string, argv: readonly string[], file: string, folder: string, limitMs = COMPILE_MS.first): void {
   try {
-    execFileSync(compiler, argv, { cwd: folder, encoding: 'utf8', stdio: 'pipe', timeout: COMPILE_MS, env: { ...process.env, ...GO_ENV } });
+    execFileSync(compiler, argv, { cwd: folder, encoding: 'utf8', stdio: 'pipe', timeout: limitMs, env: { ...process.env, ...GO_ENV } });
   } catch (error) {
     if (!(error instanceof Error)) throw error;
+
+    const isLate = 'code' in error && error.code === 'ETIMEDOUT';
+    if (isLate && limitMs === COMPILE_MS.first) return compile(compiler, argv, file, folder, COMPILE_MS.second);
+    if (isLate) throw new MissingToolError(`\`${compiler}\` didn't finish within ${limitMs / 1000} s`);
+
     if (!('status' in error) || error.status === null || error.status === undefined)
       throw new MissingToolError(
         `couldn't run \`${compiler}\` (${error.message.split('\n')[0]}). Install ${compiler === 'go' ? 'Go' : 'a JDK'} and grade again`,

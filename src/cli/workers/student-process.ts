@@ -9,7 +9,7 @@ import { RESPONSE_BYTES_MAX, type ProgramLaunch } from './student-channel.ts';
 import { tidyToolOutput } from './student-workspace.ts';
 
 export interface StudentCommand extends Pick<ProgramLaunch, 'argv' | 'around' | 'workspace'> {
-  /** Wall-clock limit for one answer, in milliseconds. */
+  /** Limit for one answer, in milliseconds. */
   readonly patienceMs: number;
 }
 
@@ -48,10 +48,9 @@ function openProcess({ argv, around, workspace, patienceMs }: StudentCommand, fi
     channel.close(mayBeStuck);
   };
   const exchange = (line: string): { text: string } | { protocolError: string; isLate: boolean } => {
-    const deadline = Date.now() + patience;
-    channel.write(`${line}\n`, deadline);
+    channel.write(`${line}\n`, patience);
     for (let bytes = ''; bytes.length <= RESPONSE_BYTES_MAX;) {
-      const output = channel.read(deadline);
+      const output = channel.read();
       if (output === 'exited') return { protocolError: exitText(errors, workspace.folder), isLate: false };
       if (output === 'late') return { protocolError: lateText(patience), isLate: true };
       bytes += output.bytes;

@@ -1,7 +1,9 @@
 /** Interrupts endless loops in simulated code. Node can stop synchronous code only through the timeout of its vm module. */
 import { createContext, Script } from 'node:vm';
-import type { ChunkHost } from '../../search/hunt/chunk.ts';
-import { withoutWatchingRules } from './endless-rule.ts';
+import { onHeartbeat } from '../../base/heartbeat.ts';
+import { HangError, type ChunkHost } from '../../search/hunt/chunk.ts';
+import { startCpuClock, type Clock } from './clocks.ts';
+import { takeUnfinishedRule, withoutWatchingRules } from './endless-rule.ts';
 
 const CALL = new Script('work()');
 const context = createContext({});
@@ -22,36 +24,59 @@ export function runWithTimeout<T extends object>(limitMs: number, work: () => T)
   }
 }
 
-/** A run is stalled after this long without progress, in both CPU time and wall time. A busy or suspended machine uses up only the latter. */
-const STALLED_MS = 1500;
+/** Calls `work`, and returns null if it has to be done again. Throws a HangError if it hangs. `step` tells the parts of one job apart. */
+export type Watchdog = <T>(work: () => T, step?: number) => { readonly value: T } | null;
+
 const FIRST_LIMIT_MS = 3000;
 /** Reading the CPU time is a system call, so it's done at most this often. */
 const SAMPLE_MS = 100;
 
 /**
- * Calls `run`, and returns null if it hangs. Runs are deterministic, so a real hang stalls at the same point twice. An interrupted run can't continue,
- * so one that was only slow starts over with more time.
+ * Returns the watchdog for one job. The wall clock only decides when to look. Work is stalled if one event has used half of `firstLimitMs` in CPU
+ * time, which a busy or suspended machine doesn't bring about. Runs are deterministic, so a real hang stalls at the same event twice.
  */
-export function runWithWatchdog<T extends object>(run: (onProgress: () => void) => T, firstLimitMs = FIRST_LIMIT_MS): T | null {
-  for (let limitMs = firstLimitMs, stalledAt = -1; ;) {
-    let progress = 0;
-    let last = clocks();
-    const onProgress = (): void => {
-      progress += 1;
-      if (performance.now() - last.wallMs > SAMPLE_MS) last = clocks();
-    };
-    const result = runWithTimeout(limitMs, () => run(onProgress));
+export function makeWatchdog(firstLimitMs: number): Watchdog {
+  let limitMs = firstLimitMs;
+  let lastStall = { step: -1, events: -1 };
+
+  return (work, step = 0) => {
+    const { result, events, silentCpuMs } = runCountingEvents(limitMs, work);
     if (result !== null) return result;
-    const now = clocks();
-    if (Math.min(now.cpuMs - last.cpuMs, now.wallMs - last.wallMs) < STALLED_MS) limitMs *= 2;
-    else if (progress === stalledAt) return null;
-    else stalledAt = progress;
+
+    const rule = takeUnfinishedRule();
+    if (silentCpuMs() < firstLimitMs / 2) limitMs *= 2;
+    else if (step === lastStall.step && events === lastStall.events) throw new HangError(rule ?? '');
+    else lastStall = { step, events };
+    return null;
+  };
+}
+
+function runCountingEvents<T>(limitMs: number, work: () => T): { result: { value: T } | null; events: number; silentCpuMs: Clock } {
+  let events = 0;
+  let sampledAt = performance.now();
+  let silentCpuMs = startCpuClock();
+  onHeartbeat(() => {
+    events += 1;
+    if (performance.now() - sampledAt < SAMPLE_MS) return;
+    sampledAt = performance.now();
+    silentCpuMs = startCpuClock();
+  });
+
+  try {
+    const result = runWithTimeout(limitMs, () => ({ value: work() }));
+    return { result, events, silentCpuMs };
+  } finally {
+    onHeartbeat(null);
   }
 }
 
-function clocks(): { readonly cpuMs: number; readonly wallMs: number } {
-  const { user, system } = process.cpuUsage();
-  return { cpuMs: (user + system) / 1000, wallMs: performance.now() };
+/** Calls `work`, and throws a HangError if it hangs. Interrupted work can't continue, so work that was only slow starts over with more time. */
+export function runWithWatchdog<T>(work: () => T, firstLimitMs = FIRST_LIMIT_MS): T {
+  const watch = makeWatchdog(firstLimitMs);
+  for (;;) {
+    const result = watch(work);
+    if (result !== null) return result.value;
+  }
 }
 
 export const NODE_CHUNK_HOST: ChunkHost = {

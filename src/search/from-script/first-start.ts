@@ -43,17 +43,13 @@ export function makeFirstStartRunner(
   let clean: CleanStart | null = null;
   return (seed, options) => {
     if (seed % SEEDS_PER_EXTRA_RUN !== 0) return null;
-    const { moments, mishaps } = (clean ??= playCleanStart(scenario, runOptions, options));
+    const { moments, mishaps } = (clean ??= playCleanStart(scenario, runOptions));
     if (moments.length === 0) return null;
     const below = makeRandomInt(makeKey(`first start ${seed}`), STREAM);
     const moment = pickFrom(below, moments);
     const script = watchScript(scenario);
-    const onEvent: ContinuationOptions['onEvent'] = (world) => {
-      script.onEvent(world);
-      options.onEvent?.(world);
-    };
-    const start = playToEvent(scenario, runOptions, moment.event, ({ world }) => onEvent(world));
-    const run = openContinuation(start, { ...options, onEvent });
+    const start = playToEvent(scenario, runOptions, moment.event, ({ world }) => script.onEvent(world));
+    const run = openContinuation(start, { ...options, onEvent: script.onEvent });
     disturbProcess(run, moment.victim, below);
     const result = summarizeRun(run, APPLICATION_STRATEGY);
     const isSetUp = script.mishaps.every((each) => isHarmless(each, scenario) || mishaps.some(({ line }) => line === each.line));
@@ -66,13 +62,12 @@ function isHarmless({ line }: Mishap, { lines }: Scenario): boolean {
   return lines.slice(lines.indexOf(line)).every(({ verb }) => isControlVerb(verb));
 }
 
-function playCleanStart(scenario: Scenario, runOptions: RunOptions, { onEvent }: ContinuationOptions): CleanStart {
+function playCleanStart(scenario: Scenario, runOptions: RunOptions): CleanStart {
   const moments = new Map<string, Moment>();
   const script = watchScript(scenario);
   const observe = (ensemble: Ensemble): void => {
     const { world } = ensemble;
     script.onEvent(world);
-    onEvent?.(world);
     for (const kind of notesOf(world.record).flatMap((note) => momentKind(note) ?? [])) {
       const actor = listProcesses(ensemble).find(({ node, program }) => node === world.record.node && program !== undefined);
       if (actor !== undefined && !moments.has(momentKey(actor, kind)))

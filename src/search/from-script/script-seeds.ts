@@ -1,7 +1,6 @@
 /** Runs the seeds of a hunt from a script. A counterexample is the scenario itself, with the hunt's actions added as clicks. */
 import { formatDuration } from '../../base/duration.ts';
 import { VERSION } from '../../base/version.ts';
-import type { World } from '../../kernel/world.ts';
 import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
@@ -9,7 +8,6 @@ import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import type { Counterexample, HuntSettings, SeedRunner } from '../hunt/campaign.ts';
 import { counterexampleEndUs } from '../hunt/counterexample.ts';
-import { reportProgress } from '../hunt/observations.ts';
 import { selectedMutations } from '../hunt/required-mutations.ts';
 import { findResponsibleBugs } from '../hunt/responsible-bugs.ts';
 import { clicksOf, countSteps, isRecoveryLine, readRunKeys, withKey, type PlainMapping } from '../shrink/document.ts';
@@ -33,13 +31,12 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
   const withStart = shareStartingPoint();
   const disturbStart =
     settings.skipsFirstStart !== true && runsPrograms(scenario.document) ? makeFirstStartRunner(scenario, options) : null;
-  return (seed, onProgress = () => undefined) => {
-    const onEvent = reportProgress(onProgress);
+  return (seed) => {
     const usual = withStart(
-      () => playScript(scenario, options, ({ world }) => onEvent(world)),
-      (start) => continueAtRandom(start, seed, { strategy, properties, onEvent }),
+      () => playScript(scenario, options),
+      (start) => continueAtRandom(start, seed, { strategy, properties }),
     );
-    const extra = usual.violation === null ? (disturbStart?.(seed, { properties, onEvent }) ?? null) : null;
+    const extra = usual.violation === null ? (disturbStart?.(seed, { properties }) ?? null) : null;
     const result =
       extra === null
         ? usual
@@ -53,7 +50,7 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
     const whole = { ...withMutations(counterexampleDocument(scenario, extra ?? usual, violation), added), preset };
     const blaming = findResponsibleBugs(toScenario(whole), {}, violation);
     let step = blaming.next();
-    for (; step.done !== true; step = blaming.next()) onProgress();
+    while (step.done !== true) step = blaming.next();
     const mutations = step.value ?? bugs;
     const find: Counterexample = {
       property: violation.property,
@@ -64,8 +61,8 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
       eventsInRun: violation.event,
       deviations: countSteps(whole),
       repro:
-        writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation, onEvent) ??
-        writeIfReproduced(whole, violation, onEvent),
+        writeIfReproduced({ ...withMutations(whole, mutations), ...embeddedMutationCode(mutations) }, violation) ??
+        writeIfReproduced(whole, violation),
     };
     return { seed, result, find };
   };
@@ -85,8 +82,8 @@ function toScenario(document: PlainMapping): Scenario {
   return parseScenario(formatScenarioYaml(document), 'found');
 }
 
-function writeIfReproduced(document: PlainMapping, { property }: Violation, onEvent: (world: World) => void): string | null {
-  const { properties, traceHash } = runToEnd(openRun(toScenario(document)), ({ world }) => onEvent(world));
+function writeIfReproduced(document: PlainMapping, { property }: Violation): string | null {
+  const { properties, traceHash } = runToEnd(openRun(toScenario(document)));
   const violated = properties.flatMap(({ violation }) => violation?.property ?? []);
   if (!violated.includes(property)) return null;
   const expect = [...new Set([property, ...violated])].map((violates) => ({ violates }));

@@ -1,5 +1,4 @@
 /** Groups the runs that crashed or hung, so that a bug that affects most runs is reported once. */
-import { pluralize } from '../../base/english.ts';
 import type { Counterexample } from './campaign.ts';
 import type { AbortedRun } from './chunk.ts';
 
@@ -21,11 +20,6 @@ export function unreproducedRun({ seed, property }: Counterexample): AbortedRun 
   return { seed, kind: 'crash', message: `${property} was violated, but Zablab couldn't write a scenario that reproduces it` };
 }
 
-/** Says that a search for harm skipped runs. */
-export function describeCrashes({ runs, message }: { readonly runs: number; readonly message: string }): string {
-  return `${pluralize(runs, 'run')} of the search for harm failed, and didn't count: ${message}`;
-}
-
 /** Merges groups whose messages differ only in numbers and paths. */
 export function mergeAbortedRunGroups(groups: readonly AbortedRunGroup[]): AbortedRunGroup[] {
   const merged = new Map<string, AbortedRunGroup>();
@@ -39,9 +33,9 @@ export function mergeAbortedRunGroups(groups: readonly AbortedRunGroup[]): Abort
 }
 
 export function hangsTooOften(groups: readonly AbortedRunGroup[]): boolean {
-  return groups.some(({ kind, seeds }) => kind === 'hang' && seeds.length >= ABORTED_SEEDS_MAX);
+  return groups.flatMap(({ kind, seeds }) => (kind === 'hang' ? seeds : [])).length >= ABORTED_SEEDS_MAX;
 }
 
 export function abortedGroupTitle({ kind, message }: AbortedRunGroup): string {
-  return kind === 'hang' ? 'Hang: a step of the simulation never returned' : `Crash: ${message}`;
+  return kind === 'hang' ? `Hang: ${message || 'a step of the simulation never returned'}` : `Crash: ${message}`;
 }

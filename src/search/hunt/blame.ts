@@ -6,12 +6,12 @@ import { activeMutationIds } from '../shrink/mutations.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../shrink/shrink.ts';
 import type { Counterexample } from './campaign.ts';
 
-/** Minimizes a counterexample until it needs only one bug, or as far as possible. Calls `onProgress` after each run. */
-export function minimizeBlame(find: Counterexample, onProgress: () => void): Counterexample {
+/** Minimizes a counterexample until it needs only one bug, or as far as possible. */
+export function minimizeBlame(find: Counterexample): Counterexample {
   const job = find.repro === null ? null : prepareShrinkJob(find.repro, `${find.property}.yaml`);
   if (job === null) return find;
   const needsSeveral = (): boolean => activeMutationIds(job.shrinking.best).length > 1;
-  while (needsSeveral() && job.passes.next().done !== true) onProgress();
+  while (needsSeveral() && job.passes.next().done !== true) continue;
   const { text, deviations, result } = currentShrinkResult(job);
   return { ...find, mutations: result.mutations, repro: text, deviations };
 }

@@ -22,11 +22,14 @@ export interface ChunkTask {
 export interface AbortedRun {
   readonly seed: number;
   readonly kind: 'crash' | 'hang';
-  /** The exception of a crash. Empty for a hang. */
+  /** The exception of a crash. For a hang, it names the user's rule that didn't return, or is empty. */
   readonly message: string;
   /** Set if the error is in the user's code or scenario. 0 if its line is unknown. */
   readonly line?: number | undefined;
 }
+
+/** What a host throws for work that it had to stop. */
+export class HangError extends Error {}
 
 export interface ChunkReport {
   readonly settings: HuntSettings;
@@ -43,8 +46,8 @@ export interface ChunkReport {
 export interface ChunkHost {
   /** Returns the time in milliseconds. It affects only `wallMs`. */
   readonly now: () => number;
-  /** Calls `run`, which calls `onProgress` every few milliseconds unless it hangs. Returns null if it hangs. `expectedMs` announces long work. */
-  readonly supervise: <T extends object>(run: (onProgress: () => void) => T, seed: number, expectedMs?: number) => T | null;
+  /** Calls `run`, and throws a HangError if it hangs. `expectedMs` announces long work. */
+  readonly supervise: <T>(run: () => T, seed: number, expectedMs?: number) => T;
   readonly onRun?: (ran: FinishedRun) => void;
 }
 
@@ -59,13 +62,7 @@ export function runChunk({ settings, first, last }: ChunkTask, { now, supervise,
   // A hang takes seconds to detect, so the caller gets to check its budget after each one.
   while (done < last && find === null && aborted.at(-1)?.kind !== 'hang') {
     const seed = ++done;
-    const ran: FinishedRun | AbortedRun = runCatchingCrash(seed, () =>
-      supervise((onProgress) => runSeed(seed, onProgress), seed, expectedMs),
-    ) ?? {
-      seed,
-      kind: 'hang',
-      message: '',
-    };
+    const ran = runCatchingCrash(seed, () => supervise(() => runSeed(seed), seed, expectedMs));
     if ('kind' in ran) {
       totals.runs += 1;
       aborted.push(ran);
@@ -84,8 +81,8 @@ const MINIMIZING_MS = 120_000;
 /** Returns the counterexample unchanged if a smaller script crashes or hangs. */
 function withMinimalBlame(find: Counterexample, supervise: ChunkHost['supervise']): Counterexample {
   if (find.mutations.length < 2) return find;
-  const minimized = runCatchingCrash(find.seed, (seed) => supervise((onProgress) => minimizeBlame(find, onProgress), seed, MINIMIZING_MS));
-  return minimized === null || 'message' in minimized ? find : minimized;
+  const minimized = runCatchingCrash(find.seed, (seed) => supervise(() => minimizeBlame(find), seed, MINIMIZING_MS));
+  return 'message' in minimized ? find : minimized;
 }
 
 /** Runs a seed, and returns an exception as the result of that run. */
@@ -94,6 +91,7 @@ export function runCatchingCrash<T>(seed: number, run: (seed: number) => T): T |
     return run(seed);
   } catch (error) {
     if (error instanceof HeapFullError) throw error;
+    if (error instanceof HangError) return { seed, kind: 'hang', message: error.message };
     if (error instanceof InputError) return { seed, kind: 'crash', message: error.message, line: error.place.line };
     return { seed, kind: 'crash', message: String(error) };
   }

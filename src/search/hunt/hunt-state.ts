@@ -50,8 +50,12 @@ export interface HuntCounterexample extends Counterexample {
   readonly brokenRule: string | null;
   /** Number of runs that looked for the harm of a broken rule and found none. */
   readonly harmlessRuns: number;
+  /** Set if that search was stopped, or gave up, before its last run. */
+  readonly isHarmSearchUnfinished?: boolean | undefined;
   /** Runs of that search that crashed, and the first one's error. */
   readonly crashes?: (Pick<AbortedRun, 'message' | 'line'> & { readonly runs: number }) | undefined;
+  /** Why minimizing gave up, if it did. */
+  readonly minimizingFailure?: string | undefined;
   /** If the violation needs a bug of the user's own, whether `repro` contains its code. Added when the hunt ends. */
   readonly includesCode?: boolean | undefined;
 }

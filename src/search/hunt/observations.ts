@@ -128,12 +128,3 @@ export function incrementTally(tally: Tally, name: string): void {
 export function addTally(into: Tally, from: ReadonlyMap<string, number>): void {
   for (const [name, n] of from) into.set(name, (into.get(name) ?? 0) + n);
 }
-
-const PROGRESS_EVENTS = 512;
-
-/** Returns an event handler that calls `onProgress` often enough to show that the run doesn't hang. */
-export function reportProgress(onProgress?: () => void): (world: World) => void {
-  return ({ events }) => {
-    if (events % PROGRESS_EVENTS === 1) onProgress?.();
-  };
-}

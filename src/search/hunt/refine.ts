@@ -6,7 +6,7 @@ import { unreproducedRun } from './aborted-runs.ts';
 import type { HuntSettings } from './campaign.ts';
 import { runCatchingCrash, type AbortedRun } from './chunk.ts';
 import { needsHarmSearch } from './harm-level.ts';
-import { searchForHarm, showsHarm, type HarmRunResult } from './harm.ts';
+import { searchForHarm, showsHarm, type HarmRunResult, type HarmSearch } from './harm.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 import { startCounterexampleShrinker } from './shrink-counterexample.ts';
 
@@ -34,7 +34,7 @@ interface RefinementOptions {
 
 /** `steps` does the work, and yields after each run. */
 export function startRefinement(
-  found: HuntCounterexample,
+  { minimizingFailure: _, ...found }: HuntCounterexample,
   settings: HuntSettings,
   { minimizes = true, isLate = () => false }: Partial<RefinementOptions> = {},
 ): { refinement: Refinement; steps: Generator<void> } {
@@ -64,17 +64,21 @@ function* refine(
   refinement.result = () => refined;
 }
 
-function* extend(refinement: Refinement, found: HuntCounterexample, search: Generator<HarmRunResult>): Generator<void, HuntCounterexample> {
+function* extend(refinement: Refinement, found: HuntCounterexample, search: HarmSearch): Generator<void, HuntCounterexample> {
   // A resumed hunt repeats the same runs.
   const { crashes: _, ...fresh } = found;
-  refinement.extended = { ...fresh, harmlessRuns: 0 };
+  refinement.extended = { ...fresh, harmlessRuns: 0, isHarmSearchUnfinished: true };
   refinement.result = () => refinement.extended;
   for (let runs = 0; ; runs++) {
     refinement.progress = { stage: 'extending', runs, deviations: found.deviations };
     yield;
     const step = runCatchingCrash(found.seed, () => search.next());
     if ('message' in step) return withRunResult(refinement.extended, step);
-    if (step.done === true) return refinement.extended;
+    if (step.done === true) {
+      const { isHarmSearchUnfinished: _unfinished, ...finished } = refinement.extended;
+      if (step.value === 'finished') refinement.extended = finished;
+      return refinement.extended;
+    }
     refinement.extended = withRunResult(refinement.extended, step.value);
   }
 }
@@ -92,21 +96,33 @@ function withCrash(found: HuntCounterexample, { message, line }: Pick<AbortedRun
   return { ...found, crashes: { message, line, ...found.crashes, runs: (found.crashes?.runs ?? 0) + 1 } };
 }
 
+/** Records why a refinement gave up. `reason` is a clause, such as "a run hung." */
+export function withRefinementFailure(best: HuntCounterexample, stage: RefinementProgress['stage'], reason: string): HuntCounterexample {
+  if (stage === 'minimizing') return { ...best, minimizingFailure: reason };
+
+  const { crashes } = best;
+  const message = crashes === undefined ? reason : `${crashes.message.replace(/\.$/, '')}. Then ${reason}`;
+  return { ...best, isHarmSearchUnfinished: true, crashes: { ...crashes, runs: (crashes?.runs ?? 0) + 1, message } };
+}
+
 function* minimize(refinement: Refinement, found: HuntCounterexample, settings: HuntSettings): Generator<void> {
   refinement.result = () => found;
   refinement.progress = { stage: 'minimizing', runs: 0, deviations: found.deviations };
   const shrinker = startCounterexampleShrinker({ ...found, seed: found.reproSeed }, settings);
   if (shrinker === null) return;
   const { smallest, passes } = shrinker;
-  refinement.result = () => {
+  const smallestSoFar = (): HuntCounterexample => {
     const { text, deviations, result } = currentShrinkResult(smallest.open);
     const [mutation = null] = result.mutations;
     return { ...found, reproSeed: smallest.find.seed, mutations: result.mutations, mutation, repro: text, deviations };
   };
+  // Until something is gone, the file mustn't call itself minimized.
+  refinement.result = () => (countSteps(smallest.open.shrinking.best) < found.deviations ? smallestSoFar() : found);
+
   for (const _ of passes) {
     refinement.progress = { stage: 'minimizing', runs: smallest.runs, deviations: countSteps(smallest.open.shrinking.best) };
     yield;
   }
-  const minimized = { ...refinement.result(), shrunk: true, deviationsBefore: smallest.open.from };
+  const minimized = { ...smallestSoFar(), shrunk: true, deviationsBefore: smallest.open.from };
   refinement.result = () => minimized;
 }

@@ -47,7 +47,7 @@ test('a hunt reports an endless loop with its seed and continues', () => {
   const folder = newFolder();
   const argv = [...huntWith('for (;;);', folder), '--seeds', `${FIRST}..${SECOND - 1}`, '--jobs', '1'];
   const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' });
-  expect(stdout).toMatch(new RegExp(`Hang: .*\\n  seed ${FIRST} `));
+  expect(stdout).toMatch(new RegExp(`Hang: [^]*voteBeats\\s+doesn't[^]*\\n  seed ${FIRST} `));
   expect(status).toBe(1);
   expect(SECOND - FIRST).toBeGreaterThan(1);
   expect(saved(folder)).toMatchObject({ runs: SECOND - FIRST, complete: true });

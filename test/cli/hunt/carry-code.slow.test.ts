@@ -89,7 +89,8 @@ test('a rule that hangs during the search for harm ends it, and the broken rule 
   const file = join(newFolder(), 'hangs.mjs');
   writeFileSync(file, 'export const commits = (_, acks) => { while (acks[0] === 1); return true; };');
   const { code, out } = await zablab(['hunt', '--bug', file, '--runs', '100', '--jobs', '1']);
-  expect(out).toMatch(/A server broke a rule[^]*a run hung[^]*infinite\s+loop/);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/A server broke a rule.*a run hung.*commits doesn't return/);
+  expect(out).not.toMatch(/showed no harm|To search longer/);
   expect(code).toBe(1);
 });
 
@@ -105,7 +106,7 @@ test('a search for harm that runs out of memory after a rule has thrown reports 
     }`,
   );
   const { out } = await zablab(['hunt', '--bug', file, '--runs', '1', '--jobs', '1']);
-  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/2 runs of the search for harm failed.* oh\b.*\. Then a run hung or ran out of memory/);
+  expect(out.replaceAll(/\s+/g, ' ')).toMatch(/2 runs of the search for harm failed.* oh\b.*\. Then a run ran out of memory/);
 });
 
 test("a search for harm whose runs all failed isn't reported as skipped", async () => {

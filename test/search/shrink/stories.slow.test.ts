@@ -53,7 +53,7 @@ test("minimizing removes the load and the settings that didn't matter", () => {
 test('"Minimized from" counts the run that was minimized, if that replaced the one that was found', () => {
   const settings = settingsFor('ephemerals-not-deleted', { properties: ['I-EPH'] });
   const hunt = makeHunt({ settings, first: 33, last: 100, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
-  const host = { now: () => 0, supervise: <T>(run: (onProgress: () => void) => T): T => run(() => undefined) };
+  const host = { now: () => 0, supervise: <T>(run: () => T): T => run() };
   for (let task = nextChunkTask(hunt); task !== null; task = nextChunkTask(hunt)) addChunkReport(hunt, runChunk(task, host), task, 0);
   const found = hunt.found[0]!;
   const { refinement, steps } = startRefinement(found, settings, { minimizes: true });

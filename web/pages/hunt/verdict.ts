@@ -2,6 +2,7 @@
 import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { getsLongSearch, majorityNotes } from '../../../src/search/hunt/own-change.ts';
 import { describeFindings } from '../../../src/search/hunt/program-findings.ts';
+import { describeBrokenRule } from '../../../src/search/hunt/refinement-text.ts';
 import { VERDICT_TEXT } from '../../text/hunt.ts';
 import { isSearching, rankCards, type HuntViewState } from './hunt-store.ts';
 
@@ -46,7 +47,7 @@ function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
   if (progress === 'waits' || progress?.stage === 'extending') return closed(VERDICT_TEXT.seekingHarm);
   if (progress !== null) return closed(VERDICT_TEXT.minimizing);
   const level = harmLevelOf(refined);
-  if (level === 'rule') return { title: VERDICT_TEXT.ruleOnly(refined.harmlessRuns), isOpen: true };
+  if (level === 'rule') return { title: describeBrokenRule(refined), isOpen: true };
   const isBlamed = target === 'change' && refined.mutations.length > 0;
   return { title: isBlamed ? VERDICT_TEXT.harms[level] : VERDICT_TEXT.found(1, phase === 'running'), isOpen: level === 'state' };
 }

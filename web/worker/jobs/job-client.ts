@@ -1,6 +1,7 @@
 /** The page's handle on a job worker. A worker that dies is replaced and its job restarted; jobs are deterministic, so the result is the same. */
 import type { FromJobWorker, JobKind, Jobs } from './jobs.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
+import { watchSilence } from '../silence.ts';
 
 /** Handle on one job worker. It runs one job at a time. */
 export interface JobClient {
@@ -25,19 +26,19 @@ interface RunningJob {
   readonly onFailed: (error: Error) => void;
 }
 
-/** Milliseconds without a message after which the worker of a job counts as dead. */
-const SILENCE_MS = 60_000;
-/** The silence timeout for a hunt's chunk once it has started. It's shorter because a chunk reports progress every few milliseconds. */
-const CHUNK_SILENCE_MS = 4000;
+/** Seconds without a message after which the worker of a job counts as dead. */
+const SILENCE_SECONDS = 60;
+/** The same once a hunt's chunk has started, which does nothing but simulate. It doubles with each attempt, in case the computer is only slow. */
+const CHUNK_SILENCE_SECONDS = 4;
 const ATTEMPTS = 3;
 
 export function startJobClient(): JobClient {
   let worker: Worker | null = null;
   let job: RunningJob | null = null;
-  let timer = 0;
+  let stopWatching: (() => void) | undefined;
 
   const discard = (): void => {
-    clearTimeout(timer);
+    stopWatching?.();
     worker?.terminate();
     worker = null;
   };
@@ -48,14 +49,15 @@ export function startJobClient(): JobClient {
     if (job.left > 0) begin(job);
     else job.onFailed(new Error(why));
   };
-  const watch = (ms = SILENCE_MS): void => {
-    clearTimeout(timer);
-    timer = window.setTimeout(() => die(JOB_FAILURES.silent), ms);
+  const watch = (seconds = SILENCE_SECONDS): void => {
+    stopWatching?.();
+    stopWatching = watchSilence(seconds, () => die(JOB_FAILURES.silent));
   };
   const onMessage = (data: FromJobWorker): void => {
-    watch(job?.message.kind === 'chunk' ? CHUNK_SILENCE_MS : SILENCE_MS);
+    watch(job?.message.kind === 'chunk' ? CHUNK_SILENCE_SECONDS * 2 ** (ATTEMPTS - job.left) : SILENCE_SECONDS);
+    if (data.type === 'busy') return;
     if (data.type === 'sign') return job?.onSign(data.sign);
-    clearTimeout(timer);
+    stopWatching?.();
     const done = job;
     job = null;
     if (data.type === 'done') done?.onDone(data.result);

@@ -1,5 +1,5 @@
 /** Worker that runs one job at a time, each until it is done or canceled. */
-import { runChunk } from '../../../src/search/hunt/chunk.ts';
+import { HangError, runChunk } from '../../../src/search/hunt/chunk.ts';
 import { mergeCoverage, makeStateCoverage } from '../../../src/search/hunt/coverage.ts';
 import { findDecisiveEvent } from '../../../src/explain/divergence/decisive-difference.ts';
 import { extractHuntBase } from '../../../src/search/strategies/base-scenario.ts';
@@ -17,6 +17,7 @@ import { isApplication } from '../../../src/simulation/application-rules.ts';
 import { reportedInvariant } from '../../../src/simulation/outcome.ts';
 import { openRun } from '../../../src/simulation/run-scenario.ts';
 import { JOB_FAILURES } from '../../text/jobs.ts';
+import { sendHeartbeats } from '../heartbeat.ts';
 import { loadSandboxIfNeeded } from '../load-sandbox.ts';
 import { readRun } from '../read-run.ts';
 import type {
@@ -54,7 +55,11 @@ const JOB_HANDLERS: JobHandlers = {
   chunk: (task, sign) =>
     runChunk(task, {
       now: () => performance.now(),
-      supervise: (run, seed) => (seed === task.hangsAt ? null : run(() => sign(seed))),
+      supervise: (run, seed) => {
+        if (seed === task.hangsAt) throw new HangError();
+        sign(seed);
+        return run();
+      },
       onRun: ({ result, find }) => {
         const newStates = [...result.coverage].filter((state) => !seen.has(state));
         const isNew = mergeCoverage(seen, result.coverage) > 0;
@@ -149,6 +154,8 @@ async function runSteps(steps: Generator<void>, sign: () => void): Promise<boole
 function post(message: FromJobWorker): void {
   self.postMessage(message, { transfer: [] });
 }
+
+sendHeartbeats(() => post({ type: 'busy' }));
 
 self.addEventListener('message', ({ data }: MessageEvent<ToJobWorker>) => {
   if (data.kind === 'enough') isCanceled = true;

@@ -115,6 +115,7 @@ export type ToJobWorker =
   | { readonly kind: 'enough' };
 
 export type FromJobWorker =
+  | { readonly type: 'busy' }
   | { readonly type: 'sign'; readonly sign: unknown }
   | { readonly type: 'done'; readonly result: unknown }
   /** Reports an error in the user's text, or a bug in Zablab. */

@@ -1,0 +1,36 @@
+/** Says how far the search for harm and minimizing got, for the command and the Hunt page. */
+import { pluralize } from '../../base/english.ts';
+import type { HuntCounterexample } from './hunt-state.ts';
+
+type RefinementOutcome = Pick<HuntCounterexample, 'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'>;
+
+/** Whether the search for harm made all of its runs, and none showed any. */
+export function showedNoHarm({ harmlessRuns, isHarmSearchUnfinished }: RefinementOutcome): boolean {
+  return harmlessRuns > 0 && isHarmSearchUnfinished !== true;
+}
+
+/** Returns the start of a sentence about a broken rule that no run has extended into harm. */
+export function describeBrokenRule(outcome: RefinementOutcome): string {
+  const { harmlessRuns, isHarmSearchUnfinished, crashes } = outcome;
+  const opening = 'A server broke a rule, but';
+
+  if (showedNoHarm(outcome)) return `${opening} ${pluralize(harmlessRuns, 'more run')} showed no harm`;
+  if (harmlessRuns > 0) return `${opening} the search for harm stopped early, after ${pluralize(harmlessRuns, 'run')}`;
+  if (crashes !== undefined || isHarmSearchUnfinished === true) return `${opening} no run of the search for harm finished`;
+  return `${opening} the hunt didn't search for harm to a client`;
+}
+
+/** Returns a sentence about a search that has found nothing worse, if it says anything. */
+export function describeWorseHarm(outcome: RefinementOutcome): string[] {
+  if (outcome.isHarmSearchUnfinished === true) return ['The search for worse harm stopped early.'];
+  return showedNoHarm(outcome) ? [`The search for worse harm found none in ${pluralize(outcome.harmlessRuns, 'more run')}.`] : [];
+}
+
+export function describeRefinementFailures({ crashes, minimizingFailure }: RefinementOutcome): string[] {
+  return [
+    ...(crashes === undefined
+      ? []
+      : [`${pluralize(crashes.runs, 'run')} of the search for harm failed, and didn't count: ${crashes.message}`]),
+    ...(minimizingFailure === undefined ? [] : [`Minimizing gave up because ${minimizingFailure}`]),
+  ];
+}
