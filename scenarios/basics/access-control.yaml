@@ -58,3 +58,4 @@ expect:
   - trace: { note: client-state, state: AUTH_FAILED, at: mallory }
   - /vault/diary = bob was here on all
   - holds: [I-MONO, I-FIFO]
+begin: /vault/diary exists on all && alice is idle

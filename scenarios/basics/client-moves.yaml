@@ -40,3 +40,4 @@ expect:
   - trace: { note: client-expired }
     times: 0
   - holds: [I-MONO, I-SESS]
+begin: /a = 1 on leader && alice is idle

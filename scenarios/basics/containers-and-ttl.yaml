@@ -42,3 +42,4 @@ script:
     within: 5s
 expect:
   - same tree on all
+begin: /locks/a exists on all && alice is idle

@@ -38,3 +38,4 @@ expect:
   - /n = 4 on s3, s4
   - trace: { note: committed, acks: "s3, s4" }
   - trace: { note: config-activated, at: s4, members: "s2, s3, s4" }
+begin: /n = 0 on leader && bob is idle

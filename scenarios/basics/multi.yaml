@@ -36,3 +36,4 @@ expect:
   - /accounts/checked exists on all
   - /accounts/log-0000000003 exists on all
   - same tree on all
+begin: all serving && alice is connected

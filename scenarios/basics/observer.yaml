@@ -32,3 +32,4 @@ expect:
   - trace: { note: committed, acks: s4 }
     times: 0
   - trace: { note: delivered, zxid: "1.2", at: s4 }
+begin: all serving && alice is connected

@@ -55,3 +55,4 @@ expect:
     times: 1
   - trace: { note: client-event, path: /config/colour, at: alice }
     times: 3
+begin: /app exists on leader && bob is idle

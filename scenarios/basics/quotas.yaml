@@ -44,3 +44,4 @@ script:
 expect:
   - /zookeeper/quota/app missing on all
   - same tree on all
+begin: /app/b exists on leader && alice is idle

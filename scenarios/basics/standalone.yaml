@@ -37,3 +37,4 @@ expect:
   - /motd = still here on all
   - { trace: { note: election-started }, times: 0 }
   - holds: [I-LOSS, I-AGR]
+begin: all serving && alice is connected

@@ -34,3 +34,4 @@ script:
 expect:
   - violates: I-LOSS
   - /orders = 1 on all
+begin: /orders = 2 on leader && alice is idle

@@ -48,3 +48,4 @@ expect:
     times: 1
   - trace: { note: snapshot-installed, at: s1, zxid: "1.10" }
     times: 1
+begin: /a = 8 on leader && alice is idle

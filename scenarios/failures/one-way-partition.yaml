@@ -35,3 +35,4 @@ expect:
       - { note: established, epoch: 2 }
       - { note: left-role, at: deaf, why: no-quorum }
   - holds: [I-LEAD, I-LOSS]
+begin: /a = 1 on leader && alice is idle

@@ -52,3 +52,4 @@ expect:
   - violates: I-SYNC
   - holds: I-LIN
   - same tree on all
+begin: bob is connected to young

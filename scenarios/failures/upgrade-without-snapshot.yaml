@@ -35,3 +35,4 @@ script:
 expect:
   - violates: I-BOOT
   - /a = 1 on all
+begin: /a = 1 on all && all serving

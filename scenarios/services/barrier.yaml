@@ -57,3 +57,4 @@ script:
 expect:
   - /start missing on all
   - holds: [I-WORD, I-WLOST]
+begin: /barrier exists on leader && keeper is idle

@@ -41,3 +41,4 @@ expect:
   - trace: { note: client-event, path: /config, at: app }
     times: 2
   - holds: [I-WLOST, I-WORD]
+begin: /config exists on leader && operator is idle

@@ -44,3 +44,4 @@ script:
     expect: /group/m2
 expect:
   - holds: [I-EPH, I-WORD, I-WLOST]
+begin: /group exists on leader && watcher is idle

@@ -55,3 +55,4 @@ expect:
   - trace: { note: client-event, at: p3 }
     times: 1
   - holds: [I-EPH, I-LOSS, I-WLOST]
+begin: /election has 3 children && p3 is idle

@@ -41,3 +41,4 @@ expect:
     times: '1'
   - trace: { note: client-expired, at: bob }
   - same tree on all
+begin: all serving && alice is connected && bob is connected

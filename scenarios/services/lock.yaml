@@ -54,3 +54,4 @@ expect:
   - trace: { note: client-event, at: c }
     times: 1
   - holds: [I-EPH, I-WORD]
+begin: /lock has 3 children && c is idle

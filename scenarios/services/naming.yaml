@@ -36,3 +36,4 @@ expect:
   - trace: { note: client-returned, error: NODEEXISTS }
     times: 1
   - holds: [I-EPH, I-FIFO]
+begin: /services exists on leader && billing is idle

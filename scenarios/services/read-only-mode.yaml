@@ -37,3 +37,4 @@ expect:
   - trace: { note: read-only, at: s1, serving: 'true' }
     times: '1'
   - same tree on all
+begin: /menu = soup on leader && alice is idle

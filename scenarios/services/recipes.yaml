@@ -64,3 +64,4 @@ expect:
   - trace: { note: client-event, at: carol }
     times: 1
   - holds: [I-MUTEX, I-RECIPE, I-EPH]
+begin: /queue exists on leader && alice is idle

@@ -70,3 +70,4 @@ expect:
   - holds: [I-CFG, I-LOSS]
   - trace: { note: config-activated, members: "s1, s2, s6, s7, s8" }
     times: 5+
+begin: /n = 0 on leader && alice is idle

@@ -68,3 +68,4 @@ script:
     expect: "4"
 expect:
   - holds: I-LOSS
+begin: /n = 0 on leader && alice is idle

@@ -24,3 +24,4 @@ expect:
   - trace: { note: snapshot-installed, at: s1, zxid: "1.2" }
     times: 1
   - same tree on all
+begin: all has synced 1.2 && alice is idle

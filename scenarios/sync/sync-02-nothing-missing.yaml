@@ -20,3 +20,4 @@ expect:
   - trace: { note: sync-plan, sid: s1, row: SYNC-02, mode: DIFF, peerLastZxid: "1.2", proposals: 0 }
     times: 1
   - same tree on all
+begin: all has synced 1.2 && alice is idle

@@ -47,3 +47,4 @@ expect:
     times: 1
   - 1.3 not in log of all
   - /a = 1 on all
+begin: witness is off && leader elected

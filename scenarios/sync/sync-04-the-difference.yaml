@@ -28,3 +28,4 @@ expect:
   - /b = 2 on all
   - /a missing on all
   - 1.5 in log of s1
+begin: /b = 2 on leader && alice is idle

@@ -34,3 +34,4 @@ expect:
     times: 1
   - /a = 5 on all
   - same tree on all
+begin: /a = 5 on leader && alice is idle

@@ -34,3 +34,4 @@ expect:
     times: 1
   - all has currentEpoch 3
   - same tree on all
+begin: idle is LOOKING && leader is not idle

@@ -31,3 +31,4 @@ expect:
     times: 1
   - /a = 4 on all
   - same tree on all
+begin: /a = 4 on leader && alice is idle

@@ -47,3 +47,4 @@ expect:
     times: 1
   - /a = 7 on all
   - same tree on all
+begin: /a = 7 on leader && alice is idle

@@ -51,3 +51,4 @@ expect:
     times: 1
   - /a = 2 on others, witness
   - same tree on others, witness
+begin: /a = 2 on leader && bob is idle

@@ -36,3 +36,4 @@ expect:
     times: 1
   - /a = 2 on all
   - same tree on all
+begin: all has synced 1.2

@@ -44,3 +44,4 @@ expect:
     times: 1
   - /a = 1 on all
   - same tree on all
+begin: second is off && leader elected

@@ -24,3 +24,4 @@ expect:
     times: 1
   - /a = 1 on all
   - same tree on all
+begin: /a = 1 on leader && alice is idle

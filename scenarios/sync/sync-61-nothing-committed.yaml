@@ -39,3 +39,4 @@ expect:
     times: 1
   - 1.3 not in log of all
   - same tree on all
+begin: old is off && leader elected

@@ -43,3 +43,4 @@ expect:
     times: 1
   - /a = 2 on all
   - same tree on all
+begin: /a = 2 on leader && alice is idle

@@ -39,3 +39,4 @@ expect:
   - trace: { note: sync-plan, sid: s1, row: SYNC-07, mode: SNAP, peerLastZxid: "1.2", minCommittedLog: "1.8" }
     times: 1
   - same tree on all
+begin: /a = 7 on leader && alice is idle

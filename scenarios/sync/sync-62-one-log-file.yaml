@@ -38,3 +38,4 @@ expect:
   - trace: { note: sync-plan, sid: s1, row: SYNC-05, mode: DIFF, peerLastZxid: "1.2", minCommittedLog: "1.8", proposals: 6 }
     times: 1
   - same tree on all
+begin: /a = 7 on leader && alice is idle

@@ -7,6 +7,12 @@ export function isDemonstration(document: unknown): boolean {
   return has(document, 'begin') && !has(document, 'watch') && !has(document, 'beats') && Array.isArray(script) && has(script.at(-1), 'say');
 }
 
+/** One that opens as a server starts to follow is about the repair of its log. */
+export function isRepairDemonstration(document: unknown): boolean {
+  const begin = valueAt(document, 'begin');
+  return isDemonstration(document) && typeof begin === 'string' && /\bis FOLLOWING\b/.test(begin);
+}
+
 function valueAt(map: unknown, key: string): unknown {
   return typeof map === 'object' && map !== null ? Reflect.get(map, key) : undefined;
 }

@@ -9,7 +9,7 @@ import { parse } from 'yaml';
 import { clientMenu, messageMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
-import { DEMONSTRATIONS } from '../../web/text/now.ts';
+import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS } from '../../web/text/now.ts';
 import { beginBranch } from '../../web/worker/branches.ts';
 import { currentFailedLines } from '../../web/worker/failed-lines.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
@@ -21,6 +21,7 @@ import { repeats } from '../support/sample.ts';
 import { click, flatten, type MenuFault } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
 
+const OFFERED = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()];
 const SEEDS = Array.from({ length: repeats(60, 4) }, (_, i) => i + 1);
 const PRESSES_MAX = 40;
 /** Longer than the timeouts of a script's remaining lines. */
@@ -76,10 +77,10 @@ function findBlemishes(session: Session): string[] {
 test('the built-in scenarios with the form of a demonstration are those that Now offers', () => {
   const ids = readdirSync('scenarios', { recursive: true, encoding: 'utf8' }).flatMap((file) => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
   const found = ids.filter((id) => scenarioText(id).includes('say:') && isDemonstration(parse(scenarioText(id))));
-  expect(found.map((id) => id.replace('\\', '/')).toSorted()).toEqual([...DEMONSTRATIONS.keys()].toSorted());
+  expect(found.map((id) => id.replace('\\', '/')).toSorted()).toEqual(OFFERED.toSorted());
 });
 
-test.for([...DEMONSTRATIONS.keys()])('no action at any step spoils %s', (id) => {
+test.for(OFFERED)('no action at any step spoils %s', (id) => {
   const blemishes = SEEDS.flatMap((seed) => {
     let draws = 0;
     const below = (n: number): number => drawBelow(makeKey(`${id} ${seed}`), streamOf('faults'), draws++, n);

@@ -9,7 +9,7 @@ import { makePacer, offerCaption } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { CAPTION_TEXT } from '../../web/text/captions.ts';
 import { stepText } from '../../web/text/steps.ts';
-import { DEMONSTRATIONS, rowText, summarizeRequest } from '../../web/text/now.ts';
+import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS, rowText, summarizeRequest } from '../../web/text/now.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { findStep } from '../../web/worker/live/steps.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
@@ -57,7 +57,7 @@ function foldedRows(session: Session): string[] {
 }
 
 test('Next alone tells each demonstration, and the rows retell it', async () => {
-  const told = [...DEMONSTRATIONS.keys()].map((id) => {
+  const told = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()].map((id) => {
     const session = open(id);
     expect(foldedRows(session)).toEqual([]);
     const captions = pressNext(session);

@@ -4,8 +4,7 @@ import { describeLeftRole } from '../../src/text/narration/zab.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';
-import type { Absence } from '../../src/ensemble/health.ts';
-import type { Condition } from '../../src/view/live/status.ts';
+import type { AbsentServer, Condition, Favorite } from '../../src/view/live/status.ts';
 import type { VoteSwitch } from '../../src/view/live/steps.ts';
 import type { LiveViewModel } from '../../src/view/live/view-model.ts';
 import type { Narration } from '../../src/view/timeline/event-list.ts';
@@ -94,13 +93,20 @@ function stateText({ condition, flow, latencyUs, isLeaderNew, application }: Liv
   return latencyUs === null ? state : `${state} ${hasTakenOver ? 'They' : 'Writes'} take about ${timeSpanText(latencyUs)}.`;
 }
 
-const ABSENCES: Readonly<Record<Absence, string>> = {
+const ABSENCES: Readonly<Record<AbsentServer['why'], string>> = {
   down: 'down',
   paused: 'paused',
   'cut-off': 'cut off',
   looking: 'looking for a leader',
   joining: 'catching up',
   behind: 'behind',
+  diverged: 'out of sync',
+};
+
+const FAVORITE_WAITS: Readonly<Record<Favorite['awaits'], string>> = {
+  votes: 'has enough votes, but is still waiting to receive them',
+  'better-vote': 'has enough votes, and is waiting a moment in case a better one arrives',
+  followers: 'has won, and is waiting for a quorum to synchronize with it',
 };
 
 const NUMBERS = ['three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
@@ -116,7 +122,8 @@ export function conditionText(condition: Condition, time: number): string {
     case 'unnoticed':
       return `${condition.leader} has lost its quorum, but nobody has noticed yet.`;
     case 'electing':
-      return 'No leader has a quorum yet.';
+      if (condition.favorite === null) return 'No leader has a quorum yet.';
+      return `${condition.favorite.name} ${FAVORITE_WAITS[condition.favorite.awaits]}.`;
     case 'reconnecting':
       return `${condition.leader} leads, and ${listText(condition.clients, 'client')} ${isOrAre(condition.clients)} trying to reconnect.`;
     default:

@@ -2,9 +2,11 @@
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { zxidText } from '../../src/base/zxid.ts';
 import type { ZxidRange } from '../../src/view/logs/collapse.ts';
-import type { LogColumn, LogRow, TxnSummary } from '../../src/view/logs/view-model.ts';
+import type { LogColumn, LogRow, LogRowCell, TxnSummary } from '../../src/view/logs/view-model.ts';
 import type { LogDivergence, LogStatus } from '../../src/view/logs/status.ts';
 import type { LogCell } from '../../src/view/logs/segments.ts';
+import type { CellRepair, RepairStatus } from '../../src/view/logs/repair.ts';
+import { gapText } from './rejoin.ts';
 
 export const LOGS_TEXT = {
   table: 'Transaction logs by server and zxid',
@@ -14,6 +16,7 @@ export const LOGS_TEXT = {
   newest: 'Jump to newest',
   fold: 'Fold ranges',
   earlier: 'Show earlier',
+  agreed: (isOver: boolean): string => (isOver ? 'differed from here' : 'the same up to here'),
 } as const;
 
 export const LOG_LEGEND_TEXT = {
@@ -54,7 +57,11 @@ const VERBS: Partial<Record<TxnSummary['type'], string>> = {
 };
 
 /** A column's heading: the operation, and what it acts on. A narrow column has room only for the znode's name. */
-export function describeColumn({ from, to, txn }: LogColumn, isWide: boolean): { readonly verb: string; readonly object: string } {
+export function describeColumn(
+  { from, to, txn }: LogColumn,
+  isWide: boolean,
+  hasData = true,
+): { readonly verb: string; readonly object: string } {
   if (txn === null) return { verb: '', object: from === to ? '' : records(to - from + 1) };
   const { type, client, paths, data } = txn;
   const [path] = type === 'closeSession' ? [] : paths;
@@ -62,7 +69,7 @@ export function describeColumn({ from, to, txn }: LogColumn, isWide: boolean): {
   if (path === undefined) return { verb, object: client };
   // A sequence number's leading zeros would crowd out the digits that matter.
   const name = (path.slice(path.lastIndexOf('/') + 1) || path).replace(/0{4,}(?=\d{2,6}$)/, '…');
-  return { verb, object: `${isWide ? path : name} ${data}`.trim() };
+  return { verb, object: `${isWide ? path : name} ${hasData ? data : ''}`.trim() };
 }
 
 export function columnTitle(column: LogColumn): string {
@@ -82,8 +89,21 @@ const STORAGE: Readonly<Record<LogCell['storage'], string>> = {
   obsolete: 'never committed, and superseded by a snapshot',
 };
 
-export function cellText({ storage, committed, applied, isDiverged }: LogCell): string {
-  return [STORAGE[storage], committed && 'committed', applied && 'applied', isDiverged && 'diverged']
+const REPAIRS: Readonly<Record<CellRepair, string>> = {
+  extra: 'not in the leader’s history',
+  missing: 'missing',
+  arrived: 'just received',
+  replaced: 'just received in a snapshot',
+};
+
+export function cellText({ storage, committed, applied, isDiverged, repair }: LogRowCell): string {
+  return [
+    STORAGE[storage],
+    committed && 'committed',
+    applied && 'applied',
+    isDiverged && 'diverged',
+    repair !== undefined && REPAIRS[repair],
+  ]
     .filter((part) => part !== false)
     .join(', ');
 }
@@ -100,6 +120,15 @@ export function cellShortLabel({ storage, committed, applied }: LogCell, isDown:
   return applied ? '' : 'committed';
 }
 
+/** While a server rejoins, cells show their values, so that the logs can be compared. Returns null to keep the usual word. */
+export function cellRepairLabel({ storage, repair }: LogRowCell, { txn, isConflict }: LogColumn): string | null {
+  if (repair === 'missing') return 'missing';
+  if (repair === 'replaced') return 'snapshot';
+  if (storage === 'absent' || storage === 'lost' || storage === 'snapshot') return null;
+  if (txn !== null && txn.data !== '' && !isConflict) return txn.data;
+  return repair === undefined ? null : { extra: 'extra', arrived: 'received' }[repair];
+}
+
 export const cellTitle = (server: string, column: ZxidRange, state: string): string => `${server}, ${zxidRangeText(column)}: ${state}`;
 
 /** A status has a bold opening and a plain remainder. Either can be empty. */
@@ -111,18 +140,41 @@ export function describeLogStatus(remark: LogStatus, needed: number | null): Log
     case 'diverged':
       return [remark.after < 0 ? 'Diverged from the start:' : `Diverged after ${zxidText(remark.after)}:`, divergence(remark, needed)];
     case 'acks': {
-      const lead = needed === null ? pluralize(remark.acks, 'ack') : `${remark.acks} of ${pluralize(needed, 'ack')}`;
-      return [lead, `for ${zxidText(remark.zxid)}${remark.waiting > 1 ? `, ${formatCount(remark.waiting - 1)} more waiting` : ''}`];
+      const quorum = needed === null ? '' : `, ${needed} needed`;
+      return [
+        pluralize(remark.acks, 'ack'),
+        `for ${zxidText(remark.zxid)}${quorum}${remark.waiting > 1 ? `, ${formatCount(remark.waiting - 1)} more waiting` : ''}`,
+      ];
     }
     case 'behind':
       return remark.isCutOff
         ? [`${formatCount(remark.records)} behind:`, 'can’t hear the leader']
         : [`${formatCount(remark.records)} behind`, ''];
+    case 'gap':
+      return [`${gapText(remark)}:`, gapReason(remark)];
+    case 'repaired':
+      return [repairedText(remark), ''];
     case 'best-candidate':
       return ['Best candidate', 'by epoch, zxid, and ID'];
     default:
       return ['', { down: 'On disk only', unsynced: 'Waiting for fsync', 'ack-in-flight': 'Ack in flight' }[remark.kind]];
   }
+}
+
+function gapReason({ extra, behind, leader, reason }: Extract<RepairStatus, { readonly kind: 'gap' }>): string {
+  if (reason === 'too-old') return 'too far back for a DIFF';
+  if (reason === 'diverged') return 'TRUNC can’t cross epochs';
+  if (extra === 0) return 'nothing to discard';
+  return behind > 0 ? 'the logs have forked' : `not in ${leader}’s history`;
+}
+
+function repairedText({ discarded, received, isReplaced }: Extract<RepairStatus, { readonly kind: 'repaired' }>): string {
+  const parts = [
+    isReplaced && 'Tree replaced',
+    discarded > 0 && `${formatCount(discarded)} discarded`,
+    !isReplaced && received > 0 && `${formatCount(received)} received`,
+  ];
+  return parts.filter((part) => part !== false).join(', ');
 }
 
 function divergence(remark: LogDivergence, needed: number | null): string {

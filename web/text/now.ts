@@ -16,6 +16,7 @@ export const NOW_TEXT = {
   noLeader: 'No leader has a quorum',
   overlap: 'Writes and elections both need a quorum. Quorums overlap, so the winner has every confirmed write.',
   demonstrations: 'Demonstrations',
+  repairs: 'Log repair',
   offer: 'Follow a demonstration, one step at a time',
   pressNext: 'Press Next, or N, for each step.',
   stale: 'stale',
@@ -31,6 +32,13 @@ export const DEMONSTRATIONS: ReadonlyMap<string, string> = new Map([
   ['basics/ephemeral-znode', 'A session expiry'],
   ['basics/best-log-wins', 'An election'],
   ['basics/add-a-server', 'Adding a server'],
+]);
+
+/** These share one entry in that list. */
+export const REPAIR_DEMONSTRATIONS: ReadonlyMap<string, string> = new Map([
+  ['sync/old-leader-diff', 'Missed writes (DIFF)'],
+  ['sync/old-leader-trunc', 'One write too many (TRUNC)'],
+  ['sync/old-leader-snap', 'Both at once (SNAP)'],
 ]);
 
 const joinText = ({ learner, leader }: LogReport): string => `${leader} synchronizes ${learner}`;

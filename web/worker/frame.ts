@@ -1,5 +1,5 @@
 /** Derives the page's view models from the run at the cursor. */
-import { isDemonstration } from '../../src/scenario/demonstration.ts';
+import { isDemonstration, isRepairDemonstration } from '../../src/scenario/demonstration.ts';
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import type { Scenario } from '../../src/scenario/parse-scenario.ts';
 import { scriptStateOf } from '../../src/simulation/driver.ts';
@@ -100,6 +100,7 @@ export function runInfo(session: Session): RunInfo {
     about: (scenario.document.about ?? '').trim(),
     hasPrograms: runsPrograms(scenario.document),
     isDemonstration: isDemonstration(scenario.document),
+    isAboutRepair: isRepairDemonstration(scenario.document),
     ask: scenario.document.ask ?? null,
     answer: scenario.document.answer ?? null,
     seed,

@@ -77,7 +77,7 @@ function sentenceFor(note: EventNote, who: string, { names, majority, written }:
     case 'sync-plan':
       return syncSentence(note.mode, who, names.server(note.sid), note.proposals);
     case 'learner-acked-newleader':
-      return `${who} has caught up with the leader of epoch ${note.epoch}.`;
+      return `${who} tells the leader of epoch ${note.epoch} that it has caught up.`;
     case 'committed':
       return savedSentence(changeText(written), note.acks.map(names.server));
     case 'truncated':
@@ -161,5 +161,5 @@ function quorumSentence(majority: ReachableVoters | null): string {
 function syncSentence(mode: string, who: string, peer: string, proposals: number): string | null {
   if (mode === 'TRUNC') return `${who} tells ${peer} to discard the writes that ${who} doesn't have.`;
   if (mode === 'SNAP') return `${who} sends ${peer} a snapshot of all its data.`;
-  return proposals === 0 ? `${peer} is already up to date with ${who}.` : `${who} sends ${peer} the writes it missed.`;
+  return proposals === 0 ? `${who} finds no writes to send to ${peer}.` : `${who} sends ${peer} the writes it missed.`;
 }

@@ -6,16 +6,15 @@ import { countZxids } from '../logs/collapse.ts';
 import { findLogGap, hasGap } from '../logs/gap.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { CommittedCounters } from '../record/commits.ts';
-import type { LiveHistory } from './history.ts';
+import type { EventLog } from '../record/event-log.ts';
 import { findSyncOutcome } from './sync-outcome.ts';
 import { RECENT_SYNCS_MAX, syncsUpTo, type LogReport, type Sync } from './syncs.ts';
 
-export interface Rejoin {
+export interface Rejoin extends Pick<RejoinProgress, 'isRepaired' | 'behind' | 'extra'> {
   readonly report: LogReport;
   /** Null until the leader has chosen. */
   readonly sync: Sync | null;
   readonly state: 'under-way' | 'serving' | 'interrupted';
-  readonly isRepaired: boolean;
 }
 
 /** What a rejoining server's card shows. */
@@ -33,7 +32,7 @@ export interface RejoinProgress {
 const LINGER_US = 3_000_000;
 
 /** Servers that were already up to date have no story. */
-export function listRejoins(ensemble: Ensemble, live: LiveHistory, committed: CommittedCounters, time: number): Rejoin[] {
+export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, committed: CommittedCounters, time: number): Rejoin[] {
   const { events } = ensemble.world;
   const count = countUpToEvent(live.reports, events);
   const recent = live.reports.slice(Math.max(0, count - RECENT_SYNCS_MAX), count);
@@ -48,15 +47,21 @@ export function listRejoins(ensemble: Ensemble, live: LiveHistory, committed: Co
 
     const state = findRejoinState(ensemble, report);
     const end = sync?.end ?? null;
-    const isPast = time - (end ?? report).at > LINGER_US || lastWrite > (sync?.released ?? report.event);
+    const isWiped = logs.wipes.some((event) => report.event < event && event <= events);
+    const isPast = isWiped || time - (end ?? report).at > LINGER_US || lastWrite > (sync?.released ?? report.event);
     if (state !== 'under-way' && isPast) return [];
 
     const outcome = sync !== null && end?.outcome === 'pending' ? findSyncOutcome(ensemble, committed, sync) : end?.outcome;
-    return [{ report, sync, state, isRepaired: state !== 'interrupted' && outcome === 'repaired' }];
+    const isRepaired = outcome === 'repaired';
+    if (isRepaired || state === 'interrupted') return [{ report, sync, state, isRepaired, behind: 0, extra: 0 }];
+
+    // Once it has acked, the leader's newer proposals are ordinary traffic.
+    const { missing, extra } = findLogGap(ensemble, committed, report, end === null ? Infinity : sync?.gap.last);
+    return [{ report, sync, state, isRepaired, behind: countZxids(missing), extra: countZxids(extra) }];
   });
 }
 
-export function findRejoinState(ensemble: Ensemble, { node, link }: LogReport): Rejoin['state'] {
+function findRejoinState(ensemble: Ensemble, { node, link }: LogReport): Rejoin['state'] {
   const { world } = ensemble;
   const { refs } = serverAt(ensemble, node);
   const learner = peek(world.parts, refs.learner);
@@ -65,14 +70,13 @@ export function findRejoinState(ensemble: Ensemble, { node, link }: LogReport): 
   return learner.running ? 'serving' : 'under-way';
 }
 
-export function rejoinProgress(ensemble: Ensemble, committed: CommittedCounters, rejoins: readonly Rejoin[]): RejoinProgress[] {
+export function rejoinProgress(rejoins: readonly Rejoin[]): RejoinProgress[] {
   return rejoins
     .filter(({ state }) => state !== 'interrupted')
-    .map(({ report, sync, state, isRepaired }) => {
-      // Once it has acked, the leader's newer proposals are ordinary traffic.
-      const upTo = sync === null || sync.end === null ? Infinity : sync.gap.last;
-      const { missing, extra } = isRepaired ? { missing: [], extra: [] } : findLogGap(ensemble, committed, report, upTo);
-      const stages = { isCompared: sync !== null, isRepaired, isServing: state === 'serving' };
-      return { node: report.node, ...stages, behind: countZxids(missing), extra: countZxids(extra) };
-    });
+    .map(({ report, sync, state, ...facts }) => ({
+      node: report.node,
+      isCompared: sync !== null,
+      isServing: state === 'serving',
+      ...facts,
+    }));
 }

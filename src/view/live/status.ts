@@ -1,12 +1,26 @@
 /** Picks the one thing that best describes the ensemble's state, for the caption between steps. */
 import { peek } from '../../base/parts.ts';
-import type { Zxid } from '../../base/zxid.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { doTreesDiffer } from '../logs/gap.ts';
+import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
+import { findRollback } from '../record/commits.ts';
+import type { EventLog } from '../record/event-log.ts';
 import type { Countdown } from './countdowns.ts';
 import { absentServers, isQuorum, isQuorumPossible, isRunning, type Absence, type WorkingQuorum } from '../../ensemble/health.ts';
+
+export interface AbsentServer {
+  readonly name: string;
+  readonly why: Absence | 'diverged';
+}
+
+/** The server that a quorum has voted for, and what it's still waiting for. */
+export interface Favorite {
+  readonly name: string;
+  readonly awaits: 'votes' | 'better-vote' | 'followers';
+}
 
 export type Condition =
   /** `names` are those whose countdowns of this kind end together. */
@@ -18,14 +32,14 @@ export type Condition =
   | { readonly kind: 'no-quorum' }
   /** The servers that could form a quorum are still following a leader that can't. */
   | { readonly kind: 'unnoticed'; readonly leader: string }
-  | { readonly kind: 'electing' }
+  | { readonly kind: 'electing'; readonly favorite: Favorite | null }
   | { readonly kind: 'reconnecting'; readonly leader: string; readonly clients: readonly string[] }
   | {
       readonly kind: 'working';
       readonly leader: string;
       /** Number of servers that work with the leader, including itself. */
       readonly servers: number;
-      readonly absent: readonly { readonly name: string; readonly why: Absence }[];
+      readonly absent: readonly AbsentServer[];
       /** Whether the failure of any one more voter would end the quorum. */
       readonly isFragile: boolean;
       /** Whether every client that was ever started is connected. */
@@ -35,15 +49,36 @@ export type Condition =
 
 /** Countdowns that end within this time of each other are named together. */
 const TOGETHER_US = 50_000;
+/** A server is behind if it lacks a write that was committed this long ago. */
+const BEHIND_US = 1_000_000;
 /** Order in which countdowns are picked for the caption. Servers' timeouts come first, because they explain why clients are waiting. */
 const PRIORITY: readonly Countdown['kind'][] = ['follower', 'leader', 'session', 'connection'];
 
-/** Picks the condition that best describes the ensemble now. A server counts as behind if it hasn't applied the zxid `settled`. */
+/** The members of the working quorum that aren't in sync with its leader. */
+export function listLaggards(ensemble: Ensemble, eventLog: EventLog, { leader, members }: WorkingQuorum, time: number): AbsentServer[] {
+  const { parts, events } = ensemble.world;
+  const { txns } = eventLog.commits;
+  const appliedOn = ({ refs }: ServerHandle): number => peek(parts, refs.database).lastProcessedZxid;
+  const older = firstIndexBeyond(countUpToEvent(txns, events), (i) => (txns[i]?.at ?? Infinity) > time - BEHIND_US);
+  const commit = txns[older - 1];
+  const settled = commit === undefined || findRollback(eventLog.commits, commit, events) !== undefined ? 0 : commit.txn.zxid;
+  const epoch = peek(parts, leader.refs.peer).currentEpoch;
+
+  return members.flatMap((member): AbsentServer[] => {
+    const { node, name } = member;
+    const sync = eventLog.live.syncs.findLast((each) => each.node === node && each.epoch === epoch && each.event <= events);
+    if (sync?.end?.outcome === 'differs') return [{ name, why: 'diverged' }];
+    if (appliedOn(member) < Math.max(settled, sync?.gap.last ?? 0)) return [{ name, why: 'behind' }];
+    return doTreesDiffer(ensemble, { node, leaderNode: leader.node, epoch }) ? [{ name, why: 'diverged' }] : [];
+  });
+}
+
+/** Picks the condition that best describes the ensemble now. */
 export function findCondition(
   ensemble: Ensemble,
   quorum: WorkingQuorum | null,
   countdowns: readonly Countdown[],
-  settled: Zxid = 0,
+  laggards: readonly AbsentServer[] = [],
 ): Condition {
   // Ignore clients' connection timeouts while there's no working leader, and an old leader's step-down timeout once there is one.
   const ignored = quorum === null ? 'connection' : 'leader';
@@ -68,19 +103,16 @@ export function findCondition(
   const needed = members.filter((member) => !isQuorum(ensemble, leader, members.toSpliced(members.indexOf(member), 1)));
   const absent = absentServers(ensemble, quorum);
   const isFragile = needed.length === members.length && absent.length > 0;
-  const behind = members
-    .filter(({ refs }) => peek(world.parts, refs.database).lastProcessedZxid < settled)
-    .map(({ name }) => ({ name, why: 'behind' as const }));
   const started = ensemble.clients.filter(({ node }) => peek(world.parts, nodeOf(world, node).part).process !== 0);
   const connected = started.filter(({ node, client }) => isRunning(world, node) && peek(world.parts, client).state === 'CONNECTED');
   const areClientsConnected = connected.length === started.length;
   const isAnyClientConnected = connected.length > 0 || realClients(ensemble).length > 0;
-  const servers = members.length - behind.length;
+  const servers = members.length - laggards.length;
   return {
     kind: 'working',
     leader: leader.name,
     servers,
-    absent: [...absent, ...behind],
+    absent: [...absent, ...laggards],
     isFragile,
     areClientsConnected,
     isAnyClientConnected,
@@ -98,5 +130,24 @@ function leaderlessCondition(ensemble: Ensemble): Condition {
     return !serving ? null : state === 'LEADING' ? undefined : peek(world.parts, refs.learner).leader;
   });
   const leader = followed.includes(null) ? undefined : servers.findLast(({ sid }) => followed.includes(sid));
-  return leader === undefined ? { kind: 'electing' } : { kind: 'unnoticed', leader: leader.name };
+  return leader === undefined ? { kind: 'electing', favorite: findFavorite(ensemble) } : { kind: 'unnoticed', leader: leader.name };
+}
+
+function findFavorite(ensemble: Ensemble): Favorite | null {
+  const { world } = ensemble;
+  const running = currentServers(ensemble).filter(({ node }) => isRunning(world, node));
+  const voteOf = ({ refs }: ServerHandle): number | undefined => {
+    const { state, currentVote } = peek(world.parts, refs.peer);
+    const { stage, proposal } = peek(world.parts, refs.election);
+    if (stage !== 'idle') return proposal.leader;
+    return state === 'LOOKING' ? undefined : currentVote?.leader;
+  };
+  const votersFor = ({ sid }: ServerHandle): ServerHandle[] => running.filter((voter) => voteOf(voter) === sid);
+  const favorite = running.find((each) => voteOf(each) === each.sid && isQuorum(ensemble, each, votersFor(each)));
+  if (favorite === undefined) return null;
+
+  const { name, refs } = favorite;
+  const { state, serving } = peek(world.parts, refs.peer);
+  if (state === 'LEADING') return serving ? null : { name, awaits: 'followers' };
+  return { name, awaits: peek(world.parts, refs.election).stage === 'looking' ? 'votes' : 'better-vote' };
 }

@@ -1,5 +1,6 @@
 /** The four steps in which a server rejoins: it reports its log, the leader sends a parcel, the server acks that, and it may serve. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { serverContextOf } from '../../ensemble/views.ts';
 import { hasGap } from '../logs/gap.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import { findOpenStep } from './election-steps.ts';
@@ -15,14 +16,18 @@ const ALIKE_MAX = 2;
 export function syncStep({ steps, reports, syncs }: StepHistory, ensemble: Ensemble, sync: Sync | null): NextStep | null {
   const { id } = ensemble.world.record;
   const report = reports.at(-1);
-  if (report?.event === id) return hasGap(report.gap) ? reportStep(steps, report) : null;
+  if (report?.event === id) return needsRepair(ensemble, report) ? reportStep(steps, report) : null;
   if (sync === null) return null;
 
   const first = steps.find(({ sequence }) => sequence.topic === 'sync' && sequence.link === sync.link && sequence.count > 1);
-  if (sync.sent === id) return findSentPacket(ensemble, [sync.mode]) === null ? null : parcelStep(steps, sync, id, first);
+  if (sync.sent === id) return findSentPacket(ensemble, [sync.mode]) === null ? null : parcelStep(steps, syncs, sync, id, first);
   if (sync.end?.event === id) return ackStep(steps, syncs, sync, sync.end, first);
   if (first === undefined) return null;
   return quietIf(first.isQuiet === true, { sequence: first.sequence, index: INDEXES.upToDate, facts: { kind: 'up-to-date', sync } });
+}
+
+function needsRepair(ensemble: Ensemble, { gap, leaderNode }: LogReport): boolean {
+  return hasGap(gap) || (gap.last > 0 && serverContextOf(ensemble, leaderNode).config.forceSnapshotSync);
 }
 
 function reportStep(steps: readonly Step[], report: LogReport): NextStep | null {
@@ -37,12 +42,14 @@ function reportStep(steps: readonly Step[], report: LogReport): NextStep | null 
 }
 
 /** Without a report's step, the logs agreed. A leader may still send a snapshot, or have committed more since. */
-function parcelStep(steps: readonly Step[], sync: Sync, event: number, report: Step | undefined): NextStep | null {
-  const alike = stepsAround(steps, sync).filter(({ facts }) => facts.kind === 'sync' && isAlikePeer(facts.sync, sync));
+function parcelStep(steps: readonly Step[], syncs: readonly Sync[], sync: Sync, event: number, report: Step | undefined): NextStep | null {
+  const alike = stepsAround(steps, sync).filter(
+    ({ facts, sequence }) => sequence.topic === 'sync' && facts.kind === 'sync' && isAlikePeer(facts.sync, sync),
+  );
   if (report === undefined) {
     // An ensemble that's starting has no history to catch up on.
     if (sync.epoch === 1 && sync.lastZxid <= 0 && sync.at < TOGETHER_US && isStarting(steps)) return null;
-    if (sync.reason === 'equal') return emptyDiffStep(steps, sync, event);
+    if (sync.reason === 'equal') return emptyDiffStep(steps, syncs, sync, event);
     if (alike.length > 0) return null;
   }
 
@@ -55,9 +62,10 @@ function parcelStep(steps: readonly Step[], sync: Sync, event: number, report: S
 }
 
 /** A learner that missed nothing is only news outside an election. */
-function emptyDiffStep(steps: readonly Step[], sync: Sync, event: number): NextStep | null {
+function emptyDiffStep(steps: readonly Step[], syncs: readonly Sync[], sync: Sync, event: number): NextStep | null {
   const elected = steps.findLast(({ sequence }) => sequence.topic === 'election');
-  if (sync.at - (elected?.at ?? 0) <= TOGETHER_US || elected?.facts.kind === 'epoch') return null;
+  const isBack = syncs.some(({ node, epoch, released }) => node === sync.node && epoch === sync.epoch && released !== null);
+  if ((!isBack && sync.at - (elected?.at ?? 0) <= TOGETHER_US) || elected?.facts.kind === 'epoch') return null;
   return { sequence: makeSequence(event, sync, 1), index: 1, facts: { kind: 'sync', sync }, isQuiet: true };
 }
 

@@ -4,6 +4,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { blockedDirections, messageViews } from '../stage/network.ts';
 import { countZxids, type ZxidRange } from './collapse.ts';
 import { outstandingProposals, type OutstandingProposal } from './proposals.ts';
+import type { RepairStatus } from './repair.ts';
 import { isStored, type LogComparison, type LogSegment } from './segments.ts';
 import type { ServerLog } from './server-log.ts';
 
@@ -22,6 +23,7 @@ export interface LogDivergence extends ZxidRange {
 
 export type LogStatus =
   | LogDivergence
+  | RepairStatus
   | { readonly kind: 'acks'; readonly zxid: Zxid; readonly acks: number; readonly waiting: number }
   | { readonly kind: 'behind'; readonly records: number; readonly isCutOff: boolean }
   | { readonly kind: 'down' | 'unsynced' | 'ack-in-flight' | 'best-candidate' };

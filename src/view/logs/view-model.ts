@@ -5,6 +5,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt, currentServers } from '../../ensemble/views.ts';
 import { bodyOf, type TxnBody } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
+import type { Rejoin } from '../live/rejoins.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
@@ -13,6 +14,7 @@ import { znodeChangesOf } from '../record/znode-changes.ts';
 import { sessionOwnerName } from '../record/session-owners.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
 import { foldColumns, type ZxidRange } from './collapse.ts';
+import { findCellRepair, repairCuts, repairStatus, type CellRepair } from './repair.ts';
 import { mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
 import { isStored, splitIntoSegments, type LogCell, type LogSegment } from './segments.ts';
 import { readServerLog, txnAt, type ServerLog } from './server-log.ts';
@@ -43,6 +45,12 @@ export interface LogColumn extends ZxidRange {
   readonly txn: TxnSummary | null;
   /** Whether it's committed and every server that is up has applied it. */
   readonly isSettled: boolean;
+  /** Whether servers have different transactions here, of which `txn` is only one. */
+  readonly isConflict: boolean;
+}
+
+export interface LogRowCell extends LogCell {
+  readonly repair?: CellRepair;
 }
 
 export interface LogRow {
@@ -51,7 +59,7 @@ export interface LogRow {
   readonly role: 'leader' | 'follower' | 'observer' | 'looking' | 'starting' | 'paused' | 'down';
   /** Name of the server that a looking server votes for; otherwise ''. */
   readonly vote: string;
-  readonly cells: readonly LogCell[];
+  readonly cells: readonly LogRowCell[];
   readonly remark: LogStatus | null;
 }
 
@@ -62,6 +70,8 @@ export interface LogViewModel {
   readonly epochs: readonly { readonly epoch: number; readonly leader: string; readonly columns: number }[];
   /** Number of columns left out before the first. */
   readonly earlier: number;
+  /** Set while a server rejoins. Its story is about the first `columns`, and its log agreed with the leader's in the first `agreed`. */
+  readonly repair: { readonly columns: number; readonly agreed: number; readonly isOver: boolean } | null;
 }
 
 const ROLES = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observer', LOOKING: 'looking' } as const;
@@ -71,20 +81,25 @@ const RATE_WINDOW_S = 2;
 const PATHS_MAX = 20;
 const DATA_MAX = 40;
 
-export function logViewModel(ensemble: Ensemble, eventLog: EventLog, { room, limit, cuts, pinned }: LogsRequest): LogViewModel {
+export function logViewModel(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  { room, limit, cuts, pinned }: LogsRequest,
+  rejoins: readonly Rejoin[] = [],
+): LogViewModel {
   const { events, nodes } = ensemble.world;
   const losses = lossesSinceWipe(eventLog.logs, events);
   const logs = currentServers(ensemble).map(({ node }) => readServerLog(ensemble, node, losses));
   const leader = findCurrentLeader(ensemble);
   const newest = logs.find(({ view }) => view.node === leader?.node) ?? newestOf(logs);
-  if (newest === undefined) return { columns: [], rows: [], epochs: [], earlier: 0 };
+  if (newest === undefined) return { columns: [], rows: [], epochs: [], earlier: 0, repair: null };
   const comparison = { logs, newest, hasLeader: leader !== null, committed: committedUpTo(eventLog, events) };
   const segments = splitIntoSegments(comparison, pinned);
   const all = foldColumns(
     segments,
-    [...cuts, ...pinned.flatMap((zxid) => [zxid, zxid + 1])],
+    [...cuts, ...pinned.flatMap((zxid) => [zxid, zxid + 1]), ...rejoins.flatMap((rejoin) => repairCuts(rejoin, room))],
     room,
-    newestColumnsMax(eventLog, ensemble) ?? room,
+    rejoins.length > 0 ? 0 : (newestColumnsMax(eventLog, ensemble) ?? room),
   );
   const shown = all.slice(-limit);
   const remarks = logStatuses(ensemble, comparison, segments);
@@ -93,19 +108,45 @@ export function logViewModel(ensemble: Ensemble, eventLog: EventLog, { room, lim
     leader: nodes[eventLog.lanes.phases.find((phase) => phase.role === 'leader' && phase.epoch === epoch)?.node ?? -1]?.name ?? '',
     columns: shown.filter(({ from }) => epochOf(from) === epoch).length,
   }));
+  const rows = logs.map((log, i) => ({
+    node: log.view.node,
+    name: log.view.name,
+    role: roleOf(log),
+    vote: roleOf(log) === 'looking' ? voteOf(ensemble, log.view.node) : '',
+    cells: shown.flatMap(({ cells }) => cells[i] ?? []),
+    remark: remarks[i] ?? null,
+  }));
   return {
     columns: shown.map((segment) => columnOf(ensemble, [newest, ...logs], segment, logs)),
-    rows: logs.map((log, i) => ({
-      node: log.view.node,
-      name: log.view.name,
-      role: roleOf(log),
-      vote: roleOf(log) === 'looking' ? voteOf(ensemble, log.view.node) : '',
-      cells: shown.flatMap(({ cells }) => cells[i] ?? []),
-      remark: remarks[i] ?? null,
-    })),
+    rows: rows.map((row) => withRepair(row, shown, rejoins)),
     epochs,
     earlier: all.length - shown.length,
+    repair: locateRepair(shown, rejoins),
   };
+}
+
+function withRepair(row: LogRow, columns: readonly ZxidRange[], rejoins: readonly Rejoin[]): LogRow {
+  const rejoin = rejoins.find(({ report }) => report.node === row.node);
+  if (rejoin === undefined) return row;
+
+  const cells = row.cells.map((cell, i) => {
+    const column = columns[i];
+    const repair = column === undefined ? null : findCellRepair(rejoin, column.from, cell);
+    return repair === null ? cell : { ...cell, repair };
+  });
+  const { remark } = row;
+  const isWorse = (remark?.kind === 'diverged' && remark.how !== 'abandoned') || (remark?.kind === 'behind' && remark.isCutOff);
+  return { ...row, cells, remark: isWorse ? remark : (repairStatus(rejoin) ?? remark) };
+}
+
+/** Among several servers, the line is where the first of the unrepaired logs stops agreeing. */
+function locateRepair(columns: readonly ZxidRange[], rejoins: readonly Rejoin[]): LogViewModel['repair'] {
+  if (rejoins.length === 0) return null;
+  const open = rejoins.filter(({ isRepaired }) => !isRepaired);
+  const agreed = Math.min(...(open.length > 0 ? open : rejoins).map(({ report }) => report.gap.agreed));
+  const last = Math.max(...rejoins.flatMap(({ report: { gap } }) => [gap.last, ...gap.extra.map(({ to }) => to)]));
+  const countUpTo = (zxid: Zxid): number => columns.filter(({ from }) => from <= zxid).length;
+  return { columns: countUpTo(last), agreed: countUpTo(agreed), isOver: open.length === 0 };
 }
 
 /** Under background traffic, single transactions would scroll by too fast to read. Null for no limit. */
@@ -138,7 +179,7 @@ function voteOf(ensemble: Ensemble, node: number): string {
 }
 
 function columnOf(ensemble: Ensemble, sources: readonly ServerLog[], segment: LogSegment, logs: readonly ServerLog[]): LogColumn {
-  const { from, to, cells, committed } = segment;
+  const { from, to, cells, committed, isConflict } = segment;
   const [txn] = from === to ? sources.flatMap(({ runs, removed }) => txnAt(runs, from) ?? txnAt(removed, from) ?? []) : [];
   const isDone = (cell: LogCell, i: number): boolean =>
     !cell.isDiverged && (logs[i]?.view.power !== 'up' || (isStored(cell) && cell.applied && cell.storage !== 'logged'));
@@ -148,6 +189,7 @@ function columnOf(ensemble: Ensemble, sources: readonly ServerLog[], segment: Lo
     epoch: epochOf(from),
     txn: txn === undefined ? null : summaryOf(ensemble, txn),
     isSettled: committed && cells.every(isDone),
+    isConflict,
   };
 }
 

@@ -1,7 +1,7 @@
 /** The Timeline pane. The visible range is divided into cells of a few pixels, and a lane shows at most one thing of each kind per cell. */
 import type { Zxid } from '../../base/zxid.ts';
 import { STUCK_US } from '../../measurements/outages.ts';
-import { stallsSince } from '../live/requests.ts';
+import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type OngoingFault } from '../record/lane-history.ts';
@@ -106,7 +106,7 @@ export function timelineViewModel(
   const faults = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each) }));
   const faulty = new Set(faults.flatMap((each) => each.faults.map(({ node }) => node)));
   const phases = new Map(groupByKey(eventLog.lanes.phases, ({ node }) => String(node)).map((own) => [own[0].node, own]));
-  const stalls = stallsSince(history, from, events, length)
+  const stalls = outagesSince(eventLog, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
     .map((stall) => ({ from: stall.from, to: stall.to, hasResumed: stall.hasResumed }));
   return {

@@ -18,13 +18,21 @@ const RELEASED_EMBEDS =
 
 const visible = (change: Partial<State>): string[] => PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
 
-test.for(['broad', 'broadSites', 'short', 'medium', 'narrow', 'editing', 'demonstration', 'narrowDemonstration'] as const)(
-  'the %s layout has one place for every pane',
-  (name) => {
-    const placed = groupsIn(LAYOUTS[name]).flatMap(({ panes }) => panes);
-    expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
-  },
-);
+test.for([
+  'broad',
+  'broadSites',
+  'short',
+  'medium',
+  'narrow',
+  'editing',
+  'demonstration',
+  'narrowDemonstration',
+  'repair',
+  'narrowRepair',
+] as const)('the %s layout has one place for every pane', (name) => {
+  const placed = groupsIn(LAYOUTS[name]).flatMap(({ panes }) => panes);
+  expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
+});
 
 test('each layout keeps its tabs in order', () => {
   const rows = (name: keyof typeof LAYOUTS): string[] =>
@@ -55,6 +63,12 @@ test('a demonstration leaves the room to the ensemble', () => {
   const run = runInfo(sessionAt('basics/one-write', 0));
   expect(visible({ run, isBroad: true, isShort: true })).toEqual(['ensemble', 'timeline', 'now']);
   expect(visible({ run, isNarrow: true })).toEqual(['ensemble', 'timeline']);
+});
+
+test('a demonstration of log repair also shows Logs', () => {
+  const run = runInfo(sessionAt('sync/old-leader-trunc', 0));
+  expect(visible({ run, isBroad: true, isShort: true })).toEqual(['ensemble', 'logs', 'timeline', 'now']);
+  expect(visible({ run, isNarrow: true })).toEqual(['ensemble', 'logs', 'timeline']);
 });
 
 test('each group shows the tab that was opened last, if it still exists', () => {

@@ -11,6 +11,7 @@ import { visibleMarks, countLabeledSteps } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { listText } from '../../text/captions.ts';
 import { columnTitle, describeColumn, epochTitle, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
+import { gridStyle } from './grid-style.ts';
 import { LogLine, LogRowStatus } from './LogLine.tsx';
 import { divergedCellRanges, buildLogGridRows, hasLongRemark, type LogGridRow } from './rows.ts';
 import { TOUCH_QUERY, useMediaQuery } from '../../browser/use-media.ts';
@@ -22,10 +23,8 @@ interface Props {
   readonly onUnfold: (range: ZxidRange) => void;
 }
 
-const BARRIER_HEIGHT = 10;
-
 export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElement {
-  const { columns } = logs;
+  const { columns, repair } = logs;
   const chosen = useHighlight();
   const highlight = { ...chosen, zxid: useStore((state) => stepFocus(state)?.zxid) ?? chosen.zxid };
   const marks = useStore(visibleMarks);
@@ -35,16 +34,8 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
   const sides = orderSides(useStore((state) => state.stage)).map(({ servers }) => servers);
   const rows = buildLogGridRows(logs, steps.slice(0, reached), marks, (node) => !isMerged || highlight.nodes.includes(node), sides);
   const isWide = (width - 400) / columns.length >= 104;
-  const tracks = columns.map((column) => columnTrack(column, isNarrow, rows.length));
-  // A divergence in the last column has no empty cells to write its explanation into.
-  const isCramped = rows.some(({ remark, cells }) => remark?.kind === 'diverged' && cells.at(-1)?.storage !== 'absent');
-  const remarkWidth = Math.max(marks.length > 0 ? 340 : 200, isCramped ? Math.min(440, width - 130 - 60 * columns.length) : 0);
   const rowMin = useMediaQuery(TOUCH_QUERY) ? 28 : 18;
-  const style = {
-    gridTemplateColumns: `max-content ${tracks.join(' ')} ${isNarrow ? '' : `minmax(${remarkWidth}px, 1fr)`}`,
-    minHeight: 51 + rows.length * rowMin + BARRIER_HEIGHT * rows.filter((row) => row.isBelowBarrier).length,
-    gridTemplateRows: `16px 31px ${rows.map((row) => `${row.isBelowBarrier ? `${BARRIER_HEIGHT}px ` : ''}minmax(${hasLongRemark(row) && !isNarrow ? 'min-content' : `${rowMin}px`}, ${isNarrow ? Math.min(25, Math.max(19, 37 - 3 * rows.length)) : 36}px)`).join(' ')}`,
-  };
+  const style = gridStyle(logs, rows, { width, isNarrow, rowMin, hasMarks: marks.length > 0 });
   const selection = columns.map((column) => isSelected(column, highlight));
   const bad = columns.map(({ from }) => marks.some((mark) => mark.on === 'record' && mark.zxid === from));
   return (
@@ -65,11 +56,19 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
           </div>
           {columns.map((column, i) => (
             <div key={column.from} role="columnheader" style={{ gridArea: `2 / ${i + 2}` }}>
-              <Heading column={column} isWide={isWide} isSelected={selection[i] === true} isBad={bad[i] === true} onUnfold={onUnfold} />
+              <Heading
+                column={column}
+                isWide={isWide}
+                hasData={repair === null}
+                isSelected={selection[i] === true}
+                isBad={bad[i] === true}
+                onUnfold={onUnfold}
+              />
             </div>
           ))}
         </div>
         <Backdrop columns={columns} rows={rows} highlight={highlight} />
+        {repair !== null && repair.agreed > 0 && repair.agreed < repair.columns && <AgreementLine {...repair} />}
         {rows.map((row, i) => (
           <LogLine
             key={row.node}
@@ -77,6 +76,7 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
             index={i}
             columns={columns}
             hasRemark={!isNarrow}
+            isRepairing={repair !== null}
             isSelected={highlight.nodes.includes(row.node)}
             onUnfold={onUnfold}
             onSplit={() => setMerged(false)}
@@ -99,6 +99,15 @@ function RemarksBelow({ rows, isPartitioned }: { readonly rows: readonly LogGrid
       </p>
     );
   });
+}
+
+/** Marks where a rejoining server's log stops agreeing with the leader's. The cells' labels say the same to a screen reader. */
+function AgreementLine({ agreed, isOver }: NonNullable<LogViewModel['repair']>): ReactElement {
+  return (
+    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `2 / ${agreed + 1} / -1` }}>
+      <span>{LOGS_TEXT.agreed(isOver)}</span>
+    </i>
+  );
 }
 
 interface BackdropProps extends Pick<LogViewModel, 'columns'> {
@@ -158,12 +167,13 @@ function Epochs({ logs: { epochs, columns } }: Pick<Props, 'logs'>): ReactElemen
 interface HeadingProps extends Pick<Props, 'onUnfold'> {
   readonly column: LogColumn;
   readonly isWide: boolean;
+  readonly hasData: boolean;
   readonly isSelected: boolean;
   readonly isBad: boolean;
 }
 
-function Heading({ column, isWide, isSelected: isOn, isBad, onUnfold }: HeadingProps): ReactElement {
-  const { verb, object } = describeColumn(column, isWide && (column.txn?.paths[0]?.length ?? 0) <= 14);
+function Heading({ column, isWide, hasData, isSelected: isOn, isBad, onUnfold }: HeadingProps): ReactElement {
+  const { verb, object } = describeColumn(column, isWide && (column.txn?.paths[0]?.length ?? 0) <= 14, hasData);
   return (
     <button
       type="button"
@@ -204,8 +214,4 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const column = (rows[here]?.findIndex(hasFocus) ?? 0) + move[1];
   const buttons = cells.slice(Math.max(0, Math.min(last, column))).flatMap((cell) => cell.querySelector('button') ?? []);
   buttons[0]?.focus();
-}
-
-function columnTrack(column: LogViewModel['columns'][number], isNarrow: boolean, rows: number): string {
-  return `minmax(${Math.max(isNarrow ? 64 : 72, zxidRangeText(column).length * 7.4 + 8)}px, ${rows <= 3 ? 150 : 112}px)`;
 }

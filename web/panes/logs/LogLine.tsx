@@ -3,8 +3,7 @@
 import type { ReactElement } from 'react';
 import { zxidText } from '../../../src/base/zxid.ts';
 import type { ZxidRange } from '../../../src/view/logs/collapse.ts';
-import type { LogColumn } from '../../../src/view/logs/view-model.ts';
-import type { LogCell } from '../../../src/view/logs/segments.ts';
+import type { LogColumn, LogRowCell } from '../../../src/view/logs/view-model.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { setSelection } from '../../run/select.ts';
@@ -18,17 +17,18 @@ interface Props {
   readonly index: number;
   readonly columns: readonly LogColumn[];
   readonly hasRemark: boolean;
+  readonly isRepairing: boolean;
   readonly isSelected: boolean;
   readonly onUnfold: (range: ZxidRange) => void;
   readonly onSplit: () => void;
 }
 
-export function LogLine({ row, index, columns, hasRemark, isSelected, onUnfold, onSplit }: Props): ReactElement {
+export function LogLine({ row, index, columns, hasRemark, isRepairing, isSelected, onUnfold, onSplit }: Props): ReactElement {
   const { node, name, names, role, cells, marks, remark, callout, span } = row;
   const isGroup = names.length > 1;
   const nodeMark = marks.find((mark) => mark.on === 'node');
   // A diverged log ends early, so its explanation goes right beside the diverged records.
-  const isBeside = hasRemark && remark?.kind === 'diverged' && callout === null && marks.length === 0;
+  const isBeside = hasRemark && !isRepairing && remark?.kind === 'diverged' && callout === null && marks.length === 0;
   const shown = isBeside ? cells.findLastIndex(({ storage }) => storage !== 'absent') + 1 : cells.length;
   return (
     <div role="row" aria-selected={isSelected}>
@@ -48,7 +48,7 @@ export function LogLine({ row, index, columns, hasRemark, isSelected, onUnfold, 
       </div>
       {columns.slice(0, shown).map((column, i) => (
         <div key={column.from} role="gridcell" style={{ gridArea: `${row.line} / ${i + 2}` }}>
-          {cells[i] !== undefined && <Cell row={row} column={column} cell={cells[i]} onUnfold={onUnfold} />}
+          {cells[i] !== undefined && <Cell row={row} column={column} cell={cells[i]} isRepairing={isRepairing} onUnfold={onUnfold} />}
         </div>
       ))}
       {hasRemark && span > 0 && (
@@ -83,16 +83,17 @@ export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'ro
   );
 }
 
-interface CellProps extends Pick<Props, 'row' | 'onUnfold'> {
+interface CellProps extends Pick<Props, 'row' | 'isRepairing' | 'onUnfold'> {
   readonly column: LogColumn;
-  readonly cell: LogCell;
+  readonly cell: LogRowCell;
 }
 
-function Cell({ row: { node, names, role, marks }, column, cell, onUnfold }: CellProps): ReactElement {
+function Cell({ row: { node, names, role, marks }, column, cell, isRepairing, onUnfold }: CellProps): ReactElement {
   const { from, to, isSettled } = column;
   const mark = marks.flatMap((each) => (each.on === 'record' && each.zxid === from ? [each] : []))[0];
   const title = words.cellTitle(names.join(', '), column, mark?.label ?? words.cellText(cell));
-  const word = mark?.label ?? words.cellShortLabel(cell, role === 'down', isSettled);
+  const value = isRepairing ? words.cellRepairLabel(cell, column) : null;
+  const word = mark?.label ?? value ?? words.cellShortLabel(cell, role === 'down', isSettled);
   return (
     <button
       type="button"
@@ -106,10 +107,12 @@ function Cell({ row: { node, names, role, marks }, column, cell, onUnfold }: Cel
         className="log-record"
         data-storage={cell.storage}
         data-committed={cell.committed || undefined}
-        data-calm={(cell.committed && (isSettled || role === 'down')) || undefined}
+        data-calm={(cell.committed && cell.repair === undefined && (isSettled || role === 'down')) || undefined}
+        data-repair={mark === undefined ? cell.repair : undefined}
+        data-value={value !== null || undefined}
         data-mark={mark?.how}
       >
-        {words.hasCheckMark(cell) && mark === undefined && <Icon name="check" />}
+        {words.hasCheckMark(cell) && cell.repair !== 'replaced' && mark === undefined && <Icon name="check" />}
         {word !== '' && <span>{word}</span>}
       </span>
     </button>

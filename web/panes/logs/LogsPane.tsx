@@ -85,7 +85,7 @@ export function LogsPane(): ReactElement {
       >
         {logs?.columns.length === 0 && <p className="log-empty">{LOGS_TEXT.empty}</p>}
         {logs !== null && logs.columns.length > 0 && <LogGrid logs={logs} width={width} isNarrow={isNarrow} onUnfold={unfold} />}
-        {isNarrow && width > 0 && height >= (isSplit ? 124 : 76) + 24 * (logs?.rows.length ?? 0) && <Legend />}
+        {isNarrow && width > 0 && height >= (isSplit || logs?.repair ? 124 : 76) + 24 * (logs?.rows.length ?? 0) && <Legend />}
       </div>
     </>
   );

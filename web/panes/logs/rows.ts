@@ -68,8 +68,8 @@ export function buildLogGridRows(
 
 /** Returns the ranges of diverged cells in a row, as indexes of the first cell and of the one after the last. */
 export function divergedCellRanges({ cells }: LogRow): (readonly [number, number])[] {
-  return cells.flatMap(({ isDiverged }, i) => {
-    if (!isDiverged || cells[i - 1]?.isDiverged === true) return [];
+  return cells.flatMap(({ isDiverged, repair }, i) => {
+    if (!isDiverged || repair === 'extra' || cells[i - 1]?.isDiverged === true) return [];
     const end = cells.findIndex((cell, j) => j > i && !cell.isDiverged);
     return [[i, end === -1 ? cells.length : end] as const];
   });
@@ -77,5 +77,5 @@ export function divergedCellRanges({ cells }: LogRow): (readonly [number, number
 
 /** Whether the row's remark is a sentence that must be shown in full. */
 export function hasLongRemark({ remark, callout }: Pick<LogGridRow, 'remark' | 'callout'>): boolean {
-  return callout !== null || remark?.kind === 'diverged';
+  return callout !== null || remark?.kind === 'diverged' || remark?.kind === 'gap' || remark?.kind === 'repaired';
 }

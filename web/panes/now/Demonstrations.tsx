@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
-import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { Menu, MenuItem, Submenu } from '../../browser/ui/Menu.tsx';
 import { loadLibrary } from '../../run/load-library.ts';
 import { openFromLibrary } from '../../run/open-run.ts';
 import { defaultScenario } from '../../run/scenarios.ts';
@@ -10,7 +10,7 @@ import { EMBEDDED } from '../../store/embed.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { showsDemonstration } from '../../store/visible-panes.ts';
-import { DEMONSTRATIONS, NOW_TEXT } from '../../text/now.ts';
+import { DEMONSTRATIONS, NOW_TEXT, REPAIR_DEMONSTRATIONS } from '../../text/now.ts';
 
 const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSetup }) => isSetup);
 const canOffer = ({ guide, run }: State): boolean => EMBEDDED === null && guide === null && run !== null;
@@ -34,6 +34,10 @@ export function DemonstrationOffer(): ReactElement | null {
           {label}
         </Button>
       ))}
+      <MenuTrigger>
+        <Button hasMenu>{NOW_TEXT.repairs}</Button>
+        <Menu title={NOW_TEXT.repairs}>{menuItems(REPAIR_DEMONSTRATIONS)}</Menu>
+      </MenuTrigger>
     </fieldset>
   );
 }
@@ -58,10 +62,13 @@ function Choices({ label, className = '' }: { readonly label: string; readonly c
         {label}
       </Button>
       <Menu title={NOW_TEXT.demonstrations}>
-        {[...DEMONSTRATIONS].map(([id, name]) => (
-          <MenuItem key={id} label={name} onAction={() => void openDemonstration(id)} />
-        ))}
+        {menuItems(DEMONSTRATIONS)}
+        <Submenu label={NOW_TEXT.repairs}>{menuItems(REPAIR_DEMONSTRATIONS)}</Submenu>
       </Menu>
     </MenuTrigger>
   );
+}
+
+function menuItems(demonstrations: ReadonlyMap<string, string>): ReactElement[] {
+  return [...demonstrations].map(([id, label]) => <MenuItem key={id} label={label} onAction={() => void openDemonstration(id)} />);
 }

@@ -1,0 +1,35 @@
+# yaml-language-server: $schema=../scenario.schema.json
+name: The old leader returns and gets a TRUNC
+about: >
+  s3 led until it was cut off. It logged Alice's "blue", which nobody else received. The others elected s2, which has written nothing. Now s3 is back.
+clients:
+  - { name: alice, timeout: 40s }
+  - { name: bob, servers: s2, timeout: 40s }
+script:
+  - until: all serving
+    within: 5s
+  - until: alice is connected
+  - until: bob is connected
+  - alice: create /flag red
+    expect: /flag
+  - pick: leader
+    as: old
+  - move: { client: alice, to: old }
+  - until: alice is connected to old
+  - wait: 2s
+  - partition: [[old, alice]]
+  - alice: set /flag blue
+    async: true
+  - until: new leader
+    within: 30s
+  - wait: 4s
+  - heal: all
+  - until: old serving
+    within: 60s
+  - until: alice is connected
+    within: 10s
+  - say: That's the end. The old leader only had a write too many, so a TRUNC was enough.
+expect:
+  - /flag = red on all
+  - same tree on all
+begin: old is FOLLOWING
