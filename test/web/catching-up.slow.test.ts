@@ -60,7 +60,9 @@ test('the minority gets a snapshot and discards its writes, and the saved test k
       "s1 is missing nothing, so s5 sends an empty DIFF.",
       "s3 is missing nothing, so s4 sends an empty DIFF.",
       "s5 has 1.17, but s4 doesn’t. TRUNC can’t cross epochs, so s4 sends a full snapshot (SNAP).",
-      "s2 and s5 discard 1.11–1.17, including what bob wrote to /bob. They were never committed, so never confirmed.",
+      "s5 discards 1.11–1.17, including what bob wrote to /bob. They were never committed, so never confirmed.",
+      "s4 tells s5 that it may serve clients (UPTODATE).",
+      "s2 discards 1.11–1.17, including what bob wrote to /bob. They were never committed, so never confirmed.",
     ]
   `);
   const { text, failure } = writeTest(session, frameAt(session, NOTHING).live.results.at(-1)!.event);
@@ -68,8 +70,8 @@ test('the minority gets a snapshot and discards its writes, and the saved test k
 });
 
 test('a caption says what the discarded transactions were', () => {
-  expect(syncCaptions(splitAndHeal(3, ['s3'])).at(-1)).toMatch(/would have ended \d client session/);
-  expect(syncCaptions(splitAndHeal(7, ['s1', 's2', 's7', 'alice', 'bob'])).at(-1)).toMatch(/what (alice and bob|bob and alice) wrote/);
+  expect(syncCaptions(splitAndHeal(3, ['s3'])).join()).toMatch(/would have ended \d client session/);
+  expect(syncCaptions(splitAndHeal(7, ['s1', 's2', 's7', 'alice', 'bob'])).join()).toMatch(/what (alice and bob|bob and alice) wrote/);
 });
 
 test.for([1, 2, 3, 4, 5, 6])('the picture agrees with every caption of a partition, with seed %i', (seed) => {
@@ -92,18 +94,20 @@ test('a TRUNC is explained, and strikes out what it removes', () => {
       "s3 is missing nothing, so s4 sends an empty DIFF.",
       "s1’s log ends at 1.3, which s4 hasn’t committed, so s4 tells it to truncate (TRUNC).",
       "s1 discards 1.3, including what alice wrote to /a. It was never committed, so never confirmed.",
-      "s1 and s5 discard 1.3, including what alice wrote to /a. It was never committed, so never confirmed.",
+      "s4 tells s1 that it may serve clients (UPTODATE).",
+      "s5 discards 1.3, including what alice wrote to /a. It was never committed, so never confirmed.",
     ]
   `);
   expect(stepsOf(session).filter((step) => !isPictured(session, step))).toEqual([]);
 });
 
-test('followers that catch up alike share their steps', () => {
+test('playback pauses for only one of the followers that catch up alike', () => {
   const session = splitAndHeal(11, ['s3', 's4', 's5', 's6', 's7']);
   expect(syncCaptions(session).slice(1)).toMatchInlineSnapshot(`
     [
       "s3 is missing 38 transactions, so s11 sends them in a DIFF.",
-      "5 servers have caught up with s11.",
+      "s3 now has s11’s history on its disk, so it acks NEWLEADER.",
+      "s11 tells s3 that it may serve clients (UPTODATE).",
     ]
   `);
 });

@@ -7,6 +7,7 @@ const RUN = {
   name: '',
   about: '',
   isDemonstration: false,
+  isAboutRepair: false,
   hasPrograms: false,
   ask: null,
   answer: null,

@@ -245,12 +245,13 @@ test('each of many writes without a reply gets the right ending', () => {
   expect(fatesOf('[{ name: alice, servers: s1 }]', lines)).toEqual(Array.from({ length: 70 }, () => 'committed'));
 });
 
-test('a new leader finishes an expiry, and the znode stays until then', () => {
+test('a new leader finishes an expiry, and the znode’s deletion is uncommitted until then', () => {
   const session = open('basics/ephemeral-znode');
   while (stateOf(session).live.progress.current?.facts.kind !== 'expiry') pressNext(session, 1);
   performClick(session, '{"kill":"leader"}', session.time);
-  const copies = (): unknown => stateOf(session).stage.subject!.servers.map(({ znode }) => znode!.value);
-  while (!pressNext(session, 1)[0]!.includes('now leads')) expect(copies()).toEqual(['alice', 'alice', 'alice']);
+  const copies = (): unknown =>
+    stateOf(session).stage.subject!.servers.map(({ znode }) => (znode!.isUncommitted ? 'uncommitted' : znode!.value));
+  while (!pressNext(session, 1)[0]!.includes('now leads')) expect(copies()).not.toContain(null);
   expect(pressNext(session, 1)).toEqual(['s2 commits 1.4, which ends alice’s session and deletes its ephemeral znode /owner.']);
   expect(copies()).toEqual([null, null, 'alice']);
   expect(stateOf(session).stage.subject!.clients[0]).toMatchObject({ kind: 'expired' });
