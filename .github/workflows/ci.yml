@@ -26,11 +26,21 @@ jobs:
       - run: npm run check
 
   # .ci/run installs Debian's packages, so it runs in a Debian container.
-  all-tiers:
+  tiers:
     runs-on: ubuntu-latest
     container: node:20-bookworm
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        tier: [downloads, slow, browser, real]
     steps:
       - uses: actions/checkout@v7
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: bash .ci/run
+      - run: bash .ci/run ${{ matrix.tier }}
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failures-${{ matrix.tier }}
+          path: test-results/failures
+          if-no-files-found: ignore

@@ -112,19 +112,19 @@ async function wait(page: Page, seconds: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test.for(CHALLENGES)("step $step of $id is solved with the page's controls", { timeout: 240_000 }, async (challenge) => {
+  test.for(CHALLENGES)("step $step of $id is solved with the page's controls", async (challenge) => {
     const { id, step } = challenge;
     const page = await bench.openFast(`#s=${id}&lesson=${toStoredStep(id, step)}`, { reducedMotion: 'reduce' });
     await region(page, GUIDE_TEXT.title)
       .getByText(new RegExp(`^${step} of`))
-      .waitFor({ timeout: 90_000 });
+      .waitFor();
     await page.locator('.lesson-clock').waitFor();
     for (const action of listSolution(challenge)) {
       await wait(page, action.seconds);
       await perform(page, action);
     }
     await skipStills(page);
-    expect(await page.locator('div.lesson-feedback').innerText({ timeout: 90_000 })).toMatch(/^You solved it/);
+    expect(await page.locator('div.lesson-feedback').innerText()).toMatch(/^You solved it/);
     expect(bench.problems).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ const FAILOVER = '#s=apps/master-failover&seed=1&e=900';
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const line = (page: Page, text: string) => page.locator('.cm-line', { hasText: text });
-const status = (page: Page, text: string) => page.locator('.code-status', { hasText: text }).waitFor({ timeout: 100_000 });
+const status = (page: Page, text: string) => page.locator('.code-status', { hasText: text }).waitFor();
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -153,6 +153,6 @@ suite('browser', findChromium(), (chromium) => {
       document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
     }, files);
     await titled(page, 'Mine').waitFor();
-    expect(await page.locator('.cm-failed').textContent({ timeout: 100_000 })).toContain('indexOf');
+    expect(await page.locator('.cm-failed').textContent()).toContain('indexOf');
   });
 });

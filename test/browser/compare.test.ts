@@ -28,7 +28,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/^Running both versions/).waitFor();
     expect(await headline(page, /./).count()).toBe(0);
     release();
-    await headline(page, DECISIVE).waitFor({ timeout: 60_000 });
+    await headline(page, DECISIVE).waitFor();
     await region(page, 'With the bug')
       .getByText(/^Violates I-LOSS/)
       .waitFor();
@@ -47,19 +47,19 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, violation);
     await page.getByRole('button', { name: /^\d violations?/ }).waitFor();
     expect(problems).toEqual([]);
-  }, 120_000);
+  });
 
   test('if the search fails, a phone shows the first difference with the runs stacked', async () => {
     const page = await openAtViolation({ colorScheme: 'dark', viewport: { width: 390, height: 844 } });
     await page.route('**/job-worker-*.js', (route) => route.abort());
     await compareButton(page).click();
-    await headline(page, FIRST).waitFor({ timeout: 60_000 });
+    await headline(page, FIRST).waitFor();
     const [mine, theirs] = await Promise.all(['With the bug', 'With the fix'].map((name) => region(page, name).boundingBox()));
     expect(theirs!.y).toBeGreaterThanOrEqual(mine!.y + mine!.height);
     expect(await page.locator('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
     await saveScreenshot(page, 'side-by-side-phone');
     expect(await accessibilityViolations(page)).toEqual([]);
-  }, 120_000);
+  });
 
   test('a run opened during the search is left alone', async () => {
     const page = await openAtViolation();
@@ -70,11 +70,11 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Logs').waitFor();
     const searcher = page.waitForEvent('worker');
     release();
-    await (await searcher).waitForEvent('close', { timeout: 60_000 });
+    await (await searcher).waitForEvent('close');
     await page.keyboard.press('c');
     await headline(page, /only one run/).waitFor();
     expect(problems).toEqual([]);
-  }, 120_000);
+  });
 
   test('a run can be compared with another seed, and a time in the table moves the cursor', async () => {
     const page = await openAt(700, 'failures/leader-crash');

@@ -1,18 +1,13 @@
 // The start page in a real browser.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { describe, expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { delayRequests, saveScreenshot, workbench, WORKER_SCRIPT } from './workbench.ts';
+import { saveScreenshot, workbench } from './workbench.ts';
 import { HOME_TEXT, BUG_FILMSTRIP_TEXT, VERDICT_TEXTS } from '../../web/text/home.ts';
 import { LEARN_TEXT } from '../../web/text/learn.ts';
-
-const SCRIPT_MAX = 320_000;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
@@ -27,7 +22,7 @@ suite('browser', findChromium(), (chromium) => {
   const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
   const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
 
-  test('clicking through the home page shows the whole introduction and where to go next', { timeout: 120_000 }, async () => {
+  test('clicking through the home page shows the whole introduction and where to go next', async () => {
     const page = await open();
     await headline(page, HOME_TEXT.before.headline).waitFor();
     await press(page, 'Kill the leader');
@@ -35,7 +30,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(HOME_TEXT.wroteIt).waitFor();
     await saveScreenshot(page, 'front-killed');
     await page.getByRole('link', { name: 'Learn why' }).click();
-    await page.getByText('Any two majorities overlap.').waitFor({ timeout: 30_000 });
+    await page.getByText('Any two majorities overlap.').waitFor();
     await page.goBack();
     await headline(page, 'You killed s3. They still remember.').waitFor();
     await press(page, 'Now kill s2 too');
@@ -81,7 +76,7 @@ suite('browser', findChromium(), (chromium) => {
       dataTransfer.items.add(new File([line], 'zookeeper.log'));
       document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     });
-    await page.locator('main').getByText('zookeeper.log').first().waitFor({ timeout: 30_000 });
+    await page.locator('main').getByText('zookeeper.log').first().waitFor();
     expect(new URL(page.url()).hash).toBe('#incident');
   });
 
@@ -100,29 +95,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('group', { name: 'Actions for s2' }).getByText('s2').waitFor();
   });
 
-  test('the home page shows servers before the simulator loads, keeps early actions, and loads little script', async () => {
-    const context = await bench.browser.newContext({ viewport: { width: 1440, height: 900 } });
-    const page = await context.newPage();
-    const release = await delayRequests(page, WORKER_SCRIPT);
-    const requested: string[] = [];
-    context.on('request', (request) => requested.push(request.url()));
-    await page.goto(bench.address);
-    await page.getByRole('button', { name: /^s3, leader/ }).waitFor();
-    await press(page, 'Kill the leader');
-    await press(page, 'Cut the link between s1 and s2');
-    release();
-    await headline(page, /^No answer/).waitFor();
-    expect(await page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
-    expect(requested.filter((url) => !url.startsWith(bench.address) && !url.startsWith('data:'))).toEqual([]);
-    const scripts = [...new Set(requested.flatMap((url) => /assets\/([^/]+\.js)$/.exec(url)?.[1] ?? []))];
-    expect(scripts.some((name) => name.startsWith('worker-'))).toBe(true);
-    const sizes = scripts.map((name) => [name, gzipSync(readFileSync(join(bench.outDir, 'assets', name))).length] as const);
-    expect(
-      sizes.reduce((sum, [, size]) => sum + size, 0),
-      JSON.stringify(sizes),
-    ).toBeLessThan(SCRIPT_MAX);
-  });
-
   test("the keyboard can use a server's buttons, cut a link, and wipe a disk", async () => {
     const page = await open();
     await page.keyboard.press('Escape');
@@ -139,10 +111,10 @@ suite('browser', findChromium(), (chromium) => {
     await headline(page, 'They still remember.').waitFor();
     await page.getByRole('button', { name: 'Cut the link between s1 and s2' }).press('Enter');
     await page.getByRole('button', { name: 'Restore the link between s1 and s2' }).waitFor();
-    await expect.poll(() => page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count(), { timeout: 30_000 }).toBe(2);
+    await expect.poll(() => page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
   });
 
-  test("a visitor's note and attempts go to a friend, and the same run opens in the workbench", { timeout: 90_000 }, async () => {
+  test("a visitor's note and attempts go to a friend, and the same run opens in the workbench", async () => {
     const page = await open();
     await press(page, 'Write your own note');
     await page.getByRole('textbox').fill('<b>"Cake" & #tea</b>');
@@ -157,7 +129,7 @@ suite('browser', findChromium(), (chromium) => {
     await friend.getByText('Killed s3').waitFor();
     await friend.getByRole('button', { name: 's2, follower. On disk: <b>"Cake" & #tea</b>' }).waitFor();
     await press(page, HOME_TEXT.toWorkbench);
-    await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor({ timeout: 30_000 });
+    await page.getByRole('button', { name: /^s2 Leader, epoch 2/ }).waitFor();
   });
 
   test("killing the leader before the write is confirmed doesn't count as an attempt", async () => {

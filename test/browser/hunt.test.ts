@@ -42,7 +42,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: 'Hunt', exact: true }).click();
     await page.getByRole('radio', { name: 'Your scenario' }).click();
     await page.getByRole('button', { name: 'Start the sweep' }).click();
-    await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor({ timeout: 60_000 });
+    await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor();
     await page.getByText(/Not tried: combined faults/).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Open in the editor' }).click();
@@ -66,19 +66,19 @@ suite('browser', findChromium(), (chromium) => {
     await editor
       .getByRole('alert')
       .getByText(/must return true or false/)
-      .waitFor({ timeout: 60_000 });
+      .waitFor();
     await page.getByText(/^Line 3: .*must return true or false/).waitFor();
     await page.reload();
     await retype('return count > 0;');
-    await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor({ timeout: 120_000 });
-    await page.getByRole('heading', { name: /write .*was lost/ }).waitFor({ timeout: 60_000 });
+    await page.getByRole('heading', { name: 'Your change can lose a write' }).waitFor();
+    await page.getByRole('heading', { name: /write .*was lost/ }).waitFor();
     await page.getByRole('button', { name: 'Copy link' }).click();
     const link = await page.getByRole('textbox', { name: 'Link', exact: true }).inputValue();
     expect(await accessibilityViolations(page)).toEqual([]);
     expect((await zablab(['explain', link])).out).toMatch(/write .*was lost[^]*return count > 0;/);
 
     await page.getByRole('button', { name: 'Flexible quorums' }).click();
-    await page.getByRole('heading', { name: /Looking for harm…/ }).waitFor({ timeout: 60_000 });
+    await page.getByRole('heading', { name: /Looking for harm…/ }).waitFor();
     await page.getByRole('button', { name: 'Stop', exact: true }).click();
     await page.getByText(/on 4 servers\. That doesn't show that it's safe/).waitFor();
     await page.getByRole('button', { name: 'Restore my code' }).click();
@@ -89,21 +89,21 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.violation-tab')
       .getByText(/write .*was lost/)
       .first()
-      .waitFor({ timeout: 60_000 });
+      .waitFor();
     await fresh.getByRole('link', { name: 'Edit the change' }).click();
     await fresh.getByRole('textbox', { name: 'Your change to Zab' }).getByText('count > 0').waitFor();
     expect(problems).toEqual([]);
-  }, 240_000);
+  });
 
   test("a kept link is explained at its harm, and its replay doesn't stop at the mistake before that", async () => {
     const page = await bench.openFast(KEPT_CHANGE);
-    await page.locator('.violation-tab').getByText('A committed write was lost').first().waitFor({ timeout: 60_000 });
+    await page.locator('.violation-tab').getByText('A committed write was lost').first().waitFor();
     const event = await eventOf(page);
     // The page watches for itself, because the replay may be over before the first poll.
     const rewound = page.waitForFunction((end) => Number(document.querySelector('.page')?.getAttribute('data-event')) < end, event);
     await Promise.all([rewound, page.getByRole('button', { name: 'Replay from step 1' }).click()]);
-    await expect.poll(() => eventOf(page), { timeout: 60_000 }).toBe(event);
-  }, 120_000);
+    await expect.poll(() => eventOf(page)).toBe(event);
+  });
 
   test("kept code opens with its servers, and a link's code doesn't make the user's own unreachable", async () => {
     const page = await open('#hunt=change');
@@ -133,7 +133,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('radio', { name: /^Use its ensemble/ }).click();
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     await page.getByText(/"One ack" with mine@\w+\.$/).waitFor();
-    await page.getByText(/Caused by mine@/).waitFor({ timeout: 120_000 });
+    await page.getByText(/Caused by mine@/).waitFor();
     await saveScreenshot(page, 'hunt-own-rule');
     await page.getByRole('button', { name: 'Open at the violation' }).click();
     await titled(page, /mine@/).waitFor();
@@ -149,34 +149,30 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('textbox', { name: 'First seed' }).fill('481');
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     // The count of states rises with the first runs, and not only when the hunt ends.
-    const firstFigures = await page.waitForFunction(
-      () => {
-        const figures = [...document.querySelectorAll('.hunt-figures dd')].map(({ textContent }) => textContent);
-        return figures.length > 0 && figures[0] !== '0' && { states: figures[3] };
-      },
-      null,
-      { timeout: 120_000 },
-    );
+    const firstFigures = await page.waitForFunction(() => {
+      const figures = [...document.querySelectorAll('.hunt-figures dd')].map(({ textContent }) => textContent);
+      return figures.length > 0 && figures[0] !== '0' && { states: figures[3] };
+    });
     expect(await firstFigures.jsonValue()).toEqual({ states: expect.stringMatching(/^[1-9]/) as string });
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
-    await found.getByText(/Caused by ZOOKEEPER-4643/).waitFor({ timeout: 120_000 });
+    await found.getByText(/Caused by ZOOKEEPER-4643/).waitFor();
     // Complete minimization would take too long for a test.
-    await found.getByText(/Minimizing: .* after [1-9]/).waitFor({ timeout: 60_000 });
+    await found.getByText(/Minimizing: .* after [1-9]/).waitFor();
     await found.getByRole('button', { name: 'Stop minimizing' }).click();
-    await found.getByRole('listitem').first().waitFor({ timeout: 60_000 });
+    await found.getByRole('listitem').first().waitFor();
     await found.getByText(/extended a broken rule/).waitFor();
     const reported = await found.locator('h2, li b').allTextContents();
     await saveScreenshot(page, 'hunt');
     expect(await accessibilityViolations(page)).toEqual([]);
     const [saved] = await Promise.all([page.waitForEvent('download'), found.getByRole('button', { name: 'Save', exact: true }).click()]);
     await found.getByRole('button', { name: 'Open at the violation' }).click();
-    for (const text of reported) await page.locator('.violation-tab').getByText(text).first().waitFor({ timeout: 60_000 });
+    for (const text of reported) await page.locator('.violation-tab').getByText(text).first().waitFor();
     const text = readFileSync(await saved.path(), 'utf8');
     expect(runToEnd(openRun(parseScenario(text, 'saved'))).ok).toBe(true);
     const { event, hash } = await cursorOf(page);
     expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
     expect(problems).toEqual([]);
-  }, 180_000);
+  });
 
   test("a hunt of the open application finds its bug in the browser's workers", async () => {
     const text = withOption(readBuiltInScenario('apps/master-failover'), 'fencing', 'false');
@@ -187,14 +183,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('radio', { name: 'Your scenario' }).click();
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
-    await found.getByText(/The application broke its rule/).waitFor({ timeout: 150_000 });
+    await found.getByText(/The application broke its rule/).waitFor();
     await found.getByRole('button', { name: 'Open at the violation' }).click();
     await page
       .locator('.violation-tab')
       .getByText(/Line \d+: zk.assert/)
-      .waitFor({ timeout: 60_000 });
+      .waitFor();
     expect(problems).toEqual([]);
-  }, 220_000);
+  });
 
   test('the fix can be switched into a run at its violation, and out again', async () => {
     const text = readFileSync('scenarios/bugs/zookeeper-4643.yaml', 'utf8');
@@ -226,9 +222,9 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(1, 'bugs/commit-with-minority');
     await page.getByRole('link', { name: 'Hunt' }).click();
     await page.getByRole('button', { name: 'Plot the failure rate' }).click();
-    await page.getByRole('button', { name: /^Share of runs that violate/ }).click({ timeout: 60_000 });
+    await page.getByRole('button', { name: /^Share of runs that violate/ }).click();
     await region(page, 'Logs').waitFor();
     await expect.poll(() => eventOf(page)).toBeGreaterThan(1);
     expect(problems).toEqual([]);
-  }, 90_000);
+  });
 });

@@ -36,14 +36,14 @@ async function serveCourse(built: string): Promise<string> {
     stop();
     await ended;
   });
-  await expect.poll(() => printed.out, { timeout: 30_000 }).toMatch(/^http:/);
+  await expect.poll(() => printed.out).toMatch(/^http:/);
   return printed.out.split(' ')[0]!;
 }
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('Learn and the palette list them, and a step runs its own experiment', { timeout: 120_000 }, async () => {
+  test('Learn and the palette list them, and a step runs its own experiment', async () => {
     const [page, url] = [await bench.blank(), await serveCourse(bench.outDir)];
     await page.goto(`${url}#learn`);
     await page.getByRole('heading', { name: GUIDE_TEXT.ownLabs }).scrollIntoViewIfNeeded();
@@ -51,9 +51,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('link', { name: 'Count the ballots Pick a winner.' }).click();
     await page.getByText('This handout is our own.').waitFor();
     await runCommand(page, 'Warming up', /Lesson$/);
-    await page
-      .getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/)
-      .waitFor({ timeout: 60_000 });
+    await page.getByText(/^With one seed, the "startup" time ranges from .+ \(servers=1\) to .+ \(servers=3\)/).waitFor();
     await runCommand(page, 'ballots', /Count the ballots/);
     await page.getByText('This handout is our own.').waitFor();
   });

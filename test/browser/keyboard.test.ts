@@ -112,7 +112,7 @@ suite('browser', findChromium(), (chromium) => {
   test.for([
     ['desktop', 1280, 800],
     ['phone', 390, 844],
-  ] as const)('axe finds no problem in any tab or popup, light or dark: %s', { timeout: 240_000 }, async ([, width, height]) => {
+  ] as const)('axe finds no problem in any tab or popup, light or dark: %s', async ([, width, height]) => {
     const page = await openAt(650, 'basics/first-steps', { viewport: { width, height }, reducedMotion: 'reduce' });
     const found: string[] = [];
     const check = async (where: string, part?: string): Promise<void> => {

@@ -26,7 +26,7 @@ async function clickMessage(page: Page): Promise<void> {
     await page.mouse.click(box.x + 150 + x, box.y + 0.5 * box.height);
     return page.getByRole('tab', { name: 'Inspect', selected: true }).count();
   };
-  await expect.poll(tryNext, { timeout: 30_000 }).toBe(1);
+  await expect.poll(tryNext).toBe(1);
 }
 
 suite('browser', findChromium(), (chromium) => {
@@ -39,7 +39,7 @@ suite('browser', findChromium(), (chromium) => {
     await verdict
       .getByText(/your voteBeats preferred s3/)
       .first()
-      .waitFor({ timeout: 120_000 });
+      .waitFor();
     await page.getByRole('heading', { name: 'Your task', level: 3 }).waitFor();
     await saveScreenshot(page, 'labs');
     expect(await accessibilityViolations(page)).toEqual([]);
@@ -59,7 +59,7 @@ suite('browser', findChromium(), (chromium) => {
     await program.press('ControlOrMeta+a');
     await page.keyboard.insertText(solutionOf('vote'));
     await program.press('ControlOrMeta+Enter');
-    await verdict.getByText('100 of 100 points').waitFor({ timeout: 120_000 });
+    await verdict.getByText('100 of 100 points').waitFor();
     await page.getByRole('button', { name: 'Start over' }).click();
     await page.getByRole('button', { name: 'Undo Start over' }).waitFor();
     await program.press('ControlOrMeta+z');
@@ -70,7 +70,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(saved.suggestedFilename()).toBe('vote.ts');
     expect(readFileSync(await saved.path(), 'utf8')).toBe(solutionOf('vote'));
     expect(problems).toEqual([]);
-  }, 400_000);
+  });
 
   test('lab 7: the narration and the trace show that the starter code never replies', async () => {
     const page = await open('#labs=log');
@@ -78,7 +78,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: 'Step 1' }).click();
     await page.getByRole('button', { name: 'Grade' }).click();
     const verdict = page.getByRole('region', { name: 'Results' });
-    await verdict.getByText('0 of 5 points', { exact: true }).waitFor({ timeout: 120_000 });
+    await verdict.getByText('0 of 5 points', { exact: true }).waitFor();
     await verdict.getByText('Short trace').click();
     await verdict.getByText(/s1 starts with/).waitFor();
     const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
@@ -94,7 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.goBack();
     await verdict.getByText('0 of 5 points').waitFor();
     expect(problems).toEqual([]);
-  }, 200_000);
+  });
 
   test('lab 7 runs live: a crash of the leader loses a write, the reply leads to its line, and the fix survives the same faults', async () => {
     const page = await open('#labs=log', { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' });
@@ -116,7 +116,7 @@ suite('browser', findChromium(), (chromium) => {
     await press('Read');
     await page.getByText('Linearizability violated').waitFor();
     await page.reload();
-    await expect.poll(() => page.locator('.cm-waiting').allTextContents(), { timeout: 30_000 }).toEqual([mistake]);
+    await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([mistake]);
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.locator('.cm-waiting').click();
     await program.press('ControlOrMeta+Shift+K');
@@ -127,7 +127,7 @@ suite('browser', findChromium(), (chromium) => {
     await clickMessage(page);
     await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([expect.stringContaining('send(')]);
     expect(problems).toEqual([]);
-  }, 200_000);
+  });
 
   test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", async () => {
     const page = await open('#labs=repair', { reducedMotion: 'reduce' });
@@ -144,7 +144,7 @@ suite('browser', findChromium(), (chromium) => {
     const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
     await page.reload();
     expect(await prompt).toBe('beforeunload');
-  }, 200_000);
+  });
 
   test("an instructor's lab opens from data in the page, and shows what the failing call printed", async () => {
     const page = await open('#learn');
@@ -168,14 +168,14 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Who should lead (exam)' }).waitFor();
     await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
     await page.getByRole('button', { name: 'Grade' }).click();
-    await page.getByText('0 of 60 practice runs passed').waitFor({ timeout: 120_000 });
+    await page.getByText('0 of 60 practice runs passed').waitFor();
     await page
       .getByText(/Your code printed:\s+counting/)
       .first()
       .waitFor();
     await page.reload();
     expect(problems).toEqual([]);
-  }, 200_000);
+  });
 
   test('lab 6: a bug runs, and an invalid script is reported', async () => {
     const page = await open('#labs=find');
@@ -191,5 +191,5 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('navigation', { name: 'Choose a lab' }).getByRole('button', { name: /^1 / }).click();
     await problem.waitFor({ state: 'detached', timeout: 5_000 });
     expect(problems).toEqual([]);
-  }, 200_000);
+  });
 });

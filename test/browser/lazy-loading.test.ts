@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { DEFAULT_ADDRESS } from '../../web/store/route.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { measureFirstFrame } from './first-frame.ts';
 import { chooseScenario, delayRequests, openPanel, titled, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
@@ -18,13 +17,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.goto(bench.address + fragment);
     return { page, release };
   }
-
-  test('the first frame needs neither the library nor a second copy of the simulator', async () => {
-    const { files, requests, gzipBytes } = await measureFirstFrame(bench);
-    expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([expect.stringContaining('handle-request')]);
-    expect(requests).toBeLessThanOrEqual(64);
-    expect(gzipBytes).toBeLessThan(980_000);
-  });
 
   test('a link that is still loading is dropped when the user chooses another scenario', async () => {
     const { page, release } = await openWithout('**/open-link-*.js', '#s=failures/leader-crash&seed=1&e=300');

@@ -29,7 +29,6 @@ import { click, openAtFault, playTo } from '../web/menu-faults.ts';
 
 const LIVE = '#s=basics/live-ensemble';
 const WIDE = { viewport: { width: 1440, height: 900 } };
-const LONG = { timeout: 90_000 };
 /**
  * The event at 2.23 s, just before a write is sent. A fault during playback lands at a time that depends on the machine, and so does its card:
  * s1 can win the election if a write is in flight, and there's no outage if the failover fits between two writes.
@@ -51,21 +50,21 @@ const cutRows = (page: Page): Promise<number> =>
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('isolating the leader drains a timeout, elects a leader in steps, and ends with a card', { timeout: 240_000 }, async () => {
+  test('isolating the leader drains a timeout, elects a leader in steps, and ends with a card', async () => {
     const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', WIDE);
-    await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(4);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(4);
     const tabs = (): Promise<string[]> => page.locator('.pane-side').getByRole('tab').allTextContents();
     const before = await tabs();
     await button(page, 'Isolate the leader').click();
     await page.locator('[aria-current=step]').getByText('You isolated s3').waitFor();
     await caption(page, /^The run is paused/).waitFor();
     await play(page);
-    await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor(LONG);
+    await caption(page, /^Writes are stuck\. s1 and s2 will give up on s3 in/).waitFor();
     await expect.poll(() => page.locator('.countdown', { hasText: 'syncLimit' }).count()).toBe(3);
-    await glimpse(page, 'main', 'Slow motion, step 2 of 6', LONG);
+    await glimpse(page, 'main', 'Slow motion, step 2 of 6');
     expect(await tabs()).toEqual(before);
     const card = region(page, 'Result');
-    await card.waitFor(LONG);
+    await card.waitFor();
     expect(await card.getByRole('heading').textContent()).toMatch(
       /^You isolated s3\. Writes stopped for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
     );
@@ -84,7 +83,7 @@ suite('browser', findChromium(), (chromium) => {
     await region(linked, 'Result').waitFor();
     expect(await cursorOf(linked)).toEqual(await cursorOf(page));
     await linked.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-    await expect.poll(() => accessibilityViolations(linked), LONG).toEqual([]);
+    await expect.poll(() => accessibilityViolations(linked)).toEqual([]);
     await runCommand(linked, 'maximize metrics');
     await region(linked, 'Result').waitFor({ state: 'detached' });
 
@@ -95,7 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('Why? clears the faults that made no difference, and opens a replay in Compare', { timeout: 240_000 }, async () => {
+  test('Why? clears the faults that made no difference, and opens a replay in Compare', async () => {
     const lines = [{ clock: { server: 's1', speed: '110%' } }, { kill: 's1' }, { kill: 's2' }];
     const session = openAtFault();
     for (const line of lines) {
@@ -107,19 +106,19 @@ suite('browser', findChromium(), (chromium) => {
     const view = { event: eventCount(session), hash: null, marks: [], lesson: null, engine: VERSION };
     const link = await writeFragment({ scenario: { text: scenarioText('basics/live-ensemble') }, choices: {}, clicks, ...view });
     const page = await open(link, { viewport: { width: 1366, height: 650 } });
-    await button(page, 'Why?').click(LONG);
-    await page.getByText('2 of the 3 faults were enough').waitFor(LONG);
+    await button(page, 'Why?').click();
+    await page.getByText('2 of the 3 faults were enough').waitFor();
     await button(page, /^Also without “kill s2”/).click();
-    await page.getByRole('heading', { name: 'These runs differ in several actions' }).waitFor(LONG);
+    await page.getByRole('heading', { name: 'These runs differ in several actions' }).waitFor();
     await page
       .locator('.compare')
       .getByText(/^s1 was killed\.$/)
       .first()
-      .waitFor(LONG);
+      .waitFor();
     expect(problems).toEqual([]);
   });
 
-  test("on a laptop, the card's buttons are in sight, and carry the run onward", LONG, async () => {
+  test("on a laptop, the card's buttons are in sight, and carry the run onward", async () => {
     const page = await openAt(BEFORE_A_WRITE, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
     await button(page, 'Kill the leader').click();
     await server(page, 's3', 'Down').waitFor();
@@ -150,7 +149,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', LONG, async () => {
+  test('under heavy traffic, the scoreboard, the znodes, and the logs show the same instant', async () => {
     const page = await open(LIVE, WIDE);
     await button(page, /^Traffic/).click();
     await page.getByRole('radio', { name: '10', exact: true }).click();
@@ -171,19 +170,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(frames.filter(([confirmed = 0, alice = NaN, bob = NaN]) => !(Math.abs(alice + bob + 2 - confirmed) <= 1))).toEqual([]);
   });
 
-  test('a client writes in steps by mouse, another one joins, and a mark leads to its request', LONG, async () => {
+  test('a client writes in steps by mouse, another one joins, and a mark leads to its request', async () => {
     const page = await open(LIVE, WIDE);
     await chooseAction(page, 'bob', /^Write/);
-    await caption(page, /proposes \w+’s write as transaction/).waitFor(LONG);
+    await caption(page, /proposes \w+’s write as transaction/).waitFor();
     await button(page, /^Traffic/).click();
     await button(page, 'Add a client').click();
     await page.keyboard.press('Escape');
     await button(page, 'Traffic: 3 writes/s').waitFor();
-    await region(page, 'Znodes').getByText('carol').first().waitFor(LONG);
+    await region(page, 'Znodes').getByText('carol').first().waitFor();
     await button(page, /^Traffic/).click();
     await button(page, 'Remove a client').click();
     await page.keyboard.press('Escape');
-    await node(page, /^carol /).waitFor({ state: 'detached', ...LONG });
+    await node(page, /^carol /).waitFor({ state: 'detached' });
     await button(page, 'Pause').click();
     const marks = page.locator('.lanes-requests [data-outcome=confirmed]:not([data-read])');
     const [, x, y] = /^M([\d.]+) ([\d.]+)/.exec((await marks.getAttribute('d'))!)!;
@@ -193,7 +192,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('the first lock waits until its parent znode exists', LONG, async () => {
+  test('the first lock waits until its parent znode exists', async () => {
     const page = await open(LIVE, WIDE);
     await button(page, 'Pause').click();
     await button(page, /^Traffic/).click();
@@ -202,11 +201,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Escape');
     await play(page);
     const before = await confirmedWrites(page);
-    await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(before + 2);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(before + 2);
     expect(await page.locator('[data-score=failed] b').textContent()).toBe('0');
   });
 
-  test('a fault plays out after the script has ended, but not while the user has paused', LONG, async () => {
+  test('a fault plays out after the script has ended, but not while the user has paused', async () => {
     const page = await openAt(650);
     await chooseAction(page, 's1', /^Kill/);
     await caption(page, 'The run is paused').waitFor();
@@ -214,23 +213,23 @@ suite('browser', findChromium(), (chromium) => {
     await atEvent(page, 650);
     await page.keyboard.press(']');
     await play(page);
-    await caption(page, 'The script has ended').waitFor(LONG);
+    await caption(page, 'The script has ended').waitFor();
     await page.getByRole('tab', { name: 'Guide', selected: true }).waitFor();
     await chooseAction(page, 's3', /^Kill/);
-    await server(page, 's2', 'Leader').waitFor(LONG);
+    await server(page, 's2', 'Leader').waitFor();
   });
 
-  test('with reduced motion, writes flow without pulses or other animations', LONG, async () => {
+  test('with reduced motion, writes flow without pulses or other animations', async () => {
     const page = await open(LIVE, { reducedMotion: 'reduce' });
     await play(page);
-    await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(6);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(6);
     expect(await page.locator('.pulses').count()).toBe(0);
     expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
   });
 
-  test('without animation frames, as in a hidden tab, the page sends its worker nothing', LONG, async () => {
+  test('without animation frames, as in a hidden tab, the page sends its worker nothing', async () => {
     const page = await open(LIVE);
-    await expect.poll(() => confirmedWrites(page), LONG).toBeGreaterThan(3);
+    await expect.poll(() => confirmedWrites(page)).toBeGreaterThan(3);
     await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
     const messagesInASecond = (): Promise<number> =>
       page.evaluate(async () => {
@@ -244,7 +243,7 @@ suite('browser', findChromium(), (chromium) => {
         Object.defineProperty(Worker.prototype, 'postMessage', original);
         return count;
       });
-    await expect.poll(messagesInASecond, LONG).toBe(0);
+    await expect.poll(messagesInASecond).toBe(0);
     await button(page, 'Pause').waitFor();
   });
 });

@@ -12,9 +12,9 @@ const MILLION = 1_000_000;
 suite('browser', findChromium(), (chromium) => {
   const { openWindow, problems } = workbench(chromium);
 
-  test('with a million events, any event is reachable and listed, and memory stays below 300 MB', { timeout: 300_000 }, async () => {
+  test('with a million events, any event is reachable and listed, and memory stays below 300 MB', async () => {
     const page = await openWindow(`#s=basics/first-steps&seed=1&e=${MILLION}`);
-    await page.locator(`.page[data-event="${MILLION}"]`).waitFor({ timeout: 240_000 });
+    await page.locator(`.page[data-event="${MILLION}"]`).waitFor();
     await openPanel(page, 'Events');
     expect(await seekTimes(page, 20, MILLION)).toHaveLength(20);
     await page.getByRole('radio', { name: 'All', exact: true }).click();

@@ -50,41 +50,35 @@ async function replace(page: Page, joiner: string, leaver: string, meanwhile: ()
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test(
-    'three of five servers are replaced under load, with a crash on the way, and the saved file is the same run',
-    { timeout: 300_000 },
-    async () => {
-      const page = await openAt(1);
-      page.setDefaultTimeout(60_000);
-      await dropText(page, LOADED);
-      await page.getByText('Under load').first().waitFor();
-      for (let slower = 0; slower < 4; slower++) await page.keyboard.press('[');
-      await node(page, /^alice (connected|1 pending)/).waitFor();
-      await replace(page, 's6', 's3');
-      await replace(page, 's7', 's4', () => chooseAction(page, 's6', /^Kill/));
-      await chooseAction(page, 's6', /^Start/);
-      await node(page, /^s6 Follower(?!.*(discovery|syncing))/).waitFor();
-      // The leader is replaced last.
-      await replace(page, 's8', 's5');
-      const members = node(page, /^s\d (?:Leader|Follower)(?!.*not a member)/);
-      await expect.poll(() => members.count(), { timeout: 60_000 }).toBe(5);
-      await saveScreenshot(page, 'members-replaced');
-      await page.getByRole('button', { name: 'Pause', exact: true }).click();
-      await page.getByRole('button', { name: 'Edit scenario' }).click();
-      const { event, hash } = await cursorOf(page);
-      const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
-      const text = readFileSync(await saved.path(), 'utf8');
-      expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
-      const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
-      expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
-      expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
-      expect(problems).toEqual([]);
-    },
-  );
+  test('three of five servers are replaced under load, with a crash on the way, and the saved file is the same run', async () => {
+    const page = await openAt(1);
+    await dropText(page, LOADED);
+    await page.getByText('Under load').first().waitFor();
+    for (let slower = 0; slower < 4; slower++) await page.keyboard.press('[');
+    await node(page, /^alice (connected|1 pending)/).waitFor();
+    await replace(page, 's6', 's3');
+    await replace(page, 's7', 's4', () => chooseAction(page, 's6', /^Kill/));
+    await chooseAction(page, 's6', /^Start/);
+    await node(page, /^s6 Follower(?!.*(discovery|syncing))/).waitFor();
+    // The leader is replaced last.
+    await replace(page, 's8', 's5');
+    const members = node(page, /^s\d (?:Leader|Follower)(?!.*not a member)/);
+    await expect.poll(() => members.count()).toBe(5);
+    await saveScreenshot(page, 'members-replaced');
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.getByRole('button', { name: 'Edit scenario' }).click();
+    const { event, hash } = await cursorOf(page);
+    const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save', exact: true }).click()]);
+    const text = readFileSync(await saved.path(), 'utf8');
+    expect(frameAt(openSession({ text, file: 'saved', event }), NOTHING).cursor.hash).toBe(hash);
+    const { expectations, properties } = runToEnd(openRun(parseScenario(text, 'saved')));
+    expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
+    expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+    expect(problems).toEqual([]);
+  });
 
-  test('when reconfig is disabled, adding and removing a server still work at the first click', { timeout: 180_000 }, async () => {
+  test('when reconfig is disabled, adding and removing a server still work at the first click', async () => {
     const page = await open('#s=basics/live-ensemble');
-    page.setDefaultTimeout(60_000);
     await node(page, /^s3 Leader/).waitFor();
     await page.getByRole('button', { name: '3 servers' }).click();
     await page.getByRole('button', { name: 'Add a server live' }).click();

@@ -19,7 +19,7 @@ suite('browser', findChromium(), (chromium) => {
       expect(notices).toContain(`## ${name} - `);
   });
 
-  test('the home page, the workbench, the docs, and an application run without a server', { timeout: 180_000 }, async () => {
+  test('the home page, the workbench, the docs, and an application run without a server', async () => {
     const folder = join(newFolder(), 'memory stick #1');
     cpSync(bench.outDir, folder, { recursive: true });
     await build({ mode: 'classic', logLevel: 'error', build: { outDir: join(folder, 'without-server') } });
@@ -34,7 +34,7 @@ suite('browser', findChromium(), (chromium) => {
     await titled(page, 'Tutorial').waitFor();
     await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
     const demo = page.frameLocator('.course-opening iframe');
-    await demo.getByRole('button', { name: /^master\d, active/ }).waitFor({ timeout: 90_000 });
+    await demo.getByRole('button', { name: /^master\d, active/ }).waitFor();
     await page.close();
   });
 });

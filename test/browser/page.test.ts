@@ -28,7 +28,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a link without an event plays at once, and a leader is established', async () => {
     const page = await open();
-    await server(page, 's3', 'Leader, epoch 1').waitFor({ timeout: 60_000 });
+    await server(page, 's3', 'Leader, epoch 1').waitFor();
     await region(page, 'Timeline').getByText('Leader, epoch 1').waitFor();
     expect(new URL(page.url()).hash).toMatch(/^#k=\w+&v=1-[\d.]+&s=basics\/first-steps&seed=1$/);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
@@ -73,7 +73,7 @@ suite('browser', findChromium(), (chromium) => {
     await chooseAction(page, 's3', /^Kill/);
     await server(page, 's3', 'Down').waitFor();
     await play(page);
-    await node(page, /^s[12] Leader, epoch 2/).waitFor({ timeout: 40_000 });
+    await node(page, /^s[12] Leader, epoch 2/).waitFor();
     await page.getByRole('button', { name: 'No violations' }).waitFor();
     expect(problems).toEqual([]);
   });
@@ -92,9 +92,9 @@ suite('browser', findChromium(), (chromium) => {
       await new Promise((resolve) => setTimeout(resolve));
       enter();
     });
-    await page.getByText('created /zoo').first().waitFor({ timeout: 30_000 });
+    await page.getByText('created /zoo').first().waitFor();
     expect(await page.getByText('alice> create /zoo lions', { exact: true }).count()).toBe(1);
-    await page.getByRole('treeitem', { name: /zoo.*lions/ }).waitFor({ timeout: 30_000 });
+    await page.getByRole('treeitem', { name: /zoo.*lions/ }).waitFor();
     expect(problems).toEqual([]);
   });
 

@@ -66,9 +66,8 @@ function listTextFlaws(page: Page): Promise<string[]> {
 suite('browser', findChromium(), (chromium) => {
   const { open, openAt, problems } = workbench(chromium);
 
-  test('five servers are split, elect a leader, and heal, all without opening a tab', { timeout: 300_000 }, async () => {
+  test('five servers are split, elect a leader, and heal, all without opening a tab', async () => {
     const page = await open('#s=basics/live-ensemble', LAPTOP);
-    page.setDefaultTimeout(90_000);
     await server(page, 's3').waitFor();
     await runCommand(page, '5 servers');
     await page.getByRole('button', { name: 'Split the network' }).click();
@@ -92,7 +91,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('no text overlaps or is clipped, from 3 to 15 servers under random faults', { timeout: 600_000 }, async () => {
+  test('no text overlaps or is clipped, from 3 to 15 servers under random faults', async () => {
     const page = await openAt(5, undefined, { ...LAPTOP, reducedMotion: 'reduce' });
     const flaws: string[] = [];
     for (let servers = 3; servers <= 15; servers++) {

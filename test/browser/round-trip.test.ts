@@ -78,7 +78,7 @@ const LESSON_WITH_BUGS: RandomRun = {
   back: 1,
 };
 
-test('links and files reproduce fifty random runs event for event', { timeout: 300_000 }, async () => {
+test('links and files reproduce fifty random runs event for event', async () => {
   let clicked = 0;
   const again = fc.asyncProperty(randomRun(fc), async (run) => {
     const { fragment, session, text } = await linkOfRun(run, run.back % 2 === 0);
@@ -106,13 +106,13 @@ test('links and files reproduce fifty random runs event for event', { timeout: 3
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test('the page reproduces random runs from their links and writes the same links', { timeout: 300_000 }, async () => {
+  test('the page reproduces random runs from their links and writes the same links', async () => {
     const page = await bench.openAt(1);
     for (const run of fc.sample(randomRun(fc), { numRuns: 6, seed: 4 })) {
       const { fragment, session } = await linkOfRun(run, true);
       const { event, hash } = cursorOf(session);
       await page.goto(bench.address + fragment);
-      await page.locator(`.page[data-phase="ready"][data-event="${event}"]`).waitFor({ timeout: 120_000 });
+      await page.locator(`.page[data-phase="ready"][data-event="${event}"]`).waitFor();
       await expect.poll(() => page.locator('.page').getAttribute('data-hash')).toBe(hash);
       // The page writes the same link, except for entries that only the page uses.
       await page.waitForFunction((own) => location.hash.includes(`&h=${own}`), hash);

@@ -316,7 +316,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await page.evaluate(() => isSecureContext)).toBe(false);
     const selected = (): Promise<string> => page.evaluate(() => String(getSelection()));
     await page.locator('.page').press('g');
-    await expect.poll(selected, { timeout: 20_000 }).toMatch(/^http:.*&e=300&/);
+    await expect.poll(selected).toMatch(/^http:.*&e=300&/);
     await page.getByText(SHARE_TEXT.more).click();
     await page.getByRole('button', { name: `Copy: ${SHARE_TEXT.terminal}` }).click();
     await page

@@ -43,7 +43,7 @@ async function runToEnd(page: Page, text: string, expected: Locator): Promise<vo
     await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
     return expected.isVisible();
   };
-  await expect.poll(isThere, { timeout: 60_000, interval: 500 }).toBe(true);
+  await expect.poll(isThere, { interval: 500 }).toBe(true);
 }
 
 /** The texts that are cut off by their own box, or wider than the figure that they belong to. */

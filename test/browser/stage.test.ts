@@ -47,7 +47,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Remove Lossy s2 ↔ s5, 30% loss').waitFor({ state: 'attached' });
     await page.keyboard.press('Escape');
     await play(page);
-    await page.locator('.scene-label', { hasText: 'dropped' }).first().waitFor({ timeout: 60_000 });
+    await page.locator('.scene-label', { hasText: 'dropped' }).first().waitFor();
     await chooseAction(page, 's5', /^Isolate/);
     await page
       .locator('.scene')
@@ -92,7 +92,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Escape');
     await button(page, 'Remove All links 0.1% loss, 30–80 ms').click();
     await page.locator('.ensemble-chaos').click();
-    await button(page, /^Remove Power off/).waitFor({ timeout: 60_000 });
+    await button(page, /^Remove Power off/).waitFor();
     await pauseAndReload(page);
     expect(problems).toEqual([]);
   });

@@ -3,6 +3,7 @@
 
 import { type BrowserContext, type BrowserContextOptions, type Disposable, type Page } from 'playwright-core';
 import { newFolder } from '../support/folder.ts';
+import { WAIT_MS } from '../support/tiers.ts';
 import { BLANK_PAGE, builtPage } from './built-page.ts';
 import { launchProfile } from './chromium.ts';
 import { serveFolder } from './static-host.ts';
@@ -37,7 +38,20 @@ async function start(chromium: string): Promise<Tab> {
   const outDir = await builtPage();
   const { address } = await serveFolder(outDir);
   const profile = await launchProfile(chromium, newFolder());
+  extendWaits(profile);
   return { profile, outDir, address, page: null, scripts: [] };
+}
+
+/** Gives the profile, and every window that a test opens, the same limit for a wait. */
+function extendWaits(profile: BrowserContext): void {
+  profile.setDefaultTimeout(WAIT_MS);
+  const browser = profile.browser()!;
+  const newContext = browser.newContext.bind(browser);
+  browser.newContext = async (options) => {
+    const context = await newContext(options);
+    context.setDefaultTimeout(WAIT_MS);
+    return context;
+  };
 }
 
 export function fitsTab(options: BrowserContextOptions): boolean {
@@ -73,7 +87,6 @@ export async function clearTab(tab: Tab, mayBeStuck: boolean): Promise<void> {
   } else await Promise.all(scripts.map((script) => script.dispose()));
   const page = (tab.page ??= await newPage(tab));
   for (const event of PAGE_EVENTS) page.removeAllListeners(event);
-  page.setDefaultTimeout(30_000);
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await page.goto(tab.address + BLANK_PAGE);
   await page.mouse.move(-1, -1);

@@ -31,7 +31,7 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, 'name: Long\nscript:\n  - wait: 1000h\n');
     await node(page, /^s3 Leader, /)
       .first()
-      .waitFor({ timeout: 30_000 });
+      .waitFor();
     await button(page, 'Pause').click();
   }
 

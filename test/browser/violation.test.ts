@@ -29,7 +29,7 @@ suite('browser', findChromium(), (chromium) => {
     return page;
   }
 
-  test("a bug's link opens at its violation, its steps are clickable, and a replay stops there again", { timeout: 120_000 }, async () => {
+  test("a bug's link opens at its violation, its steps are clickable, and a replay stops there again", async () => {
     const page = await open('#s=bugs/zookeeper-4643');
     await atEvent(page, VIOLATED_AT);
     await expect.poll(() => steps(page).count()).toBe(5);
@@ -46,7 +46,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, VIOLATION_TEXT.replay).click();
     await openPanel(page, 'Events');
     await button(page, 'Pause').waitFor();
-    await page.locator(`.page[data-event="${VIOLATED_AT}"]`).waitFor({ timeout: 90_000 });
+    await page.locator(`.page[data-event="${VIOLATED_AT}"]`).waitFor();
     await button(page, 'Play').waitFor();
     await steps(page).first().waitFor();
     expect(await eventOf(page)).toBe(VIOLATED_AT);

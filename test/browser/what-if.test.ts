@@ -73,7 +73,7 @@ suite('browser', findChromium(), (chromium) => {
     const end = await eventOf(page);
     await page.locator('button.plot-ring').press('Enter');
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-    await expect.poll(() => eventOf(page), { timeout: 30_000 }).toBeLessThan(end);
+    await expect.poll(() => eventOf(page)).toBeLessThan(end);
     await page.waitForURL(/[#&]e=/);
     await page.goBack();
     await finished(page, 4);

@@ -57,7 +57,6 @@ function survivors(temporary: string): string[] {
 
 test.concurrent.for(Object.entries(LONG).map(([name, argv], i) => [name, i % 2 === 0 ? 'SIGINT' : 'SIGTERM', argv] as const))(
   '%s stops on %s and leaves no process or temporary file',
-  { timeout: 120_000 },
   async ([, signal, argv], { expect, onTestFinished }) => {
     const temporary = newFolder();
     const child = spawn(process.execPath, [LAUNCHER, ...argv], {
@@ -83,7 +82,7 @@ test.concurrent.for([
   ['run', ENDLESS],
   ['explore', 'models/one-write'],
   ['serve', '--port', '0', '--control-port', '0', '--data', at('looping')],
-])("%s ends by itself when a rule in the user's file doesn't return", { timeout: 120_000 }, async (argv, { expect, onTestFinished }) => {
+])("%s ends by itself when a rule in the user's file doesn't return", async (argv, { expect, onTestFinished }) => {
   const child = spawn(process.execPath, [LAUNCHER, ...argv, '--bug', at('loop.mjs')], { stdio: ['ignore', 'ignore', 'pipe'] });
   onTestFinished(() => void child.kill('SIGKILL'));
   const [err, [code]] = await Promise.all([text(child.stderr), once(child, 'exit')]);
@@ -106,6 +105,6 @@ test.for([
   ['confirm', 'failures/leader-crash', '--real', 's1', '--record', NOWHERE],
   ['confirm', 'failures/leader-crash', '--real', 's1', '--out', NOWHERE],
   ['lab', 'grade', at('vote'), '--seeds', '10000', '--csv', NOWHERE],
-])('an unusable output path is refused before the work: %s %s %s', { timeout: 60_000 }, async (argv) => {
+])('an unusable output path is refused before the work: %s %s %s', async (argv) => {
   expect(await zablab(argv)).toMatchObject({ code: 2, err: expect.stringContaining(NOWHERE) });
 });

@@ -37,7 +37,7 @@ test.for([
 test.for([
   ['run --seeds 1..2 --jobs 1', 'own.yaml:5:5: `commits` threw'],
   ['hunt --runs 1 --jobs 1', 'scenario:5:5: `commits` threw'],
-] as const)('`%s` reports an error in a worker at its line of the scenario', { timeout: 120_000 }, ([line, message]) => {
+] as const)('`%s` reports an error in a worker at its line of the scenario', ([line, message]) => {
   const text =
     'mutations: mine\nscript: [until: all serving, ann: create /a]\ncode:\n  mine: |\n    export const commits = () => { throw new Error("boom"); };\nclients: [ann]\n';
   const cwd = newFolder();

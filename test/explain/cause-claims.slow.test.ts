@@ -36,7 +36,7 @@ function examineGenerated() {
 }
 const failures = () => (generated ??= examineGenerated());
 
-test('every fact of a cause is true of the run', { timeout: 600_000 }, () => {
+test('every fact of a cause is true of the run', () => {
   const wrong = failures().flatMap(({ title, text, findings }) =>
     listFalseFacts(text, findings.event, findings.account.cause).map((each) => `${title}: ${each}`),
   );
@@ -44,7 +44,7 @@ test('every fact of a cause is true of the run', { timeout: 600_000 }, () => {
   expect(failures().filter(({ findings }) => findings.account.cause !== null).length / failures().length).toBeGreaterThan(0.8);
 });
 
-test('a condition is false "yet" only if a longer wait makes it true', { timeout: 600_000 }, () => {
+test('a condition is false "yet" only if a longer wait makes it true', () => {
   const claims = failures().flatMap(({ title, text, findings }) => {
     const lines = text.split('\n');
     const condition = /^ {2}- (?:check: (.*)|\{ until: (.*), within: 3s \})$/
@@ -66,7 +66,7 @@ test('a condition is false "yet" only if a longer wait makes it true', { timeout
   expect(claims.length).toBeGreaterThan(0);
 });
 
-test("a fault is blamed only if the line's result changes without it", { timeout: 600_000 }, () => {
+test("a fault is blamed only if the line's result changes without it", () => {
   const blaming = failures().filter(({ findings }) => chainOf(findings.account.cause).some(({ blames }) => blames.length > 0));
   let refutations = 0;
   const claims = blaming.flatMap(({ title, text, findings }) => {

@@ -23,7 +23,7 @@ script: [kill: s3, until: leader elected, kill: s1, start: s3, wait: 2s, power-l
 expect: [violates: I-LOSS, violates: I-LOG, violates: I-REC]
 `;
 
-test("a transaction is called missing only if its server hasn't both logged and applied it", { timeout: 300_000 }, () => {
+test("a transaction is called missing only if its server hasn't both logged and applied it", () => {
   let checked = 0;
   for (const [file, text] of [...SHIPPED.filter(([name]) => name.startsWith('scenarios/bugs/')), ['stray.yaml', STRAY] as const]) {
     const run = openRun(parseScenario(text, file));

@@ -136,7 +136,7 @@ test.for([
   ['serve', withServe, ['start', 'kill']],
   ['zablab/gateway', withGateway, ['start', 'kill']],
   ['zablab/node', withNode, []],
-] as const)('%s', { timeout: 300_000 }, async ([, start, impossible]) => {
+] as const)('%s', async ([, start, impossible]) => {
   const record = join(newFolder(), 'matrix.ndjson');
   const host = await start(record);
   const explained = new Set<string>();

@@ -87,7 +87,7 @@ test('serve --data reopens a directory that it filled up to its limit, and refus
   expect(smaller.status).toBe(2);
 });
 
-test('serve --data refuses a directory whose logs fit in memory until the servers replay them', { timeout: 300_000 }, async () => {
+test('serve --data refuses a directory whose logs fit in memory until the servers replay them', async () => {
   const argv = [join('src', 'cli', 'zablab.mjs'), 'serve', '--port', '0', '--control', '0', '--fast-start', '--data', newFolder()];
   const child = spawn(process.execPath, argv, { stdio: ['ignore', 'pipe', 'ignore'] });
   onTestFinished(() => void child.kill('SIGKILL'));

@@ -46,13 +46,13 @@ const JAVA: Edits = [
 ];
 
 suite('labs in Java', findTool('install a JDK', 'javac', '-version'), () => {
-  test('a Java solution passes the first two steps, and a compile error is reported', { timeout: 300_000 }, async () => {
+  test('a Java solution passes the first two steps, and a compile error is reported', async () => {
     expect(pointsOf(await graded('log.java', edited(starter('.java'), JAVA)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.java', 'class Log {\n  int x = "";\n}');
     expect(marks[0]?.why[0]).toMatch(/Log\.java:2: error: /);
   });
 
-  test('a Java solution may have several files and a spare copy', { timeout: 300_000 }, async () => {
+  test('a Java solution may have several files and a spare copy', async () => {
     const source = `${edited(starter('.java'), JAVA)}\nclass User { Helper helper; }\n`;
     const helpers = { 'Helper.java': 'class Helper {}', 'Old.java': source };
     const task = { lab: 'log', file: 'log.java', source, helpers, scenarios: [], seed: SEED, seeds: 1, steps: [1] };
@@ -91,7 +91,7 @@ const GO: Edits = [
 ];
 
 suite('labs in Go', findTool("install Debian's package golang-go", 'go', 'version'), () => {
-  test('a Go solution passes the first two steps, and a compile error is reported', { timeout: 300_000 }, async () => {
+  test('a Go solution passes the first two steps, and a compile error is reported', async () => {
     expect(pointsOf(await graded('log.go', edited(starter('.go'), GO)))).toEqual(FIRST_TWO);
     const { marks } = await graded('log.go', 'package main\nfunc main() { x := 1 }');
     expect(marks[0]?.why.join('\n')).toMatch(/log\.go:2:15: x declared/);
@@ -105,7 +105,7 @@ suite(
   'labs in bubblewrap',
   findTool("install Debian's package bubblewrap", 'bwrap', '--ro-bind', '/', '/', '--unshare-all', 'true'),
   () => {
-    test("the manual's bubblewrap command runs a program but hides the host's private directories", { timeout: 300_000 }, async () => {
+    test("the manual's bubblewrap command runs a program but hides the host's private directories", async () => {
       const looks = edited(starter('.py'), [
         ['        self.me = me\n', '        self.me = me\n        import os\n        log(os.listdir("/"))\n'],
       ]);

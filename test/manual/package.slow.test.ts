@@ -17,7 +17,7 @@ beforeAll(() => {
   const empty = newFolder();
   execFileSync('npm', ['init', '-y'], { cwd: empty });
   manifest = readFileSync(join(empty, 'package.json'), 'utf8');
-}, 120_000);
+});
 
 /** Makes a project with Zablab and the given packages, which are linked from this checkout so that the test needs no registry. */
 function createProject(packages: readonly string[]): string {
@@ -44,7 +44,7 @@ test('every link in the package leads to a file and a heading in the package', (
 
 const WITH_COMMANDS = PAGES.filter((page) => blocksOf(page).some(({ language }) => language === 'console'));
 
-test.for(WITH_COMMANDS)('the commands in %s print what the page shows', { timeout: 300_000 }, (page) => {
+test.for(WITH_COMMANDS)('the commands in %s print what the page shows', (page) => {
   const cwd = createProject(listInstalledPackages(page));
   const env = { PATH: join(cwd, 'node_modules', '.bin') + delimiter + process.env['PATH'], HOME: cwd, NO_COLOR: '1' };
   for (const { language, code, file } of blocksOf(page)) {

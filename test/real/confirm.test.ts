@@ -25,7 +25,7 @@ script:
 `;
 
 suite('real server among simulated ones', findReference(), ({ jar }) => {
-  test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', { timeout: 600_000 }, async () => {
+  test('ZOOKEEPER-4643 is confirmed, and its recording replays without Java', async () => {
     const recording = join(newFolder(), 'real.ndjson');
     const { code, out, err } = await zablab(
       ['confirm', 'bugs/zookeeper-4643', '--real', 's1', '--no-baseline', '--record', recording],
@@ -37,7 +37,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect((await zablab(['run', recording])).out).toContain('I-LOSS (no committed write is lost) violated');
   });
 
-  test("a hunt's timed counterexample is confirmed in lockstep", { timeout: 600_000 }, async () => {
+  test("a hunt's timed counterexample is confirmed in lockstep", async () => {
     const [file, recording] = ['found.yaml', 'real.ndjson'].map((name) => join(newFolder(), name)) as [string, string];
     writeFileSync(file, TIMED);
     const { out } = await zablab(['confirm', file, '--real', 's1', '--no-baseline', '--json', '--record', recording], UNINTERRUPTED);
@@ -45,7 +45,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(readFileSync(recording, 'utf8')).toContain('"hasSimulatedTiming":true');
   });
 
-  test('a single voter with an observer starts, and the time is that of the whole command', { timeout: 600_000 }, async () => {
+  test('a single voter with an observer starts, and the time is that of the whole command', async () => {
     const stdin = 'name: x\nensemble: { servers: 1, observers: 1 }\nscript: [until: s1 serving]\n';
     const { out } = await zablab(['confirm', '-', '--real', 's1', '--json'], { ...UNINTERRUPTED, stdin });
     const { withReal, verdict, attempts, wallMs } = JSON.parse(out) as ConfirmJson;
@@ -53,7 +53,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(wallMs).toBeGreaterThan(attempts.reduce((sum, attempt) => sum + attempt.wallMs, 0));
   });
 
-  test("a different reply is traced to the release's bug, and the real tree is read", { timeout: 600_000 }, async () => {
+  test("a different reply is traced to the release's bug, and the real tree is read", async () => {
     const stdin = `name: x
 clients: [{ name: alice, servers: s1 }]
 script: [until: all serving, alice: "create -e /a x world:anyone:w", alice: stat /a]`;

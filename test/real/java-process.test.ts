@@ -17,7 +17,7 @@ function isAlive(pid: number): boolean {
 test.for([
   ['while it runs', ''],
   ['in the moment of its start', 'kill -9 $PPID'],
-])('`kill -9` on the command ends the real server too, and deletes its folder: %s', { timeout: 120_000 }, async ([, atStart]) => {
+])('`kill -9` on the command ends the real server too, and deletes its folder: %s', async ([, atStart]) => {
   const folder = newFolder();
   const pidFile = join(folder, 'pid');
   writeFileSync(

@@ -14,7 +14,7 @@ const NO_STEPS = { steps: [], endsAt: 0, isLiveness: false, needsInitLimit: fals
 test.for([
   ['in real time, after its script', '', null],
   ['in lockstep, at its `until`', 'until: 100ms\n', NO_STEPS],
-] as const)('a run whose only server has exited ends by itself: %s', { timeout: 120_000 }, async ([, until, schedule]) => {
+] as const)('a run whose only server has exited ends by itself: %s', async ([, until, schedule]) => {
   const folder = newFolder();
   writeFileSync(join(folder, 'java'), REFUSING_JAVA, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}:${process.env['PATH']}`);

@@ -6,7 +6,7 @@ import { runCommandLine } from './command-lines.ts';
 
 suite('real server among simulated ones', findReference(), () => {
   const kept = readKeptAnswers().filter(([line]) => line.includes('--real'));
-  test.for(kept)('%s answers as it did in every release', { timeout: 600_000 }, async ([line, answers]) => {
+  test.for(kept)('%s answers as it did in every release', async ([line, answers]) => {
     const now = await runCommandLine('.', line);
     expect(answers.flatMap((each) => findBreaks(each, now))).toEqual([]);
   });

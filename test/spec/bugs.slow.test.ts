@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { optionsWithoutBugs } from '../../src/explain/divergence/first-difference.ts';
 import { scenariosIn, verdictOf } from './support.ts';
 
-test("each bug's scenario breaks the pinned condition, and none breaks any with its bug off", { timeout: 240_000 }, async () => {
+test("each bug's scenario breaks the pinned condition, and none breaks any with its bug off", async () => {
   const rows = scenariosIn('bugs').map(([name, scenario]) => ({
     name,
     withBug: verdictOf(scenario),

@@ -13,11 +13,11 @@ test.for<[Bounds, number]>([
   [{ servers: 3, epochs: 1, transactions: 1, rules: 'core' }, 8124],
   [{ servers: 3, epochs: 2, transactions: 1, rules: 'core', isReduced: true }, 22_840],
   [{ servers: 2, epochs: 1, transactions: 1, rules: 'all' }, 17_868],
-])('the rules keep every guarantee within %j', { timeout: 60_000 }, ([bounds, states]) => {
+])('the rules keep every guarantee within %j', ([bounds, states]) => {
   expect(search(bounds)).toMatchObject({ states, isExhausted: true, failure: null });
 });
 
-test('the reduction reaches the same disks and commits as the full search', { timeout: 60_000 }, () => {
+test('the reduction reaches the same disks and commits as the full search', () => {
   const visibleStates = (isReduced: boolean): string[] => {
     const found = new Set<string>();
     search(

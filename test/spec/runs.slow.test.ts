@@ -10,6 +10,6 @@ const FOUND = Object.entries(RUNS)
   .filter(([, { steps }]) => steps.length > 0)
   .toSorted(([, a], [, b]) => a.steps.length - b.steps.length);
 
-test.for(sampleOf(FOUND, 5))('the search finds the stored run for %s again', { timeout: 120_000 }, ([id, { searches, steps }]) => {
+test.for(sampleOf(FOUND, 5))('the search finds the stored run for %s again', ([id, { searches, steps }]) => {
   expect(findFailingRun(WAIVERS.get(id)!, searches.at(-1)!), 'run `npm run spec -- runs`').toEqual(steps);
 });

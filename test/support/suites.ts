@@ -9,12 +9,14 @@ export type Tool<T> = { readonly found: T } | { readonly install: string };
 /** Marks skipped suites. The reporter finds them by this text in their names. */
 export const notRun = 'not run';
 
+const BROWSERS: readonly string[] = ['browser', 'webkit', 'firefox'];
+
 /** Defines a suite that is skipped without its tool. No other code may skip tests. `body` is called only when the tool was found. */
 export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void): void {
   if ('found' in tool) {
     // Third-party servers and clients have timing of their own, so their tests get a second try, which the end of the run reports. A browser test gets
     // none, because it tests our own page: if it fails only sometimes, the page or the test has a race.
-    describe(name, { retry: name === 'browser' ? 0 : 1, timeout: 120_000 }, () => body(tool.found));
+    describe(name, { retry: BROWSERS.includes(name) ? 0 : 1 }, () => body(tool.found));
   } else if (isRequired(name)) {
     test(`${name} can be run`, () => {
       throw new Error(`ZABLAB_REQUIRE asks for the suite '${name}', which cannot run here: ${tool.install}`);
@@ -27,17 +29,7 @@ export function suite<T>(name: string, tool: Tool<T>, body: (found: T) => void):
 }
 
 /** Suites that are too expensive for most machines, or not permitted there. ZABLAB_REQUIRE must name them; `all` does not include them. */
-const EXTRA: readonly string[] = [
-  'labs in Java',
-  'labs in Go',
-  'labs in bubblewrap',
-  'other releases',
-  'pytest 9',
-  'real timings',
-  'wine',
-  'webkit',
-  'firefox',
-];
+const EXTRA: readonly string[] = ['labs in Java', 'labs in Go', 'labs in bubblewrap', 'other releases', 'pytest 9', 'real timings', 'wine'];
 
 export function isRequired(name: string, required = process.env['ZABLAB_REQUIRE'] ?? ''): boolean {
   const names = required.split(',').map((text) => text.trim());

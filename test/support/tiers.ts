@@ -2,24 +2,29 @@
 
 export const TIERS = {
   quick: 'everything else, with a smoke test each for a hunt, a lab, and zablab/node',
+  downloads: 'the limits on what the web UI downloads',
   slow: 'hunts, labs, long random runs, and most commands',
   browser: 'the web UI in Chromium',
-  real: 'real ZooKeeper servers and clients, Patroni, and Redis',
+  real: 'real ZooKeeper servers and clients, Patroni, Redis, Firefox, and WebKit',
 } as const;
 
 export type Tier = keyof typeof TIERS;
 
+/** How long a test waits for a browser or another process. */
+export const WAIT_MS = 120_000;
+
 export function tierOf(path: string): Tier {
+  if (path === 'test/browser/downloads.test.ts') return 'downloads';
   if (path.startsWith('test/browser/')) return 'browser';
   if (path.startsWith('test/real/') || path.endsWith('.real.test.ts')) return 'real';
   return path.endsWith('.slow.test.ts') ? 'slow' : 'quick';
 }
 
-/** Returns the tiers that a Vitest mode selects: one tier, `rest` for all but the quick one, or otherwise all of them. */
+/** Returns the tiers that a Vitest mode selects: a list such as `slow,real`, `rest` for all but the quick one, or otherwise all of them. */
 export function tiersOfMode(mode: string): Tier[] {
-  const all: Tier[] = ['quick', 'slow', 'browser', 'real'];
+  const all: Tier[] = ['quick', 'downloads', 'slow', 'browser', 'real'];
   if (mode === 'rest') return all.filter((tier) => tier !== 'quick');
-  const named = all.filter((tier) => tier === mode);
+  const named = all.filter((tier) => mode.split(',').includes(tier));
   return named.length > 0 ? named : all;
 }
 

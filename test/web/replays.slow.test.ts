@@ -32,7 +32,7 @@ function play(faults: readonly (readonly object[])[], session = openAtFault()): 
   return session;
 }
 
-test('the named faults reproduce the harm, and fail to without any one of them', { timeout: 600_000 }, () => {
+test('the named faults reproduce the harm, and fail to without any one of them', () => {
   // A loop takes too many events, and a destroyed server has no menu.
   const menu = listMenuFaults().filter(({ label }) => !/Full disk|Destroy/.test(label));
   let decided = 0;

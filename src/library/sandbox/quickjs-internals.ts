@@ -1,6 +1,6 @@
 /**
  * Everything that relies on the private layout of quickjs-emscripten 0.32.0, which has no API for collecting cycles, tracking rejections, or
- * setting the clock. package.json pins that version, and test/programs/javascript.test.ts fails if any of this moves.
+ * setting the clock. package.json pins that version, and test/programs/javascript.slow.test.ts fails if any of this moves.
  */
 import type { QuickJSContext, QuickJSHandle, QuickJSRuntime } from 'quickjs-emscripten-core';
 import { assert } from '../../base/assert.ts';

@@ -75,7 +75,7 @@ async function fill({ connect, ended }: Awaited<ReturnType<typeof serve>>, below
   }
 }
 
-test('a directory that filled the heap opens again with every acknowledged znode', { timeout: 600_000 }, async () => {
+test('a directory that filled the heap opens again with every acknowledged znode', async () => {
   const random = seedrandom('full heap');
   const dir = newFolder();
   const first = await serve(dir);

@@ -54,5 +54,5 @@ suite('libzookeeper', findCLibrary(), (python) => {
     const results = await runPytest(python, { paths, plugins: [], withinMs: 120_000, target: {} });
     expect(failuresOf(results)).toEqual([]);
     expect(Object.keys(results).length).toBeGreaterThan(10);
-  }, 150_000);
+  });
 });

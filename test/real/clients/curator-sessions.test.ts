@@ -23,7 +23,7 @@ clients: [{ name: app, timeout: $timeout, curator: true }]
 script: [until: all serving, move: { client: app, to: leader }, wait: 5s, pause: leader, wait: 80s, { app: ls /, expect: ok }]`;
 
 suite('Curator', findCurator(), (jars) => {
-  test('loses and replaces the sessions that the simulation predicts', { timeout: 300_000 }, async () => {
+  test('loses and replaces the sessions that the simulation predicts', async () => {
     const classes = newFolder();
     execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Sessions.java']);
     const ensemble = await startReference({}, { config: { initLimit: 10, syncLimit: 5 } });

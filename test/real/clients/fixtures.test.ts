@@ -46,7 +46,7 @@ async function expectHistory(project: string, report: string, client: string, sh
 }
 
 suite('kazoo', findKazoo(), (python) => {
-  test('the pytest fixture resets the ensemble, and keeps only the recordings of failed tests', { timeout: 300_000 }, async () => {
+  test('the pytest fixture resets the ensemble, and keeps only the recordings of failed tests', async () => {
     const project = createProject('.py');
     copyFileSync('test/real/clients/python/fixture_cases.py', join(project, 'test_cases.py'));
     const report = await shell(project, `${blockWith(GUIDE, 'conftest.py')}\n${python} -m pytest -q -p no:cacheprovider`);
@@ -67,7 +67,7 @@ suite('kazoo', findKazoo(), (python) => {
     expect(replayed.out).toContain('The replay matches the recording.');
   });
 
-  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', { timeout: 300_000 }, async () => {
+  test('the pytest fixture sweeps tests and reports armed faults, also from a nested package', async () => {
     const project = createProject('.none');
     const folder = join(project, 'app/tests');
     mkdirSync(folder, { recursive: true });
@@ -86,20 +86,16 @@ suite('kazoo', findKazoo(), (python) => {
     );
   });
 
-  test(
-    'the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout',
-    { timeout: 300_000 },
-    async () => {
-      const project = createProject('.none');
-      copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
-      copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
-      writeFileSync(join(project, 'test_cases.py'), 'from conftest import test_swept\n');
-      const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
-      expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
-    },
-  );
+  test('the pytest fixture works with pluggy 0.13, builds one opener, and gives each run its own timeout', async () => {
+    const project = createProject('.none');
+    copyFileSync('fixtures/pytest_zablab.py', join(project, 'pytest_zablab.py'));
+    copyFileSync('test/real/clients/python/other_plugins.py', join(project, 'conftest.py'));
+    writeFileSync(join(project, 'test_cases.py'), 'from conftest import test_swept\n');
+    const report = await shell(project, `${python} -m pytest -q -p no:cacheprovider -p no:timeout`);
+    expect(report).toMatch(/Swept .*: \d+ passed\n[^]*^1 passed/m);
+  });
 
-  test("0.4.0's pytest fixture still works", { timeout: 300_000 }, async () => {
+  test("0.4.0's pytest fixture still works", async () => {
     const project = createProject('test_queue.py');
     copyFileSync('test/kept/fixtures-0.4.0/pytest_zablab.py', join(project, 'conftest.py'));
     await expectHistory(project, await shell(project, `${python} -m pytest -q`), 'worker', blockWith(GUIDE, 'orphaned'));
@@ -107,7 +103,7 @@ suite('kazoo', findKazoo(), (python) => {
 });
 
 suite('pytest 9', findPytest9(), (python) => {
-  test('a test with subtests gets the verdict that it would get without them', { timeout: 300_000 }, async () => {
+  test('a test with subtests gets the verdict that it would get without them', async () => {
     const project = createProject('.none');
     copyFileSync('fixtures/pytest_zablab.py', join(project, 'conftest.py'));
     copyFileSync('test/real/clients/python/subtest_cases.py', join(project, 'test_cases.py'));
@@ -141,14 +137,14 @@ suite('Curator', findCurator(), () => {
       `mkdir -p src/test/java\ncp ${files.map((file) => `'${resolve(file)}'`).join(' ')} src/test/java\n${run}`,
     );
 
-  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', { timeout: 300_000 }, async () => {
+  test('the JUnit extension sweeps a test, runs two ensembles, and reports an armed fault', async () => {
     const report = await runWith('fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java');
     expect(report).toMatch(/1 failed, 1 passed\nFailure in 1 rerun: NodeExistsException at SweepTest.java:\d+/);
     expect(report).toContain('zablab.fault("lose-reply: { client: w, op: create }");');
     expect(report).toMatch(/never fired[^]* 2 tests failed/);
   });
 
-  test("a sweep's failed rerun fails alone too, until the bug is fixed", { timeout: 300_000 }, async () => {
+  test("a sweep's failed rerun fails alone too, until the bug is fixed", async () => {
     const project = createProject('.none');
     const files = ['fixtures/ZablabExtension.java', 'test/real/clients/java/SweepTest.java'].map((file) => `'${resolve(file)}'`);
     const select = (reruns: string): Promise<string> =>
@@ -162,12 +158,12 @@ suite('Curator', findCurator(), () => {
     expect(await select('1,2')).toMatch(/every fault but lose-reply[^]* 2 tests successful[^]* 0 tests failed/);
   });
 
-  test("0.4.0's JUnit extension still works", { timeout: 300_000 }, async () => {
+  test("0.4.0's JUnit extension still works", async () => {
     const report = await runWith('test/kept/fixtures-0.4.0/ZablabExtension.java', 'test/real/clients/java/ExtensionTest.java');
     expect(report).toMatch(/ 3 tests successful[^]* 0 tests failed/);
   });
 
-  test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", { timeout: 300_000 }, async () => {
+  test("the JUnit extension resets the ensemble, and its recording explains Curator's two leaders", async () => {
     const project = createProject('.java');
     copyFileSync('test/real/clients/java/ExtensionTest.java', join(project, 'src/test/java/ExtensionTest.java'));
     const report = await shell(project, `${blockWith(GUIDE, 'ZablabExtension.java')}\n${run}`);

@@ -84,7 +84,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
       const [program = '', ...args] = command.split(' ');
       execFileSync(program, args, { cwd: folder, stdio: 'pipe' });
     }
-  }, 180_000);
+  });
 
   test.for([
     ['keys.p12', 'trust.p12', []],
@@ -102,34 +102,30 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
     expect((await started({ config: storesIn('pss-keys.pem', 'trust.p12') })).logged).toEqual([]);
   });
 
-  test(
-    'SASL is repeated after a reconnect, before the watches are restored [SASL-23] [SASL-24] [SASL-26]',
-    { timeout: 300_000 },
-    async () => {
-      const ensemble = await started({
-        servers: 3,
-        config: { ...SASL_PROVIDER, sessionRequireClientSASLAuth: true },
-        properties: jaasProperty(),
-      });
-      const shell = openShell(ensemble.connectString, login('alice-secret'));
-      const authenticated = /state:SyncConnected[^]*?state:SaslAuthenticated/;
-      await shell.waitForOutput(authenticated, WITHIN_MS);
-      await shell.ask('create /mine one sasl:alice:cdrwa', /Created \/mine/);
-      await shell.ask('get -w /mine', /one\n/);
-      ensemble.kill(ensemble.status().clients[0]?.server ?? '');
-      await shell.waitForOutput(authenticated, WITHIN_MS);
-      await shell.ask('set /mine two', /type:NodeDataChanged path:\/mine/);
-    },
-  );
+  test('SASL is repeated after a reconnect, before the watches are restored [SASL-23] [SASL-24] [SASL-26]', async () => {
+    const ensemble = await started({
+      servers: 3,
+      config: { ...SASL_PROVIDER, sessionRequireClientSASLAuth: true },
+      properties: jaasProperty(),
+    });
+    const shell = openShell(ensemble.connectString, login('alice-secret'));
+    const authenticated = /state:SyncConnected[^]*?state:SaslAuthenticated/;
+    await shell.waitForOutput(authenticated, WITHIN_MS);
+    await shell.ask('create /mine one sasl:alice:cdrwa', /Created \/mine/);
+    await shell.ask('get -w /mine', /one\n/);
+    ensemble.kill(ensemble.status().clients[0]?.server ?? '');
+    await shell.waitForOutput(authenticated, WITHIN_MS);
+    await shell.ask('set /mine two', /type:NodeDataChanged path:\/mine/);
+  });
 
-  test('a wrong password gives AuthFailed [SASL-25]', { timeout: 300_000 }, async () => {
+  test('a wrong password gives AuthFailed [SASL-25]', async () => {
     const { connectString } = await started({ config: SASL_PROVIDER, properties: jaasProperty() });
     const shell = openShell(connectString, login('wrong'));
     await shell.waitForOutput(/state:AuthFailed/, WITHIN_MS);
     expect(shell.transcript()).not.toContain('SaslAuthenticated');
   });
 
-  test('without SASL, each call fails where it is required, and the client reconnects [SASL-27]', { timeout: 300_000 }, async () => {
+  test('without SASL, each call fails where it is required, and the client reconnects [SASL-27]', async () => {
     const { connectString } = await started({
       config: { ...SASL_PROVIDER, sessionRequireClientSASLAuth: true },
       properties: jaasProperty(),
@@ -140,7 +136,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
     expect(shell.transcript()).toContain('Session closed because client failed to authenticate');
   });
 
-  test("TLS gives the certificate's subject as the identity [TLS-13] [TLS-14]", { timeout: 300_000 }, async () => {
+  test("TLS gives the certificate's subject as the identity [TLS-13] [TLS-14]", async () => {
     const { secureConnectString } = await started({ config: storesIn('keys.jks', 'trust.jks') });
     const shell = openShell(secureConnectString, overTls(issue('/O=a+b; c/CN=bob/emailAddress=a@b', { issuer: authority })));
     await shell.waitForOutput(/state:SyncConnected/, WITHIN_MS);
@@ -148,7 +144,7 @@ suite('Java client with SASL and TLS', findZkCli(), (jar) => {
     expect(id).toBe('1.2.840.113549.1.9.1=#1603614062,CN=bob,O=a\\+b\\; c');
   });
 
-  test('SASL inside TLS gives both identities [TLS-18]', { timeout: 300_000 }, async () => {
+  test('SASL inside TLS gives both identities [TLS-18]', async () => {
     const { secureConnectString } = await started({
       config: { ...storesIn('keys.p12', 'trust.p12'), ...SASL_PROVIDER },
       properties: jaasProperty(),

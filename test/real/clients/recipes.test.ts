@@ -60,13 +60,12 @@ async function expectNoWarnings(command: string, args: readonly string[], queues
 }
 
 suite('kazoo', findKazoo(), (python) => {
-  test("kazoo's recipes get no warnings", { timeout: 300_000 }, () =>
-    expectNoWarnings(python, ['test/real/clients/python/recipes.py'], ['/lock', '/shared', '/semaphore', '/election', '/party']),
-  );
+  test("kazoo's recipes get no warnings", () =>
+    expectNoWarnings(python, ['test/real/clients/python/recipes.py'], ['/lock', '/shared', '/semaphore', '/election', '/party']));
 });
 
 suite('Curator', findCurator(), (jars) => {
-  test("Curator's recipes get no warnings", { timeout: 300_000 }, () => {
+  test("Curator's recipes get no warnings", () => {
     const classes = newFolder();
     execFileSync('javac', [...JVM.map((flag) => `-J${flag}`), '-cp', jars, '-d', classes, 'test/real/clients/java/Recipes.java']);
     // The selector comes first, because it's the only recipe that has to survive every earlier fault to create another znode.

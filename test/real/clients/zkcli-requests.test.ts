@@ -112,7 +112,7 @@ function ours(): string[][] {
 }
 
 suite('zkCli', findZkCli(), (jar) => {
-  test('every command sends the same requests as the real zkCli, in the same order', { timeout: 120_000 }, async () => {
+  test('every command sends the same requests as the real zkCli, in the same order', async () => {
     const ensemble = await startEnsemble({ servers: 3 });
     onTestFinished(ensemble.stop);
     await ensemble.untilServing();

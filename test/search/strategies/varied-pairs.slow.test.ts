@@ -53,4 +53,4 @@ test(`every pair of a setting, a kind of request, and a kind of fault meets with
   }
   expect([...missing]).toEqual([]);
   expect([...unlisted]).toEqual([]);
-}, 600_000);
+});

@@ -1,0 +1,49 @@
+// Limits on what the page downloads. They have a tier of their own, so that CI reports them early.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { findChromium } from './chromium.ts';
+import { measureFirstFrame } from './first-frame.ts';
+import { delayRequests, workbench, WORKER_SCRIPT } from './workbench.ts';
+
+const SCRIPT_MAX = 320_000;
+
+suite('browser', findChromium(), (chromium) => {
+  const bench = workbench(chromium);
+  const headline = (page: Page, name: string | RegExp) => page.getByRole('heading', { level: 1, name });
+  const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+
+  test('the home page shows servers before the simulator loads, keeps early actions, and loads little script', async () => {
+    const context = await bench.browser.newContext({ viewport: { width: 1440, height: 900 } });
+    const page = await context.newPage();
+    const release = await delayRequests(page, WORKER_SCRIPT);
+    const requested: string[] = [];
+    context.on('request', (request) => requested.push(request.url()));
+    await page.goto(bench.address);
+    await page.getByRole('button', { name: /^s3, leader/ }).waitFor();
+    await press(page, 'Kill the leader');
+    await press(page, 'Cut the link between s1 and s2');
+    release();
+    await headline(page, /^No answer/).waitFor();
+    expect(await page.getByRole('list', { name: 'Your attempts' }).getByRole('listitem').count()).toBe(2);
+    expect(requested.filter((url) => !url.startsWith(bench.address) && !url.startsWith('data:'))).toEqual([]);
+    const scripts = [...new Set(requested.flatMap((url) => /assets\/([^/]+\.js)$/.exec(url)?.[1] ?? []))];
+    expect(scripts.some((name) => name.startsWith('worker-'))).toBe(true);
+    const sizes = scripts.map((name) => [name, gzipSync(readFileSync(join(bench.outDir, 'assets', name))).length] as const);
+    expect(
+      sizes.reduce((sum, [, size]) => sum + size, 0),
+      JSON.stringify(sizes),
+    ).toBeLessThan(SCRIPT_MAX);
+  });
+
+  test('the first frame needs neither the library nor a second copy of the simulator', async () => {
+    const { files, requests, gzipBytes } = await measureFirstFrame(bench);
+    expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([expect.stringContaining('handle-request')]);
+    expect(requests).toBeLessThanOrEqual(64);
+    expect(gzipBytes).toBeLessThan(980_000);
+  });
+});

@@ -1,0 +1,28 @@
+import { spawnSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { newFolder } from '../support/folder.ts';
+import { tiersOfMode } from '../support/tiers.ts';
+
+/** Runs the script with stand-ins for everything that installs or tests, and returns its calls of npm and npx. */
+function runCi(...tiers: string[]) {
+  const bin = newFolder();
+  for (const tool of ['node', 'npm', 'npx', 'sudo', 'apt-get', 'micromamba']) {
+    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\n`, { mode: 0o755 });
+  }
+  const env = { ...process.env, PATH: `${bin}:${process.env['PATH']}` };
+  const { status, stdout } = spawnSync('bash', ['.ci/run', ...tiers], { encoding: 'utf8', env });
+  return { status, calls: stdout.split('\n').filter((line) => /^np[mx] /.test(line)) };
+}
+
+test('CI runs every tier, with the download limits right after the quick tests', () => {
+  const { calls } = runCi();
+  expect(calls.slice(0, 3)).toEqual(['npm run lint:all', 'npm test', 'npx vitest run --mode downloads']);
+  expect(calls.slice(2).flatMap((call) => tiersOfMode(call.split(' ').at(-1)!))).toEqual(tiersOfMode('rest'));
+});
+
+test('CI runs one tier alone, and refuses an unknown one', () => {
+  expect(runCi('browser')).toEqual({ status: 0, calls: ['npx vitest run --mode browser'] });
+  expect(runCi('browsers')).toEqual({ status: 2, calls: [] });
+});
