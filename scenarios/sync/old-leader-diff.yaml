@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The old leader returns and gets a DIFF
+name: Log repair with DIFF
 about: >
   s3 led until it was cut off. The others elected s2, and Bob changed /flag twice. Now s3 is back, and its log is missing both writes.
 clients:
-  - { name: alice, timeout: 40s }
+  - { name: alice, servers: s3, timeout: 40s }
   - { name: bob, servers: s2, timeout: 40s }
 script:
   - until: all serving
@@ -30,6 +30,8 @@ script:
     within: 60s
   - until: alice is connected
     within: 10s
+  - alice: get /flag
+    expect: pink
   - say: That's the end. The old leader was only behind, so a DIFF was enough.
 expect:
   - /flag = pink on all

@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The old leader returns and gets a SNAP
+name: Log repair with SNAP
 about: >
   s3 led until it was cut off. It logged Alice's "blue", which nobody else received. The others elected s2, and Bob changed /flag twice. Now s3 is back.
 clients:
-  - { name: alice, timeout: 40s }
+  - { name: alice, servers: s3, timeout: 40s }
   - { name: bob, servers: s2, timeout: 40s }
 script:
   - until: all serving
@@ -32,6 +32,8 @@ script:
     within: 60s
   - until: alice is connected
     within: 10s
+  - alice: get /flag
+    expect: pink
   - say: That's the end. Both leaders had written, so the old one needed a SNAP.
 expect:
   - /flag = pink on all

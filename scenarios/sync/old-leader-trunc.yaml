@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: The old leader returns and gets a TRUNC
+name: Log repair with TRUNC
 about: >
   s3 led until it was cut off. It logged Alice's "blue", which nobody else received. The others elected s2, which has written nothing. Now s3 is back.
 clients:
-  - { name: alice, timeout: 40s }
+  - { name: alice, servers: s3, timeout: 40s }
   - { name: bob, servers: s2, timeout: 40s }
 script:
   - until: all serving
@@ -28,6 +28,8 @@ script:
     within: 60s
   - until: alice is connected
     within: 10s
+  - alice: get /flag
+    expect: red
   - say: That's the end. The old leader only had a write too many, so a TRUNC was enough.
 expect:
   - /flag = red on all

@@ -66,6 +66,35 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('Logs shows a repair in columns that stay still, and Now says each step once', async () => {
+    const page = await open('#s=basics/live-ensemble', LAPTOP);
+    await button(page, 'Log repair').click();
+    await page.getByRole('menuitem', { name: /SNAP/ }).click();
+    await titled(page, /SNAP/).waitFor();
+    const edges = (): Promise<number[]> =>
+      page.locator('.log-zxid').evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
+
+    await pressUntil(page, 'sends a full snapshot');
+    await page.getByText('the same up to here').waitFor();
+    expect(await page.locator('.log-record[data-repair]').allTextContents()).toEqual(['blue', 'missing', 'missing']);
+    expect(await page.locator('.now').getByText('sends a full snapshot').count()).toBe(1);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    const before = await edges();
+
+    await pressUntil(page, 'may serve clients');
+    await page.getByText('Tree replaced, 1 discarded').waitFor();
+    expect(await edges()).toEqual(before);
+    expect(problems).toEqual([]);
+  });
+
+  test('a scenario opens at its subject, unless an older link meant its start', async () => {
+    const page = await open('#s=failures/long-absence', LAPTOP);
+    await page.locator('.now-summary', { hasText: 'set /a 8' }).waitFor();
+    const older = await open('#v=1-0.8.0&s=sync/sync-04-the-difference', LAPTOP);
+    await titled(older, /SYNC-04/).waitFor();
+    expect(await eventOf(older)).toBe(0);
+  });
+
   test('two clicks lose a packet, and N takes a step whatever has the focus', async () => {
     const page = await open('#s=basics/stale-read', LAPTOP);
     await page.locator('.now-hint').waitFor();

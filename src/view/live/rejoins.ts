@@ -29,7 +29,7 @@ export interface RejoinProgress {
 }
 
 /** A story stays in the picture for this long after its last step, unless a write or a new leader takes over. */
-const LINGER_US = 3_000_000;
+const LINGER_US = { amongTraffic: 3_000_000, alone: 10_000_000 } as const;
 
 /** Servers that were already up to date have no story. */
 export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, committed: CommittedCounters, time: number): Rejoin[] {
@@ -38,6 +38,7 @@ export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, commit
   const recent = live.reports.slice(Math.max(0, count - RECENT_SYNCS_MAX), count);
   const latest = new Map(recent.filter(({ epoch }) => epoch === recent.at(-1)?.epoch).map((report) => [report.node, report]));
   const syncs = new Map(syncsUpTo(live.syncs, events, RECENT_SYNCS_MAX).map((sync) => [sync.link, sync]));
+  const lingerUs = live.requests.trafficSince > 0 ? LINGER_US.amongTraffic : LINGER_US.alone;
   const lastWrite = live.followed.writes[countUpToEvent(live.followed.writes, events) - 1]?.event ?? 0;
 
   return [...latest.values()].flatMap((report): Rejoin[] => {
@@ -48,7 +49,7 @@ export function listRejoins(ensemble: Ensemble, { live, logs }: EventLog, commit
     const state = findRejoinState(ensemble, report);
     const end = sync?.end ?? null;
     const isWiped = logs.wipes.some((event) => report.event < event && event <= events);
-    const isPast = isWiped || time - (end ?? report).at > LINGER_US || lastWrite > (sync?.released ?? report.event);
+    const isPast = isWiped || time - (end ?? report).at > lingerUs || lastWrite > (sync?.released ?? report.event);
     if (state !== 'under-way' && isPast) return [];
 
     const outcome = sync !== null && end?.outcome === 'pending' ? findSyncOutcome(ensemble, committed, sync) : end?.outcome;

@@ -19,6 +19,7 @@ import { committedUpTo, isCommitted } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { findLoggedTxn } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
+import { messageCategory } from '../stage/messages.ts';
 import { findSyncOutcome, isHistoryOnDisk, type SyncOutcome } from './sync-outcome.ts';
 
 /**
@@ -117,6 +118,8 @@ export function recordSyncs(eventLog: EventLog, ensemble: Ensemble): Sync | null
 
   const { link, packet } = record.effect;
   if (packet.type === 'ACKEPOCH') reports.push(...describeReport(ensemble, eventLog, link, packet.zxid));
+  if (['discovery', 'ping'].includes(messageCategory(packet))) return null;
+
   const index = syncs.findLastIndex((each) => each.link === link);
   const sync = syncs[index];
   if (sync?.released !== null) return null;

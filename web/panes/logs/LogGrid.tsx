@@ -104,7 +104,7 @@ function RemarksBelow({ rows, isPartitioned }: { readonly rows: readonly LogGrid
 /** Marks where a rejoining server's log stops agreeing with the leader's. The cells' labels say the same to a screen reader. */
 function AgreementLine({ agreed, isOver }: NonNullable<LogViewModel['repair']>): ReactElement {
   return (
-    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `2 / ${agreed + 1} / -1` }}>
+    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `3 / ${agreed + 1} / -1` }}>
       <span>{LOGS_TEXT.agreed(isOver)}</span>
     </i>
   );

@@ -20,10 +20,13 @@ const OPEN_ROWS = 2;
 const lastStepOf = ({ steps }: StepRow): Step => steps.at(-1) ?? steps[0];
 const canOpen = ({ steps }: StepRow): boolean => steps.length > 1 || steps[0].sequence.topic === 'request';
 
+/** The setup is background, so its list leaves out reconnections and the like. */
+const isSetupDetail = ({ isSetup, steps: [{ facts, isQuiet }] }: StepRow): boolean => isSetup && isQuiet === true && facts.kind === 'event';
+
 /** A straggler's synchronization names the earlier learners again. */
 function isRetold(row: StepRow, rows: readonly StepRow[]): boolean {
-  const { facts } = lastStepOf(row);
-  if (facts.kind !== 'synced') return false;
+  const facts = row.steps.map((step) => step.facts).find((each) => each.kind === 'synced');
+  if (facts === undefined) return false;
   return rows.some((other) => {
     const later = lastStepOf(other).facts;
     return other.first > row.first && later.kind === 'synced' && facts.learners.every((name) => later.learners.includes(name));
@@ -36,13 +39,13 @@ export function StepList({ isBrief }: { readonly isBrief: boolean }): ReactEleme
   const current = useStore(({ live }) => live.progress.current);
   const since = useStore((state) => openResultOf(state)?.faults[0].event ?? 0);
   const about = useStore(({ run }) => run?.about ?? '');
-  const isTurn = ({ first, steps: [{ sequence, isQuiet }] }: StepRow): boolean =>
-    first >= since && isQuiet !== true && ['election', 'sync', 'expiry'].includes(sequence.topic);
+  const isTurn = ({ first, steps }: StepRow): boolean =>
+    first >= since && steps.some(({ sequence, isQuiet }) => isQuiet !== true && ['election', 'sync', 'expiry'].includes(sequence.topic));
   const isCaught = (row: StepRow): boolean =>
     row.steps[0].sequence.topic === 'request' && row.first < since && lastStepOf(row).event >= since;
   const rows = isBrief
     ? all.filter((row) => isCaught(row) || (isTurn(row) && !isRetold(row, all)) || row.first === current?.sequence.first)
-    : all;
+    : all.filter((row) => !isSetupDetail(row));
   const byAge = rows.toSorted((a, b) => lastStepOf(a).event - lastStepOf(b).event);
   const latest = isBrief ? [] : byAge.filter((row) => canOpen(row) && !row.isSetup).slice(-OPEN_ROWS);
   const newest = byAge.at(-1);
