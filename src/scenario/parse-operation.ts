@@ -41,12 +41,12 @@ export function parseOperation(
   const lengths = listDataLengths(operation);
   if (size !== undefined && lengths.length === 0) throw refuse('size', `"size" pads an operation's data, but "${text}" writes none`);
   if (size !== undefined && Math.max(...lengths) > size) throw refuse('size', `the data in "${text}" is already longer than its "size"`);
+
+  // The names' paths aren't known until the line runs, so its data is padded then.
   const pathNames = listUsedPathNames(text, known);
-  return {
-    operation: size === undefined ? operation : withPaddedData(operation, size),
-    showsStat,
-    ...(pathNames.length > 0 && { pathNames }),
-  };
+  if (pathNames.length > 0) return { operation, showsStat, pathNames };
+
+  return { operation: size === undefined ? operation : withPaddedData(operation, size), showsStat };
 }
 
 function parseText(yaml: ParsedYaml, path: YamlPath, text: string, known: readonly string[]): Command {

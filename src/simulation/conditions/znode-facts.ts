@@ -18,7 +18,7 @@ import { isEphemeral, type Znode } from '../../zookeeper/server/tree/znode.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
 
 export type FactCondition = Extract<Condition, { readonly is: 'fact' }>;
-type Ownership = Extract<ZnodeFact, { readonly clients: string }>;
+export type Ownership = Extract<ZnodeFact, { readonly clients: string }>;
 type OwnFact = Exclude<ZnodeFact, Ownership>;
 
 /** A znode that has `*` in its own path takes precedence over the pattern, if it exists or the script creates it. */
@@ -54,6 +54,21 @@ export function findOwnedZnode(ensemble: Ensemble, { refs }: ServerHandle, path:
   if (own !== null && about === 'owner') return null;
   const lowest = own !== null || isPathPattern(path) ? lowestChild(parts, refs, own === null ? path : `${own.path}/*`) : null;
   return lowest === null ? null : nodeAt(parts, refs, lowest);
+}
+
+/** Whether the fact is about having no owner. A client may also be named "nobody". */
+export function meansNobody(ensemble: Ensemble, { clients }: Ownership): boolean {
+  return clients === NOBODY && resolveClientRef(ensemble, NOBODY) === null;
+}
+
+/** Returns the path of a child that's given by its name, or already by its path. */
+export function childPath(parent: string, name: string): string {
+  if (name.startsWith('/')) return name;
+  return parent === '/' ? `/${name}` : `${parent}/${name}`;
+}
+
+export function childPaths({ world }: Ensemble, { refs }: ServerHandle, parent: string): string[] {
+  return (childrenOf(world.parts, refs, parent) ?? []).map((name) => childPath(parent, name));
 }
 
 function znodesAt(ensemble: Ensemble, server: ServerHandle, path: string): Znode[] {
@@ -96,7 +111,7 @@ function describeZnode(ensemble: Ensemble, server: ServerHandle, znode: Znode, {
 
 function ownershipHolds(ensemble: Ensemble, server: ServerHandle, path: string, fact: Ownership, bindings: NameBindings): boolean {
   const owned = findOwnedZnode(ensemble, server, path, fact);
-  if (fact.clients === NOBODY && resolveClientRef(ensemble, NOBODY) === null) return (owned === null) !== fact.not;
+  if (meansNobody(ensemble, fact)) return (owned === null) !== fact.not;
   if (owned === null) return fact.not && znodesAt(ensemble, server, path).length > 0;
   const owner = JSON.stringify(clientOfSession(ensemble, owned.ephemeralOwner));
   const named = clientRefsOf(ensemble, fact.clients, bindings).flatMap((ref) => resolveSessionRefs(ensemble, ref));

@@ -160,7 +160,7 @@ function including<T>(list: readonly T[], more: readonly T[]): readonly T[] {
   return more.every((each) => list.includes(each)) ? list : [...new Set([...list, ...more])];
 }
 
-function warn(account: ScriptAccount, warning: RunWarning | null): void {
+export function warn(account: ScriptAccount, warning: RunWarning | null): void {
   if (warning !== null && !account.warnings.some((each) => isRepeat(each, warning))) account.warnings = [...account.warnings, warning];
 }
 

@@ -1,0 +1,35 @@
+/** Warns about a condition such as `/a missing on all` that held only because a server hadn't loaded its tree. */
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { parseCondition } from '../../scenario/condition.ts';
+import { expectedCondition } from '../../scenario/document.ts';
+import type { SourceLocation } from '../../scenario/input-error.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { conditionHolds, readCondition } from '../conditions/evaluate-condition.ts';
+import { hasTree } from '../conditions/readable-servers.ts';
+import { scriptStateOf } from '../driver.ts';
+import type { RunWarning } from './warning.ts';
+
+export function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
+  if (ensemble.servers.every((server) => hasTree(ensemble, server))) return null;
+
+  const condition = parseCondition(written);
+  const scope = scriptStateOf(ensemble.world);
+  if (condition === null || !conditionHolds(ensemble, condition, scope)) return null;
+  if (readCondition(ensemble, condition, scope) === 'true') return null;
+
+  const text = `"${written}" held on a server that had no tree loaded, which counts as an empty tree. Wait until that server is serving first`;
+  return { kind: 'too-early', text, place };
+}
+
+/** Returns the warnings for the conditions that are checked at the end of the run. */
+export function finalUnloadedTreeWarnings({ document, placeOf }: Scenario, ensemble: Ensemble): RunWarning[] {
+  const { expect = [], eventually = [] } = document;
+
+  const inExpect = expect.map((entry, i) => {
+    const text = 'before' in entry ? null : expectedCondition(entry);
+    return text === null ? null : unloadedTreeWarning(ensemble, text, placeOf(['expect', i]));
+  });
+  const inEventually = eventually.map((text, i) => unloadedTreeWarning(ensemble, text, placeOf(['eventually', i])));
+
+  return [...inExpect, ...inEventually].filter((warning) => warning !== null);
+}
