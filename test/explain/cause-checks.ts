@@ -154,6 +154,7 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
     return !all.includes(zxid) && all.at(-1) === latest;
   },
   'no-tree': (_, run) => run.servers.some((each) => run.server(each).power !== 'up'),
+  unloaded: ({ servers }, run) => servers.every((each) => run.isRunning(each) && !run.server(each).serving),
   'setting-off': ({ setting }, run) => !JSON.stringify(run.ensemble.spec).includes(`"${setting}":true`),
   'new-voters-absent': (_, run) => lastReply(run).error === 'NEWCONFIGNOQUORUM',
 };
@@ -252,6 +253,9 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     const changes = changesOf(run, (each) => (watchEvent === 'NodeChildrenChanged' ? parentOf(each) : each) === path);
     return changes.filter(({ txn, type }) => txn.zxid > from && TRIGGERS[watchEvent]!.test(type)).length === count;
   },
+  'too-few-changes': ({ client, path, count }, run) =>
+    run.find('client-event', client).filter(({ note }) => note.event.startsWith('Node') && [note.path, '/*'].includes(path)).length <=
+    count,
   'no-watch': (facts, run) => watchesOf(run, facts).length === 0,
   'no-such-watch': (_, run) => lastReply(run).error === 'NOWATCHER',
   'watch-refused': ({ client, request, error }, run) => replies(run, client, request).some(({ note }) => note.error === error),
@@ -307,7 +311,13 @@ const ZNODE_CHECKS: Checks<typeof ZNODE_WORDINGS> = {
     return JSON.stringify(lastReply(run).result).includes(`${String(creates.length - 1).padStart(10, '0')}"`);
   },
   created: ({ path, client }, run) => znode(run, path, (found) => found && run.ownerOf(found.session) === client),
-  childless: ({ path }, run) => run.zxids.some((zxid) => childrenAt(run, path, zxid).length === 0),
+  'child-tally': ({ path, created, deleted }, run) => {
+    const count = (verb: string) => changesOf(run, (each) => parentOf(each) === path).filter(({ type }) => type.startsWith(verb)).length;
+    return count('create') === created && count('delete') === deleted;
+  },
+  'applied-uncommitted': ({ server, zxid }, run) =>
+    !run.commits.some(({ txn }) => zxidText(txn.zxid) === zxid) &&
+    run.find('broadcast').some(({ note }) => zxidText(note.zxid) === zxid && note.zxid <= run.server(server).lastProcessedZxid),
   'set-count': (facts, run) => isLastWriter(facts, run) && znode(run, facts.path, (found) => found?.version === facts.sets),
   unwritten: ({ path }, run) => isGone(run, path, (last) => last === undefined),
   'last-write': isLastWriter,

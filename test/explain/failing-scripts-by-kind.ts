@@ -7,6 +7,24 @@ const GROUPS = [...SERVERS, 'group.1=1', 'group.2=2:3'].join();
 
 export const ROWS_BY_KIND: readonly Row[] = [
   [
+    'a tree that is not loaded',
+    'clients: [a]',
+    'until: all serving, a: create /a, wait: 1s, kill: s1, start: s1, until: /a missing on s1, check: /a has version 0 on s1',
+    's1 had no tree loaded',
+  ],
+  [
+    'too few events of several types',
+    'clients: [a]',
+    'until: all serving, a: addWatch /, a: create /a, a: set /a 1, check: a received exactly 3 events',
+    'could cause at most 2 events',
+  ],
+  [
+    'a replayed proposal',
+    'clients: [{name: a, servers: s3}]',
+    'until: all serving, a: create /a x, kill: s1, kill: s2, {a: set /a y, async: true}, wait: 100ms, kill: s3, start: s3, wait: 1s, check: /a = x on s3',
+    "s3 had replayed a's set /a y",
+  ],
+  [
     'a dead server and a dead leader',
     'ensemble: {servers: 5}',
     'until: all serving, kill: s1, kill: leader, check: s1 serving',

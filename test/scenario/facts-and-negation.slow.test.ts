@@ -61,7 +61,7 @@ describe('a condition', () => {
     ['/k has version 1', "/k had been set 2 times, last by alice's set /k"],
     ['not /k = x on all', "/k had been set 2 times, last by alice's set /k"],
     ['bob holds /lock', "belonged to alice's session"],
-    ['/q has no children', 'alice had created /q/n-0000000001'],
+    ['/q has no children', 'alice had created /q/a'],
     ['not /q exists on all', 'alice had created /q as a persistent znode'],
     ['no sessions expired', "carol's session"],
     ['session of alice expired', "servers still had alice's session"],

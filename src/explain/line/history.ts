@@ -1,5 +1,6 @@
 /** Repeats a run up to its first failed line, and tells the history of what that line is about. */
 import type { Action } from '../../actions/action.ts';
+import { withNamedPaths } from '../../actions/named-paths.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
 import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
@@ -13,7 +14,7 @@ import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import { describeStatField, matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
 import { describeActualState } from '../../simulation/conditions/actual-state.ts';
-import { conditionHolds, mayHoldAfter } from '../../simulation/conditions/evaluate-condition.ts';
+import { conditionHolds, mayHoldAfter, readCondition } from '../../simulation/conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { followLines } from '../../simulation/line-observer.ts';
 import { expectedNotePatterns } from '../../simulation/note-match.ts';
@@ -29,17 +30,18 @@ import { isSequence } from '../../zookeeper/client/sequence.ts';
 import { accountForMeasurement } from '../measurement/account.ts';
 import { makeMeasurementRecord, recordMeasurementEvent } from '../measurement/record.ts';
 import { splitTime } from '../measurement/time-split.ts';
+import { examineTimeout, type UnfinishedWait } from '../measurement/unfinished-wait.ts';
 import { injectsFault, isSamePlace } from '../replay/suspects.ts';
 import { capitalizeSentence } from '../steps/candidate.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
+import { accountForConnection } from './connection.ts';
 import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict, quoteResult } from './failure.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
 import { accountForOutage, explainStopped, quorumHistory } from './servers.ts';
-import { accountForConnection } from './connection.ts';
 import type { RunLimit } from './wordings/lines.ts';
 
 /** What the run itself shows, before any replay. */
@@ -104,11 +106,13 @@ export function* examineLine(
   const texts = listConditionTexts(scenario, place);
   const conditions = parseStateConditions(texts, scenario);
   const thresholds = texts.flatMap((text) => parseLimit(text, scenario) ?? []);
+
   // Only a traced run notes the votes, and why a server closed a connection.
   const run = openRun(scenario, { ...options, traced: true });
   const { measurements } = run.monitor;
   if (thresholds.length > 0) followEveryCall(measurements);
   const measured = makeMeasurementRecord();
+  const timeouts = new Map<string, UnfinishedWait>();
   const record = makeLineRecord();
   const turn: Turn = { line: undefined, enteredAt: 0, calls: new Map(), held: null };
   const follow = makeTurnFollower(scenario, place, turn, conditions, entry);
@@ -116,19 +120,34 @@ export function* examineLine(
   const simulation = openSimulation(run, (ensemble) => {
     hasFaults ||= injectsFault(ensemble);
     recordLineEvent(record, ensemble);
-    if (thresholds.length > 0) recordMeasurementEvent(measured, measurements, ensemble);
     follow(ensemble);
+    if (thresholds.length === 0) return;
+
+    recordMeasurementEvent(measured, measurements, ensemble);
+    const timeout = examineTimeout(scenario.lines, record, measured, ensemble);
+    if (timeout !== null) timeouts.set(timeout.name, timeout.wait);
   });
+
   const result = yield* playToVerdict(run, simulation, place, Infinity);
   // A lesson's steps are played outside the script.
   if (result === null || result === undefined) return null;
+
   const { ensemble } = simulation;
   const scene = makeScene(record, ensemble);
   // The result of a measurement begins with its name, which keeps its case.
   const threshold = thresholds.find(({ name }) => [`${name}:`, `${name} wasn't`].some((start) => result.found.startsWith(start)));
   const now = entry === undefined ? ensemble.world.now : timeReached(simulation);
-  const measuredScene = { scene, state: measurements, record: measured, now, splitTime: splitTime.bind(null, scenario, options) };
+  const measuredScene = {
+    scene,
+    state: measurements,
+    record: measured,
+    timeouts,
+    lines: scenario.lines,
+    now,
+    splitTime: splitTime.bind(null, scenario, options),
+  };
   const missed = threshold && { mismatch: result.found, account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
+
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);
   // The lines of a `repeat` share a place, but not their conditions.
@@ -137,6 +156,7 @@ export function* examineLine(
     isCutShort && scriptStateOf(ensemble.world).phase !== 'waiting'
       ? diagnoseEarlyEnd(run, result)
       : (missed ?? diagnose(scene, { ...turn, result, entry, conditions: failed }));
+
   const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
   const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
   return {
@@ -216,10 +236,12 @@ function diagnose(scene: Scene, failure: Failure): Diagnosis {
     return { mismatch: `It became true only at ${shortTimeText(failure.held.at)}`, account: { cause: null, steps }, isMet: null };
   }
   if (condition === undefined) return { mismatch: result.found, account: accountForOther(scene, failure), isMet: null };
+
+  const truth = readCondition(ensemble, condition, scope);
   const when =
     line?.verb === 'until'
-      ? `Still false after ${timeSpanText(ensemble.world.now - failure.enteredAt)}`
-      : `False ${line === undefined ? 'at the end' : `at ${shortTimeText(ensemble.world.now)}`}`;
+      ? `Still ${truth} after ${timeSpanText(ensemble.world.now - failure.enteredAt)}`
+      : `${truth === 'unreadable' ? 'Unreadable' : 'False'} ${line === undefined ? 'at the end' : `at ${shortTimeText(ensemble.world.now)}`}`;
   const mismatch = `${when} (${describeActualState(ensemble, condition, scope.bindings)})`;
   const account = accountForCondition(scene, condition, scope);
   // More time has to satisfy the whole line, and can't be shown to for a measurement.
@@ -236,7 +258,8 @@ function diagnoseRequest(
   line: Extract<ScriptLine, { readonly verb: 'operation' }>,
 ): Diagnosis {
   const { world, clients } = scene.ensemble;
-  const { operation, expect: wanted = [] } = line;
+  const { operation, expect = [] } = line;
+  const wanted = expect.map((text) => withNamedPaths(world, text));
   const endsCall = (note: EventNote): note is Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }> =>
     note.type === (isSequence(operation) ? 'client-sequence-done' : 'client-returned') && calls.has(note.call);
   const ending = notesOf(world.record).find(endsCall);

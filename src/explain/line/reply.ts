@@ -20,6 +20,7 @@ import { listFellowVoters, quorumHistory } from './servers.ts';
 import { accountForLiveSession, accountForSessionEnd, explainSurvival, wasExpiredByServers } from './session.ts';
 import { accountForCreation, accountForData, accountForExisting, accountForLag, accountForMissing } from './znode.ts';
 import { listLiving, visibleChanges, type Viewpoint } from './znode.ts';
+import { childPath } from '../../simulation/conditions/znode-facts.ts';
 
 /** A request that a server has answered. For a multi, `operation` is the part that failed. */
 interface Answered extends Viewpoint {
@@ -191,13 +192,14 @@ function accountForStat(view: Answered, wanted: readonly string[]): Account {
 
 function accountForListing(view: Answered, children: readonly string[], wanted: readonly string[]): Account {
   const names = namesIn(wanted[0] ?? '');
-  const pathTo = (name: string): string => `${view.path === '/' ? '' : view.path}/${name}`;
+  const pathTo = (name: string): string => childPath(view.path, name);
   const steps = znodeHistory(view, childrenTest(view.path));
   // YAML reads [a, b] as two alternatives, although the user may have meant one listing.
   const isSplit = wanted.length > 1 && wanted.every((name) => children.includes(name));
   if (isSplit) return { cause: causeOf('split-listing', {}), steps };
   if (wanted.length > 1) return { cause: null, steps };
   const missing = names.find((name) => !children.includes(name));
+  if (missing?.startsWith('/') === true) return { cause: causeOf('listed-path', { path: missing, name: nameOf(missing) }), steps };
   if (missing !== undefined) return withSteps(accountForMissing(view, pathTo(missing)), steps);
   const extra = children.find((name) => !names.includes(name));
   if (extra !== undefined) return withSteps(accountForExisting(view, pathTo(extra)), steps);

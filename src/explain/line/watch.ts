@@ -1,6 +1,7 @@
 /** Explains why a client didn't receive a watch event. */
 import { matchesPath } from '../../ensemble/request-pattern.ts';
-import { clientView, serverView } from '../../ensemble/views.ts';
+import { kindOfChange } from '../../ensemble/txn-view.ts';
+import { clientView } from '../../ensemble/views.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
@@ -10,34 +11,47 @@ import {
   changeStep,
   commandText,
   listChanges,
+  listFailedAttempts,
   parentPath,
   znodeHistory,
   type Change,
   type PathTest,
   type Reply,
 } from './changes.ts';
-import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForConnection } from './connection.ts';
+import { isEphemeralCreation, listLingering, viewpointOf } from './presence.ts';
+import { findNotes, ownerName, type Scene } from './record.ts';
 import { accountForSessionEnd, wasExpiredByServers } from './session.ts';
-import { accountForMissing, accountForLag } from './znode.ts';
+import { accountForAttempt, accountForExisting, accountForLag, accountForMissing, committedView, listLiving } from './znode.ts';
 
-type Received = Extract<Condition, { readonly is: 'received' }>;
+export type Received = Extract<Condition, { readonly is: 'received' }>;
 
-interface Watch extends Reply {
+export interface Watch extends Reply {
   readonly path: string;
   readonly kind: 'data' | 'child' | 'persistent' | 'recursive';
+}
+
+/** An event that a client lacks, with the client's watches and the committed changes that cause such an event. */
+interface AwaitedEvent extends Received {
+  readonly node: number;
+  readonly watches: readonly Watch[];
+  readonly triggers: readonly Change[];
+  readonly isWatched: PathTest;
+  readonly isBelow: PathTest;
 }
 
 const EVENTS = { create: 'NodeCreated', delete: 'NodeDeleted', set: 'NodeDataChanged', setAcl: null } as const;
 /** Only the latest changes are examined, since a workload makes thousands. */
 const TRIGGERS_MAX = 20;
-const CHILDREN_CHANGED = 'NodeChildrenChanged';
+export const CHILDREN_CHANGED = 'NodeChildrenChanged';
 const WATCH_REMOVALS: readonly string[] = ['DataWatchRemoved', 'ChildWatchRemoved', 'PersistentWatchRemoved'];
 
 export function accountForWatch(scene: Scene, node: number, wanted: Received): Account {
-  const { event, path, times } = wanted;
+  const { event, path } = wanted;
   const isWatched: PathTest = (each) => matchesPath(path, each);
   const isChanged: PathTest = event === CHILDREN_CHANGED ? (each) => isWatched(parentPath(each)) || isWatched(each) : isWatched;
+  const isBelow: PathTest = (each) => each !== '/' && (isWatched(parentPath(each)) || isBelow(parentPath(each)));
+
   const reads = findNotes(scene, 'client-returned', node).filter(
     ({ note: { operation } }) => 'watch' in operation || operation.op === 'addWatch',
   );
@@ -46,37 +60,76 @@ export function accountForWatch(scene: Scene, node: number, wanted: Received): A
   const related = reads.filter(({ note: { operation } }) => 'path' in operation && isWatched(operation.path ?? ''));
   const inherited = watches.filter((each, i) => each.kind === 'recursive' || (related.length === 0 && i === watches.length - 1));
   const steps = [...[...related, ...inherited, ...received].map((each) => stepOf(scene, each)), ...znodeHistory(scene, isChanged)];
-  const isBelow: PathTest = (each) => each !== '/' && (isWatched(parentPath(each)) || isBelow(parentPath(each)));
-  const triggers = listChanges(scene, isChanged).filter((change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''));
   if (isInternal(path)) return { cause: null, steps };
-  const client = scene.names.node(node);
-  const isRelated: PathTest = (each) => isWatched(each) || isBelow(each);
-  const tooFew = (count: number, watch: Watch | undefined): Cause => {
-    const since = watch && { request: operationText(watch.note.operation), event: watch.event };
-    const last = listChanges(scene, isBelow).findLast(({ isCommitted, txn }) => isCommitted && txn.zxid > (watch?.note.zxid ?? 0));
-    const ignored = event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
-    return causeOf('too-few-triggers', { client, watchEvent: event, path, count, since: since ?? null, ignored });
-  };
+
+  const triggers = listChanges(scene, isChanged).filter((change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''));
+  const account = accountForTriggers(scene, { ...wanted, node, watches, triggers, isWatched, isBelow });
+  return withSteps(account ?? accountForDelivery(scene, node, isChanged), steps);
+}
+
+/** Returns why too few writes fired a watch; null if enough did. */
+function accountForTriggers(scene: Scene, awaited: AwaitedEvent): Account | null {
+  const { node, event, path, times, watches, triggers, isWatched, isBelow } = awaited;
+
   // If the client wasn't watching the writes that did happen, more of them wouldn't help.
   const isUnwatched =
     triggers.length > 0 && !triggers.some((change) => watches.some((each) => covers(each, eventPath(change, event) ?? '')));
   if (triggers.length < times && !isUnwatched) {
     const others = znodeHistory(scene, (each) => triggers.length === 0 && isBelow(each));
     // The writes may have gone to a path with a similar name.
-    const similar = listChanges(scene, isWatched).length > 0 ? [] : accountForMissing({ ...scene, zxid: Infinity, call: -1 }, path).steps;
-    return { cause: tooFew(triggers.length, undefined), steps: [...steps, ...others, ...similar] };
+    const similar = listChanges(scene, isWatched).length > 0 ? [] : accountForMissing(committedView(scene), path).steps;
+    return withSteps(accountForTooFewTriggers(scene, awaited), others, similar);
   }
+
+  // A change that came before any watch doesn't matter if enough others were watched.
   const recent = triggers.slice(-TRIGGERS_MAX).map((change) => accountForMissedChange(scene, node, event, change, watches));
   const unwatched = recent.filter((account) => account !== null);
-  // A change that came before any watch doesn't matter if enough others were watched.
-  const [missed] = recent.length - unwatched.length < times ? unwatched.slice(-1) : [];
-  const idle = watches.find(
-    (each) => isWatched(each.path) && reports(each, event) && each.note.zxid >= (triggers.at(-1)?.txn.zxid ?? Infinity),
-  );
-  // Then the line is waiting for one of the later writes, which isn't of the right kind.
-  const later = znodeHistory(scene, isRelated).filter((step) => step.event > (idle?.event ?? Infinity));
-  if (missed !== undefined && later.length > 0 && times === 1) return { cause: tooFew(0, idle), steps: [...steps, ...later] };
-  return withSteps(missed ?? accountForDelivery(scene, node, isChanged), steps);
+  const missed = unwatched.at(-1);
+  if (missed === undefined || recent.length - unwatched.length >= times) return null;
+
+  const lastZxid = triggers.at(-1)?.txn.zxid ?? Infinity;
+  const suitable = watches.filter((each) => isWatched(each.path) && reports(each, event));
+  const idle = suitable.find(({ note }) => note.zxid >= lastZxid);
+  if (missed.cause?.kind === 'late-watch' && accountForAwaitedWrite(scene, awaited) !== null) {
+    return accountForTooFewTriggers(scene, awaited, suitable[0]);
+  }
+  if (idle === undefined || times > 1) return missed;
+
+  // The line may be waiting for one of the later writes, which isn't of the right kind.
+  const later = znodeHistory(scene, (each) => isWatched(each) || isBelow(each)).filter((step) => step.event > idle.event);
+  return later.length === 0 ? missed : withSteps(accountForTooFewTriggers(scene, awaited, idle), later);
+}
+
+/** Returns how few writes could cause the event, and what held up another. With `watch`, only those after it count. */
+function accountForTooFewTriggers(scene: Scene, awaited: AwaitedEvent, watch?: Watch): Account {
+  const { node, event, path, triggers, isWatched, isBelow } = awaited;
+  const isCounted = ({ isCommitted, txn }: Change): boolean => isCommitted && txn.zxid > (watch?.note.zxid ?? 0);
+  const count = triggers.filter(isCounted).length;
+  const since = watch === undefined ? null : { request: operationText(watch.note.operation), event: watch.event };
+
+  const last = listChanges(scene, isBelow).findLast(isCounted);
+  const ignored = event === CHILDREN_CHANGED && count === 0 && last !== undefined ? classifyIgnored(last, isWatched) : null;
+  const facts = { client: scene.names.node(node), watchEvent: event, path, count, since, ignored };
+
+  const { cause: because = null, steps = [] } = accountForAwaitedWrite(scene, awaited) ?? {};
+  return { cause: causeOf('too-few-triggers', facts, { because }), steps };
+}
+
+/** Returns what held up the write that the line is evidently waiting for; null if the run shows no such write. */
+function accountForAwaitedWrite(scene: Scene, { event, path, triggers, isWatched }: AwaitedEvent): Account | null {
+  const view = committedView(scene);
+  const isTarget: PathTest = event === CHILDREN_CHANGED ? (each) => isWatched(parentPath(each)) : isWatched;
+
+  if (event === 'NodeDeleted' || event === CHILDREN_CHANGED) {
+    const ephemeral = listLiving(view, (each) => each === path && isTarget(each)).find(isEphemeralCreation);
+    const undeleted = listLingering(view, isTarget)[0] ?? ephemeral?.path;
+    if (undeleted !== undefined) return accountForExisting(view, undeleted);
+  }
+  if (event === 'NodeDeleted') return null;
+
+  const kind = event === 'NodeDataChanged' ? 'set' : 'create';
+  const attempt = listFailedAttempts(view, isTarget).findLast(({ operation }) => kindOfChange(operation.op) === kind);
+  return attempt === undefined ? null : accountForAttempt(view, attempt.operation.path, kind, triggers.at(-1));
 }
 
 function classifyIgnored({ kind, path }: Change, isWatched: PathTest): 'child-data' | 'grandchild' | null {
@@ -102,13 +155,13 @@ export function accountForUnreadChange(scene: Scene, read: Reply): Account | nul
 }
 
 /** The path for which the change causes this event; null if it doesn't. */
-function eventPath({ kind, path }: Change, event: string): string | null {
+export function eventPath({ kind, path }: Change, event: string): string | null {
   if (event === CHILDREN_CHANGED) return kind === 'create' || kind === 'delete' ? parentPath(path) : null;
   return EVENTS[kind] === event ? path : null;
 }
 
 /** Only `exists` leaves a watch on a missing znode. */
-function watchOf(reply: Reply): Watch[] {
+export function watchOf(reply: Reply): Watch[] {
   const { operation, error } = reply.note;
   if (error !== 'OK' && !(error === 'NONODE' && operation.op === 'exists')) return [];
   if (operation.op === 'addWatch') return [{ ...reply, path: operation.path, kind: operation.mode === 0 ? 'persistent' : 'recursive' }];
@@ -116,11 +169,11 @@ function watchOf(reply: Reply): Watch[] {
   return [{ ...reply, path: operation.path, kind: operation.op === 'exists' || operation.op === 'getData' ? 'data' : 'child' }];
 }
 
-function covers({ path, kind }: Watch, watched: string): boolean {
+export function covers({ path, kind }: Watch, watched: string): boolean {
   return path === watched || (kind === 'recursive' && (path === '/' || watched.startsWith(`${path}/`)));
 }
 
-function reports({ kind }: Watch, event: string): boolean {
+export function reports({ kind }: Watch, event: string): boolean {
   if (kind === 'child') return event === CHILDREN_CHANGED || event === 'NodeDeleted';
   return kind === 'persistent' || event !== CHILDREN_CHANGED;
 }
@@ -139,15 +192,19 @@ function accountForMissedChange(scene: Scene, node: number, event: string, chang
   if (suitable.length === 0)
     return { cause: causeOf('wrong-watch', { client, request: operationText(other.note.operation), watchEvent: event }), steps };
   const earlier = suitable.filter(({ note }) => note.zxid < change.txn.zxid);
-  if (earlier.length === 0) return { cause: causeOf('late-watch', { client, path, write }), steps };
+  if (earlier.length === 0) {
+    const last = listChanges(scene, () => true).findLast((each) => each.isCommitted && eventPath(each, event) === path);
+    return { cause: causeOf('late-watch', { client, path, write, isLast: last?.txn === change.txn }), steps };
+  }
+
   const endings = earlier.map((watch) => accountForEndOfWatch(scene, watch, change, write));
   return endings.includes(null) ? null : withSteps(endings.at(-1) ?? { cause: null, steps: [] }, steps);
 }
 
-function explainNoWatch(scene: Scene, node: number, path: string): Cause {
+export function explainNoWatch(scene: Scene, node: number, path: string): Cause {
   const client = scene.names.node(node);
   const failed = findNotes(scene, 'client-returned', node).findLast(
-    ({ note: { operation } }) => 'watch' in operation && operation.watch && operation.path === path,
+    ({ note: { operation } }) => 'watch' in operation && operation.watch && matchesPath(path, operation.path),
   )?.note;
   if (failed === undefined) return causeOf('no-watch', { client, path });
   return causeOf('watch-refused', { client, request: operationText(failed.operation), error: failed.error });
@@ -196,6 +253,6 @@ function accountForDelivery(scene: Scene, node: number, isChanged: PathTest): Ac
   if (connection.cause !== null) return connection;
   const { name, state, server } = clientView(scene.ensemble, node);
   if (state !== 'CONNECTED') return connection;
-  const view = { ...scene, zxid: serverView(scene.ensemble, server).lastProcessedZxid, call: -1 };
+  const view = viewpointOf(scene, server);
   return accountForLag(view, { server, isWanted: isChanged, client: { name, role: 'watches through' } }) ?? connection;
 }

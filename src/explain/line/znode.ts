@@ -31,6 +31,11 @@ export interface Viewpoint extends Scene {
 const TYPO_LENGTH_MIN = 5;
 const SEQUENCE_SUFFIX = /^\d{10}$/;
 
+/** Returns the view of a server that has applied every commit. */
+export function committedView(scene: Scene): Viewpoint {
+  return { ...scene, zxid: Infinity, call: -1 };
+}
+
 /** It includes those that were rolled back, since a tree without them needs explaining. */
 export function visibleChanges(view: Viewpoint, isWanted: PathTest): Change[] {
   return listChanges(view, isWanted).filter(
@@ -108,7 +113,7 @@ export function accountForMissing(view: Viewpoint, path: string): Account {
 }
 
 /** The tree contradicts a committed change, so the servers must have lost it. */
-function accountForLoss(view: Viewpoint, change: Change): Account {
+export function accountForLoss(view: Viewpoint, change: Change): Account {
   const steps = [decisive(changeStep(view, change)), ...quorumHistory(view, [], change.event)];
   const { rollback } = change;
   const cause =
@@ -181,7 +186,7 @@ export function accountForData(view: Viewpoint, path: string, actual: string, wa
 }
 
 /** Explains the last request since `after` that should have made such a change, but didn't. Null if there's none. */
-function accountForAttempt(
+export function accountForAttempt(
   view: Viewpoint,
   path: string,
   kind: ChangeKind,
@@ -193,7 +198,8 @@ function accountForAttempt(
   );
   if (attempt === undefined || (attempt.reply?.event ?? Infinity) < (after?.event ?? 0)) return null;
   const { call, reply, operation } = attempt;
-  const own = listChanges(view, (each) => each === path).filter(
+  const isOwnPath: PathTest = (each) => each === path || (each.startsWith(path) && SEQUENCE_SUFFIX.test(each.slice(path.length)));
+  const own = listChanges(view, isOwnPath).filter(
     (each) => each.kind === kind && each.event > call.event && view.owners.get(each.txn.session)?.node === call.node,
   );
   const error = reply === undefined ? null : errorOf(reply.note);

@@ -5,8 +5,10 @@ import { currentMeasurements, type Measurement } from '../../measurements/measur
 import { STUCK_US } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import { measuredTime, type WorkloadTally } from '../../measurements/tally.ts';
+import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { Threshold } from '../../scenario/workloads/measurement-names.ts';
-import type { Account } from '../line/account.ts';
+import { scriptStateOf } from '../../simulation/driver.ts';
+import { withSteps, type Account } from '../line/account.ts';
 import { causeOf } from '../line/cause.ts';
 import { explainObstacle, stepsDuring } from '../line/outage.ts';
 import type { Scene } from '../line/record.ts';
@@ -16,12 +18,16 @@ import type { Span } from './critical-path.ts';
 import { lengthOf, sum, sumPieces } from './pieces.ts';
 import { finishMeasurementRecord, subjectOf, type MeasurementRecord } from './record.ts';
 import type { TimeSplit } from './time-split.ts';
+import { accountForUnfinishedWait, examineWait, type UnfinishedWait } from './unfinished-wait.ts';
 
 /** A run at the moment when its measurement was checked. */
 export interface MeasuredScene {
   readonly scene: Scene;
   readonly state: MeasurementState;
   readonly record: MeasurementRecord;
+  readonly lines: readonly ScriptLine[];
+  /** The measured waits that timed out, by name. */
+  readonly timeouts: ReadonlyMap<string, UnfinishedWait>;
   /** A run can end some time after its last event. */
   readonly now: number;
   /** Repeats the run. */
@@ -50,7 +56,7 @@ export function* accountForMeasurement(run: MeasuredScene, threshold: Threshold)
   const measured = currentMeasurements(state, ensemble, now).find(({ name }) => name === threshold.name);
   if (measured === undefined) return { cause: null, steps: [] };
   const wait = record.waits.get(measured.name);
-  if (wait !== undefined) return yield* accountForSpan(run, wait, { is: 'script' });
+  if (wait !== undefined) return yield* accountForMeasuredWait(run, measured.name, wait);
   const [name = '', measure] = measured.name.split(' ');
   if (measure === undefined) return accountForElections(scene, state);
   const workload = [...state.workloads.values()].find((each) => each.name === name || each.commands.has(name));
@@ -62,6 +68,19 @@ export function* accountForMeasurement(run: MeasuredScene, threshold: Threshold)
   if (measured.kind === 'throughput') return yield* accountForThroughput(miss);
   if (measure === 'expired') return accountForExpiries(scene, subject);
   return measure === 'lost' ? accountForLosses(scene, subject) : accountForRequests(miss, measure);
+}
+
+function* accountForMeasuredWait(run: MeasuredScene, name: string, span: Span): Generator<void, Account> {
+  const { scene, state, lines, timeouts, now } = run;
+  const split = yield* accountForSpan(run, span, { is: 'script' });
+
+  const isStillOpen = state.openWait?.name === name && span.to === now;
+  const wait = isStillOpen ? examineWait(scene, lines[scriptStateOf(scene.ensemble.world).line]) : (timeouts.get(name) ?? null);
+  if (wait === null || split.cause === null) return split;
+
+  const { cause: because, steps } = yield* accountForUnfinishedWait(wait);
+  if (because === null) return withSteps(split, steps);
+  return { cause: { ...split.cause, because }, steps: [...steps, ...split.steps] };
 }
 
 function* accountForSpan({ scene, splitTime }: MeasuredScene, span: Span, waiter: Waiter): Generator<void, SpanAccount> {

@@ -1,5 +1,6 @@
 /** The causes that are about connections, sessions, and watches. A kind with an `event` makes its own cause a claim about that moment. */
 import { joinFirstFew, pluralize } from '../../../base/english.ts';
+import { ANY_PATH } from '../../../scenario/condition.ts';
 import { describeConnectionLoss, type ConnectionLoss } from '../../../text/connection-loss.ts';
 import { DISCONNECT_REASONS } from '../../../text/narration/client.ts';
 import { shortTimeText, timeoutText, timeSpanText } from '../../../text/time.ts';
@@ -75,7 +76,7 @@ function describeUnrelayed({ client, server, leader, wasPaused, wasCut }: Unrela
   return `${client} was healthy and connected to ${server}, because the leader, ${leader}, ${why}didn't get its heartbeats in time`;
 }
 
-function describeTriggers({ client, watchEvent, path, count, since, ignored }: Triggers): string {
+function describeTriggers({ client, watchEvent, path, count, since, ignored }: Triggers, { because }: Context): string {
   const writes = count === 0 ? 'no committed write' : `only ${pluralize(count, 'committed write')}`;
   const verbs: Record<string, string> = {
     NodeChildrenChanged: 'created or deleted a direct child of',
@@ -83,6 +84,8 @@ function describeTriggers({ client, watchEvent, path, count, since, ignored }: T
     NodeCreated: 'created',
   };
   const claim = `${since === null ? '' : `after ${client}'s ${since.request}, `}${writes} ${verbs[watchEvent] ?? 'deleted'} ${path}`;
+  if (because !== null) return `${claim}; ${because}`;
+
   return ignored === null
     ? `${claim}, which is what ${watchEvent} reports`
     : `a child watch doesn't report ${IGNORED[ignored]}, and ${claim}`;
@@ -153,7 +156,11 @@ export const CLIENT_WORDINGS = {
     f.isRenewed ? `${f.client} had opened a new session, which was still alive` : `${sessionText(f)} was still alive`,
 
   'too-few-triggers': describeTriggers,
-  'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path}`,
+  'too-few-changes': (f: Client & { path: string; count: number }) => {
+    const events = f.count === 0 ? 'no event' : `at most ${pluralize(f.count, 'event')}`;
+    return `the writes that were committed after ${f.client} had set its watches could cause ${events}${f.path === ANY_PATH ? '' : ` for ${f.path}`}`;
+  },
+  'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path === ANY_PATH ? 'any znode' : f.path}`,
   'fired-watch': (f: Client & { request: string; watchEvent: string }) =>
     `${f.client} had a watch from ${f.request}, and received ${f.watchEvent} for it`,
   'no-such-watch': (f: Client & { path: string }) => `${f.client} had no such watch on ${f.path}`,
@@ -161,7 +168,8 @@ export const CLIENT_WORDINGS = {
     `${f.client}'s ${f.request} failed with ${f.error}, so it set no watch`,
   'wrong-watch': (f: Client & { request: string; watchEvent: string }) =>
     `${f.client}'s ${f.request} sets a kind of watch that doesn't report ${f.watchEvent}`,
-  'late-watch': (f: Watched) => `${f.client} set its watch only after ${f.write}`,
+  'late-watch': (f: Watched & { isLast: boolean }) =>
+    `${f.client} set its watch only after ${f.write}${f.isLast ? ', and no such write was committed later' : ''}`,
   'spent-watch': (f: Watched & { spender: string }) =>
     `a watch fires only once: ${f.spender} used up ${f.client}'s, and ${f.client} had set no other before ${f.write}`,
   'removed-watch': (f: Client) => `${f.client} had removed its watch`,

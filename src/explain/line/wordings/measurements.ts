@@ -54,6 +54,13 @@ export const MEASUREMENT_WORDINGS = {
     if (f.parts.length === 0) return `${began} and took no time`;
     const { total, parts } = describeSplit(f.parts);
     const load = f.saturated && `${f.saturated.resource} was busy for ${Math.floor(100 * f.saturated.share)}% of the time around then`;
+
+    // The condition's cause says what such a wait was for, even where the split can't.
+    if (f.waiter.is === 'script' && because !== null) {
+      const isSplitKnown = f.parts.every(({ use }) => use !== 'other');
+      return `${began} and was still unfinished after ${total}${isSplitKnown ? parts : ''}${joined('. ', load)}. At that point, ${because}`;
+    }
+
     return `${began} and ${f.isFinished ? 'took' : 'was still unfinished after'} ${total}${parts}${joined('. ', load)}${joined('. At the end, ', because)}`;
   },
   'own-rate': (f: { rate: number }, { because }: Context) =>

@@ -85,7 +85,8 @@ export const SERVER_WORDINGS = {
     return `${subject} hadn't applied ${f.zxid}${c.yet}${joined(', because ', c.because)}`;
   },
   unproposed: (f: { zxid: string; latest: string }) => `no leader had proposed ${f.zxid}, and the latest proposal was ${f.latest}`,
-  'no-tree': (_: NoFacts, { because }: Context) => because && `${because}, and a condition on znodes is false on a server that's down`,
+  'no-tree': (_: NoFacts, { because }: Context) => because && `${because}, and a condition on znodes can't be read on a server that's down`,
+  unloaded: (f: { servers: readonly string[] }) => `${joinFirstFew(f.servers)} had no tree loaded`,
   'setting-off': (f: { setting: 'extendedTypesEnabled' | 'reconfigEnabled' | 'readOnlyModeEnabled' | 'enforceQuota' }) => {
     const effects: Partial<Record<typeof f.setting, string>> = {
       extendedTypesEnabled: ', which TTL znodes need',

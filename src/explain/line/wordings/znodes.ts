@@ -44,7 +44,14 @@ export const ZNODE_WORDINGS = {
   'recipe-needs-parent': (f: Znode & { recipe: string }, { because }: Context) =>
     because && `${f.recipe} creates a child of ${f.path}, but ${because}`,
   created: (f: Change) => `${f.path} was created by ${f.client}'s ${f.write}`,
-  childless: (f: Znode) => `nothing had created a child of ${f.path}`,
+  'child-tally': ({ path, created, deleted }: Znode & { created: number; deleted: number }) => {
+    if (created === 0) return `nothing had created a child of ${path}`;
+    return `${pluralize(created, 'child', 'children')} of ${path} had been created, and ${deleted === 0 ? 'none' : deleted} had been deleted`;
+  },
+  'applied-uncommitted': (f: Change & { server: string; zxid: string; isReplayed: boolean }) => {
+    const write = `${f.client}'s ${f.write} (${f.zxid})`;
+    return `${f.server} had ${f.isReplayed ? `replayed ${write} from its log` : `applied ${write}`}, although that write was uncommitted`;
+  },
   initial: (f: Znode) => `${f.path} had existed from the start`,
   persistent: (f: Znode & { client: string }) => `${f.client} had created ${f.path} as a persistent znode, and nothing had deleted it`,
   unreaped: (f: Znode & { isTtl: boolean }) =>
