@@ -20,6 +20,7 @@ import { listFalseFacts } from './false-facts.ts';
 const ON_A_SERVER = [
   '/w/ann missing; not /w/ann exists; not /w has child ann; nobody holds /w/ann; owner of /w/ann is nobody; not ann holds /w/ann',
   '/w/ann exists; not /w/ann missing; /w has child ann; /w/ann is ephemeral; owner of /w/ann is ann',
+  '/no/x exists; /no has child x',
   '/w/new exists; /w has child new; /w has child /w/new',
   '/w/* missing; /w has no children; not /w has at least 1 children; not /w has child *',
   '/w/* exists; /w has at least 1 children; not /w has no children',
@@ -88,7 +89,7 @@ test('an unfinished wait gets the same cause with and without "measure", whateve
     const script = generateFaultyScript(seed);
     const wait = `until: ${conditions[seed % conditions.length]}, within: 1s`;
     const plain = explain([...script, `{ ${wait} }`]);
-    if (plain?.cause == null || !plain.line.startsWith('until')) return [];
+    if (plain === null || plain.cause === null || !plain.line.startsWith('until')) return [];
 
     const measured = explain([...script, `{ ${wait}, measure: took }`, 'kill: [bob, eve]', 'wait: 1s'], 'expect: [took below 1s]');
     return { plain: plain.cause.toLowerCase(), measured: measured?.cause?.split('At that point, ')[1]?.toLowerCase() };

@@ -107,27 +107,7 @@ export function* examineLine(
   const conditions = parseStateConditions(texts, scenario);
   const thresholds = texts.flatMap((text) => parseLimit(text, scenario) ?? []);
 
-  // Only a traced run notes the votes, and why a server closed a connection.
-  const run = openRun(scenario, { ...options, traced: true });
-  const { measurements } = run.monitor;
-  if (thresholds.length > 0) followEveryCall(measurements);
-  const measured = makeMeasurementRecord();
-  const timeouts = new Map<string, UnfinishedWait>();
-  const record = makeLineRecord();
-  const turn: Turn = { line: undefined, enteredAt: 0, calls: new Map(), held: null };
-  const follow = makeTurnFollower(scenario, place, turn, conditions, entry);
-  let hasFaults = false;
-  const simulation = openSimulation(run, (ensemble) => {
-    hasFaults ||= injectsFault(ensemble);
-    recordLineEvent(record, ensemble);
-    follow(ensemble);
-    if (thresholds.length === 0) return;
-
-    recordMeasurementEvent(measured, measurements, ensemble);
-    const timeout = examineTimeout(scenario.lines, record, measured, ensemble);
-    if (timeout !== null) timeouts.set(timeout.name, timeout.wait);
-  });
-
+  const { run, simulation, record, measured, timeouts, turn, hasFaults } = openRecordedRun(scenario, options, place, thresholds.length > 0);
   const result = yield* playToVerdict(run, simulation, place, Infinity);
   // A lesson's steps are played outside the script.
   if (result === null || result === undefined) return null;
@@ -139,7 +119,7 @@ export function* examineLine(
   const now = entry === undefined ? ensemble.world.now : timeReached(simulation);
   const measuredScene = {
     scene,
-    state: measurements,
+    state: run.monitor.measurements,
     record: measured,
     timeouts,
     lines: scenario.lines,
@@ -174,10 +154,39 @@ export function* examineLine(
       scene,
       ensemble.world.nodes.map(({ index }) => index),
     ),
-    hasFaults,
+    hasFaults: hasFaults(),
     others: describeOtherLines(others, place),
     capitalize: (sentence) => capitalizeSentence(sentence, scene),
   };
+}
+
+/** Returns a new run, and the records that fill up as it's played. */
+function openRecordedRun(scenario: Scenario, options: RunOptions, place: SourceLocation, isMeasured: boolean) {
+  // Only a traced run notes the votes, and why a server closed a connection.
+  const run = openRun(scenario, { ...options, traced: true });
+  const { measurements } = run.monitor;
+  if (isMeasured) followEveryCall(measurements);
+
+  const measured = makeMeasurementRecord();
+  const timeouts = new Map<string, UnfinishedWait>();
+  const record = makeLineRecord();
+  const turn: Turn = { line: undefined, enteredAt: 0, calls: new Map(), held: null };
+  const conditions = parseStateConditions(listConditionTexts(scenario, place), scenario);
+  const follow = makeTurnFollower(scenario, place, turn, conditions, expectationAt(scenario, place));
+
+  let hasFaults = false;
+  const simulation = openSimulation(run, (ensemble) => {
+    hasFaults ||= injectsFault(ensemble);
+    recordLineEvent(record, ensemble);
+    follow(ensemble);
+    if (!isMeasured) return;
+
+    recordMeasurementEvent(measured, measurements, ensemble);
+    const timeout = examineTimeout(scenario.lines, record, measured, ensemble);
+    if (timeout !== null) timeouts.set(timeout.name, timeout.wait);
+  });
+
+  return { run, simulation, record, measured, timeouts, turn, hasFaults: () => hasFaults };
 }
 
 function describeOtherLines(others: readonly ExpectationResult[], first: SourceLocation): string[] {

@@ -89,7 +89,10 @@ function accountForNoMatch(view: ServerViewpoint, pattern: string): Account {
 function accountForFact(view: ServerViewpoint, condition: FactCondition): Account {
   const { ensemble } = view;
   const { fact } = condition;
-  const matches = listMatches(view, condition.path);
+
+  // This says that the child exists, so it's about the child even if the parent is missing too.
+  const isAboutChild = fact.about === 'children' && !fact.isAll && !isPathPattern(condition.path);
+  const matches = isAboutChild ? [condition.path] : listMatches(view, condition.path);
   if (matches.length === 0) return accountForNoMatch(view, condition.path);
   if ('clients' in fact) return accountForOwnership(view, condition.path, fact) ?? accountForCreator(view, condition.path);
 
