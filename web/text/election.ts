@@ -1,10 +1,11 @@
 /** Text of the Election tab and the tally. */
+import { pluralize } from '../../src/base/english.ts';
 import type { VoteComparison, VoteViewModel } from '../../src/view/stage/election.ts';
 
 export const ELECTION_TEXT = {
   title: 'Election',
   rule: 'Votes are compared by epoch, then by zxid, then by server ID. The first difference decides.',
-  legend: 'Votes show candidate (epoch, zxid)',
+  legend: 'Highest epoch, zxid, then ID',
   field: 'Field',
   mine: (server: string): string => `${server}’s vote`,
   order: 'Order',
@@ -26,11 +27,22 @@ export const VOTE_FIELD_LABELS = { epoch: 'Epoch', zxid: 'Last zxid', sid: 'Serv
 const REASONS = { epoch: 'the higher epoch', zxid: 'the newer zxid', sid: 'the higher server ID' } as const;
 const TIES = { epoch: '', zxid: 'The epochs are equal. ', sid: 'The epochs and zxids are equal. ' } as const;
 
-export const BALLOT_TEXT = {
-  vote: 'votes for',
-  count: (agree: number, needed: number | null): string =>
-    needed === null ? `Votes: ${agree}` : `${agree} of ${needed} votes${agree >= needed ? ' ✓' : ''}`,
-} as const;
+const SHORT_REASONS = { epoch: 'higher epoch', zxid: 'newer zxid', sid: 'higher ID' } as const;
+
+/** A server's vote on its card, with the reason if it has compared two. The longest wording comes first. */
+export function voteWordings(server: string, candidate: string, comparison: VoteComparison | undefined): string[] {
+  const choice = `for ${candidate}`;
+  const plain = [`votes for ${candidate === server ? 'itself' : candidate}`, choice, candidate];
+  if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
+
+  const figures = `${choice}: ${comparisonTag(comparison, true)}`;
+  return [`votes ${figures}`, figures, `${choice}: ${SHORT_REASONS[comparison.field]}`, ...plain];
+}
+
+/** "Of" always counts out of all voters, so a count toward a quorum says what's needed instead. */
+export function voteCountText(votes: number, needed: number | null): string {
+  return pluralize(votes, 'vote') + (needed === null ? '' : `, ${needed} needed`);
+}
 
 /** What decided a server's latest comparison. A short one leaves out the candidates. */
 export function comparisonTag(comparison: VoteComparison, isShort: boolean): string {
@@ -76,7 +88,7 @@ export const NO_VOTES_TEXT = 'No server is voting';
 export function electionProgressText(candidate: string, votes: number, needed: number, knowing: readonly string[]): string {
   if (knowing.length > 0) return `${knowing.join(', ')} ${knowing.length === 1 ? 'has' : 'have'} seen a quorum for ${candidate}.`;
   if (votes >= needed) return `${candidate} has ${votes} votes, but no one knows it yet.`;
-  return `${candidate} has ${votes} of the ${needed} votes it needs.`;
+  return `${candidate} has ${pluralize(votes, 'vote')}, and needs ${needed}.`;
 }
 
 export const ZAB_PHASES = [

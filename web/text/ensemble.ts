@@ -1,7 +1,7 @@
 /** Text of the Ensemble pane and its diagram of the servers. */
 import { pluralize } from '../../src/base/english.ts';
 import type { CountdownKind } from '../../src/view/live/countdowns.ts';
-import { carriesHistory } from '../../src/view/stage/message-identity.ts';
+import type { ZnodeCopy } from '../../src/view/lesson/server-data.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
 import type { ClientViewModel, DisplayRole, ServerViewModel } from '../../src/view/stage/nodes.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
@@ -21,9 +21,19 @@ const ROLES: Readonly<Record<DisplayRole, string>> = {
   off: 'Off',
 };
 
-export const roleName = ({ role, paused }: ServerViewModel): string => (paused ? 'Paused' : ROLES[role]);
+export function roleName({ role, paused, isUnstarted }: ServerViewModel): string {
+  if (isUnstarted) return 'Not started';
+  return paused ? 'Paused' : ROLES[role];
+}
 
-export const SERVER_CARD_TEXT = { epoch: 'epoch', zxid: 'zxid', empty: 'empty log', none: 'none', vote: 'vote' } as const;
+export const SERVER_CARD_TEXT = {
+  epoch: 'epoch',
+  zxid: 'zxid',
+  empty: 'empty log',
+  none: 'none',
+  exists: 'exists',
+  copiesOf: (path: string): string => `Copies of ${path}`,
+} as const;
 
 export const GROUP_TEXT = {
   title: (role: string, count: number): string => (count === 1 ? role : `${role} × ${count}`),
@@ -71,6 +81,20 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
     comparison === undefined ? '' : comparisonTag(comparison, false),
   ].filter((remark) => remark !== '');
 }
+
+/** What's unusual about a server's copy of a znode, longest wording first. */
+export function copyRemarks({ value, isStale, owner }: ZnodeCopy, isRunning: boolean): string[] {
+  if (isStale && isRunning) return [SERVER_TEXT.stale];
+  if (owner !== null) return [SERVER_TEXT.owner(owner, String), `${owner.client}’s session`, 'ephemeral'];
+  return value === null || isRunning ? [] : [SERVER_TEXT.onDisk];
+}
+
+/** The words beside a watch's flag. The last wording leaves the flag alone. */
+export const watchWordings = (watchers: readonly string[]): string[] => [
+  `${SERVER_TEXT.watch} ${watchers.join(', ')}`,
+  watchers.join(', '),
+  '',
+];
 
 /** The two lines of a client's bubble. */
 export function clientSubjectText(subject: ClientSubject): readonly [heading: string, text: string] {
@@ -164,7 +188,7 @@ export function partitionSideCaption({ hasQuorum, together, voters, of }: StageV
 
 export function quorumNote({ quorum, nextQuorum, servers }: StageViewModel): string {
   const unit = quorum.of === 'servers' ? '' : ` ${quorum.of}`;
-  const down = servers.filter(({ role }) => role === 'down' || role === 'off').length;
+  const down = servers.filter(({ role, isUnstarted }) => (role === 'down' && !isUnstarted) || role === 'off').length;
   const next = nextQuorum === null ? '' : `, and ${nextQuorum.needed} in the new configuration`;
   return `Quorum is ${quorum.needed}${unit}${next}${servers.length > 7 && down > 0 ? ` · ${down} down` : ''}`;
 }
@@ -181,22 +205,9 @@ export function ensembleSizeLabel({ servers, sites }: StageViewModel, isShort: b
 export const sceneLabel = ({ servers }: StageViewModel): string =>
   servers.map((server) => `${server.name}: ${roleName(server)}`).join(', ');
 
-export const LINK_MARK_LABELS = { cut: 'Cut', oneWay: 'One-way cut', reset: 'Connection reset', resent: 'dropped, then resent' } as const;
 export const linkHint = (one: string, other: string): string => `Link ${one} ↔ ${other}: click to cut it or set its loss and delay`;
-export const dropCountText = (n: number): string => `dropped${n === 1 ? '' : n === 2 ? ' twice' : ` ${n} times`}`;
-export const retransmissionText = (n: number): string => `try ${n + 1}`;
 
-export const MESSAGES_IN_FLIGHT_LABEL = 'Messages in flight';
-
-/** The label on the stage. LEADERINFO's zxid only carries the new epoch, and that of a DIFF or a SNAP would pass for its content. */
-export function messageLabel(message: MessageViewModel): string {
-  if (message.newEpoch !== undefined) return `epoch ${message.newEpoch}`;
-  if (message.vote !== null) return `vote ${messageName(message)}`;
-  if (message.content !== '') return message.content;
-  return carriesHistory(message) ? message.type : messageName(message);
-}
-
-function messageName({ vote, family, title }: MessageViewModel): string {
+export function messageName({ vote, family, title }: MessageViewModel): string {
   if (vote !== null) return `${vote.candidate} (${vote.epoch}, ${vote.zxid})`;
   return family === 'ping' ? 'PING' : title;
 }

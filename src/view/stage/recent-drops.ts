@@ -4,7 +4,8 @@ import type { EventLog } from '../record/event-log.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 
 export interface RecentDrop {
-  readonly kind: 'drop' | 'reset';
+  /** A rule drops a packet for good, while the network only loses a transmission. */
+  readonly kind: 'drop' | 'loss' | 'reset';
   readonly from: number;
   readonly to: number;
   /** The dropped packet's type and zxid; '' for a reset. */
@@ -37,7 +38,8 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
         const label = zxid > 0 && port === 'quorum' && packet !== 'PING' ? `${packet} ${zxidText(zxid)}` : packet;
         const times = [at, ...(arrives ? retriesAt.slice(0, -1) : retriesAt)];
         const resentAt = arrives ? (retriesAt.at(-1) ?? Infinity) : Infinity;
-        const incident: RecentDrop = { kind: 'drop', from, to, label, times, resentAt, until: (retriesAt.at(-1) ?? at) + VISIBLE_US };
+        const kind = note.why === 'rule' ? 'drop' : 'loss';
+        const incident: RecentDrop = { kind, from, to, label, times, resentAt, until: (retriesAt.at(-1) ?? at) + VISIBLE_US };
         // The packet that takes longest holds up the others, so it's the one to show.
         if (incident.until >= (latest.get(`${from}>${to}`)?.until ?? 0)) latest.set(`${from}>${to}`, incident);
       }

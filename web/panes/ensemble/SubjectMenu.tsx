@@ -15,7 +15,7 @@ import { arrivalText, clientStatus, messageTitle } from '../../text/ensemble.ts'
 import { clientSubtitle, injectFaultLabel, REAL_CLIENT_SUBTITLE, serverSubtitle, serverTitle } from '../../text/menus.ts';
 import { clientHeading } from '../../text/traffic.ts';
 import { performEnsembleActions, type EnsembleAction } from './actions.ts';
-import { clientMenu, messageMenu, requestMenuItems, serverMenu, type ActionMenuItem, type MenuSections } from './menus.ts';
+import { clientMenu, messageMenu, packetsMenu, requestMenuItems, serverMenu, type ActionMenuItem, type MenuSections } from './menus.ts';
 import { LinkPopover } from './settings/LinkPopover.tsx';
 import { nodeName } from './lookups.ts';
 
@@ -150,7 +150,7 @@ function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuConte
     if (message === undefined) return null;
     const title = messageTitle(message, nodeName(stage, message.from), nodeName(stage, message.to));
     const subtitle = arrivalText(message, getState().cursor.time);
-    return { title, subtitle, heading: `${title} · ${subtitle}`, sections: messageMenu(stage, message) };
+    return { title, subtitle, heading: `${title} · ${subtitle}`, sections: [...messageMenu(stage, message), packetsMenu(stage, message)] };
   }
   if ('site' in subject) {
     const site = stage.sites[subject.site];

@@ -14,7 +14,7 @@ export interface LinkRoute {
 const CLEARANCES = [10, 1.5];
 const CORNER_RADIUS = 12;
 
-const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
+export const distance = (a: Point, b: Point): number => Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
 /** Takes the first of the `preferred` lines that is clear, or else the shortest detour. Those lines start inside `a` and end inside `b`. */
 export function routeAround(a: Box, b: Box, preferred: readonly (readonly Point[])[], obstacles: readonly Box[], stage: Size): LinkRoute {
@@ -92,11 +92,36 @@ function spanInside(from: Point, to: Point, box: Box): readonly [number, number]
 }
 
 /** Cuts off the beginning of a line, up to where it leaves the box. */
-export function trimStart(points: readonly Point[], box: Box): Point[] {
+function trimStart(points: readonly Point[], box: Box): Point[] {
   const first = points.findIndex((point) => !boxContains(box, point));
   const [inside, outside] = [points[first - 1], points[first]];
   if (inside === undefined || outside === undefined) return [...points];
   return [interpolatePoint(inside, outside, spanInside(inside, outside, box)?.[1] ?? 0), ...points.slice(first)];
+}
+
+/** Returns what's left of a line after it has passed through the box, or all of it if it never does. */
+export function trimPast(points: readonly Point[], box: Box): readonly Point[] {
+  for (let i = points.length - 1; i > 0; i--) {
+    const [from, to] = [points[i - 1], points[i]];
+    const span = from && to && spanInside(from, to, box);
+    if (from && to && span) return [interpolatePoint(from, to, span[1]), ...points.slice(i)];
+  }
+  return points;
+}
+
+export function distanceToLine(point: Point, line: readonly Point[]): number {
+  let least = Infinity;
+  let from: Point | null = null;
+  for (const to of line) {
+    if (from !== null) {
+      const dx = to.x - from.x;
+      const dy = to.y - from.y;
+      const part = ((point.x - from.x) * dx + (point.y - from.y) * dy) / (dx * dx + dy * dy || 1);
+      least = Math.min(least, distance(point, interpolatePoint(from, to, Math.max(0, Math.min(1, part)))));
+    }
+    from = to;
+  }
+  return least;
 }
 
 function trimLine(line: readonly Point[], a: Box, b: Box): Point[] {

@@ -48,7 +48,7 @@ const CLIENT_ROOMS = [
 const BAND_COUNTS = [1, 2, 3, 4];
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
-const cellHeight = ({ head, height, foot }: CardSize): number => head + height + foot;
+const cellHeight = ({ head, height }: CardSize): number => head + height;
 const spareWidth = (band: readonly Shape[], stage: Size): number =>
   stage.width - 2 * MARGIN.x - SIDE_GAP * (band.length - 1) - sum(band.map(({ width }) => width));
 const bandHeight = (bands: number, stage: Size): number => (stage.height - 2 * MARGIN.y - SIDE_GAP * (bands - 1)) / bands;
@@ -134,7 +134,7 @@ function fillPanel(shape: Shape, box: Box, card: CardSize): SidePanel {
   const onStage = (inner: Box): Box => ({ ...inner, x: inner.x + box.x - box.width / 2, y: inner.y + box.y - box.height / 2 });
   const header = { x: box.width / 2, y: HEADER.height / 2, width: box.width, height: HEADER.height };
   const seats = seatInRows(shape, box, card);
-  const groups = placeClientsInSide(shape.clients, { stage: box, card, servers: seats, isRing: false, reserved: [header] });
+  const groups = placeClientsInSide(shape.clients, { stage: box, card, servers: seats, middle: [], isRing: false, reserved: [header] });
   return {
     side: shape.side,
     servers: shape.servers,
@@ -147,7 +147,7 @@ function fillPanel(shape: Shape, box: Box, card: CardSize): SidePanel {
 
 /** Shorter rows come first, so that three servers form a triangle. */
 function seatInRows({ servers, rows, clientRoom }: Shape, panel: Size, card: CardSize): Map<number, Box> {
-  const ys = spread(rows, cellHeight(card), HEADER.height + clientRoom.height, panel.height - PADDING / 2, CARD_GAP.yMost);
+  const ys = spread(rows, cellHeight(card), HEADER.height + clientRoom.height, panel.height - PADDING, CARD_GAP.yMost);
   const boxes = ys.flatMap((middle, row) => {
     const xs = spread(
       Math.floor((servers.length + row) / rows),
@@ -156,7 +156,7 @@ function seatInRows({ servers, rows, clientRoom }: Shape, panel: Size, card: Car
       panel.width - PADDING,
       CARD_GAP.xMost,
     );
-    return xs.map((x) => ({ x, y: middle + (card.head - card.foot) / 2, width: card.width, height: card.height }));
+    return xs.map((x) => ({ x, y: middle + card.head / 2, width: card.width, height: card.height }));
   });
   return new Map(boxes.map((seat, i) => [servers[i] ?? -1, seat]));
 }

@@ -25,6 +25,7 @@ const MARGIN = { x: 12, y: 4 };
 const GAP = { x: 68, xMost: 240, y: 36, yMost: 70 };
 const HEADER_HEIGHT = 22;
 const PADDING = 6;
+const CARD_GAP = 6;
 const SLOT_HEIGHT = 30;
 const SIDE_SLOT_WIDTH = 116;
 
@@ -101,7 +102,7 @@ function shapeOf(servers: number, columnsMax: number, isFlat: boolean, card: Car
   const hasSideSlot = isFlat && servers <= 1;
   const cell = {
     width: Math.max(2 * CHIP.width + 14, card.width + 32),
-    height: card.head + card.height + card.foot + (hasSideSlot ? PADDING : PADDING + SLOT_HEIGHT + CHIP.foot + 2),
+    height: card.head + card.height + CARD_GAP + (hasSideSlot ? PADDING : PADDING + SLOT_HEIGHT + CHIP.foot + 2),
   };
   const width = columns * cell.width + 2 * PADDING + (hasSideSlot ? SIDE_SLOT_WIDTH : 0);
   return { columns, cell, hasSideSlot, width, height: HEADER_HEIGHT + rows * cell.height };
@@ -118,7 +119,7 @@ function fillPanel(shape: Shape, corner: Point, card: CardSize, servers: readonl
   const slots = seats.map(({ x, y }) => ({
     center: hasSideSlot
       ? { x: x + (cell.width + SIDE_SLOT_WIDTH) / 2, y: y - (card.name === 'tiny' ? 6 : 12) }
-      : { x, y: y + card.height / 2 + card.foot + PADDING + SLOT_HEIGHT / 2 },
+      : { x, y: y + card.height / 2 + CARD_GAP + PADDING + SLOT_HEIGHT / 2 },
     groups: new Array<SceneClient[]>(),
   }));
   // All clients that use other sites' servers share a figure, which takes the emptiest slot once the others have theirs.

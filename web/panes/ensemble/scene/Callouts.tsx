@@ -3,27 +3,39 @@ import type { ReactElement } from 'react';
 import type { ExplanationStep } from '../../../../src/explain/steps/explanation.ts';
 import { StepBadge } from '../../../browser/ui/StepBadge.tsx';
 import { expandBox, hiddenArea, boxStyle, type Box } from '../../../robots/geometry.ts';
-import { cardAndHeadBoxes } from '../layout/seats.ts';
+import { crossesAny } from '../layout/routes.ts';
 import { classNames, type SceneView } from './context.tsx';
+import type { Wire } from './wires.ts';
 
 const LINE_HEIGHT = 16;
 const BADGE_SIZE = 18;
 
-export function ViolationCallouts({
-  view: { layout, culprit },
-  steps,
-}: {
-  readonly view: SceneView;
-  readonly steps: readonly ExplanationStep[];
-}): ReactElement {
-  const taken = [...layout.boxes].flatMap(([node, box]) => (layout.order.includes(node) ? cardAndHeadBoxes(box, layout.card) : [box]));
+interface Callout {
+  readonly key: number;
+  readonly step: ExplanationStep;
+  readonly text: string;
+  /** Without room, only its number is shown. */
+  readonly hasRoom: boolean;
+  readonly box: Box;
+  readonly isLeft: boolean;
+}
+
+export function placeCallouts(
+  { layout, culprit }: SceneView,
+  steps: readonly ExplanationStep[],
+  obstacles: readonly Box[],
+  wires: readonly Wire[],
+): Callout[] {
+  const taken = [...obstacles];
+  const isOffLinks = (box: Box): boolean => wires.every(({ route, look }) => look === 'idle' || !crossesAny(route.points, [box]));
   const latest = steps.toReversed().flatMap((step) => step.callouts.map((callout) => ({ ...callout, step })));
-  const placed = latest.flatMap(({ node, text, step }, i) => {
+  return latest.flatMap(({ node, text, step }, i) => {
     const box = layout.boxes.get(node);
     // A node shows its latest step. The one with the violation also shows the step before.
     const later = latest.slice(0, i).filter((other) => other.node === node).length;
     if (box === undefined || later > (node === culprit ? 1 : 0)) return [];
-    const spot = spotsAround(expandBox(box, 10), 30 + 6.6 * text.length).find((each) => hiddenArea(each, taken, layout) === 0);
+    const spots = spotsAround(expandBox(box, 10), 30 + 6.6 * text.length).filter((each) => hiddenArea(each, taken, layout) === 0);
+    const spot = spots.find(isOffLinks) ?? spots[0];
     const corner = { x: box.x + (later === 0 ? 0.5 : -0.5) * box.width, y: box.y - box.height / 2, width: BADGE_SIZE, height: BADGE_SIZE };
     if (spot !== undefined) taken.push(spot);
     return [
@@ -37,9 +49,12 @@ export function ViolationCallouts({
       },
     ];
   });
+}
+
+export function ViolationCallouts({ callouts }: { readonly callouts: readonly Callout[] }): ReactElement {
   return (
     <>
-      {placed.map(({ key, step, text, hasRoom, box, isLeft }) => (
+      {callouts.map(({ key, step, text, hasRoom, box, isLeft }) => (
         <p
           key={key}
           className={classNames('scene-callout', step.kind === 'violation' && 'is-wrong', isLeft && 'is-left')}

@@ -1,52 +1,89 @@
-/** Captions on the stage: the tally of an election, and the clients that have no room. */
+/** The captions beside the servers: one names the picture's subject, and the other has its only count. */
 import type { ReactElement } from 'react';
-import { ELECTION_TEXT, electionCaption, roundText, tallyLabel, votesToWinText } from '../../../text/election.ts';
-import { moreClientsText } from '../../../text/ensemble.ts';
-import { SHORT_STAGE_HEIGHT } from '../layout/layout.ts';
+import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
+import { boxStyle, type Box } from '../../../robots/geometry.ts';
+import { ELECTION_TEXT, electionCaption, voteCountText } from '../../../text/election.ts';
+import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
+import { SERVER_TEXT } from '../../../text/robots.ts';
+import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
+import { measureText, shortenToFit } from '../layout/text-fit.ts';
 import { tallyVotes } from '../lookups.ts';
 import { classNames, type SceneView } from './context.tsx';
 import './captions.css';
 
+/** Votes for a candidate, or acks for a write. */
+interface Count {
+  readonly name: string;
+  readonly count: number;
+  /** Null with groups or weights, where a number of servers says nothing about the quorum. */
+  readonly needed: number | null;
+  readonly text: string;
+}
+
+const FONT_SIZE = 12;
+const METER_WIDTH_MAX = 64;
+const CELL_WIDTH = 13;
+
 export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElement {
   const { stage, layout } = view;
-  // Sites, sides, and a phone's detailed cards leave no room for a tally.
-  const hasPanels = layout.panels.length + layout.sides.length > 0;
-  const isCrowded = hasPanels || (layout.card.hasDetails === true && !layout.hasCorners);
-  const round = isCrowded ? 0 : Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
-  const hasTitle = round > 0 && layout.hasCorners && !layout.isRing && layout.width > 600;
-  const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
+  const { subject: box } = layout.rooms;
+  const count = findCount(stage);
+  const lines = listSubjects(view).slice(0, box.height / CAPTION_LINE_HEIGHT);
+  const voters = stage.servers.filter(({ membership }) => membership === 'voter').length;
   return (
-    <div className={classNames('scene-captions', !layout.hasCorners && 'is-central', hasPanels && 'is-below')}>
-      <div>
-        {hasTitle && (
-          <p>
-            <b>{electionCaption(round)}</b> {ELECTION_TEXT.legend}
-          </p>
-        )}
-        {hidden > 0 && <p>{moreClientsText(hidden)}</p>}
-      </div>
-      <div>{round > 0 && <Tally view={view} note={hasTitle ? votesToWinText(stage.quorum.needed) : roundText(round)} />}</div>
-    </div>
+    <>
+      <p className="scene-subject" style={boxStyle(box)}>
+        {lines.map((line) => (
+          <span key={line}>{shortenToFit(line, box.width, FONT_SIZE)} </span>
+        ))}
+      </p>
+      {count !== null && <Tally {...count} voters={voters} box={layout.rooms.count} />}
+    </>
   );
 }
 
-function Tally({ view: { stage, layout }, note }: { readonly view: SceneView; readonly note: string }): ReactElement {
-  const { voters, needed, of } = stage.quorum;
-  // With groups or weights, a count of servers says nothing about the quorum.
-  const count = of === 'servers' ? voters : stage.servers.length;
-  const rows = tallyVotes(stage).slice(0, layout.isRing || layout.width < 600 || layout.height < SHORT_STAGE_HEIGHT ? 1 : 3);
+/** The most important comes first. A znode is named here if the cards have no room for its path. */
+function listSubjects({ stage, layout }: SceneView): string[] {
+  const path = layout.card.hasDetails ? undefined : stage.subject?.servers.find(({ znode }) => znode !== null)?.znode?.path;
+  const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
+  const round = Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
+  const fits = (text: string): boolean => measureText(text, FONT_SIZE) <= layout.rooms.subject.width;
+  return [
+    ...(hidden > 0 ? [moreClientsText(hidden)] : []),
+    ...(path === undefined ? [] : [[SERVER_CARD_TEXT.copiesOf(path)].find(fits) ?? path]),
+    ...(round > 0 ? [electionCaption(round), ...[ELECTION_TEXT.legend].filter(fits)] : []),
+  ];
+}
+
+function findCount(stage: StageViewModel): Count | null {
+  const acks = stage.subject?.servers.find((server) => server.acks !== null)?.acks ?? null;
+  if (acks !== null) {
+    const { zxid, from, needed } = acks;
+    return { name: zxid, count: from.length, needed, text: SERVER_TEXT.acks(from.length, needed) };
+  }
+
+  const [favorite] = tallyVotes(stage);
+  if (favorite === undefined) return null;
+  const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
+  return { name: favorite.candidate, count: favorite.votes, needed, text: voteCountText(favorite.votes, needed) };
+}
+
+function Tally({ name, count, needed, text, voters, box }: Count & { readonly voters: number; readonly box: Box }): ReactElement {
+  const isOneLine = box.height <= CAPTION_LINE_HEIGHT;
+  const room = box.width - (isOneLine ? measureText(text) : 0) - 6;
+  const width = Math.min(METER_WIDTH_MAX, CELL_WIDTH * voters, 0.6 * room);
   return (
-    <div className={classNames('scene-tally', count > 6 && 'is-dense')}>
-      {rows.map(({ candidate, votes }, row) => (
-        <div key={candidate} className={classNames(row === 0 && 'is-favorite')}>
-          <span className="hidden">{tallyLabel(candidate, votes, count)}</span>
-          <b aria-hidden="true">{candidate}</b>
-          {Array.from({ length: count }, (_, i) => (
-            <i key={i} className={classNames(i < votes && 'is-on', of === 'servers' && i === needed - 1 && 'is-quorum')} />
-          ))}
-        </div>
-      ))}
-      <span>{note}</span>
-    </div>
+    <p
+      className={classNames('scene-tally', isOneLine && 'is-one-line', needed !== null && count >= needed && 'is-reached')}
+      style={boxStyle(box)}
+    >
+      <b>{shortenToFit(name, room - width, FONT_SIZE)}</b>{' '}
+      <span className={classNames('scene-meter', voters > 6 && 'is-dense')} style={{ width }}>
+        {Array.from({ length: voters }, (_, i) => (
+          <i key={i} className={classNames(i < count && 'is-on', i + 1 === needed && 'is-quorum')} />
+        ))}
+      </span>
+      <span>{text}</span>
+    </p>
   );
 }

@@ -1,4 +1,4 @@
-/** A bar for each timeout that's running out, below its server or client. A group of clients shows the one that ends first. */
+/** A bar for each timeout that's running out, in its server's card or below its client. A group of clients shows the one that ends first. */
 import { useSyncExternalStore, type ReactElement } from 'react';
 import type { Countdown } from '../../../../src/view/live/countdowns.ts';
 import type { Box } from '../../../robots/geometry.ts';
@@ -52,7 +52,7 @@ interface ServerBarProps extends Reading {
   readonly isTransfer?: boolean;
 }
 
-/** Extends a server's card downward. Draws nothing for another node. */
+/** Fills the last row of a server's card. Draws nothing for another node. */
 export function ServerBar({ layout, node, isTransfer = false, ...reading }: ServerBarProps): ReactElement | null {
   const box = layout.seats.get(node);
   if (box === undefined) return null;

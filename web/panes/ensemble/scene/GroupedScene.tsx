@@ -56,7 +56,12 @@ function Side({ stage, selected, marks, nodes }: Props & { readonly nodes: reado
     <>
       {headway !== null && <HeadwayBar {...headway} />}
       {groupServers(stage, here).map(({ traits, servers }) => (
-        <Group key={traits.join()} kind={servers[0]?.role ?? ''} traits={traits} count={servers.length}>
+        <Group
+          key={traits.join()}
+          kind={servers[0]?.isUnstarted === true ? 'starting' : (servers[0]?.role ?? '')}
+          traits={traits}
+          count={servers.length}
+        >
           {servers.map((server) => chip(server.node, server.name, serverLabel(server, wrongAt(server.node))))}
         </Group>
       ))}

@@ -1,4 +1,4 @@
-/** The progress of slow work on a large database: a bar below each server's card, and a card for the SNAP that matters most. */
+/** The progress of slow work on a large database: a bar in each server's card, and a card for the SNAP that matters most. */
 import { useMemo, useSyncExternalStore, type ReactElement } from 'react';
 import type { TransferViewModel } from '../../../../src/view/stage/transfers.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
@@ -20,17 +20,15 @@ const CARD_SIZES = [
 interface Props {
   readonly view: SceneView;
   readonly clock: AnimationClock;
-  /** Labels that the card must not cover. */
-  readonly labels: readonly Box[];
+  /** The room for the SNAP's card. */
+  readonly box: Box | null;
 }
 
-export function Transfers({ view: { stage, layout }, clock, labels }: Props): ReactElement {
+export function Transfers({ view: { stage, layout }, clock, box }: Props): ReactElement {
   const transfers = longTransfers(stage);
   const time = useSyncExternalStore(clock.subscribe, () => (transfers.length === 0 ? 0 : Math.round(clock.now() / STEP_US) * STEP_US));
-  const snap = transfers.find(({ leaderWaitsUs }) => leaderWaitsUs !== null) ?? transfers.find(({ from }) => from !== null);
+  const snap = findMainSnap(transfers);
   const [learner, leader] = [snap?.node ?? -1, snap?.from ?? -1];
-  const hasCaptions = stage.islands.length > 1 || stage.election.ballots.length > 0;
-  const box = useCardBox(layout, learner, leader, labels, hasCaptions);
   const since = ({ at }: TransferViewModel): number => Math.max(0, time - at);
   const waitsUs = snap === undefined || snap.leaderWaitsUs === null ? null : Math.max(0, snap.leaderWaitsUs - since(snap));
   return (
@@ -59,11 +57,15 @@ export function Transfers({ view: { stage, layout }, clock, labels }: Props): Re
   );
 }
 
-function useCardBox(layout: SceneLayout, learner: number, leader: number, labels: readonly Box[], hasCaptions: boolean): Box | null {
-  return useMemo(
-    () => placeCard(layout, learner, leader, [...labels, ...(hasCaptions ? layout.captions : [])]),
-    [layout, learner, leader, labels, hasCaptions],
-  );
+function findMainSnap(transfers: readonly TransferViewModel[]): TransferViewModel | undefined {
+  return transfers.find(({ leaderWaitsUs }) => leaderWaitsUs !== null) ?? transfers.find(({ from }) => from !== null);
+}
+
+/** Returns the room for the SNAP's card, clear of these labels; null without a SNAP or without room. */
+export function useSnapCardBox({ stage, layout }: SceneView, labels: readonly Box[]): Box | null {
+  const snap = findMainSnap(longTransfers(stage));
+  const [learner, leader] = [snap?.node ?? -1, snap?.from ?? -1];
+  return useMemo(() => placeCard(layout, learner, leader, [...labels, ...layout.captions]), [layout, learner, leader, labels]);
 }
 
 function placeCard(layout: SceneLayout, learner: number, leader: number, reserved: readonly Box[]): Box | null {

@@ -15,8 +15,6 @@ export interface SceneView {
   readonly marks: readonly ViolationMark[];
   /** Node at which the violation happened; -1 for none. */
   readonly culprit: number;
-  /** The candidate with the most votes; '' outside elections. */
-  readonly favorite: string;
 }
 
 /** The part of a view that cards need. It rarely changes, so a card is drawn again only when its own server or client does. */

@@ -12,7 +12,7 @@ export interface CardRecord {
 }
 
 const orderOf = ({ zxid }: Pick<CardRecord, 'zxid'>): number => parseZxid(zxid) ?? -1;
-const widthOf = ({ zxid }: CardRecord): number => Math.max(34, 11 + 7 * zxid.length);
+export const recordWidth = ({ zxid }: CardRecord): number => Math.max(34, 11 + 7 * zxid.length);
 
 /** `room` is in pixels. At least one record is returned if the server has any. */
 export function selectCardRecords(server: ServerViewModel, marks: readonly ViolationMark[], room: number): CardRecord[] {
@@ -32,7 +32,7 @@ export function selectCardRecords(server: ServerViewModel, marks: readonly Viola
   let left = room;
   for (const record of [...marked, ...own.toReversed()]) {
     if (shown.some(({ zxid }) => zxid === record.zxid)) continue;
-    left -= widthOf(record);
+    left -= recordWidth(record);
     if (left < 0 && shown.length > 0) break;
     shown.push(record);
   }

@@ -1,0 +1,84 @@
+/** Text on the picture's links. Each message and fault has several wordings, from the fullest to the shortest. */
+import { shortenMiddle, truncateText } from '../../src/base/text.ts';
+import type { MessageViewModel } from '../../src/view/stage/messages.ts';
+import type { RecentDrop } from '../../src/view/stage/recent-drops.ts';
+import { messageName } from './ensemble.ts';
+
+/** The rows of a label, from the top. */
+export interface Wording {
+  readonly title: string;
+  readonly detail?: string;
+  /** The data that a parcel carries. */
+  readonly cargo?: readonly string[];
+  readonly footer?: string;
+}
+
+const LENGTH_MAX = 30;
+const SHORT_LENGTH = 14;
+
+export const LINK_TEXT = {
+  cut: 'Cut',
+  oneWay: 'One-way cut',
+  reset: 'Connection reset',
+  inFlight: 'Messages in flight',
+  more: (count: number): string => `+${count}`,
+  packets: (listed: number, count: number): string => (listed < count ? `First ${listed} of ${count} packets` : `All ${count} packets`),
+} as const;
+
+const timesText = (n: number): string => (n === 1 ? '' : n === 2 ? ' twice' : ` ${n} times`);
+
+/** The network loses a packet, which TCP resends. Only a rule drops one. */
+export function lossText({ kind, times, resentAt }: RecentDrop, time: number): string {
+  if (kind === 'drop') return 'dropped';
+  return resentAt <= time ? 'lost, then resent' : `lost${timesText(Math.max(1, times.filter((at) => at <= time).length))}`;
+}
+
+/** What has happened to a message on its way; null for nothing. */
+export function fateText({ held, retriesAt }: MessageViewModel, time: number): string | null {
+  if (held === 'rule') return 'held';
+  if (held !== null || retriesAt.length === 0) return null;
+  const tries = 1 + retriesAt.filter((at) => at <= time).length;
+  return tries > retriesAt.length ? `try ${tries}` : `lost${timesText(tries)}`;
+}
+
+/** The message in one line. LEADERINFO's zxid only carries the new epoch. */
+function messageLine(message: MessageViewModel): string {
+  if (message.newEpoch !== undefined) return `epoch ${message.newEpoch}`;
+  return message.content || messageName(message);
+}
+
+function plainWordings(message: MessageViewModel): Wording[] {
+  const { vote } = message;
+  if (vote !== null) {
+    const title = `vote ${shortenMiddle(vote.candidate, SHORT_LENGTH)}`;
+    return [{ title: `${title} (${vote.epoch}, ${vote.zxid})` }, { title }];
+  }
+
+  const line = messageLine(message);
+  const whole = { title: shortenMiddle(line, LENGTH_MAX) };
+  const [first = line, ...rest] = line.split(' ');
+  const title = truncateText(first, LENGTH_MAX);
+  if (rest.length === 0) return [whole, { title: shortenMiddle(line, SHORT_LENGTH) }];
+  const twoLines = [LENGTH_MAX, SHORT_LENGTH].map((length) => ({ title, detail: shortenMiddle(rest.join(' '), length) }));
+  return [whole, ...twoLines, { title }];
+}
+
+/** `stacked` counts the messages that share its slot. */
+export function messageWordings(message: MessageViewModel, fate: string | null, stacked: number): Wording[] {
+  const append = (suffix: string) => (wording: Wording) => ({ ...wording, title: wording.title + suffix });
+  const plain = plainWordings(message);
+  const wordings = fate === null ? plain : [...plain.map(append(`, ${fate}`)), ...plain];
+  return stacked === 0 ? wordings : wordings.map(append(` ${LINK_TEXT.more(stacked)}`));
+}
+
+/** The one or two characters in a message's dot. */
+export function messageSymbol(message: MessageViewModel): string {
+  const { vote } = message;
+  if (vote !== null) return vote.candidate.length <= 2 ? vote.candidate : String(vote.sid).slice(-2);
+  return /^[a-z]/i.exec(messageLine(message))?.[0] ?? message.type.charAt(0);
+}
+
+/** What the key says about a message. */
+export function messageMeaning(message: MessageViewModel): string {
+  return message.vote === null ? messageLine(message) : `vote for ${message.vote.candidate}`;
+}
