@@ -1,4 +1,4 @@
-/** What the lessons and the workbench both draw on servers and clients: a znode, a count toward a quorum, and a request with its answer. */
+/** What the lessons draw on servers and clients: a znode, a count toward a quorum, and a request with its answer. */
 import type { ReactElement, ReactNode } from 'react';
 import type { AckCount } from '../../src/view/lesson/milestones.ts';
 import type { ZnodeCopy } from '../../src/view/lesson/server-data.ts';
@@ -11,26 +11,23 @@ interface ZnodeProps {
   readonly znode: ZnodeCopy;
   readonly isRunning: boolean;
   readonly nameOf: NameStyle;
-  /** Whether there's room to say what a watch's flag means. */
-  readonly explainsWatch?: boolean;
 }
 
-export function ZnodeCard({ znode, isRunning, nameOf, explainsWatch = false }: ZnodeProps): ReactElement {
-  const { path, value, isStale, watchers } = znode;
+export function ZnodeCard({ znode, isRunning, nameOf }: ZnodeProps): ReactElement {
+  const { path, value, isStale, isUncommitted, watchers } = znode;
+  const look = value === null ? 'missing' : isStale ? 'stale' : 'committed';
   const remark = describeCopy(znode, isRunning, nameOf);
   return (
-    <ValueCard
-      look={value === null ? 'missing' : isStale ? 'stale' : 'committed'}
-      text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}
-    >
+    <ValueCard look={isUncommitted ? 'uncommitted' : look} text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}>
       <b>{path}</b>
       {remark !== null && <span>{remark}</span>}
-      <WatchFlag watchers={watchers.map(nameOf)} isExplained={explainsWatch} />
+      <WatchFlag watchers={watchers.map(nameOf)} />
     </ValueCard>
   );
 }
 
-function describeCopy({ value, isStale, owner }: ZnodeCopy, isRunning: boolean, nameOf: NameStyle): string | null {
+function describeCopy({ value, isStale, isUncommitted, owner }: ZnodeCopy, isRunning: boolean, nameOf: NameStyle): string | null {
+  if (isUncommitted) return SERVER_TEXT.uncommitted;
   if (isStale && isRunning) return SERVER_TEXT.stale;
   if (owner !== null) return SERVER_TEXT.owner(owner, nameOf);
   return value === null || isRunning ? null : SERVER_TEXT.onDisk;
@@ -38,15 +35,14 @@ function describeCopy({ value, isStale, owner }: ZnodeCopy, isRunning: boolean, 
 
 interface WatchProps {
   readonly watchers: readonly string[];
-  readonly isExplained?: boolean;
 }
 
-export function WatchFlag({ watchers, isExplained = false }: WatchProps): ReactElement | null {
+export function WatchFlag({ watchers }: WatchProps): ReactElement | null {
   if (watchers.length === 0) return null;
   return (
     <span className="robot-watch">
       <Icon name="flag" />
-      <span className={isExplained ? undefined : 'hidden'}>{SERVER_TEXT.watch} </span>
+      <span className="hidden">{SERVER_TEXT.watch} </span>
       {watchers.join(', ')}
     </span>
   );

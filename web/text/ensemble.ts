@@ -1,6 +1,7 @@
 /** Text of the Ensemble pane and its diagram of the servers. */
 import { pluralize } from '../../src/base/english.ts';
 import type { CountdownKind } from '../../src/view/live/countdowns.ts';
+import type { RejoinProgress } from '../../src/view/live/rejoins.ts';
 import type { ZnodeCopy } from '../../src/view/lesson/server-data.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
 import type { ClientViewModel, DisplayRole, ServerViewModel } from '../../src/view/stage/nodes.ts';
@@ -9,6 +10,7 @@ import type { ClientSubject, ServerSubject } from '../../src/view/stage/subject.
 import { truncateText } from '../../src/base/text.ts';
 import type { VoteComparison } from '../../src/view/stage/election.ts';
 import { comparisonTag } from './election.ts';
+import { gapText, rejoinStages } from './rejoin.ts';
 import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
 
 const ROLES: Readonly<Record<DisplayRole, string>> = {
@@ -65,7 +67,7 @@ export const RECORD_STATE_LABELS = {
 export const WRITE_STAGE_LABELS = { fsynced: 'fsynced', sent: 'ACK sent', acked: 'acked', applied: 'applied' } as const;
 
 /** What a server shows of the current step, for its accessible name. */
-export function subjectRemarks(subject: ServerSubject | undefined, comparison?: VoteComparison): string[] {
+export function subjectRemarks(subject: ServerSubject | undefined, comparison?: VoteComparison, rejoin?: RejoinProgress): string[] {
   const { znode = null, write = null, acks = null } = subject ?? {};
   const stages = write && [
     ...(write.isFsynced ? [WRITE_STAGE_LABELS.fsynced] : []),
@@ -74,16 +76,20 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
   ];
   return [
     znode === null ? '' : `${znode.path} ${znode.value === null ? SERVER_TEXT.missing : `is ${truncateText(znode.value, 40) || 'empty'}`}`,
+    znode?.isUncommitted === true ? SERVER_TEXT.uncommitted : '',
     znode?.isStale === true ? SERVER_TEXT.stale : '',
     znode !== null && znode.watchers.length > 0 ? `${SERVER_TEXT.watch} ${znode.watchers.join(', ')}` : '',
     write === null ? '' : `${write.zxid} ${stages?.join(' and ') || 'not fsynced'}`,
     acks === null ? '' : SERVER_TEXT.acks(acks.from.length, acks.needed),
     comparison === undefined ? '' : comparisonTag(comparison, false),
+    ...(rejoin === undefined ? [] : [gapText(rejoin), ...rejoinStages(rejoin).map(({ label, isDone }) => (isDone ? label : ''))]),
   ].filter((remark) => remark !== '');
 }
 
 /** What's unusual about a server's copy of a znode, longest wording first. */
-export function copyRemarks({ value, isStale, owner }: ZnodeCopy, isRunning: boolean): string[] {
+export function copyRemarks({ value, isStale, isUncommitted, owner }: ZnodeCopy, isRunning: boolean, gap: string): string[] {
+  if (isUncommitted) return [...(gap === '' ? [] : [`${SERVER_TEXT.uncommitted}, ${gap}`]), SERVER_TEXT.uncommitted];
+  if (gap !== '') return [gap];
   if (isStale && isRunning) return [SERVER_TEXT.stale];
   if (owner !== null) return [SERVER_TEXT.owner(owner, String), `${owner.client}’s session`, 'ephemeral'];
   return value === null || isRunning ? [] : [SERVER_TEXT.onDisk];

@@ -3,12 +3,13 @@ import { shortenMiddle, truncateText } from '../../src/base/text.ts';
 import type { MessageViewModel } from '../../src/view/stage/messages.ts';
 import type { RecentDrop } from '../../src/view/stage/recent-drops.ts';
 import { messageName } from './ensemble.ts';
+import { syncLabel, type SyncLabel } from './rejoin.ts';
 
 /** The rows of a label, from the top. */
 export interface Wording {
   readonly title: string;
   readonly detail?: string;
-  /** The data that a parcel carries. */
+  /** The data that a parcel carries, which follows the detail in its row. */
   readonly cargo?: readonly string[];
   readonly footer?: string;
 }
@@ -43,12 +44,27 @@ export function fateText({ held, retriesAt }: MessageViewModel, time: number): s
 
 /** The message in one line. LEADERINFO's zxid only carries the new epoch. */
 function messageLine(message: MessageViewModel): string {
+  if (message.sync !== undefined) return syncLabel(message.sync).short;
   if (message.newEpoch !== undefined) return `epoch ${message.newEpoch}`;
   return message.content || messageName(message);
 }
 
+function syncWordings({ title, text, chips, footer, short }: SyncLabel): Wording[] {
+  const cargo = chips.map(({ zxid, value }) => `${zxid} ${shortenMiddle(value, SHORT_LENGTH)}`.trim());
+  const twoRows = { title, ...(text !== '' && { detail: text }), ...(cargo.length > 0 && { cargo }) };
+  const [first = title, ...rest] = short.split(' ');
+  return [
+    ...(footer === '' ? [] : [{ ...twoRows, footer }]),
+    twoRows,
+    { title: short },
+    ...(rest.length === 0 ? [] : [{ title: first, detail: rest.join(' ') }]),
+    { title },
+  ];
+}
+
 function plainWordings(message: MessageViewModel): Wording[] {
-  const { vote } = message;
+  const { vote, sync } = message;
+  if (sync !== undefined) return syncWordings(syncLabel(sync));
   if (vote !== null) {
     const title = `vote ${shortenMiddle(vote.candidate, SHORT_LENGTH)}`;
     return [{ title: `${title} (${vote.epoch}, ${vote.zxid})` }, { title }];
@@ -75,6 +91,7 @@ export function messageWordings(message: MessageViewModel, fate: string | null, 
 export function messageSymbol(message: MessageViewModel): string {
   const { vote } = message;
   if (vote !== null) return vote.candidate.length <= 2 ? vote.candidate : String(vote.sid).slice(-2);
+  if (message.sync?.kind === 'parcel') return message.sync.mode.charAt(0);
   return /^[a-z]/i.exec(messageLine(message))?.[0] ?? message.type.charAt(0);
 }
 

@@ -45,6 +45,7 @@ export const SERVER_TEXT = {
   noZnodes: 'no znodes',
   missing: 'doesn’t exist',
   noData: '(no data)',
+  uncommitted: 'uncommitted',
   stale: 'out of date',
   onDisk: 'on disk',
   deleted: (path: string) => `delete ${path}`,

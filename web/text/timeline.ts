@@ -11,6 +11,7 @@ import { invariantLabel } from '../../src/properties/names.ts';
 export const TIMELINE_TEXT = {
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
   catchingUp: (event: number): string => (event === 0 ? 'Starting the ensemble' : `Running to event ${event.toLocaleString('en')}`),
+  computing: 'Computing…',
   stopJump: 'Stop',
   controls: 'Playback',
   previousKey: 'Previous key event',

@@ -1,17 +1,6 @@
 /** Tells messages apart. It imports only types, because the page loads it without the simulator. */
 import type { MessageViewModel } from './messages.ts';
 
-const isOfSnapshot = ({ type }: MessageViewModel): boolean => type === 'SNAP' || type === 'SNAPDATA' || type === 'SNAPEND';
-
-/** Whether the message only continues a snapshot that an earlier one begins. They're drawn as one. */
-export function continuesSnapshot(messages: readonly MessageViewModel[], message: MessageViewModel): boolean {
-  const { link, direction } = message;
-  return (
-    isOfSnapshot(message) &&
-    messages.find((other) => isOfSnapshot(other) && other.link === link && other.direction === direction) !== message
-  );
-}
-
 /** The packets in flight that share the message's parcel, in order; just the message if it's in none. They're drawn as one. */
 export function parcelPackets(messages: readonly MessageViewModel[], message: MessageViewModel): MessageViewModel[] {
   if (message.sync?.kind !== 'parcel') return [message];
@@ -31,5 +20,3 @@ export function messageSelector(
     ...(nth === 0 ? {} : { skip: String(nth) }),
   };
 }
-
-export const carriesHistory = ({ type }: MessageViewModel): boolean => type === 'SNAP' || type === 'DIFF';

@@ -2,12 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
-import type { MessageViewModel } from '../../../src/view/stage/messages.ts';
+import { countdownBox } from '../../../web/panes/ensemble/layout/clients.ts';
 import { findFreeRoom, placeSiteLinkLabels } from '../../../web/panes/ensemble/layout/free-room.ts';
 import { computeSceneLayout, routePastCountdown, type SceneLayout, type SceneNodes } from '../../../web/panes/ensemble/layout/layout.ts';
 import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
 import { boxWithFoot, serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
-import { placeMessages } from '../../../web/panes/ensemble/scene/messages-in-flight.ts';
 import { hiddenArea, overlapArea, type Box } from '../../../web/robots/geometry.ts';
 import { clientGroupName } from '../../../web/text/client-groups.ts';
 
@@ -83,9 +82,9 @@ test('nodes and their countdowns stay on the stage, and clients cover nothing', 
     failures((layout) => {
       const seats = [...layout.seats.values()];
       const figures = layout.groups.map(({ box, figure }) => boxWithFoot(box, figure.foot));
-      const servers = seats.flatMap((seat) => [boxWithFoot(seat, layout.card.foot), ...serverParts(seat, layout.card)]);
+      const servers = seats.flatMap((seat) => serverParts(seat, layout.card));
       return (
-        seats.some((seat, i) => hiddenArea(boxWithFoot(seat, layout.card.foot), seats.slice(0, i), layout) > 0) ||
+        seats.some((seat, i) => hiddenArea(seat, [...Object.values(layout.rooms), ...seats.slice(0, i)], layout) > 0) ||
         figures.some((box, i) => hiddenArea(box, [...servers, ...layout.captions, ...figures.slice(0, i)], layout) > 0)
       );
     }),
@@ -109,8 +108,7 @@ test("a client's line doesn't cross its own countdown", () => {
   expect(
     failures((layout, { sites }) =>
       layout.groups.some(
-        (group) =>
-          sites.length === 0 && passesBehind(routePastCountdown(layout, group, group.home)!, [boxWithFoot(group.box, group.figure.foot)]),
+        (group) => sites.length === 0 && passesBehind(routePastCountdown(layout, group, group.home)!, [countdownBox(group)]),
       ),
     ),
   ).toEqual([]);
@@ -164,45 +162,18 @@ test("clients don't move the servers of a site", () => {
   expect(moved.map(({ name }) => name)).toEqual([]);
 });
 
-test('labels of messages and links, and the card of a transfer, are whole and cover nothing', () => {
-  let shown = 0;
-  const failed = failures((layout, { servers }) => {
-    const marks = placeSiteLinkLabels(layout, () => ['60 ms round trip', '60 ms']).map(({ box }) => box);
-    const messages = servers
-      .slice(1)
-      .map((to) => ({ from: 0, to, title: 'PROPOSAL 1.2', content: '', vote: null, held: null, sentAt: 0, arriveAt: 100, retriesAt: [] }));
-    const card = findFreeRoom(layout, { width: 214, height: 112 }, { x: 0, y: 0 }, [], marks);
-    return [0, 50, 100].some((time) => {
-      const placed = placeMessages({ layout, selection: null }, messages as unknown as MessageViewModel[], marks, time, false);
-      const labels = [...marks, ...placed.filter(({ label }) => label !== '').map(({ box }) => box)];
-      shown += labels.length - marks.length;
-      const isCovering = (box: Box, others: readonly Box[]): boolean => hiddenArea(box, [...drawnBoxes(layout), ...others], layout) > 40;
-      return labels.some((box, i) => isCovering(box, labels.slice(0, i))) || (card !== null && isCovering(card, marks));
-    });
+test('labels of links between sites, and the card of a transfer, are whole and cover nothing', () => {
+  const failed = failures((layout) => {
+    const labels = placeSiteLinkLabels(layout, () => ['60 ms round trip', '60 ms']).map(({ box }) => box);
+    const card = findFreeRoom(layout, { width: 214, height: 112 }, { x: 0, y: 0 }, [], labels);
+    const boxes = card === null ? labels : [...labels, card];
+    return boxes.some((box, i) => hiddenArea(box, [...drawnBoxes(layout), ...boxes.slice(0, i)], layout) > 0);
   });
   expect(failed).toEqual([]);
-  expect(shown).toBeGreaterThan(CASES.length);
 });
 
-test('a demonstration has room for three servers’ details and both requests, and each proposal has a label', () => {
+test('a demonstration has room for three servers’ details and both requests', () => {
   for (const { name, nodes, size, layout } of FOLLOWED_CASES) {
-    const proposal = {
-      from: 2,
-      title: 'PROPOSAL 1.2',
-      content: '',
-      isFollowed: true,
-      vote: null,
-      held: null,
-      sentAt: 0,
-      arriveAt: 100,
-      retriesAt: [],
-    };
-    const messages = nodes.servers.filter((to) => to !== 2).map((to) => Object.assign({ to }, proposal));
-    const placed = placeMessages({ layout, selection: null }, messages as unknown as MessageViewModel[], [], 50, false);
-    expect(
-      placed.map(({ label }) => label),
-      name,
-    ).toEqual(messages.map(({ title }) => title));
     if (size.height < 300 || (nodes.servers.length > 3 && size.width < 400)) continue;
     expect([layout.card.hasDetails, ...layout.groups.map(({ figure }) => figure.hasBubble)], name).toEqual([true, true, true]);
   }

@@ -27,7 +27,7 @@ test.for(SIZES)('each side holds its own nodes, clear of each other and of the b
     const { card, barriers, boxes } = layout;
     const frames = [...layout.sides.map(({ box }) => box), ...barriers];
     const isCrowded = layout.sides.some(({ box, header, seats, groups }) => {
-      const cards = [...seats.values()].map((seat) => boxWithFoot(seat, card.foot));
+      const cards = [...seats.values()];
       const figures = groups.map((group) => boxWithFoot(group.box, group.figure.foot));
       return [[...cards, ...figures], cards.map((each) => boxWithRobotHead(each, card))].some((all) =>
         all.some(

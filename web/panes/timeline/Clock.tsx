@@ -1,10 +1,14 @@
 /** The virtual time, with its pace during playback and its event while paused. */
-import { useEffect, useRef, type ReactElement } from 'react';
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { shortTimeText, timeText, tenthsText } from '../../../src/text/time.ts';
-import { onTick } from '../../run/clock.ts';
+import { onTick, shownTime } from '../../run/clock.ts';
 import { lastKnownEvent } from '../../run/outline.ts';
 import { useStore } from '../../store/store.ts';
-import { eventPositionText, paceText } from '../../text/timeline.ts';
+import { eventPositionText, paceText, TIMELINE_TEXT } from '../../text/timeline.ts';
+
+const SAMPLE_MS = 1000;
+/** A clock that covers less virtual time than this in a sample looks stuck. */
+const PROGRESS_MIN_US = 100_000;
 
 /** The animation clock writes the digits straight to the DOM, because time also advances between view model updates. */
 export function Clock(): ReactElement {
@@ -19,6 +23,7 @@ export function Clock(): ReactElement {
       }),
     [format],
   );
+  const isComputing = useIsStuck(pace !== null && pace.factor >= 1);
   const step = pace?.step ?? null;
   return (
     <p className="timeline-clock">
@@ -32,7 +37,25 @@ export function Clock(): ReactElement {
           </span>
         )}
       </span>{' '}
-      <span>{text}</span>
+      <span>{isComputing ? TIMELINE_TEXT.computing : text}</span>
     </p>
   );
+}
+
+/** Whether the clock hardly moves although it should, as in an election among many servers, which takes long to simulate. */
+function useIsStuck(shouldRun: boolean): boolean {
+  const [isStuck, setStuck] = useState(false);
+  useEffect(() => {
+    if (!shouldRun) return undefined;
+    let before = shownTime();
+    const timer = setInterval(() => {
+      setStuck(Math.abs(shownTime() - before) < PROGRESS_MIN_US);
+      before = shownTime();
+    }, SAMPLE_MS);
+    return () => {
+      clearInterval(timer);
+      setStuck(false);
+    };
+  }, [shouldRun]);
+  return shouldRun && isStuck;
 }

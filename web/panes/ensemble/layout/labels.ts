@@ -28,7 +28,7 @@ export interface Surroundings {
 
 const PADDING = 7;
 const GAP = 1;
-const ROW_HEIGHTS = { detail: 15, cargo: 22, footer: 18 };
+const ROW_HEIGHTS = { detail: 16, cargo: 24, footer: 18 };
 /** The padding of an item of cargo, and the gap beside it. */
 const CARGO_PADDING = 14;
 
@@ -55,7 +55,7 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
 
 function measureWording({ title, detail, cargo, footer }: Wording): Size {
   const cargoWidth = (cargo ?? []).reduce((sum, item) => sum + measureText(item) + CARGO_PADDING, 0);
-  const width = Math.max(cargoWidth, ...[title, detail, footer].map((line) => measureText(line ?? '')));
-  const rows = (detail ? ROW_HEIGHTS.detail : 0) + (cargo ? ROW_HEIGHTS.cargo : 0) + (footer ? ROW_HEIGHTS.footer : 0);
+  const width = Math.max(measureText(title), measureText(detail ?? '') + cargoWidth, measureText(footer ?? ''));
+  const rows = Math.max(detail ? ROW_HEIGHTS.detail : 0, cargo ? ROW_HEIGHTS.cargo : 0) + (footer ? ROW_HEIGHTS.footer : 0);
   return { width: width + 2 * PADDING, height: DOT_SIZE + rows };
 }

@@ -32,7 +32,7 @@ const AMPLE_CLEARANCE = 24;
 const SAMPLES = 40;
 /** Where the first of a pair would rather be, and how many pixels of clearance it would give to move by a whole link. */
 const PAIR_PART = 0.2;
-const PULL = 30;
+const PULL = 50;
 /** More links than this leave no room for slots. */
 const LINKS_MAX = 32;
 

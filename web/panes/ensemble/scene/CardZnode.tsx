@@ -14,6 +14,8 @@ interface Props {
   /** The values that the servers have for it. */
   readonly values: readonly string[];
   readonly isRunning: boolean;
+  /** How a rejoining server's log differs from the leader's; '' for any other server. */
+  readonly gap: string;
   /** In pixels. */
   readonly room: number;
 }
@@ -23,6 +25,8 @@ const GAP = 6;
 const FLAG_WIDTH = 14;
 const LARGE_TYPE = 18;
 const MEDIUM_TYPE = 13;
+
+export const fitsOneLine = (value: string, room: number): boolean => measureText(value.slice(0, room)) <= room - PADDING;
 
 /** Without `hasPath`, it has one line, and a caption names the znode. */
 export function CardZnode({ hasPath, ...props }: Props & { readonly hasPath: boolean }): ReactElement {
@@ -34,7 +38,8 @@ export function CardZnode({ hasPath, ...props }: Props & { readonly hasPath: boo
   );
 }
 
-function lookOf({ znode: { value, isStale }, isRunning }: Props): string {
+function lookOf({ znode: { value, isStale, isUncommitted }, isRunning }: Props): string {
+  if (isUncommitted) return 'uncommitted';
   if (value === null) return 'missing';
   return isStale || !isRunning ? 'stale' : 'committed';
 }
@@ -52,9 +57,9 @@ function OneLine(props: Props): ReactElement {
 
 /** A short value is large, beside the path and its remarks. A longer one takes the second line. */
 function TwoLines(props: Props): ReactElement {
-  const { znode, isRunning, room } = props;
+  const { znode, isRunning, gap, room } = props;
   const { path, value, watchers } = znode;
-  const remarks = copyRemarks(znode, isRunning);
+  const remarks = copyRemarks(znode, isRunning, gap);
   const flagWidth = watchers.length > 0 ? FLAG_WIDTH + GAP : 0;
   const remarksWidth = measureText(remarks.at(-1) ?? '') + flagWidth;
 

@@ -4,7 +4,7 @@ import type { MessageViewModel } from '../../../../src/view/stage/messages.ts';
 import { Icon } from '../../../browser/icons.tsx';
 import type { Box } from '../../../robots/geometry.ts';
 import { messageTitle } from '../../../text/ensemble.ts';
-import { messageSymbol, type Wording } from '../../../text/link-labels.ts';
+import { messageMeaning, messageSymbol, type Wording } from '../../../text/link-labels.ts';
 import { linkTitle } from '../../../text/network.ts';
 import { nodeName } from '../lookups.ts';
 import { classNames, Pressable, type SceneView } from './context.tsx';
@@ -23,7 +23,8 @@ export function centeredStyle({ x, y, width, height }: Box): CSSProperties & Rec
 }
 
 export function describeMessage(message: MessageViewModel, { stage }: SceneView): string {
-  return messageTitle(message, nodeName(stage, message.from), nodeName(stage, message.to));
+  const named = message.sync === undefined ? message : { ...message, title: messageMeaning(message) };
+  return messageTitle(named, nodeName(stage, message.from), nodeName(stage, message.to));
 }
 
 export function MessageLabel({ label, view, stack, time }: Props & { readonly stack: MessageStack; readonly time: number }): ReactElement {
@@ -52,14 +53,13 @@ export function MessageLabel({ label, view, stack, time }: Props & { readonly st
 function Rows({ title, detail, cargo, footer }: Wording): ReactElement {
   return (
     <>
-      <b>{title}</b> {detail !== undefined && <span>{detail}</span>}
-      {cargo !== undefined && (
-        <span className="scene-cargo">
-          {cargo.map((item) => (
-            <b key={item}>{item} </b>
-          ))}
-        </span>
-      )}
+      <b>{title}</b>{' '}
+      <span className="scene-cargo">
+        {detail}{' '}
+        {cargo?.map((item) => (
+          <b key={item}>{item} </b>
+        ))}
+      </span>
       {footer !== undefined && <small>{footer}</small>}
     </>
   );
@@ -85,6 +85,6 @@ export function SignLabel({ label, view: { stage }, sign }: Props & { readonly s
 function Pointer({ label: { box, slot, wording } }: Pick<Props, 'label'>): ReactElement {
   const cos = Math.abs(Math.cos((slot.angle * Math.PI) / 180));
   const sin = Math.abs(Math.sin((slot.angle * Math.PI) / 180));
-  const edge = wording === null ? box.width / 2 : Math.min(box.width / cos, box.height / sin) / 2 + 1 + 10 * sin * cos;
+  const edge = wording === null ? box.width / 2 : Math.min(box.width / cos, box.height / sin) / 2 + 3 + 12 * sin * cos;
   return <i style={{ transform: `rotate(${slot.angle}deg) translateX(${edge + 2}px)` }} />;
 }
