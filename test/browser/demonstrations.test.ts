@@ -113,8 +113,8 @@ suite('browser', findChromium(), (chromium) => {
     await message.click();
     await page.getByRole('menuitem').first().getByText('Lose the packet').click();
     await sentence(page).getByText('(TCP resends it)').waitFor();
-    await page.locator('.scene-message.is-waiting', { hasText: 'dropped' }).waitFor();
-    await page.locator('.scene-sign.is-x[aria-label*=dropped]').waitFor();
+    await page.locator('.scene-message.is-waiting', { hasText: 'lost' }).waitFor();
+    await page.locator('.scene-sign.is-x[aria-label*=lost]').waitFor();
     expect(problems).toEqual([]);
   });
 

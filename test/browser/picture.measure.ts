@@ -121,7 +121,7 @@ suite('browser', findChromium(), (chromium) => {
     const loss = page.getByRole('textbox', { name: 'Loss, s1 ↔ s3' });
     await loss.fill('30');
     await loss.press('Enter');
-    await page.locator('.scene-label', { hasText: '30% loss' }).waitFor();
+    await page.locator('.scene-sign[aria-label*="30% loss"]').waitFor();
     await page.screenshot({
       path: 'docs/images/workbench-link.png',
       clip: { x: 0, y: 88, width: 1114, height: 425 },

@@ -47,7 +47,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Remove Lossy s2 ↔ s5, 30% loss').waitFor({ state: 'attached' });
     await page.keyboard.press('Escape');
     await play(page);
-    await page.locator('.scene-label', { hasText: 'dropped' }).first().waitFor();
+    await page.locator('.scene-sign[aria-label*=lost]').first().waitFor();
     await chooseAction(page, 's5', /^Isolate/);
     await page
       .locator('.scene')
@@ -155,7 +155,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
-  test('a crowd of messages is drawn in part, and a click on one pauses and opens it', async () => {
+  test('a crowd of messages is stacked, and a click on one pauses and opens it', async () => {
     const page = await openAt(5);
     await dropText(page, CROWD);
     await node(page, /^s5 /).waitFor();
@@ -163,7 +163,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('.');
     await page.getByRole('dialog').locator('input').first().fill('/n0 exists on leader');
     await page.keyboard.press('Enter');
-    await page.waitForFunction(() => document.querySelectorAll('.scene-message').length >= 25);
+    await page.locator('.scene-message.is-stack').nth(3).waitFor();
     await page.keyboard.press('Escape');
     for (let slower = 0; slower < 7; slower++) await page.keyboard.press('[');
     await play(page);

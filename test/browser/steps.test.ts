@@ -86,10 +86,9 @@ suite('browser', findChromium(), (chromium) => {
     const page = await open('#s=basics/one-write', { viewport: LAPTOP.viewport });
     await page.locator('.now-hint').waitFor();
     const places = await page.evaluateHandle(() => {
-      const seen = new Map<string, Set<string>>();
+      const seen = new Set<string>();
       const look = (): void => {
-        for (const { title, style } of document.querySelectorAll<HTMLElement>('.scene-message'))
-          seen.set(title, (seen.get(title) ?? new Set()).add(style.translate));
+        for (const { style } of document.querySelectorAll<HTMLElement>('.scene-travelers [data-type=REQUEST]')) seen.add(style.translate);
         requestAnimationFrame(look);
       };
       look();
@@ -101,8 +100,8 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('n');
     await atEvent(page, 520);
     await message('PROPOSAL 1.3, s3 → s2').getByText('PROPOSAL 1.3').waitFor();
-    await server(page, 's3', '.*0 of 2 acks').waitFor();
-    expect(await places.evaluate((seen) => seen.get('REQUEST, s1 → s3')?.size)).toBeGreaterThan(1);
+    await server(page, 's3', '.*0 acks, 2 needed').waitFor();
+    expect(await places.evaluate((seen) => seen.size)).toBeGreaterThan(1);
     for (let i = 0; i < 4; i++) await page.keyboard.press('n');
     await marked(page).getByText('so it confirms').waitFor();
     await page.locator('.scene-client', { hasText: 'ok (version 1)' }).waitFor();

@@ -10,7 +10,7 @@ export interface Wording {
   readonly title: string;
   readonly detail?: string;
   /** The data that a parcel carries, which follows the detail in its row. */
-  readonly cargo?: readonly string[];
+  readonly cargo?: SyncLabel['chips'];
   readonly footer?: string;
 }
 
@@ -50,7 +50,7 @@ function messageLine(message: MessageViewModel): string {
 }
 
 function syncWordings({ title, text, chips, footer, short }: SyncLabel): Wording[] {
-  const cargo = chips.map(({ zxid, value }) => `${zxid} ${shortenMiddle(value, SHORT_LENGTH)}`.trim());
+  const cargo = chips.map(({ zxid, value }) => ({ zxid, value: shortenMiddle(value, SHORT_LENGTH) }));
   const twoRows = { title, ...(text !== '' && { detail: text }), ...(cargo.length > 0 && { cargo }) };
   const [first = title, ...rest] = short.split(' ');
   return [
@@ -67,7 +67,7 @@ function plainWordings(message: MessageViewModel): Wording[] {
   if (sync !== undefined) return syncWordings(syncLabel(sync));
   if (vote !== null) {
     const title = `vote ${shortenMiddle(vote.candidate, SHORT_LENGTH)}`;
-    return [{ title: `${title} (${vote.epoch}, ${vote.zxid})` }, { title }];
+    return [{ title, detail: `epoch ${vote.epoch}, zxid ${vote.zxid}` }, { title: `${title} (${vote.epoch}, ${vote.zxid})` }, { title }];
   }
 
   const line = messageLine(message);

@@ -54,7 +54,7 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
 }
 
 function measureWording({ title, detail, cargo, footer }: Wording): Size {
-  const cargoWidth = (cargo ?? []).reduce((sum, item) => sum + measureText(item) + CARGO_PADDING, 0);
+  const cargoWidth = (cargo ?? []).reduce((sum, { zxid, value }) => sum + measureText(`${zxid} ${value}`) + CARGO_PADDING, 0);
   const width = Math.max(measureText(title), measureText(detail ?? '') + cargoWidth, measureText(footer ?? ''));
   const rows = Math.max(detail ? ROW_HEIGHTS.detail : 0, cargo ? ROW_HEIGHTS.cargo : 0) + (footer ? ROW_HEIGHTS.footer : 0);
   return { width: width + 2 * PADDING, height: DOT_SIZE + rows };

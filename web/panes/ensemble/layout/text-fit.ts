@@ -27,6 +27,6 @@ export function shortenToFit(text: string, room: number, fontSize = SMALL_TYPE, 
 }
 
 /** Returns the first of the wordings that fits, or else the last one, shortened. */
-export function firstToFit(wordings: readonly string[], room: number, fontSize = SMALL_TYPE): string {
-  return wordings.find((text) => measureText(text, fontSize) <= room) ?? shortenToFit(wordings.at(-1) ?? '', room, fontSize);
+export function firstToFit(wordings: readonly string[], room: number, shorten = shortenMiddle): string {
+  return wordings.find((text) => measureText(text) <= room) ?? shortenToFit(wordings.at(-1) ?? '', room, SMALL_TYPE, shorten);
 }

@@ -56,8 +56,10 @@ function Rows({ title, detail, cargo, footer }: Wording): ReactElement {
       <b>{title}</b>{' '}
       <span className="scene-cargo">
         {detail}{' '}
-        {cargo?.map((item) => (
-          <b key={item}>{item} </b>
+        {cargo?.map(({ zxid, value }) => (
+          <span key={zxid}>
+            <b>{zxid}</b> {value}{' '}
+          </span>
         ))}
       </span>
       {footer !== undefined && <small>{footer}</small>}

@@ -1,5 +1,6 @@
 /** The last row of a server's card. Stages are checks, so that they look like neither messages nor counts. */
 import type { ReactElement } from 'react';
+import { shortenMiddle, truncateText } from '../../../../src/base/text.ts';
 import { Icon } from '../../../browser/icons.tsx';
 import { firstToFit, measureText } from '../layout/text-fit.ts';
 import type { CardStatus } from './card-status.ts';
@@ -10,7 +11,11 @@ const CHECK_WIDTH = 13;
 export function StatusRow({ status, room }: { readonly status: CardStatus; readonly room: number }): ReactElement {
   return (
     <span className={`scene-status is-${status.kind}`}>
-      {status.kind === 'stages' ? <Stages {...status} room={room} /> : firstToFit(status.wordings, room)}
+      {status.kind === 'stages' ? (
+        <Stages {...status} room={room} />
+      ) : (
+        firstToFit(status.wordings, room, status.kind === 'vote' ? shortenMiddle : truncateText)
+      )}
     </span>
   );
 }

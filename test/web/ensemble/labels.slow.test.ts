@@ -1,0 +1,122 @@
+// Labels can't collide: pure geometry over generated ensembles, faults, and messages.
+
+import { range } from 'd3';
+import { expect, test } from 'vitest';
+import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
+import type { StageViewModel } from '../../../src/view/stage/stage.ts';
+import { figureParts } from '../../../web/panes/ensemble/layout/clients.ts';
+import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
+import { serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
+import { buildDotKey } from '../../../web/panes/ensemble/scene/dot-key.ts';
+import type { LinkLabel } from '../../../web/panes/ensemble/scene/link-labels.ts';
+import { boxContains, hiddenArea, overlapArea, type Point } from '../../../web/robots/geometry.ts';
+import { DEMONSTRATION, drawPicture, LAPTOP, makeMessage, PHONE, stageAfter, type Picture } from './picture.ts';
+
+const TITLES = ['ACK 1.2', 'PROPOSAL 12.3456', 'COMMITANDACTIVATE 1.3', 'set /services/db/primary-host db2.example.com'];
+
+function generate(count: number, seed: number): StageViewModel {
+  let draws = 0;
+  const below = (n: number): number => drawBelow(makeKey(`${count} ${seed}`), streamOf('labels'), draws++, n);
+  const names = range(1, count + 1).map((sid) => `s${sid}`);
+  const observers = count > 3 ? below(2) : 0;
+  const faults = [
+    [],
+    [{ partition: [[...names.slice(0, 1 + below(Math.max(1, count - 1))), 'alice']] }],
+    [{ cut: 's1 > all except s1' }, { clock: { server: 's2', speed: '50%' } }],
+    [{ link: { from: 's1', to: 's2', loss: '30%' } }, { kill: names.at(-1) }],
+  ];
+  const stage = stageAfter({
+    ensemble: { servers: count - observers, observers },
+    clients: ['alice', 'bob', 'a-client-with-a-long-name'].slice(0, 1 + below(3)),
+    script: [{ wait: '2s' }, ...faults[count === 1 ? 0 : seed % faults.length]!],
+  });
+
+  const messages = range([2, 5, 12, 40][below(4)]!).map((n) => {
+    const { a, b } = stage.links[below(stage.links.length)]!;
+    const [from, to] = below(2) === 0 ? [a, b] : [b, a];
+    return makeMessage(from, to, n, TITLES[below(TITLES.length)]);
+  });
+  return { ...stage, messages };
+}
+
+const PICTURES = range(1, 10).flatMap((count) =>
+  range(8).flatMap((seed) => {
+    const stage = generate(count, seed);
+    return [LAPTOP, DEMONSTRATION, PHONE].map((size) => ({
+      name: `${count} servers, seed ${seed}, ${size.width} px`,
+      picture: drawPicture(stage, size, seed > 3),
+    }));
+  }),
+);
+
+const failures = (breaks: (picture: Picture) => boolean): string[] =>
+  PICTURES.filter(({ picture }) => breaks(picture)).map(({ name }) => name);
+const apart = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
+/** Walks along the line, so that the checks share no code with the placement. */
+const pointsOn = (route: LinkRoute): Point[] => range(0, route.length, 2).map((at) => route.at(at / route.length));
+const covers = ({ box, wording }: LinkLabel, point: Point): boolean =>
+  wording === null ? apart(box, point) < box.width / 2 : boxContains(box, point);
+
+test('a label stays on the stage, and covers no node, caption, or other label', () => {
+  const touch = (a: LinkLabel, b: LinkLabel): boolean =>
+    a.wording === null && b.wording === null ? apart(a.box, b.box) < a.box.width : overlapArea(a.box, b.box) > 0;
+  const failed = failures(({ layout, labels }) => {
+    const servers = [...layout.seats.values()].flatMap((seat) => serverParts(seat, layout.card));
+    const fixed = [...servers, ...layout.groups.flatMap(figureParts), ...layout.captions];
+    return labels.some((label, i) => hiddenArea(label.box, fixed, layout) > 0 || labels.slice(0, i).some((other) => touch(label, other)));
+  });
+  expect(failed).toEqual([]);
+  expect(PICTURES.flatMap(({ picture }) => picture.labels).filter(({ wording }) => wording !== null).length).toBeGreaterThan(
+    PICTURES.length,
+  );
+});
+
+test('a label lies on its own link, points to its receiver, and touches no other link in use', () => {
+  const failed = failures(({ layout, labels, wires }) =>
+    labels.some((label) => {
+      const { from, to } = 'top' in label.occupant ? label.occupant.top : label.occupant;
+      const own = layout.route(from, to)!;
+      const place = pointsOn(own).findIndex((point) => apart(point, label.box) < 2);
+      const turn = ((own.at((2 * place) / own.length).angle - label.slot.angle) * Math.PI) / 180;
+      const others = wires.filter(({ route, look }) => look !== 'idle' && route !== label.route);
+      return place === -1 || Math.cos(turn) < 0 || others.some(({ route }) => pointsOn(route).some((point) => covers(label, point)));
+    }),
+  );
+  expect(failed).toEqual([]);
+});
+
+test('each message is drawn once, and there is a key whenever one has no label', () => {
+  const failed = failures((picture) => {
+    const { layout, labels, unslotted, messages } = picture;
+    const stacked = labels.flatMap(({ occupant }) => ('top' in occupant ? [occupant.top, ...occupant.below] : []));
+    const drawable = messages.filter(({ from, to }) => layout.route(from, to) !== null);
+    const hasDots = unslotted.length > 0 || labels.some(({ occupant, wording }) => 'top' in occupant && wording === null);
+    return stacked.length + unslotted.length !== drawable.length || hasDots !== buildDotKey(picture, layout.rooms.key).length > 0;
+  });
+  expect(failed).toEqual([]);
+});
+
+test.for([2, 3, 4, 5])('%i servers have a slot for a message in each direction of every link', (servers) => {
+  const stage = stageAfter({ ensemble: { servers }, clients: [], script: [{ wait: '2s' }] });
+  const messages = stage.links.flatMap(({ a, b }) => [makeMessage(a, b, 0), makeMessage(b, a, 0)]);
+  for (const size of [LAPTOP, DEMONSTRATION])
+    expect(drawPicture({ ...stage, messages }, size).labels).toHaveLength(servers * (servers - 1));
+});
+
+test.for([3, 4, 5])('in a demonstration with %i servers, each proposal has its whole label', (servers) => {
+  const stage = stageAfter({ ensemble: { servers }, script: [{ wait: '2s' }] });
+  const messages = range(servers - 1).map((to) => makeMessage(servers - 1, to, 0));
+  for (const size of [DEMONSTRATION, LAPTOP, ...(servers === 3 ? [PHONE] : [])]) {
+    const { labels } = drawPicture({ ...stage, messages }, size);
+    expect(labels.map(({ wording }) => `${wording?.title} ${wording?.detail ?? ''}`.trim())).toEqual(messages.map(({ title }) => title));
+  }
+});
+
+test('a client’s line reaches the person or the name below, and not just the room for a bubble', () => {
+  const failed = failures(({ layout }) =>
+    layout.groups.some(
+      ({ nodes, home, box, figure }) => figure.hasBubble === true && Math.abs(layout.route(nodes[0]!, home)!.at(0).x - box.x) > 31,
+    ),
+  );
+  expect(failed).toEqual([]);
+});
