@@ -30,6 +30,8 @@ export interface RequestedEnd {
   readonly tailEvents: number | null;
   /** The run doesn't end before this event. */
   readonly throughEvent: number;
+  /** Without a requested end, it doesn't end before this time either. */
+  readonly throughUs: number;
 }
 
 export function makeScenarioChecker(
@@ -51,7 +53,7 @@ export function makeScenarioChecker(
     endsAt: (hasPendingWork) => {
       if (isLoopingForever(checker) || measurements.submitted > REQUESTS_MAX) return -Infinity;
       if (outcome.events < end.throughEvent) return Infinity;
-      return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end.tailEvents);
+      return end.at ?? endOf(outcome, hasPendingWork || isRecovering(checker), end);
     },
     copy: () => {
       const copied = copyMeasurementState(measurements);
@@ -65,12 +67,13 @@ export function makeScenarioChecker(
   };
 }
 
-function endOf(
-  { events, lastEntry, quietSince, faultsEndAt }: ExpectationState,
-  hasPendingWork: boolean,
-  tailEvents: number | null,
-): number {
-  if (tailEvents !== null) return hasPendingWork || events < lastEntry + tailEvents ? Infinity : -Infinity;
-  if (hasPendingWork || quietSince === null) return DURATION_DEFAULTS.runUs;
+function endOf(outcome: ExpectationState, hasPendingWork: boolean, { tailEvents, throughUs }: RequestedEnd): number {
+  if (tailEvents !== null) return hasPendingWork || outcome.events < outcome.lastEntry + tailEvents ? Infinity : -Infinity;
+  return hasPendingWork ? DURATION_DEFAULTS.runUs : Math.max(defaultEndOf(outcome), throughUs);
+}
+
+/** The time at which a run ends if nothing asks for another. */
+export function defaultEndOf({ quietSince, faultsEndAt }: ExpectationState): number {
+  if (quietSince === null) return DURATION_DEFAULTS.runUs;
   return Math.max(quietSince, Math.min(faultsEndAt, DURATION_DEFAULTS.runUs)) + DURATION_DEFAULTS.tailUs;
 }

@@ -229,9 +229,7 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     const isGivenUp = run.find('client-expired', client).some(({ note }) => note.session === latest);
     return latest === undefined ? !hadOne : hadOne && (isGivenUp || closeOf(run, latest) !== undefined);
   },
-  stranded: ({ leader, ...ends }, run) =>
-    isConnected(ends, run) &&
-    (leader === null ? !run.isRunning(ends.server) : leaders(run).includes(leader) && !run.reaches(ends.server, leader)),
+  stranded: ({ leader, ...ends }, run) => isConnected(ends, run) && leaders(run).includes(leader) && !run.reaches(ends.server, leader),
   unrelayed: ({ leader, wasPaused, wasCut, ...ends }, run) =>
     isConnected(ends, run) &&
     run.isRunning(ends.client) &&

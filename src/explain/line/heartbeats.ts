@@ -82,13 +82,10 @@ function explainBlockedRoute(scene: Scene, session: string): Cause | null {
   }
 
   const leader = findWorkingQuorum(ensemble)?.leader.node;
-  if (leader === undefined || leader === server) return null;
+  if (leader === undefined || leader === server || !isCut(scene, server, leader)) return null;
 
-  const ends = { client, server: names.node(server) };
-  const stopped = explainStopped(scene, [server]);
-  if (stopped !== null) return causeOf('stranded', { ...ends, leader: null }, { blames: stopped.blames });
-  if (!isCut(scene, server, leader)) return null;
-  return causeOf('stranded', { ...ends, leader: names.node(leader) }, { blames: cutsAmong(scene, [server, leader]) });
+  const facts = { client, server: names.node(server), leader: names.node(leader) };
+  return causeOf('stranded', facts, { blames: cutsAmong(scene, [server, leader]) });
 }
 
 /** Why the leader missed heartbeats that the client's server got. The fault may be over, since a paused leader expires sessions as it resumes. */

@@ -1,28 +1,21 @@
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
-import { notesOf } from '../../actions/note.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
-import { compareText, truncateText } from '../../base/text.ts';
+import { truncateText } from '../../base/text.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { parseCondition } from '../../scenario/condition.ts';
-import { expectedCondition } from '../../scenario/document.ts';
-import type { SourceLocation } from '../../scenario/input-error.ts';
-import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { parseThreshold } from '../../scenario/workloads/measurement-names.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { findSufficientBugs } from '../../search/hunt/responsible-bugs.ts';
-import { makeLineObserver, type LineStatus } from '../../simulation/line-observer.ts';
-import { describeExpectedReply, type ExpectationResult } from '../../simulation/outcome.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
-import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { findNeededFaultsOverSeeds, type NeededFaults } from '../replay/needed-faults.ts';
-import { addObserver, isScriptLine } from '../replay/replay.ts';
-import { DOUBTS, makeBudget, type Budget, type Inquiry } from '../replay/replayer.ts';
-import { faultsUpTo, isSamePlace, lineOfSuspect, listTurns, type Suspect } from '../replay/suspects.ts';
-import { chainOf } from './cause.ts';
-import { expectationAt, listConditionTexts, playToVerdict, quoteResult } from './failure.ts';
+import { findNeededFaultsOverSeeds, type NeededFaults, type Replay } from '../replay/needed-faults.ts';
+import type { RunSource } from '../replay/replay.ts';
+import { DOUBTS, makeBudget, type Budget, type Doubt } from '../replay/replayer.ts';
+import { lineOfSuspect, type Suspect } from '../replay/suspects.ts';
+import { playToVerdict } from './failure.ts';
 import type { LineFindings } from './history.ts';
+import { inquireIntoLine, isPremise, MISSED, type LineOutcome } from './line-inquiry.ts';
+import { findOtherReason, type OtherReason } from './other-reason.ts';
 import { joined } from './wordings/wording.ts';
 
 export interface LineReplays {
@@ -38,15 +31,10 @@ export interface LineReplays {
   readonly isComplete: boolean;
 }
 
-/** `found` is null if the line passes. `manner` is the same for failures that differ only in detail. */
-interface LineOutcome {
-  readonly found: string | null;
-  readonly manner: string | null;
-  /** False if the line limits a wait that never began or never ended, or if a fault that did nothing took the place of one that's left out. */
-  readonly isEvidence: boolean;
+interface LineFaults extends NeededFaults<LineOutcome> {
+  /** Null if the reduced run fails for the same reason as the actual one. */
+  readonly otherReason: OtherReason | null;
 }
-
-const QUEUED = 'it waits for another client';
 
 /** About a second's worth, for an answer that the user didn't ask to wait for. */
 export const QUICK_EVENTS_MAX = 100_000;
@@ -55,79 +43,56 @@ export const QUICK_EVENTS_MAX = 100_000;
 export function* replayFailedLine(
   scenario: Scenario,
   options: RunOptions,
-  history: LineFindings,
+  findings: LineFindings,
   eventsMax?: number,
 ): Generator<void, LineReplays> {
   const run = openRun(scenario, options);
   const budget = makeBudget(eventsMax);
-  const measured = listMeasuredLines(scenario, history.place);
-  const own = scenario.lines.find(({ place }) => isSamePlace(place, history.place));
-  let idle: readonly ScriptLine[] | undefined;
-  const inquiry: Inquiry<LineOutcome> = {
-    scenario,
-    options,
-    budget,
-    start: openSimulation(run),
-    faultsOf: faultsUpTo(history.event),
-    regroup: (suspects) => arrangeSuspects(groupByPlace(scenario, suspects, history.place), history),
-    keepsIdleFaults: true,
-    *play(simulation, last) {
-      const observer = makeLineObserver(scenario.lines);
-      addObserver(simulation, observer.onEvent);
-      const isQueued = followTurn(simulation, scenario, history.place);
-      const failure = yield* playToVerdict(run, simulation, history.place, last);
-      if (failure === undefined) return 'off-course';
-      const statusOf = (line: ScriptLine): LineStatus | undefined => observer.progress.get(line)?.status;
-      // The first run is the unchanged one.
-      idle ??= scenario.lines.filter((line) => statusOf(line) === 'no-effect' && !isSamePlace(line.place, history.place));
-      const isReplaced = failure !== null && idle.some((line) => statusOf(line) === 'done');
-      const isEvidence = !isReplaced && measured.every((line) => statusOf(line) === 'done' || statusOf(line) === 'rejected');
-      if (failure !== null && isQueued()) return { found: QUEUED, manner: QUEUED, isEvidence };
-      return { found: failure && describeFailure(failure, own), manner: failure && mannerOf(failure.found, run, history), isEvidence };
-    },
-    reproduces: (replayed, actual) => replayed.isEvidence && replayed.manner === actual.manner,
-  };
-  const isTooLong = 2 * history.event > budget.events;
-  const faults = !history.hasFaults ? null : isTooLong ? 'budget' : yield* findNeededFaultsOverSeeds(inquiry, run.seed);
-  const bugs = yield* findSufficientBugs(
+  const { line } = findings.place;
+
+  const faults = findings.hasFaults ? yield* findLineFaults({ scenario, options }, run.seed, findings, budget) : null;
+  const sufficient = yield* findSufficientBugs(
     run.mutations,
     () => false,
-    (only) => failsWith(scenario, { ...options, ...only }, history, budget),
+    (only) => failsWith(scenario, { ...options, ...only }, findings, budget),
   );
-  const isComplete = faults !== 'budget' && bugs !== null;
-  const doubt = typeof faults === 'string' && (faults !== 'budget' || eventsMax === undefined) ? faults : null;
-  const found = faults === null || typeof faults === 'string' ? null : faults;
-  const sentences = [
-    ...(bugs === null || bugs.length === 0 ? [] : [describeBugs(run, bugs, `line ${history.place.line}`)]),
-    ...(doubt === null ? [] : [`Zablab can’t tell which faults were needed, because ${DOUBTS[doubt]}.`]),
-    ...(found === null ? [] : describeFaults(found, history, (bugs ?? []).length === 0)),
-  ];
+
+  const bugs = sufficient ?? [];
+  const isComplete = faults !== 'budget' && sufficient !== null;
+  const sentences = bugs.length === 0 ? [] : [describeBugs(run, bugs, `line ${line}`)];
+
+  if (faults === null || typeof faults === 'string') {
+    const isCallersLimit = faults === 'budget' && eventsMax !== undefined;
+    if (faults !== null && !isCallersLimit) sentences.push(`Zablab can’t tell which faults were needed, because ${DOUBTS[faults]}.`);
+    return { sentences, cleared: [], needed: [], faults: [], bugs, isComplete };
+  }
+
+  const { omitted } = faults.reduced;
+  const needed = faults.needed.map(({ suspect }) => suspect);
   return {
-    sentences,
-    cleared: eventsOf(found?.reduced.omitted ?? []),
-    needed: eventsOf(found?.needed.map(({ suspect }) => suspect) ?? []),
-    faults: inOrder(found?.suspects ?? []).map((suspect) => ({
+    sentences: [...sentences, ...describeFaults(faults, line, bugs.length === 0)],
+    cleared: eventsOf(omitted),
+    needed: eventsOf(needed),
+    faults: inOrder([...omitted, ...needed]).map((suspect) => ({
       label: labelOf(suspect),
       event: suspect.actions[0].event,
-      isNeeded: found?.needed.some((each) => each.suspect === suspect) === true,
+      isNeeded: needed.includes(suspect),
     })),
-    bugs: bugs ?? [],
+    bugs,
     isComplete,
   };
 }
 
-/** Tells whether the line's recipe is waiting for its turn. That times out just like a request that no server answers. */
-function followTurn(simulation: ScenarioSimulation, { lines }: Scenario, place: SourceLocation): () => boolean {
-  let queued: number | undefined;
-  addObserver(simulation, ({ world }) => {
-    for (const note of notesOf(world.record)) {
-      if (note.type === 'client-waits') {
-        const line = lines[simulation.monitor.outcome.calls.get(note.call) ?? -1];
-        if (line !== undefined && isSamePlace(line.place, place)) queued = note.call;
-      } else if ('call' in note && note.call === queued) queued = undefined;
-    }
-  });
-  return () => queued !== undefined;
+function* findLineFaults(source: RunSource, seed: string, findings: LineFindings, budget: Budget): Generator<void, LineFaults | Doubt> {
+  if (2 * findings.event > budget.events) return 'budget';
+
+  const found = yield* findNeededFaultsOverSeeds(inquireIntoLine(source, findings, budget), seed);
+  if (typeof found === 'string') return found;
+
+  // It's no news that a line fails without a fault that it counts on.
+  const needed = found.needed.filter(({ suspect, without }) => without.outcome.failure === null || !isPremise(suspect, findings));
+  const otherReason = yield* findOtherReason(findings, found.reduced, eventsOf(found.reduced.omitted));
+  return { ...found, needed, otherReason };
 }
 
 function eventsOf(suspects: readonly Suspect[]): number[] {
@@ -136,61 +101,6 @@ function eventsOf(suspects: readonly Suspect[]): number[] {
 
 function inOrder(suspects: readonly Suspect[]): Suspect[] {
   return suspects.toSorted((a, b) => a.actions[0].event - b.actions[0].event);
-}
-
-/**
- * The replays leave out the last faults first. If either of two is enough, the one that the cause blames should be the one that stays.
- * A fault that the line counts on stays in as well, or leaving it out would clear those that kept it from working.
- */
-function arrangeSuspects(suspects: readonly Suspect[], { account }: LineFindings): Suspect[] {
-  const chain = chainOf(account.cause);
-  const blamed = suspects.filter((suspect) => chain.some(({ blames }) => isAmong(suspect, blames)));
-  const isPremise = (suspect: Suspect): boolean => blamed.length > 0 && chain.some(({ despite }) => isAmong(suspect, despite));
-  return [...blamed, ...suspects.filter((each) => !blamed.includes(each) && !isPremise(each))];
-}
-
-function isAmong({ actions }: Suspect, events: readonly number[]): boolean {
-  return actions.some(({ event }) => events.includes(event));
-}
-
-/** The lines whose waits the failed line limits. */
-function listMeasuredLines(scenario: Scenario, place: SourceLocation): ScriptLine[] {
-  const names = listConditionTexts(scenario, place).flatMap((text) => parseThreshold(text)?.name ?? []);
-  return scenario.lines.filter(({ measure }) => measure !== undefined && names.includes(measure));
-}
-
-/** A reply is quoted, since it may be a single letter, or empty. */
-function describeFailure({ found, text }: ExpectationResult, line: ScriptLine | undefined): string {
-  return line !== undefined && text === describeExpectedReply(line) ? `it gets ${quoteResult(found)}` : found;
-}
-
-function isReplyLine({ lines }: Scenario, place: SourceLocation): boolean {
-  return lines.some((line) => line.verb === 'operation' && isSamePlace(line.place, place));
-}
-
-/** Without a fault, other servers have the roles, and the figures change. Only a reply has to be exactly the same. */
-function mannerOf(found: string, { ensemble, scenario }: Run, { place }: LineFindings): string {
-  if (isReplyLine(scenario, place)) return found;
-  const condition = expectationAt(scenario, place);
-  if (condition !== undefined && parseCondition(expectedCondition(condition) ?? '') === null) return 'failed';
-  const servers = new Set(ensemble.servers.map(({ name }) => name));
-  const masked = found
-    .replaceAll(/[\w-]+/g, (word) => (servers.has(word) ? 'server' : word))
-    .replaceAll(/\b\d[\d.,a-f]*( [µm]?s\b)?|digest \w+/g, '0');
-  return [...new Set(masked.split('; '))].sort(compareText).join();
-}
-
-/** Makes one suspect of each line, except the one that failed. */
-function groupByPlace({ lines }: Scenario, suspects: readonly Suspect[], failed: SourceLocation): Suspect[] {
-  const grouped: Suspect[] = [];
-  for (const suspect of suspects) {
-    const [origin] = suspect.origins;
-    const turns = origin !== undefined && isScriptLine(origin) ? listTurns(lines, origin) : [];
-    if (turns.some(({ place }) => isSamePlace(place, failed))) continue;
-    if (grouped.some(({ origins }) => turns.some((line) => origins.includes(line)))) continue;
-    grouped.push({ ...suspect, origins: [...new Set([...suspect.origins, ...turns])] });
-  }
-  return grouped;
 }
 
 /** Whether the line also fails with these bugs. Null if the budget doesn't allow to find out. */
@@ -222,37 +132,47 @@ function labelOf(suspect: Suspect): string {
   return line === undefined || isClick ? `"${line?.text ?? text}" at ${shortTimeText(at)}` : `line ${line.place.line} (${line.verb})`;
 }
 
-/** Each needed fault was tried on top of leaving out the others that weren't, and the sentences claim no more. */
-function describeFaults(
-  { actual, reduced, needed, faultlessSeed }: NeededFaults<LineOutcome>,
-  { account, place }: LineFindings,
-  namesSeed: boolean,
-): string[] {
-  const { omitted, isRetimed } = reduced;
-  const despite = chainOf(account.cause).flatMap((each) => each.despite);
-  if (needed.length === 0 && omitted.every((suspect) => isAmong(suspect, despite))) return [];
-  const without = (suspects: readonly Suspect[]): string => {
-    const labels = inOrder(suspects).map(labelOf);
-    const subject = labels.length > 2 ? `any one of ${joinWithAnd(labels)}` : labels.join(' or ');
-    return omitted.length === 0 ? `without ${subject}` : `if ${subject} is removed too`;
-  };
-  const telling = needed.filter((each) => each.without.outcome.isEvidence);
-  const leadingTo = (found: string | null): Suspect[] =>
-    telling.flatMap((each) => (each.without.outcome.found === found ? each.suspect : []));
-  const saving = leadingTo(null);
-  const otherFailures = new Set(telling.flatMap((each) => each.without.outcome.found ?? []));
-  const timing = isRetimed ? ', if the other lines keep their timing' : '';
+function describeFaults(faults: LineFaults, line: number, namesSeed: boolean): string[] {
+  const { faultlessSeed, reduced } = faults;
+  const clauses = [...(reduced.omitted.length === 0 ? [] : [describeOmitted(faults)]), ...describeNeeded(faults)];
+  const sentences = clauses.map((clause, i) => `${i === 0 && namesSeed ? 'With this seed, line' : 'Line'} ${line} ${clause}.`);
+
+  if (faultlessSeed === undefined) return sentences;
+  return [`Line ${line} also fails without any fault, with seed ${faultlessSeed}.`, ...sentences];
+}
+
+function describeOmitted({ actual, reduced, otherReason }: LineFaults): string {
+  const without = `without ${joinFirstFew(inOrder(reduced.omitted).map(labelOf))}${describeTiming([reduced])}`;
+
   // Any miss of a measurement counts as the same failure, though the faults may account for most of the figure.
-  const figure = actual.manner === 'failed' && reduced.outcome.found !== actual.found ? reduced.outcome.found : null;
-  const clauses = [
-    ...(omitted.length === 0
-      ? []
-      : [`still fails without ${joinFirstFew(inOrder(omitted).map(labelOf))}${timing}${joined(': ', figure?.split(';')[0] ?? null)}`]),
-    ...(saving.length === 0 ? [] : [`passes ${without(saving)}`]),
-    ...[...otherFailures].map((found) => `fails in another way ${without(leadingTo(found))}: ${truncateText(found, 100)}`),
-  ];
-  return [
-    ...(faultlessSeed === undefined ? [] : [`Line ${place.line} also fails without any fault, with seed ${faultlessSeed}.`]),
-    ...clauses.map((clause, i) => `${i === 0 && namesSeed ? 'With this seed, line' : 'Line'} ${place.line} ${clause}.`),
-  ];
+  const { failure } = reduced.outcome;
+  const hasOtherFigure = failure?.manner === MISSED && failure.found !== actual.failure?.found;
+  const figure = hasOtherFigure ? failure.found.replace(/;.*/, '') : null;
+
+  if (otherReason === null) return `still fails ${without}${joined(': ', figure)}`;
+  if (otherReason.clause === null) return `also fails ${without}, but perhaps for another reason${joined(': ', figure)}`;
+  return `also fails ${without}, but for another reason: ${figure ?? otherReason.clause}`;
+}
+
+/** One clause for each outcome. Each needed fault was tried on top of leaving out the others that weren't, and the clauses claim no more. */
+function describeNeeded({ reduced, needed }: LineFaults): string[] {
+  const telling = needed.filter(({ without }) => without.outcome.isEvidence);
+  const failures = new Set(telling.flatMap(({ without }) => without.outcome.failure?.found ?? []));
+
+  return [undefined, ...failures].flatMap((found) => {
+    const alike = telling.filter(({ without }) => without.outcome.failure?.found === found);
+    if (alike.length === 0) return [];
+
+    const labels = inOrder(alike.map(({ suspect }) => suspect)).map(labelOf);
+    const subject = labels.length > 2 ? `any one of ${joinWithAnd(labels)}` : labels.join(' or ');
+    const removal = reduced.omitted.length === 0 ? `without ${subject}` : `if ${subject} is removed too`;
+    const change = removal + describeTiming(alike.map(({ without }) => without));
+    return found === undefined ? `passes ${change}` : `fails in another way ${change}: ${truncateText(found, 100)}`;
+  });
+}
+
+/** What the replays kept that deleting the lines wouldn't. */
+function describeTiming(replays: readonly Replay<LineOutcome>[]): string {
+  if (replays.some(({ isRetimed }) => isRetimed)) return ', if the other lines keep their timing';
+  return replays.some(({ outcome }) => outcome.isExtended) ? ', in a run of the same length' : '';
 }

@@ -12,7 +12,7 @@ import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { electionStep } from '../../view/live/election-steps.ts';
 import { describeAction, isFaultOrRepair, type FaultAction } from '../../view/live/fault-actions.ts';
-import { isLeaderTimeout, outageSpans, type LeaderTimeout } from '../../view/live/outage-parts.ts';
+import { outageSpans, recordSyncTimeout, type SyncTimeout } from '../../view/live/outage-parts.ts';
 import type { Step } from '../../view/live/steps.ts';
 import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { listKnownServers } from '../line/record.ts';
@@ -32,7 +32,7 @@ interface OutageLog {
   readonly faultSnapshots: FaultSnapshot[];
   readonly actions: FaultAction[];
   readonly steps: Step[];
-  readonly timeouts: LeaderTimeout[];
+  readonly timeouts: SyncTimeout[];
 }
 
 /** By resource: for how long it was busy, and up to when that's counted. */
@@ -102,7 +102,7 @@ function recordOutageEvent({ faultSnapshots, actions, steps, timeouts }: OutageL
   for (const note of notesOf(record)) {
     if (note.type === 'acted' && isFaultOrRepair(ensemble, note))
       actions.push(describeAction({ faultSnapshots, live: { isUserActing: false, isChaosOn: false } }, ensemble, note));
-    if (isLeaderTimeout(note)) timeouts.push({ event, at });
+    recordSyncTimeout(timeouts, note, ensemble.world.record);
     const step = steps.at(-1)?.event === event ? null : electionStep(steps, ensemble, note, false);
     if (step !== null) steps.push({ event, at, ...step });
   }

@@ -2,7 +2,7 @@
 import { openReplayer, type ChangedRun, type Doubt, type Inquiry, type Replayer } from './replayer.ts';
 import type { Suspect } from './suspects.ts';
 
-export interface Replay<Outcome> extends Pick<ChangedRun<Outcome>, 'inputs' | 'outcome' | 'hasSameHarm' | 'isRetimed'> {
+export interface Replay<Outcome> extends Pick<ChangedRun<Outcome>, 'source' | 'inputs' | 'outcome' | 'hasSameHarm' | 'isRetimed'> {
   readonly omitted: readonly Suspect[];
 }
 
@@ -22,7 +22,7 @@ const OTHER_SEEDS_EVENTS_MAX = 150_000;
 
 export function* findNeededFaults<Outcome extends object>(inquiry: Inquiry<Outcome>): Generator<void, NeededFaults<Outcome> | Doubt> {
   const replayer = yield* openFaultReplayer(inquiry);
-  return typeof replayer === 'string' ? replayer : yield* reduceFaults(replayer);
+  return typeof replayer === 'string' ? replayer : yield* reduceFaults(inquiry, replayer);
 }
 
 /** A fault may be needed only because it shifts a race, so this also tries other seeds than `seed` without any fault. */
@@ -32,9 +32,11 @@ export function* findNeededFaultsOverSeeds<Outcome extends object>(
 ): Generator<void, NeededFaults<Outcome> | Doubt> {
   const replayer = yield* openFaultReplayer(inquiry);
   if (typeof replayer === 'string') return replayer;
-  const found = yield* reduceFaults(replayer);
+  const found = yield* reduceFaults(inquiry, replayer);
   // Clicks are tied to the events of their own seed.
   if (typeof found === 'string' || found.needed.length === 0 || inquiry.start.coming.length > 0) return found;
+  if (found.suspects.some((each) => inquiry.isPremise?.(each) === true)) return found;
+
   const { budget, replay } = replayer;
   const without = found.suspects.flatMap(({ origins }) => origins);
   const reserve = Math.max(budget.events / 2, budget.events - OTHER_SEEDS_EVENTS_MAX);
@@ -60,7 +62,10 @@ function* openFaultReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>): 
  * Leaves the faults out one after another, latest first, and keeps out each that makes no difference. Trying each by itself would clear both
  * of two faults if either is enough.
  */
-function* reduceFaults<Outcome>({ log: { suspects }, actual, replay }: Replayer<Outcome>): Generator<void, NeededFaults<Outcome> | Doubt> {
+function* reduceFaults<Outcome extends object>(
+  { scenario, options, isPremise }: Inquiry<Outcome>,
+  { log: { suspects }, actual, replay }: Replayer<Outcome>,
+): Generator<void, NeededFaults<Outcome> | Doubt> {
   const replays = new Map<string, Replay<Outcome>>();
   function* replayWithout(some: readonly Suspect[]): Generator<void, Replay<Outcome> | Doubt> {
     const omitted = suspects.filter((each) => some.includes(each));
@@ -71,16 +76,26 @@ function* reduceFaults<Outcome>({ log: { suspects }, actual, replay }: Replayer<
     replays.set(key, result);
     return result;
   }
-  let reduced: Replay<Outcome> = { omitted: [], inputs: [], outcome: actual, hasSameHarm: true, isRetimed: false };
+  let reduced: Replay<Outcome> = {
+    source: { scenario, options },
+    omitted: [],
+    inputs: [],
+    outcome: actual,
+    hasSameHarm: true,
+    isRetimed: false,
+  };
   // Dropping a fault can make a later one unnecessary, so only a pass that drops nothing is proof.
   for (;;) {
     const { omitted } = reduced;
     const needed = [];
     for (const suspect of suspects.filter((each) => !omitted.includes(each)).toReversed()) {
       const without: Replay<Outcome> | Doubt = yield* replayWithout([...reduced.omitted, suspect]);
+      const stays = isPremise?.(suspect) === true;
+      if (stays && without === 'off-course') continue;
       if (typeof without === 'string') return without;
-      if (without.hasSameHarm) reduced = without;
-      else needed.unshift({ suspect, without });
+
+      if (!without.hasSameHarm) needed.unshift({ suspect, without });
+      else if (!stays) reduced = without;
     }
     if (reduced.omitted === omitted) return { suspects, actual, reduced, needed };
   }

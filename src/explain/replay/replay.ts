@@ -12,9 +12,13 @@ import { InputError } from '../../scenario/input-error.ts';
 /** What made a run act: a line of its script, or an input such as a click. */
 export type Origin = ScriptLine | RunInput;
 
-export interface ReplayableRun {
+/** All that it takes to play a run from its beginning. */
+export interface RunSource {
   readonly scenario: Scenario;
   readonly options: RunOptions;
+}
+
+export interface ReplayableRun extends RunSource {
   /** The run at any moment before the faults in question, with its later inputs still to come. It's only ever forked. */
   readonly start: ScenarioSimulation;
 }
@@ -54,15 +58,20 @@ export function remainingInputs(
   });
 }
 
-/** A script is part of the world, so a replay with a different one has to start from the beginning. Null if that script is invalid. */
-export function openReplay(
+/** What the run is without the omitted lines, and with these inputs. */
+export function replaySource(
   { scenario, options, start }: ReplayableRun,
   omitted: readonly Origin[],
   inputs: readonly RunInput[],
-): ScenarioSimulation | null {
+): RunSource {
   const lines = scenario.lines.map((line) => (omitted.includes(line) ? withoutEffect(line) : line));
+  return { scenario: { ...scenario, lines, clicks: [] }, options: { ...options, entries: () => [...start.log, ...inputs] } };
+}
+
+/** A script is part of the world, so a replay with a different one has to start from the beginning. Null if that script is invalid. */
+export function openReplay({ scenario, options }: RunSource): ScenarioSimulation | null {
   try {
-    return openSimulation(openRun({ ...scenario, lines, clicks: [] }, { ...options, entries: () => [...start.log, ...inputs] }));
+    return openSimulation(openRun(scenario, options));
   } catch (error) {
     if (error instanceof InputError) return null;
     throw error;

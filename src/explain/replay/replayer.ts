@@ -1,11 +1,21 @@
 /** Plays a run once to learn what acted in it, and then repeats it with changes. Every "what if" of an explanation is answered here. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { RunInput } from '../../simulation/entry.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { forkSimulation } from '../../simulation/simulation.ts';
 import type { FaultAction } from '../../view/live/fault-actions.ts';
-import { addObserver, isScriptLine, openReplay, remainingInputs, type Origin, type ReplayableRun } from './replay.ts';
+import {
+  addObserver,
+  isScriptLine,
+  openReplay,
+  remainingInputs,
+  replaySource,
+  type Origin,
+  type ReplayableRun,
+  type RunSource,
+} from './replay.ts';
 import { injectsFault, listIdleFaults, logSuspects, recordInputs, type Suspect, type SuspectLog } from './suspects.ts';
 import { logWaits, withActualWaits } from './waits.ts';
 
@@ -32,6 +42,8 @@ export interface Inquiry<Outcome extends object> extends ReplayableRun {
   readonly reproduces: (replayed: Outcome, actual: Outcome) => boolean;
   /** Changes which of the run's actions count as one fault. */
   readonly regroup?: (suspects: readonly Suspect[]) => Suspect[];
+  /** Whether the harm is that this fault didn't have its effect. Such a fault stays in while the others are left out. */
+  readonly isPremise?: (suspect: Suspect) => boolean;
   /** Whether faults that did nothing stay in, so that a replay is exactly the script without some lines. */
   readonly keepsIdleFaults?: boolean;
   readonly budget?: Budget;
@@ -44,6 +56,7 @@ export interface Change {
 }
 
 export interface ChangedRun<Outcome> {
+  readonly source: RunSource;
   /** Its inputs from the first omitted one on. */
   readonly inputs: readonly RunInput[];
   readonly outcome: Outcome;
@@ -97,26 +110,33 @@ export function* openReplayer<Outcome extends object>(inquiry: Inquiry<Outcome>)
     const unchanged = isFromStart ? 0 : coming.findIndex((input) => without.includes(input));
     const inputs = remainingInputs(coming.slice(unchanged), origins, records);
     const kept = log.suspects.filter((each) => !each.origins.some((origin) => without.includes(origin)));
-    const open = (script: typeof scenario): ScenarioSimulation | null =>
-      isFromStart
-        ? openReplay({ start, scenario: script, options: { ...inquiry.options, ...options } }, origins, inputs)
-        : Object.assign(forkSimulation(start), { coming: [...coming.slice(0, unchanged), ...inputs], next: 0 });
-    function* attempt(simulation: ScenarioSimulation, isRetimed: boolean): Generator<void, ChangedRun<Outcome> | Doubt> {
+    const allInputs = [...coming.slice(0, unchanged), ...inputs];
+
+    const sourceOf = (script: Scenario): RunSource =>
+      replaySource({ start, scenario: script, options: { ...inquiry.options, ...options } }, origins, allInputs);
+    const open = (script: Scenario): ScenarioSimulation | null =>
+      isFromStart ? openReplay(sourceOf(script)) : Object.assign(forkSimulation(start), { coming: [...allInputs], next: 0 });
+
+    function* attempt(simulation: ScenarioSimulation, script: Scenario): Generator<void, ChangedRun<Outcome> | Doubt> {
       let hasFaults = false;
       addObserver(simulation, (ensemble) => void (hasFaults ||= injectsFault(ensemble)));
       const outcome = yield* play(simulation, kept);
-      return typeof outcome === 'string' ? outcome : { inputs, outcome, hasSameHarm: reproduces(outcome, actual), hasFaults, isRetimed };
+      if (typeof outcome === 'string') return outcome;
+
+      const isRetimed = script !== scenario;
+      return { source: sourceOf(script), inputs, outcome, hasSameHarm: reproduces(outcome, actual), hasFaults, isRetimed };
     }
+
     // Either timing is enough to show the harm: as the script is written, or as it actually ran.
     const asWritten = open(scenario);
     if (asWritten === null) return 'off-course';
     const waits = logWaits(asWritten, scenario);
-    const first = yield* attempt(asWritten, false);
+    const first = yield* attempt(asWritten, scenario);
     const isSettled = typeof first === 'string' ? first === 'budget' : first.hasSameHarm;
     const timed = isSettled || !isScripted || options !== undefined ? null : withActualWaits(scenario, actualWaits, waits);
     const onTime = timed && open(timed);
-    if (onTime === null) return first;
-    const second = yield* attempt(onTime, true);
+    if (timed === null || onTime === null) return first;
+    const second = yield* attempt(onTime, timed);
     return second === 'budget' || typeof first === 'string' || (typeof second !== 'string' && second.hasSameHarm) ? second : first;
   }
   return { log, actual, events: original.ensemble.world.events - start.ensemble.world.events, budget, replay };

@@ -140,9 +140,7 @@ export const CLIENT_WORDINGS = {
     `${f.server} had told ${f.client} that its session had expired, although no leader had committed that`,
   sessionless: (f: Client & { hadOne: boolean }) =>
     f.hadOne ? `${f.client} had opened no new session since its last one expired` : `${f.client} had never had a session`,
-  /** Without a leader, the server itself has stopped. */
-  stranded: (f: Connection & { leader: string | null }) =>
-    `${f.client}'s server, ${f.server}, ${f.leader === null ? "wasn't running" : `was cut off from the leader, ${f.leader}`}`,
+  stranded: (f: Connection & { leader: string }) => `${f.client}'s server, ${f.server}, was cut off from the leader, ${f.leader}`,
   unrelayed: describeUnrelayed,
   'session-abandoned': (f: Client) => `${f.client} had stopped using it`,
   'unaware-of-expiry': (f: { name: string; hasAnswered: boolean }, { because, yet }: Context) =>
