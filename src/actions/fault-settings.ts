@@ -23,6 +23,7 @@ export interface Setting {
 
 /** Starts the key of every setting that `heal` resets. */
 export const CUT_KEY = 'cut ';
+export const NETWORK_KEY = 'network';
 /** The largest count that a line about packets can give. */
 export const EVERY_PACKET = 1_000_000;
 
@@ -73,7 +74,7 @@ function singleSetting(world: World, action: Action): readonly Setting[] {
   }
   if (action.type === 'network') {
     const { latencies, lossPerMillion } = networkQuality(world);
-    return [{ key: 'network', restore: { type: 'network', latencies, lossPerMillion, ...(action.hasSites && { hasSites: true }) } }];
+    return [{ key: NETWORK_KEY, restore: { type: 'network', latencies, lossPerMillion, ...(action.hasSites && { hasSites: true }) } }];
   }
   if (action.type !== 'link') return [];
   const { from, to } = action;
@@ -129,7 +130,9 @@ function cutOffSettings(world: World, client: ClientName): Setting[] {
 
 function ruleSettings(world: World, { action, match }: Extract<Action, { readonly type: 'message-rule' }>): Setting[] {
   const rule = peek(world.parts, world.network).nextRule;
-  const armed: Setting = { key: `rule ${rule}`, restore: { type: 'remove-rule', rule } };
+  const armed: Setting = { key: `rule ${rule}`, restore: { type: 'remove-rule', rule, fault: { action, match } } };
   if (action !== 'hold') return [armed];
-  return [armed, { key: `held ${rule}`, restore: { type: 'packets', match, action: 'release', skip: 0, times: EVERY_PACKET } }];
+
+  const release: Action = { type: 'packets', match, action: 'release', skip: 0, times: EVERY_PACKET, heldBy: rule };
+  return [armed, { key: `held ${rule}`, restore: release }];
 }

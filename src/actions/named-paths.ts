@@ -1,5 +1,6 @@
 /** `as` gives the path that a `create` returned a name, and `$name` then stands for that path. Any other `$` is plain text. */
 import { bytesOfUtf8 } from '../base/bytes.ts';
+import type { Ensemble } from '../ensemble/ensemble.ts';
 import type { World } from '../kernel/world.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import { scriptMemoryOf } from './script-memory.ts';
@@ -19,6 +20,11 @@ export function listUsedPathNames(text: string, names: readonly string[]): strin
 
 export function listPathNames(world: World): string[] {
   return scriptMemoryOf(world).paths.map(({ name }) => name);
+}
+
+/** Also lists those that the script has yet to give, so that a line reads the same during a run and before its replay. */
+export function listKnownPathNames({ spec, world }: Ensemble): string[] {
+  return [...(spec.pathNames ?? []), ...listPathNames(world)];
 }
 
 /** Null if the name's `create` hasn't succeeded. */

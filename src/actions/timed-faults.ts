@@ -43,6 +43,22 @@ export function lastFaultEndsAt(world: World): number | null {
   return holds.length === 0 ? null : holds.reduce((at, { endsAt }) => Math.max(at, endsAt), 0);
 }
 
+/** When timed faults will restore the setting with this key; null if they won't. */
+export function findRestoreTime(world: World, key: string): number | null {
+  const holds = holdsOf(world).filter(({ setting }) => setting.key === key);
+  if (holds.every(({ setting }) => setting.restore === null)) return null;
+
+  return Math.max(...holds.map(({ endsAt }) => endsAt));
+}
+
+/** Whether an action that finds its work already done keeps it that way beyond the end of a timed fault. */
+export function prolongsTimedFault(world: World, action: Action): boolean {
+  if (holdsOf(world).length === 0) return false;
+
+  const endsAt = world.now + (action.lastsUs ?? Infinity);
+  return listSettings(world, action).some(({ key, isReset }) => isReset !== true && (findRestoreTime(world, key) ?? Infinity) < endsAt);
+}
+
 /** Calls `act`, which performs the action, and keeps track of what it holds or takes over. */
 export function trackTimedFaults(world: World, action: Action, act: () => ActionNote): ActionNote {
   const holds = holdsOf(world);

@@ -37,6 +37,17 @@ function takeRule(world: World, link: Readonly<LinkPart>, side: Side, packet: It
   return null;
 }
 
+/** The rule that releases a packet which the timed hold `taker` has caught. A longer hold on all such packets takes it over. */
+export function holderOf(world: World, taker: MessageRule, link: Readonly<LinkPart>, side: Side, packet: Item): number {
+  const endOf = ({ term }: MessageRule): number => term?.endsAt ?? Infinity;
+  const others = peek(world.parts, world.network).rules.filter(
+    ({ action, skip, term, match }) =>
+      action === 'hold' && skip === 0 && term?.isForAll === true && matches(world, match, link, side, packet),
+  );
+
+  return others.reduce((longest, each) => (endOf(each) > endOf(longest) ? each : longest), taker).id;
+}
+
 /** Adds a rule and returns its number. */
 export function addRule(world: World, rule: Omit<MessageRule, 'id'>): number {
   const network = own(world.parts, world.network);

@@ -2,6 +2,7 @@
 import { THREAD_NAMES } from '../ensemble/thread-names.ts';
 import { WORKLOAD_MEASURES } from '../measurements/measure.ts';
 import { NOTE_TYPES } from '../text/narration/narrate.ts';
+import { withoutStrayDollars } from './dollar-names.ts';
 import { parseLessonForm, parseStepConditions } from './lesson/step-condition.ts';
 import { METRIC_NAMES } from '../zookeeper/server/admin/four-letter-mntr.ts';
 import {
@@ -84,8 +85,9 @@ export function checkCondition(text: string, outer: Scope): void {
     paths: [],
   });
   const isValid = (each: string): boolean => findConditionError(each, scope) === null;
-  const withDollars = text.replace(/^((?:not |owner of )*)([\w-]+)(?=[ /])/, (whole, start: string, name: string) =>
-    scope.pathNames?.includes(name) === true ? `${start}$${name}` : whole,
+  const withDollars = withoutStrayDollars(text, scope).replace(
+    /^((?:not |owner of )*)([\w-]+)(?=[ /])/,
+    (whole, start: string, name: string) => (scope.pathNames?.includes(name) === true ? `${start}$${name}` : whole),
   );
   if (/^(?:not )?[/$]\S* *(?:==?|!==?) *[/$]\S*$/.test(text))
     fail(
@@ -212,7 +214,7 @@ function checkClients(text: string, scope: Scope): void {
     checkClientRefs(text, { ...scope, clients: [...scope.clients, ...scope.realClients.named] });
 }
 
-function checkPathName(path: string, scope: Scope): void {
+export function checkPathName(path: string, scope: Scope): void {
   const { pathNames = [] } = scope;
   if (replacePathNames(path, pathNames, () => '/').startsWith('/')) return;
   const [name = ''] = /[\w-]+/.exec(path) ?? [];

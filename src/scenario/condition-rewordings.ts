@@ -29,7 +29,7 @@ const STATES: readonly Rewording[] = [
 const SESSIONS: readonly Rewording[] = [
   [/^(\S+?)(?:'s)? session /, 'session of $1 '],
   [/^(?:session of )?(?!no )(\S+) (?:(?:is|has|was|did) )?(not )?(?:been )?expire[ds]?$/, 'session of $1 $2expired'],
-  [/^(session of \S+) (?:is )?(?:alive|valid)$/, '$1 known on leader'],
+  [/^(session of \S+) (?:is )?(?:alive|valid)$/, '$1 not expired'],
 ];
 
 const WATCH_EVENTS: readonly Rewording[] = [

@@ -12,6 +12,7 @@ import { scenarioDocumentSchema } from './document.ts';
 import {
   actionModifiersOf,
   CLICK_MODIFIERS,
+  OPERATION_CLICK_MODIFIERS,
   ALL_MODIFIERS,
   modifierSchema,
   modifiersOf,
@@ -49,7 +50,10 @@ export function buildScenarioJsonSchema(): Json {
         clicks: {
           ...recordOf(clicks),
           items: {
-            ...anyLineSchema((verb) => [...CLICK_MODIFIERS, ...actionModifiersOf(verb)], [...CLICK_MODIFIERS, ...actionModifiersOf(null)]),
+            ...anyLineSchema(
+              (verb) => [...CLICK_MODIFIERS, ...actionModifiersOf(verb)],
+              [...OPERATION_CLICK_MODIFIERS, ...actionModifiersOf(null)],
+            ),
             required: ['at'],
           },
         },

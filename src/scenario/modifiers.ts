@@ -71,6 +71,7 @@ export const OPERATION_MODIFIERS: readonly LineModifier[] = ['at', 'within', 'as
 export const LINE_MODIFIERS: readonly LineModifier[] = ALL_MODIFIERS.filter((modifier) => modifier !== 'after');
 /** Modifiers that every manual action (a line under `clicks`) may have. */
 export const CLICK_MODIFIERS: readonly LineModifier[] = ['at', 'after', 'off'];
+export const OPERATION_CLICK_MODIFIERS: readonly LineModifier[] = [...CLICK_MODIFIERS, 'as'];
 
 /** The modifiers that are part of a line's action, so they also work outside a script. Null stands for an operation. */
 export function actionModifiersOf(verb: VerbName | null): readonly LineModifier[] {

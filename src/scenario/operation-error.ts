@@ -27,6 +27,10 @@ export function operationError(
     });
   if (CLIENT_VERBS.includes(text.trim()))
     return refuse(`"${text.trim()}" is a verb of the script`, { key: text.trim(), value: path.at(-1) });
+  if (/^(?:re)?connect$/.test(text.trim())) {
+    const advice = 'a client reconnects by itself. "open" gives it a new session, and "disconnect" makes it reconnect with the one it has';
+    return refuse(advice, { key: 'open', value: path.at(-1) });
+  }
   if (/^create(?: -\w+)* (?:-p|--parents)\b/.test(text))
     return refuse(`create has no -p. ${describeLevels(/\/\S+/.exec(text)?.[0] ?? '/')}`);
   if (expected === 'command' && found === 'watch')

@@ -2,6 +2,7 @@
 import type { Submission } from '../zookeeper/client/items.ts';
 import { isSequence } from '../zookeeper/client/sequence.ts';
 import type { Operation } from '../zookeeper/server/protocol.ts';
+import type { ScenarioDocument } from './document.ts';
 import type { ScriptLine } from './parse-scenario.ts';
 import { isPathPattern } from '../actions/path-pattern.ts';
 
@@ -20,8 +21,19 @@ export function literalPaths(lines: readonly ScriptLine[]): string[] {
   return listCreations(lines).flatMap(({ path, isSequential }) => (!isSequential && isPathPattern(path) ? path : []));
 }
 
+/** Lists the names that `as` gives to paths. */
+export function pathNamesIn(lines: readonly ScriptLine[]): string[] {
+  return [...new Set(lines.flatMap(({ verb, as }) => (verb === 'operation' && as !== undefined ? as : [])))];
+}
+
+/** Whether the run starts with an empty tree, and `createdPaths` lists all that these lines add to it. */
+export function isTreeScripted({ ensemble }: ScenarioDocument, lines: readonly ScriptLine[]): boolean {
+  const startsFromData = typeof ensemble?.servers === 'object' && ensemble.servers.some(({ data }) => data !== undefined);
+  return !startsFromData && !lines.some(mayCreateAnyPath);
+}
+
 /** A workload's paths can depend on its clients and its counter, and a name from `as` on the run, so those aren't listed. */
-export function mayCreateAnyPath(line: ScriptLine): boolean {
+function mayCreateAnyPath(line: ScriptLine): boolean {
   if (line.verb === 'operation') return line.pathNames !== undefined && createdBy(line.operation).some(({ path }) => path.includes('$'));
   return line.verb === 'workload' && (line.value.do ?? []).some((command) => command.includes('create'));
 }

@@ -11,6 +11,7 @@ import { realClients } from '../ensemble/real-clients.ts';
 import { siteNames } from '../ensemble/sites.ts';
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario, type Scenario, type ScriptLine } from '../scenario/parse-scenario.ts';
+import { pathNamesIn } from '../scenario/paths.ts';
 import { groupNames } from '../scenario/workloads/client-groups.ts';
 import { parseLimit } from '../scenario/workloads/measurement-names.ts';
 import { describeOwnRequests, type RealClientNames } from '../scenario/real-clients/check-real-client.ts';
@@ -20,7 +21,7 @@ import type { RunOptions } from './run-scenario.ts';
 import { describeKnownClients, resolveClientRef, resolveSessionRefs, describeNobody, isOwnerRef } from '../actions/client-ref.ts';
 import { actionsForLine, addedServerNames, findUnresolvedRef, refsInLine } from '../actions/line.ts';
 import type { NameBindings } from '../actions/server-ref.ts';
-import { listPathNames } from '../actions/named-paths.ts';
+import { describeUnnamedPath, listKnownPathNames } from '../actions/named-paths.ts';
 
 /**
  * Parses a line and checks its names against the ensemble; returns null for a disabled line. `file` is the name used in error messages. Throws
@@ -38,11 +39,12 @@ export function withOwnForLine(text: string): string {
   return text.includes('\n') ? text : text.replace(TRAILING_FOR, '$1\n$2');
 }
 
-function readLine(ensemble: Ensemble, text: string, file: string): Scenario {
+function readLine(ensemble: Ensemble, text: string, file: string, pathNames = listKnownPathNames(ensemble)): Scenario {
   const parsed = readScript(
     ensemble,
     `${headOf(ensemble)}\n- ${withOwnForLine(text.trimEnd().replaceAll('\n', ' ')).replace('\n', '\n  ')}\n`,
     file,
+    pathNames,
   );
   if (parsed.document.script?.length === 1 && parsed.lines.length <= 1) return parsed;
   throw new InputError({ file, line: 0, column: 0 }, `"${text}" must be a single script line, such as { kill: leader }`);
@@ -87,9 +89,9 @@ function withUsersPlaces<T>(isVerbatim: boolean, parse: () => T): T {
 }
 
 /** Parses a scenario, whose parser doesn't know the applications. */
-function readScript(ensemble: Ensemble, text: string, file: string): Scenario {
+function readScript(ensemble: Ensemble, text: string, file: string, pathNames = listKnownPathNames(ensemble)): Scenario {
   try {
-    return parseScenario(text, file);
+    return parseScenario(text, file, pathNames);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const app = realClientNames(ensemble, []).apps.find((name) => error.what.startsWith(`unknown client "${name}"`));
@@ -141,7 +143,7 @@ function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
       sites: siteNames(ensemble.spec.network),
       mutations: [],
       properties: [],
-      pathNames: listPathNames(ensemble.world),
+      pathNames: [...listKnownPathNames(ensemble), ...pathNamesIn(others)],
     },
     false,
   );
@@ -150,7 +152,13 @@ function checkScript(ensemble: Ensemble, parsed: Scenario, others: readonly Scri
 /** Returns a function that parses a link's manual actions into the inputs of a new run. */
 export function readClicks(clicks: readonly ManualAction[]): NonNullable<RunOptions['entries']> {
   return (ensemble) => {
-    const read = clicks.map(({ line }) => readLine(ensemble, line, 'link'));
+    const pathNames = listKnownPathNames(ensemble);
+    const read = clicks.map(({ line }) => {
+      const parsed = readLine(ensemble, line, 'link', pathNames);
+      pathNames.push(...pathNamesIn(parsed.lines));
+      return parsed;
+    });
+
     const lines = read.flatMap((parsed) => parsed.lines);
     return clicks.map(({ at, after, line }, i): RunInput => {
       const parsed = read[i];
@@ -163,7 +171,8 @@ export function readClicks(clicks: readonly ManualAction[]): NonNullable<RunOpti
 /** Parses a line to perform in the current state. Throws InputError, also if the line has no target now. */
 export function parseLiveLine(ensemble: Ensemble, text: string, file: string): ScriptLine {
   const line = parseScriptLine(ensemble, text, file);
-  if (line !== null && actionsForLine(ensemble, line, [], 0).length > 0) return line;
+  const lacksPath = line !== null && findUnresolvedRef(ensemble, line, [])?.names === 'path-pattern';
+  if (line !== null && !lacksPath && actionsForLine(ensemble, line, [], 0).length > 0) return line;
   throw noTargetError(ensemble, { line, text, file }, []);
 }
 
@@ -173,18 +182,22 @@ export function noTargetError(
   { line, text, file }: { readonly line: ScriptLine | null; readonly text: string; readonly file: string },
   bindings: NameBindings,
 ): InputError {
-  const unmatched = line === null ? null : findUnresolvedRef(ensemble, line, bindings);
-  const idle = line === null || unmatched !== null ? null : findAppWithoutSession(ensemble, line);
-  const why =
-    unmatched?.names === 'any-client'
-      ? `there is no client named ${unmatched.text} (${describeKnownClients(ensemble)})`
-      : idle === null
-        ? describeNobody(ensemble, unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client')
-        : `${idle} has no session`;
+  const why = describeNoTarget(ensemble, line, bindings);
   return new InputError(
     { file, line: 0, column: 0 },
     `can't run ${line !== null && text.startsWith('{"') ? line.text : text} right now, because ${why}`,
   );
+}
+
+function describeNoTarget(ensemble: Ensemble, line: ScriptLine | null, bindings: NameBindings): string {
+  const unmatched = line && findUnresolvedRef(ensemble, line, bindings);
+  if (unmatched?.names === 'any-client') return `there is no client named ${unmatched.text} (${describeKnownClients(ensemble)})`;
+  if (unmatched?.names === 'path-pattern') return describeUnnamedPath(unmatched.text);
+
+  const idle = line === null || unmatched !== null ? null : findAppWithoutSession(ensemble, line);
+  if (idle !== null) return `${idle} has no session`;
+
+  return describeNobody(ensemble, unmatched !== null && isOwnerRef(unmatched.text) ? unmatched.text : 'matching server or client');
 }
 
 /** Returns the application that the line names, if it has no session. */

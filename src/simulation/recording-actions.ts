@@ -22,6 +22,7 @@ const match = z.strictObject({
   zxid: z.int().optional(),
   content: z.partialRecord(z.enum(['client', 'op', 'path', 'result']), z.string()).optional(),
 });
+const ruleAction = z.enum(['drop', 'hold', 'duplicate', 'delay', 'reset']);
 const packetAction = z.union([z.enum(['lose', 'drop', 'hold', 'release', 'deliver', 'duplicate']), z.strictObject({ delayUs: count })]);
 
 const connect = z.strictObject({
@@ -91,11 +92,11 @@ const FIELDS: Fields = {
   'tcp-close': { node, connection, how: z.enum(['eof', 'reset']) },
   real: { node, input: realServerInputSchema },
   'reset-stats': { node, of: z.enum(['server', 'connections']) },
-  'message-rule': { match, action: z.enum(['drop', 'hold', 'duplicate', 'delay', 'reset']), delayUs: count, skip: count, times: count },
+  'message-rule': { match, action: ruleAction, delayUs: count, skip: count, times: count },
   'app-process': { endpoint: node, change: z.enum(PROCESS_CHANGES), keepsRunning: z.literal(true).optional() },
   'move-session': { session: connect.shape.session, server: node },
-  'remove-rule': { rule: count },
-  packets: { match, action: packetAction, skip: count.default(0), times: count },
+  'remove-rule': { rule: count, fault: z.strictObject({ action: ruleAction, match }).optional() },
+  packets: { match, action: packetAction, skip: count.default(0), times: count, heldBy: count.optional() },
   invoke: {
     node,
     call: count,

@@ -241,7 +241,12 @@ test.each([
     'app has throughput above 25/s',
     /longest wait for an answer.*syncLimit/,
   ],
-  ['', `${writes('rate: 1/s')}, pause: app2, wait: 15s`, 'app has expired below 1', /^1 session expired: app2's at [\d.]+ s\.$/],
+  [
+    '',
+    `${writes('rate: 1/s')}, pause: app2, wait: 15s`,
+    'app has expired below 1',
+    /^1 session expired: app2's at [\d.]+ s; .* while app2 was paused\.$/,
+  ],
   [
     '',
     `${writes('rate: 5/s')}, wait: 1s, kill: app1, wait: 2s`,

@@ -142,3 +142,43 @@ test("a failed line's replays leave out a fault together with its end", () => {
     Line 7 passes if line 5 (kill) is removed too."
   `);
 });
+
+const warnings = (...lines: string[]) => run(...lines).result.warnings.map(({ text }) => text);
+
+test('a packet stays held until the longest hold on it ends, in any order', () => {
+  const holds = ['{ hold: { type: PROPOSAL, to: s1 }, for: 3s }', '{ hold: { type: PROPOSAL, to: followers }, for: 100ms }'];
+  const write = ['{ alice: create /a, async: true }', 'wait: 1s', 'check: [/a missing on s1, /a exists on s2]'];
+
+  for (const lines of [holds, holds.toReversed()]) {
+    expect(failures('alice: ls /', 'wait: 100ms', ...lines, ...write, 'wait: 2100ms', 'check: /a exists on s1')).toEqual([]);
+  }
+  expect(failures('alice: ls /', 'wait: 100ms', 'hold: { type: PROPOSAL, to: s1 }', holds[1]!, ...write)).toEqual([]);
+});
+
+test('the end of a fault on packets names it', () => {
+  const { narration } = run('{ hold: { type: PROPOSAL, to: s1 }, for: 1s }', '{ lose-reply: alice, for: 1s }');
+
+  expect(narration).toContain(' the `hold` fault ends (PROPOSAL to s1)');
+  expect(narration).toContain(' the `lose-reply` fault ends (reply to alice)');
+});
+
+test.each(['kill: s1', 'pause: s1', 'cut: s1 > s2'])('a second "%s" changes nothing only if it ends no later than the first', (fault) => {
+  const lineFor = (ms: number): string => (ms === Infinity ? fault : `{ ${fault}, for: ${ms}ms }`);
+
+  for (const first of [300, Infinity]) {
+    for (const second of [100, 500, Infinity]) {
+      expect(warnings(lineFor(first), 'wait: 100ms', lineFor(second)).length, `${first}, ${second}`).toBe(second > first ? 0 : 1);
+    }
+  }
+});
+
+test('a link that keeps the delay of a timed network fault gets a warning, and the narration excepts it', () => {
+  const slow = '{ network: { latency: 200ms }, for: 1s }';
+  const { narration, result } = run(slow, '{ link: { from: s1, to: all, loss: 1% }, for: 2s }');
+
+  expect(narration.findLast((line) => line.includes('all links'))).toContain('except those that `link` has changed');
+  expect(result.warnings.map(({ text }) => text)).toEqual([expect.stringContaining('copied the latency')]);
+  expect(warnings(slow, '{ link: { from: s1, to: all, loss: 1% }, for: 500ms }')).toEqual([]);
+  expect(warnings(slow, 'link: { from: s1, to: all, latency: 1ms }')).toEqual([]);
+  expect(warnings('{ network: { loss: 1% }, for: 1s }', 'link: { from: s1, to: all, loss: 2% }')).toEqual([]);
+});

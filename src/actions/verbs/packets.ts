@@ -3,6 +3,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { parseZxid, zxidText } from '../../base/zxid.ts';
 import type { MessageMatch } from '../../kernel/network-state.ts';
 import { resolveClientOrApp, stableClientRef } from '../client-ref.ts';
+import { withNamedPaths } from '../named-paths.ts';
 import {
   ANY_CLIENT_SHAPE,
   DURATION_SHAPE,
@@ -150,7 +151,9 @@ export function requestMatches(
           .flatMap((ref) => resolveClientOrApp(ensemble, ref))
           .flatMap((each) => stableClientRef(each, nameOf) ?? []);
   return names.map((name) => {
-    const given = Object.entries({ client: name, op, path, result }).filter(([, value]) => value !== undefined);
+    const given = Object.entries({ client: name, op, path: path && withNamedPaths(ensemble.world, path), result }).filter(
+      ([, value]) => value !== undefined,
+    );
     return given.length === 0 ? {} : { content: Object.fromEntries(given) };
   });
 }

@@ -71,14 +71,19 @@ function misreadResults({ lines, placeOf }: Scenario): RunWarning[] {
   );
 }
 
-function misreadConditions({ lines, document, placeOf }: Scenario): RunWarning[] {
-  const written = [
+export function listWrittenConditions({ lines, document, placeOf }: Scenario): { text: string; place: SourceLocation }[] {
+  return [
     ...lines.flatMap((line) =>
       line.verb === 'until' || line.verb === 'check' ? [line.value].flat().map((text) => ({ text, place: placeOf(line.path) })) : [],
     ),
     ...(document.expect ?? []).map((each, i) => ({ text: expectedCondition(each) ?? '', place: placeOf(['expect', i]) })),
+    ...(['always', 'eventually'] as const).flatMap((key) => (document[key] ?? []).map((text, i) => ({ text, place: placeOf([key, i]) }))),
   ];
-  return written.flatMap(({ text, place }) => {
+}
+
+function misreadConditions(scenario: Scenario): RunWarning[] {
+  const { lines } = scenario;
+  return listWrittenConditions(scenario).flatMap(({ text, place }) => {
     if (/^(?:not )?0 of /.test(text)) return misread('"0 of" means at least 0, which is always true. Write "exactly 0 of"', place);
     const [, role] = /^(?:not )?[\w-]+ is (?:not )?(follower|observer)$/.exec(text) ?? [];
     if (role !== undefined)

@@ -25,12 +25,14 @@ import {
   strandedWarning,
   unknownPeerWarning,
 } from './client-warnings.ts';
+import { copiedFaultWarning } from './copied-fault.ts';
 import { deposedServerWarning } from './deposed-servers.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
 import { checkEarlyFault, isInMinority, listNewcomers, type EnteredLine, type Newcomer } from './early-faults.ts';
 import { findMissingParent } from './missing-parents.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
 import { editsVoters } from '../scenario-members.ts';
+import { misspelledPathWarnings } from './misspelled-paths.ts';
 import { findSettingCause, followOversizedSessions } from './setting-causes.ts';
 import { NO_PLACE, type RunWarning } from './warning.ts';
 import { valueAt } from '../../scenario/yaml-text.ts';
@@ -100,7 +102,7 @@ const ENDED_FAULTS: Readonly<Record<string, readonly string[]>> = {
 
 export function makeScriptAccount(scenario: Scenario): ScriptAccount {
   return {
-    misread: [...misreadValues(scenario), ...serverOrderWarnings(scenario)],
+    misread: [...misreadValues(scenario), ...misspelledPathWarnings(scenario), ...serverOrderWarnings(scenario)],
     script: null,
     current: null,
     previous: null,
@@ -187,6 +189,7 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
     }
     if (note.type !== 'acted' || current === null) continue;
     warn(account, strandedWarning(ensemble, current.line, note.action));
+    warn(account, copiedFaultWarning(world, current.line, note));
     account.current = { ...current, acted: [...current.acted, note] };
     armRule(account, world, note.action, current.line);
   }
@@ -242,7 +245,8 @@ function findIdleLine(ensemble: Ensemble, { line, acted }: EnteredLine, before: 
       ensemble,
       notes.map(({ action }) => action),
     );
-  if (STATE_VERBS.includes(line.verb) && acted.length > 0 && acted.every(({ upshot }) => upshot === 'already')) {
+  const isRedundant = acted.length > 0 && acted.every(({ upshot, isProlonging }) => upshot === 'already' && isProlonging !== true);
+  if (STATE_VERBS.includes(line.verb) && isRedundant) {
     const names = [...new Set(nodesOf(acted))].flatMap((node) => ensemble.world.nodes[node]?.name ?? []);
     return `changed nothing, because that was already the case${names.length === 0 ? '' : ` for ${joinFirstFew(names)}`}`;
   }

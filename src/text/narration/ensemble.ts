@@ -42,6 +42,16 @@ function describeMessageRule({ action, match, skip, times, lastsUs }: Extract<Ac
   return `the network will lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
 }
 
+function describeRuleEnd({ fault }: Extract<Action, { type: 'remove-rule' }>, w: NameLookup): string {
+  if (fault === undefined) return 'a fault on packets ends';
+
+  const { action, match } = fault;
+  if (action !== 'reset') return `the \`${action}\` fault ends (${describeMessageMatch(match, w)})`;
+
+  const lost = match.packet === 'OP' ? 'request' : 'reply';
+  return `the \`lose-${lost}\` fault ends (${describeMessageMatch(match, w).replace(/^\w+/, lost)})`;
+}
+
 const PACKET_ACTION_TEXT = {
   lose: 'is lost, so TCP will retransmit it',
   drop: 'is dropped',
@@ -86,7 +96,7 @@ export function describeAction(action: Action, w: NameLookup): string {
     case 'move-session':
       return `${w.holder(action.session)} is made to reconnect to ${w.node(action.server)}`;
     case 'remove-rule':
-      return `the fault on packets ends (rule ${action.rule})`;
+      return describeRuleEnd(action, w);
     case 'packet':
     case 'packets':
       return `${action.type === 'packets' ? `the in-flight ${describeMessageMatch(action.match, w)}` : 'an in-flight packet'} ${describePacketAction(action.action)}`;
@@ -155,13 +165,15 @@ export function lastingText({ lastsUs }: { readonly lastsUs?: number }): string 
 }
 
 /** Describes a performed action and its result. */
-export function describeActionNote({ action, upshot: result, packets }: ActionNote, w: NameLookup): string {
+export function describeActionNote({ action, upshot: result, packets, isProlonging, sparesLinks }: ActionNote, w: NameLookup): string {
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
   const words = `${describeAction(action, w)}${action.lastsUs === undefined ? '' : ` (for ${timeSpanText(action.lastsUs)})`}`;
+  if (isProlonging === true) return `an earlier fault now lasts longer: ${words}`;
   if (result === 'already' && action.type === 'move-session')
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
   if (result === 'already' && action.type !== 'recover')
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
+  if (sparesLinks === true) return `${words}, except those that \`link\` has changed`;
   if (action.type === 'upgrade') return words + assumedReleaseSuffix(action.to);
   if (packets === undefined || action.type !== 'packets') return words;
   const some =

@@ -93,7 +93,8 @@ export const MEASUREMENT_WORDINGS = {
     if (f.owners.length === 0) return "none of the workload's sessions had expired";
 
     const sessions = joinFirstFew(f.owners.map(({ name, at }) => `${name}'s at ${shortTimeText(at)}`));
-    return `${pluralize(f.owners.length, 'session')} expired: ${sessions}${joined('. ', because)}`;
+    const first = joined(f.owners.length === 1 ? '; ' : '. For example, ', because);
+    return `${pluralize(f.owners.length, 'session')} expired: ${sessions}${first}`;
   },
   'lost-writes': (f: { losses: readonly (NamedMoment & { count: number })[] }) =>
     f.losses.length === 0

@@ -1,0 +1,61 @@
+// A replay leaves out a fault and changes nothing else: the run keeps its length, and the faults that the line counts on.
+
+import { expect, test } from 'vitest';
+import { explainScript } from './explain-script.ts';
+
+test.each([
+  [['{ disk: { server: s1, slow: 2 }, for: 10s }']],
+  [['{ link: { from: s1, to: s2, latency: 3ms }, for: 10s }']],
+  [['{ kill: s1, for: 10s }', 'until: s1 serving']],
+])("a harmless fault isn't blamed for the time that it adds: %s", (lines) => {
+  const rest = 'expect: [/e exists on s3]\nclients: [{ name: a, timeout: 6s, servers: s3 }]';
+
+  expect(explainScript(rest, ['a: create -e /e', 'pause: a', ...lines]).remarks).toEqual([
+    expect.stringMatching(/still fails without line 5 \(\w+\), in a run of the same length/),
+    expect.stringContaining('passes if line 4 (pause) is removed too'),
+  ]);
+});
+
+test("a harmful fault isn't cleared because the run would be too short without it", () => {
+  const rest = 'expect: [a has confirmed above 60]\nclients: [{ name: a, timeout: 4s }]';
+  const script = ['a: ls /', 'workload: { clients: a, do: set / $n, rate: 5/s }', 'wait: 1s', '{ isolate: leader, for: 12s }'];
+
+  expect(explainScript(rest, script).remarks).toEqual([
+    'With this seed, line 7 passes without line 6 (isolate), in a run of the same length.',
+  ]);
+});
+
+test.each(['kill: a', 'cut-off: a', '{ pause: a, for: 2s }', 'partition: [[s2, a]]', 'cut: a <> s2', 'kill: s2'])(
+  'a line that expects an expiry keeps "%s" in its replays',
+  (fault) => {
+    for (const wait of ['wait: 5s', 'wait: 15s']) {
+      const script = ['until: a is connected', fault, 'disk: { server: s1, slow: 2 }', wait, 'check: session of a expired'];
+      const { remarks } = explainScript('clients: [{ name: a, timeout: 30s, servers: s2 }]', script);
+
+      expect(remarks.at(-1)).toBe('With this seed, line 7 still fails without line 5 (disk).');
+    }
+  },
+);
+
+test('a failover that restarts the timeout of a dead client is named and blamed', () => {
+  const script = ['a: create -e /e', 'kill: a', 'wait: 8s', 'kill: leader', 'wait: 7s', 'check: /e missing on leader'];
+  const { cause, remarks } = explainScript('clients: [a]', script);
+
+  expect(cause).toContain('a failover had restarted its timeout');
+  expect(remarks.at(-1)).toBe('With this seed, line 8 passes without line 6 (kill).');
+});
+
+test('a line that fails alike but for another reason doesn\'t "still fail"', () => {
+  const script = ['a: create -e /e', 'expire: a', 'wait: 1s', 'b: delete /e', 'wait: 1s', 'check: /e exists on all'];
+
+  expect(explainScript('clients: [a, b]', script).remarks).toEqual([
+    expect.stringMatching(/^With this seed, line 8 also fails without line 4 \(expire\), but for another reason: b .*deleted/),
+  ]);
+});
+
+test.each([3, 5])('with %i servers, an election that needs a follower of the paused leader waits for syncLimit', (servers) => {
+  const script = ['wait: 1s', '{ kill: s2, for: 1s }', 'pause: leader', '{ until: new leader, measure: recovery }'];
+  const { cause } = explainScript(`expect: [recovery below 2s]\nensemble: { servers: ${servers} }`, script);
+
+  expect(cause).toMatch(/s: (8|9|10)\.\d+ s while the followers waited out syncLimit/);
+});
