@@ -11,7 +11,13 @@ import { dropText, runCommand, server, titled, workbench } from './workbench.ts'
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
 const LONG_NAMES = `name: Long names
-ensemble: { servers: [zookeeper-east-1, zookeeper-east-2, zookeeper-west-1, zookeeper-west-2, zookeeper-north] }
+ensemble:
+  servers:
+    - name: zookeeper-east-1
+    - name: zookeeper-east-2
+    - name: zookeeper-west-1
+    - name: zookeeper-west-2
+    - name: zookeeper-north
 clients: [kafka-controller]
 begin: /partition-state-of-payments exists on all
 script:

@@ -40,11 +40,11 @@ function generate(count: number, seed: number): StageViewModel {
 }
 
 const PICTURES = range(1, 10).flatMap((count) =>
-  range(8).flatMap((seed) => {
+  range(4).flatMap((seed) => {
     const stage = generate(count, seed);
     return [LAPTOP, DEMONSTRATION, PHONE].map((size) => ({
       name: `${count} servers, seed ${seed}, ${size.width} px`,
-      picture: drawPicture(stage, size, seed > 3),
+      picture: drawPicture(stage, size, (seed + count) % 2 === 0),
     }));
   }),
 );

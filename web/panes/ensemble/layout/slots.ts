@@ -34,7 +34,7 @@ const SAMPLES = 40;
 const PAIR_PART = 0.2;
 const PULL = 50;
 /** More links than this leave no room for slots. */
-const LINKS_MAX = 32;
+const LINKS_MAX = 24;
 
 export const dotAt = ({ x, y }: Point): Box => ({ x, y, width: DOT_SIZE, height: DOT_SIZE });
 
