@@ -43,7 +43,10 @@ export function progressViewModel({ steps, syncs, begin }: LiveHistory, id: numb
   const last = recent.at(-1);
   const current = last !== undefined && (last.event === id || !isSetup(last)) && isOpen(last, LINGER_US) ? last : null;
   const turn = recent.findLast(({ sequence: { topic }, isQuiet }) => isQuiet !== true && (topic === 'election' || topic === 'sync'));
-  const phase = turn !== undefined && isOpen(turn, 0) ? turn : null;
+  // A rejoining can end with steps that playback doesn't pause for.
+  const reached = turn?.sequence.topic === 'sync' ? recent.findLast(({ sequence }) => sequence === turn.sequence) : turn;
+  const isLastInFlight = reached === current && current.facts.kind === 'up-to-date';
+  const phase = reached !== undefined && (isOpen(reached, 0) || isLastInFlight) ? reached : null;
   const known = phase === null ? [] : syncsUpTo(syncs, id, RECENT_SYNCS_MAX);
   const latest = new Map(known.filter(({ epoch }) => epoch === known.at(-1)?.epoch).map((sync) => [sync.node, sync]));
   return { current, phase, syncs: [...latest.values()], rows: listRows(recent, isSetup) };
