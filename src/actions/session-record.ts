@@ -22,6 +22,8 @@ export interface KnownSession {
   readonly session: string;
   /** Node of the simulated client that opened it; null for any other. */
   readonly client: number | null;
+  /** Node of the only server that knows a local session; null for a global one. */
+  readonly home: number | null;
   readonly decision: ExpiryDecision | null;
   /** The proposal of its client's own request to close it. */
   readonly closeZxid: Zxid | null;
@@ -43,7 +45,7 @@ export interface SessionRecord {
   readonly expiries: readonly Expiry[];
 }
 
-const UNTOUCHED = { client: null, decision: null, closeZxid: null, end: null, givenUp: null };
+const UNTOUCHED = { client: null, home: null, decision: null, closeZxid: null, end: null, givenUp: null };
 
 export function findSession({ known }: SessionRecord, session: string): KnownSession | undefined {
   return known.findLast((each) => each.session === session);
@@ -77,6 +79,10 @@ export function recordSessionNote(record: SessionRecord, world: World, note: Eve
       return onCloseApplied(record, world, note);
     case 'local-session':
       return onLocalSession(record, world, note);
+    case 'node-down':
+    case 'node-up':
+    case 'left-role':
+      return dropLocalSessions(record, world);
     case 'established':
       return onNewLeader(record, world);
     default:
@@ -113,11 +119,19 @@ function onCloseApplied(record: SessionRecord, world: World, note: Extract<Event
 
 /** Only one server knows a local session, so its end needs no commit. */
 function onLocalSession(record: SessionRecord, world: World, note: Extract<EventNote, { type: 'local-session' }>): SessionRecord {
+  if (note.what === 'opened') return update(record, world, note.session, { home: world.record.node });
+  if (note.what === 'upgraded') return update(record, world, note.session, { home: null });
   if (note.what === 'expired') return onDecision(record, world, note.session, false);
 
   const known = findSession(record, note.session);
-  if (note.what !== 'closed' || known?.end !== null) return record;
+  if (known?.end !== null) return record;
   return update(record, world, note.session, { end: known.decision === null ? 'closed' : 'expired' });
+}
+
+/** A server forgets its local sessions with its role. */
+function dropLocalSessions(record: SessionRecord, world: World): SessionRecord {
+  const lost = record.known.filter(({ home, end }) => home === world.record.node && end === null);
+  return lost.reduce((sofar, { session }) => update(sofar, world, session, { end: 'dropped' }), record);
 }
 
 /** A new leader commits its whole log, which settles every end that was proposed. If data was lost, it may even bring a session back. */
@@ -145,7 +159,7 @@ function update(record: SessionRecord, world: World, session: string, change: Pa
   const after = { session, ...UNTOUCHED, ...before, ...change };
   const known = before === undefined ? [...record.known, after] : record.known.with(record.known.lastIndexOf(before), after);
 
-  const isExpired = after.end === 'expired' || (after.end === null && after.givenUp !== null);
+  const isExpired = after.end === 'expired' || (after.end !== 'closed' && after.givenUp !== null);
   if (!isExpired || hasExpired(record, session)) return { ...record, known };
 
   const { id: event, at } = world.record;

@@ -216,6 +216,9 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     (why === 'disconnected') === run.find('client-session', client).some((each) => each.event < event),
   'auth-failed': ({ client }, run) => run.client(client).state === 'AUTH_FAILED',
   'session-closed': ({ client }, run) => run.find('client-invoked', client).some(({ note }) => note.operation.op === 'closeSession'),
+  'session-dropped': ({ session, server }, run) =>
+    run.find('local-session', server).findLast(({ note }) => note.session === session)?.note.what === 'opened' &&
+    run.find('left-role', server).length + run.find('node-down', server).length > 0,
   'session-killed': ({ session }, run) => acted(run, 'expire') && closeOf(run, session) !== undefined,
   'session-expired': ({ client, session, event, timeout }, run) =>
     closeOf(run, session) !== undefined &&
@@ -240,7 +243,7 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     run.find('client-state', client).some(({ note }) => note.state === 'CLOSED') || run.find('node-down', client).length > 0,
   'unaware-of-expiry': ({ name, hasAnswered }, run) =>
     hasAnswered ? run.nameOf(lastReply(run).server) === name : run.client(name).state !== 'CLOSED',
-  'session-alive': (facts, run) => isAlive(facts, run) && (facts.restartedAt === null || run.find('established').length > 1),
+  'session-alive': (facts, run) => isAlive(facts, run) && (facts.reset === null || run.find('established').length > 1),
   'session-stuck': isAlive,
   'session-known': ({ client }, run) => run.find('client-session', client).length > 0,
   'session-survived': (facts, run) =>

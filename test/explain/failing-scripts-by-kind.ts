@@ -43,6 +43,12 @@ export const ROWS_BY_KIND: readonly Row[] = [
     "although a's server, s2, was cut off from the leader, s3",
   ],
   [
+    'a local session in a failover',
+    'clients: [{name: a, servers: s1}]\nensemble: {localSessionsEnabled: true}',
+    'until: all serving, a: ls /, kill: leader, wait: 9s, check: no sessions expired',
+    "a's local session was lost when s1",
+  ],
+  [
     'a second expiry without a second session',
     'clients: [a]',
     'until: a is connected, expire: a, wait: 3s, check: a has expired above 1',

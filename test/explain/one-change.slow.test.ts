@@ -25,23 +25,29 @@ test("a harmful fault isn't cleared because the run would be too short without i
   ]);
 });
 
-test.each(['kill: a', 'cut-off: a', '{ pause: a, for: 2s }', 'partition: [[s2, a]]', 'cut: a <> s2', 'kill: s2'])(
-  'a line that expects an expiry keeps "%s" in its replays',
-  (fault) => {
-    for (const wait of ['wait: 5s', 'wait: 15s']) {
-      const script = ['until: a is connected', fault, 'disk: { server: s1, slow: 2 }', wait, 'check: session of a expired'];
-      const { remarks } = explainScript('clients: [{ name: a, timeout: 30s, servers: s2 }]', script);
+test.each([
+  'kill: a',
+  'cut-off: a',
+  '{ pause: a, for: 2s }',
+  'partition: [[s2, a]]',
+  'cut: a <> s2',
+  'kill: s2',
+  'pause: s2',
+  '{ kill: a, for: 1s }',
+])('a line that expects an expiry keeps "%s" in its replays', (fault) => {
+  for (const wait of ['wait: 5s', 'wait: 15s']) {
+    const script = ['until: a is connected', fault, 'disk: { server: s1, slow: 2 }', wait, 'check: session of a expired'];
+    const { remarks } = explainScript('clients: [{ name: a, timeout: 30s, servers: s2 }]', script);
 
-      expect(remarks.at(-1)).toBe('With this seed, line 7 still fails without line 5 (disk).');
-    }
-  },
-);
+    expect(remarks.at(-1)).toBe('With this seed, line 7 still fails without line 5 (disk).');
+  }
+});
 
 test('a failover that restarts the timeout of a dead client is named and blamed', () => {
   const script = ['a: create -e /e', 'kill: a', 'wait: 8s', 'kill: leader', 'wait: 7s', 'check: /e missing on leader'];
   const { cause, remarks } = explainScript('clients: [a]', script);
 
-  expect(cause).toContain('a failover had restarted its timeout');
+  expect(cause).toContain('a failover had reset its timeout');
   expect(remarks.at(-1)).toBe('With this seed, line 8 passes without line 6 (kill).');
 });
 

@@ -90,6 +90,12 @@ test('every way to ask for an expiry is explained through the client that a faul
   }
 });
 
+test("a missing expiry is explained through the session that's running out, and not through its successor", () => {
+  const { cause } = explainScript(HEAD, ['a: ls /', 'open: a', 'wait: 2s', 'check: session of a expired']);
+
+  expect(cause).toContain("hadn't expired yet although a had stopped using it");
+});
+
 test("a wait that an earlier session's expiry satisfies gets a warning, whose advice waits for the next", () => {
   const first = ['until: a is connected', 'expire: a', 'until: session of a expired', 'wait: 2s', 'open: a', 'a: ls /', 'pause: a'];
   const early = runText(HEAD, [...first, 'until: session of a expired']);

@@ -78,7 +78,7 @@ export function faultsAmong(scene: Scene, nodes: readonly number[], since = 0): 
     if (event < since && !lasting.includes(event)) return false;
     if (PROCESS_NOTES.has(note.type)) return nodes.includes(node) && (note.type !== 'node-up' || at > 0);
     if (note.type !== 'acted' || faultEffectOf(note.action) === null) return false;
-    if (note.upshot === 'already' && note.action.type !== 'recover') return false;
+    if (note.upshot === 'already' && note.isProlonging !== true && note.action.type !== 'recover') return false;
     return nodes.includes(node) || onsetsAfter(event).join() !== onsetsAfter(event - 1).join();
   });
   const active = onsetsAfter(Infinity);

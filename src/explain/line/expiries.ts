@@ -29,21 +29,30 @@ export function accountForExpiries(scene: Scene, condition: ExpiryCondition, bin
   return client === undefined ? { cause: null, steps: [] } : accountForMissingExpiry(scene, client.node);
 }
 
-/** Whether a fault could have expired the client's latest session, but hasn't. */
+/** The client's oldest session that can still expire. It may have opened others since. */
+function findLiveSession({ sessions }: Scene, node: number): string | undefined {
+  return sessions.known.find(({ session, client, end }) => client === node && end === null && !hasExpired(sessions, session))?.session;
+}
+
+/** Whether a fault could have expired a session of the client, but hasn't. */
 function isThreatened(scene: Scene, client: number): boolean {
-  const session = findLatestSession(scene.sessions, client)?.session;
-  return session !== undefined && !hasExpired(scene.sessions, session) && listThreats(scene, session).length > 0;
+  const session = findLiveSession(scene, client);
+  return session !== undefined && listThreats(scene, session).length > 0;
 }
 
 function accountForMissingExpiry(scene: Scene, node: number): Account {
   const client = scene.names.node(node);
   const steps = connectionHistory(scene, node);
-  const session = findLatestSession(scene.sessions, node)?.session;
+  const session = findLiveSession(scene, node) ?? findLatestSession(scene.sessions, node)?.session;
 
   if (session === undefined || hasExpired(scene.sessions, session)) {
     return { cause: causeOf('sessionless', { client, hadOne: session !== undefined }), steps };
   }
-  if (hasSessionEnded(scene, session)) return accountForSessionEnd(scene, session);
+
+  if (hasSessionEnded(scene, session)) {
+    const end = accountForSessionEnd(scene, session);
+    return { ...end, cause: end.cause && { ...end.cause, despite: listThreats(scene, session) } };
+  }
 
   const live = accountForLiveSession(scene, session);
   return { cause: causeOf('session-known', { client }, { because: live.cause }), steps: [...live.steps, ...steps] };

@@ -1,4 +1,5 @@
 /** Explains what keeps a session's heartbeats from the leader. They travel from the client to its server, which relays them in its pings. */
+import type { Action } from '../../actions/action.ts';
 import { findWorkingQuorum, isClientCutOff } from '../../ensemble/health.ts';
 import { clientView, currentServers } from '../../ensemble/views.ts';
 import { countUpToEvent } from '../../view/record/binary-search.ts';
@@ -36,19 +37,24 @@ export function listThreats(scene: Scene, session: string): readonly number[] {
   const opened = findNotes(scene, 'client-session').find(({ note }) => note.session === session);
   if (opened === undefined) return [];
 
+  const client = opened.node;
+  const snapshots = snapshotsSince(scene, opened.event);
+  const forced = snapshots.flatMap(({ event, action }) => (event > opened.event && isExpireOf(action, client) ? event : []));
+
   const hindrance = explainHindrance(scene, session);
-  if (hindrance !== null && hindrance.blames.length > 0) return hindrance.blames;
+  if (hindrance !== null && hindrance.blames.length > 0) return [...forced, ...hindrance.blames];
 
   // These include the faults that were over too soon.
-  const client = opened.node;
-  const lastServer = lastServerOf(scene, client);
-  const faults = snapshotsSince(scene, opened.event).flatMap(({ active, obstacles }) => [
+  const server = findNotes(scene, 'client-state', client).findLast(({ note }) => note.state === 'CONNECTED')?.note.server;
+  const faults = snapshots.flatMap(({ active, obstacles }) => [
     ...active.filter(({ nodes }) => nodes.length === 1 && nodes.includes(client)),
-    ...obstacles.filter(({ nodes }) => nodes.includes(client) && nodes.includes(lastServer)),
+    ...obstacles.filter(({ nodes }) => nodes.includes(client) && nodes.includes(server ?? -1)),
   ]);
-  const unusable = hindrance === null ? [] : listKnownServers(scene.ensemble, client);
-  const outages = unusable.flatMap((server) => explainOutage(scene, server)?.blames ?? []);
-  return [...new Set([...faults.map(({ event }) => event), ...outages])];
+
+  // A client without a connection depends on every server that it knows.
+  const needed = listKnownServers(scene.ensemble, client).filter((each) => hindrance?.kind === 'disconnected' || each === server);
+  const outages = needed.flatMap((each) => explainOutage(scene, each)?.blames ?? []);
+  return [...new Set([...forced, ...faults.map(({ event }) => event), ...outages])];
 }
 
 /** What keeps the client itself from sending heartbeats. */
@@ -121,8 +127,8 @@ function explainCutOff(scene: Scene, client: number): Cause {
   return causeOf('cut-off', { client: scene.names.node(client), servers: [] }, { blames });
 }
 
-function lastServerOf(scene: Scene, client: number): number {
-  return findNotes(scene, 'client-state', client).findLast(({ note }) => note.state === 'CONNECTED')?.note.server ?? -1;
+function isExpireOf(action: Action | null, client: number): boolean {
+  return action?.type === 'expire' && 'node' in action.client && action.client.node === client;
 }
 
 /** The snapshot that was current at an event, and all later ones. */

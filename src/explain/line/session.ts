@@ -52,8 +52,10 @@ export function accountForGivingUp(scene: Scene, session: string): Account {
   if (givenUp.by === 'client') return accountForClientTimeout(scene, node, session, givenUp.event);
 
   const then = rewindScene(scene, givenUp.event);
+  if (hasSessionEnded(then ?? scene, session)) return accountForSessionEnd(scene, session);
+
   const asked = scene.evidence.hearings.findLast(({ learner, sessions }) => learner === -1 && sessions.includes(session))?.node;
-  if (asked === undefined || hasSessionEnded(then ?? scene, session)) return { cause: null, steps: [] };
+  if (asked === undefined) return { cause: null, steps: [] };
 
   const cause = causeOf('told-expired', { client: scene.names.node(node), session, server: scene.names.node(asked) });
   return { cause, steps: quorumHistory(scene, [asked]) };
@@ -70,11 +72,15 @@ export function accountForClientTimeout(scene: Scene, client: number, session: s
 
 /** Why the servers ended a session. It's enough that they have committed its end, even if none has applied it. */
 export function accountForSessionEnd(scene: Scene, session: string): Account {
-  const { end = null, decision = null, closeZxid = null } = findSession(scene.sessions, session) ?? {};
+  const { end = null, decision = null, closeZxid = null, home = null } = findSession(scene.sessions, session) ?? {};
   const facts = sessionFacts(scene, session);
 
   const isClosed = end === 'closed' || (decision === null && closeZxid !== null);
   if (isClosed) return { cause: causeOf('session-closed', facts), steps: [] };
+  if (end === 'dropped' && home !== null) {
+    return { cause: causeOf('session-dropped', { ...facts, server: scene.names.node(home) }), steps: quorumHistory(scene, [home]) };
+  }
+
   if (decision === null) return { cause: null, steps: [] };
   if (!decision.isForced) return accountForTimeout(scene, session, decision);
 
@@ -109,7 +115,7 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
   const hindrance = hasSessionEnded(scene, session) ? null : explainHindrance(scene, session);
   if (owner === undefined || hindrance === null) {
     const steps = owner === undefined ? [] : faultsAround(scene, owner.node).filter(({ event }) => despite.includes(event));
-    return { cause: causeOf('session-alive', { ...facts, hinderedUs: null, restartedAt: null }, { despite }), steps };
+    return { cause: causeOf('session-alive', { ...facts, hinderedUs: null, reset: null }, { despite }), steps };
   }
 
   const faults = faultsAround(scene, owner.node);
@@ -134,7 +140,7 @@ export function accountForLiveSession(scene: Scene, session: string): Account {
   const stated = {
     ...facts,
     hinderedUs: hindrance.kind === 'session-abandoned' ? null : hinderedUs,
-    restartedAt: isOverdue && failover !== undefined ? failover.at : null,
+    reset: isOverdue && failover !== undefined ? { at: failover.at, isStandalone: ensemble.servers.length === 1 } : null,
   };
   const isOver = ({ world }: Ensemble): boolean => hasSessionEnded({ sessions: sessionRecordOf(world) }, session);
   const cause = causeOf('session-alive', stated, { because: asConcession(hindrance), despite, prospect: { from: ensemble, isOver } });

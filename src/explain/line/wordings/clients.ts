@@ -22,8 +22,8 @@ export interface Session extends Client {
 
 interface LiveSession extends Session {
   readonly hinderedUs: number | null;
-  /** When a new leader took over, if the session has outlasted its timeout. */
-  readonly restartedAt: number | null;
+  /** When a new leader or a restarted server took over, if the session has outlasted its timeout. */
+  readonly reset: { readonly at: number; readonly isStandalone: boolean } | null;
 }
 
 /** What had happened to the leader since it last heard of the session. */
@@ -61,11 +61,12 @@ function sessionText(session: Session): string {
 }
 
 function describeLiveSession(session: LiveSession, { because, yet, leftUs }: Context): string {
-  const { client, hinderedUs, restartedAt } = session;
+  const { client, hinderedUs, reset } = session;
   if (because === null) return `${client}'s session, which was still alive`;
 
   const duration = hinderedUs === null || hinderedUs < 1000 ? '' : ` (for ${timeSpanText(hinderedUs)})`;
-  const restart = restartedAt === null ? '' : `: a failover had restarted its timeout at ${shortTimeText(restartedAt)}`;
+  const takeover = reset?.isStandalone === true ? "the server's restart" : 'a failover';
+  const restart = reset === null ? '' : `: ${takeover} had reset its timeout at ${shortTimeText(reset.at)}`;
   const left = leftUs === null ? '' : `. It had ${timeSpanText(leftUs)} left`;
   return `${sessionText(session)}, which hadn't expired${yet} although ${because}${duration}${restart}${left}`;
 }
@@ -132,6 +133,8 @@ export const CLIENT_WORDINGS = {
   'auth-failed': (f: Client) => `${f.client} had failed to authenticate`,
 
   'session-closed': (f: Session) => `${f.client} closed its session`,
+  'session-dropped': (f: Session & Connection) =>
+    `${f.client}'s local session was lost when ${f.server}, which alone knew it, stopped serving`,
   'session-killed': (f: Session) => `an \`expire\` fault ended ${f.client}'s session`,
   'session-expired': (f: Session & { event: number }, { because }: Context) => `${sessionText(f)} expired${joined(' while ', because)}`,
   'session-given-up': (f: Session & { event: number }, { because }: Context) =>
