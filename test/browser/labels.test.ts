@@ -95,7 +95,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('the clock says that it’s computing while the simulation doesn’t answer', async () => {
-    const page = await open('#s=basics/live-ensemble', LAPTOP);
+    const page = await open('#s=basics/live-ensemble', { viewport: LAPTOP.viewport });
     const clock = page.locator('.timeline-clock');
     await clock.getByText('Real time').waitFor();
     await page.evaluate(() => void (Worker.prototype.postMessage = () => undefined));
