@@ -36,4 +36,4 @@ script:
 expect:
   - /flag = pink on all
   - same tree on all
-begin: old is FOLLOWING
+begin: old is FOLLOWING && old has acceptedEpoch 2

@@ -34,4 +34,4 @@ script:
 expect:
   - /flag = red on all
   - same tree on all
-begin: old is FOLLOWING
+begin: old is FOLLOWING && old has acceptedEpoch 2

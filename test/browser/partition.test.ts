@@ -82,7 +82,11 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Heal the partition' }).press('Enter');
     await glimpse(page, '.scene-message', 'SNAP');
-    await side.getByRole('button', { name: /s2 and s5 discard 1\./ }).waitFor();
+    for (const name of ['s2', 's5'])
+      await side
+        .getByRole('button', { name: `${name} discards 1.` })
+        .first()
+        .waitFor();
     await region(page, 'Result')
       .getByText(/you healed the network/i)
       .waitFor();

@@ -155,8 +155,8 @@ test('during an election, the caption says what the favorite waits for', () => {
   `);
 });
 
-test('the timeline shades no outage while clients first connect', () => {
-  const session = open('services/naming');
+test.for(['services/naming', 'failures/long-absence'])('the timeline of %s shades no outage while clients first connect', (id) => {
+  const session = open(id);
   moveTo(session, { end: true });
   expect(activeBranch(session).eventLog.live.requests.stalls).not.toEqual([]);
   expect(frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 100 } }).timeline!.stalls).toEqual([]);

@@ -91,6 +91,8 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
 /** Servers with the same remark share a line. Missing acks are routine, except in a partition. */
 function RemarksBelow({ rows, isPartitioned }: { readonly rows: readonly LogGridRow[]; readonly isPartitioned: boolean }): ReactElement[] {
   const remarkable = rows.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
+  // There may be room for only one line, so a finished repair goes last.
+  remarkable.sort((a, b) => Number(a.remark?.kind === 'repaired') - Number(b.remark?.kind === 'repaired'));
   return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map((group) => {
     const names = group.flatMap((row) => row.names);
     return (
