@@ -12,12 +12,13 @@ import { servingChain } from '../../zookeeper/server/admin/server-view.ts';
 export type TreeAccess = 'running' | 'loaded' | 'served';
 
 const CONTENT_KINDS = ['node', 'fact', 'session', 'same-tree', 'zxid', 'in-log', 'epoch', 'metric'] as const;
+const CONTENT_KIND_SET: ReadonlySet<string> = new Set(CONTENT_KINDS);
 
 /** A condition on what servers have in memory or on disk. Their roles and processes, by contrast, can always be read. */
 export type ContentCondition = Extract<Condition, { readonly is: (typeof CONTENT_KINDS)[number] }>;
 
 export function isAboutContent(condition: Condition): condition is ContentCondition {
-  return CONTENT_KINDS.some((kind) => kind === condition.is);
+  return CONTENT_KIND_SET.has(condition.is);
 }
 
 export function canAnswer(ensemble: Ensemble, condition: ContentCondition, node: number, access: TreeAccess): boolean {
@@ -29,7 +30,7 @@ export function canAnswer(ensemble: Ensemble, condition: ContentCondition, node:
   if (condition.is === 'epoch' || access === 'running') return true;
 
   const server = serverAt(ensemble, node);
-  return hasTree(ensemble, server) && (access === 'loaded' || isServing(ensemble, server));
+  return hasTree(ensemble, server) && (access === 'loaded' || peek(ensemble.world.parts, server.refs.peer).serving);
 }
 
 /** Returns the server that a fact without `on` reads. One that's behind never stands in for it, since the fact would go back in time. */
