@@ -19,7 +19,7 @@ ensemble:
     - name: zookeeper-west-2
     - name: zookeeper-north
 clients: [kafka-controller]
-begin: /partition-state-of-payments exists on all
+begin: /partition-state-of-payments exists on zookeeper-east-1
 script:
   - kafka-controller: create /partition-state-of-payments '{"controller_epoch":1,"leader":1,"isr":[1,2,3]}'
   - wait: 1s

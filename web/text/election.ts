@@ -30,9 +30,9 @@ const TIES = { epoch: '', zxid: 'The epochs are equal. ', sid: 'The epochs and z
 const SHORT_REASONS = { epoch: 'higher epoch', zxid: 'newer zxid', sid: 'higher ID' } as const;
 
 /** A server's vote on its card, with the reason if it has compared two. The longest wording comes first. */
-export function voteWordings(server: string, candidate: string, comparison: VoteComparison | undefined): string[] {
-  const choice = `for ${candidate}`;
-  const plain = [`votes for ${candidate === server ? 'itself' : candidate}`, choice, candidate];
+export function voteWordings(server: string, candidate: string, shownName: string, comparison: VoteComparison | undefined): string[] {
+  const choice = `for ${shownName}`;
+  const plain = [`votes for ${candidate === server ? 'itself' : shownName}`, choice, shownName];
   if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
 
   const figures = `${choice}: ${comparisonTag(comparison, true)}`;

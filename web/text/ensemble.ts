@@ -34,6 +34,7 @@ export const SERVER_CARD_TEXT = {
   empty: 'empty log',
   none: 'none',
   exists: 'exists',
+  write: (zxid: string): string => `Transaction ${zxid}`,
   copiesOf: (path: string): string => `Copies of ${path}`,
 } as const;
 

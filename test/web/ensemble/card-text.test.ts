@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { measureText, shortenToFit } from '../../../web/panes/ensemble/layout/text-fit.ts';
+import { dropSharedPrefix, measureText, shortenToFit } from '../../../web/panes/ensemble/layout/text-fit.ts';
 import { listLinkSigns } from '../../../web/panes/ensemble/scene/link-signs.ts';
 import { groupServers } from '../../../web/panes/ensemble/scene/server-groups.ts';
 import { fitValue } from '../../../web/panes/ensemble/scene/znode-text.ts';
@@ -25,6 +25,13 @@ test('any value fits its room, and shows where it differs from another server’
       return text.includes('é') && measureText(text, fontSize) <= room;
     }),
   );
+});
+
+test('long names lose the words that they all start with', () => {
+  const shorten = (...names: string[]): string[] => names.map((name) => dropSharedPrefix(name, names));
+  expect(shorten('zookeeper-east-1', 'zookeeper-west-1')).toEqual(['…east-1', '…west-1']);
+  expect(shorten('zk-1', 'zk-2')).toEqual(['zk-1', 'zk-2']);
+  expect(shorten('frankfurt-1', 'virginia-1')).toEqual(['frankfurt-1', 'virginia-1']);
 });
 
 test('a server that has never run isn’t called down, but a killed one is', () => {

@@ -12,6 +12,8 @@ const WIDTHS: readonly (readonly [characters: RegExp, width: number])[] = [
 ];
 const OTHER_WIDTH = 1.2;
 const SMALL_TYPE = 11;
+const WHOLE_NAME_MAX = 8;
+const NAME_END_MIN = 5;
 
 export function measureText(text: string, fontSize = SMALL_TYPE): number {
   let width = 0;
@@ -29,4 +31,12 @@ export function shortenToFit(text: string, room: number, fontSize = SMALL_TYPE, 
 /** Returns the first of the wordings that fits, or else the last one, shortened. */
 export function firstToFit(wordings: readonly string[], room: number, shorten = shortenMiddle): string {
   return wordings.find((text) => measureText(text) <= room) ?? shortenToFit(wordings.at(-1) ?? '', room, SMALL_TYPE, shorten);
+}
+
+/** Returns a long name without the words that all the `names` start with, which would crowd out what tells them apart. */
+export function dropSharedPrefix(name: string, names: readonly string[]): string {
+  if (name.length <= WHOLE_NAME_MAX || names.length < 2) return name;
+  const prefixes = [...name.matchAll(/[-_.](?=.)/g)].map(({ index }) => name.slice(0, index + 1));
+  const shared = prefixes.findLast((prefix) => names.every((other) => other.startsWith(prefix)));
+  return shared === undefined ? name : `…${name.slice(Math.min(shared.length, name.length - NAME_END_MIN))}`;
 }

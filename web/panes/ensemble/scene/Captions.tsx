@@ -6,7 +6,7 @@ import { ELECTION_TEXT, electionCaption, voteCountText } from '../../../text/ele
 import { moreClientsText, SERVER_CARD_TEXT } from '../../../text/ensemble.ts';
 import { SERVER_TEXT } from '../../../text/robots.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
-import { measureText, shortenToFit } from '../layout/text-fit.ts';
+import { dropSharedPrefix, measureText, shortenToFit } from '../layout/text-fit.ts';
 import { tallyVotes } from '../lookups.ts';
 import { classNames, type SceneView } from './context.tsx';
 import './captions.css';
@@ -45,12 +45,14 @@ export function SceneCaptions({ view }: { readonly view: SceneView }): ReactElem
 /** The most important comes first. A znode is named here if the cards have no room for its path. */
 function listSubjects({ stage, layout }: SceneView): string[] {
   const path = layout.card.hasDetails ? undefined : stage.subject?.servers.find(({ znode }) => znode !== null)?.znode?.path;
+  const write = stage.subject?.servers[0]?.write ?? null;
   const hidden = stage.moreClients + stage.clients.filter(({ node }) => !layout.boxes.has(node)).length;
   const round = Math.max(0, ...stage.election.ballots.map((ballot) => ballot.round));
   const fits = (text: string): boolean => measureText(text, FONT_SIZE) <= layout.rooms.subject.width;
   return [
     ...(hidden > 0 ? [moreClientsText(hidden)] : []),
     ...(path === undefined ? [] : [[SERVER_CARD_TEXT.copiesOf(path)].find(fits) ?? path]),
+    ...(write === null ? [] : [SERVER_CARD_TEXT.write(write.zxid)]),
     ...(round > 0 ? [electionCaption(round), ...[ELECTION_TEXT.legend].filter(fits)] : []),
   ];
 }
@@ -65,7 +67,8 @@ function findCount(stage: StageViewModel): Count | null {
   const [favorite] = tallyVotes(stage);
   if (favorite === undefined) return null;
   const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
-  return { name: favorite.candidate, count: favorite.votes, needed, text: voteCountText(favorite.votes, needed) };
+  const names = stage.servers.map(({ name }) => name);
+  return { name: dropSharedPrefix(favorite.candidate, names), count: favorite.votes, needed, text: voteCountText(favorite.votes, needed) };
 }
 
 function Tally({ name, count, needed, text, voters, box }: Count & { readonly voters: number; readonly box: Box }): ReactElement {

@@ -6,6 +6,7 @@ import type { WriteProgress } from '../../../../src/view/stage/subject.ts';
 import { voteWordings } from '../../../text/election.ts';
 import { WRITE_STAGE_LABELS } from '../../../text/ensemble.ts';
 import { rejoinStages } from '../../../text/rejoin.ts';
+import { dropSharedPrefix } from '../layout/text-fit.ts';
 import { isStopped } from '../lookups.ts';
 
 export interface CardStage {
@@ -25,11 +26,14 @@ interface StatusSource {
   /** What's wrong with its data, if the other rows have no room to say so. */
   readonly alerts: readonly string[];
   readonly tags: readonly string[];
+  readonly serverNames: readonly string[];
 }
 
-export function chooseStatus({ server, write, comparison, rejoin, alerts, tags }: StatusSource): CardStatus | null {
+export function chooseStatus({ server, write, comparison, rejoin, alerts, tags, serverNames }: StatusSource): CardStatus | null {
   const { name, vote, serving, membership, nextMembership } = server;
-  if (vote !== null && membership === 'voter') return { kind: 'vote', wordings: voteWordings(name, vote.for, comparison) };
+  if (vote !== null && membership === 'voter') {
+    return { kind: 'vote', wordings: voteWordings(name, vote.for, dropSharedPrefix(vote.for, serverNames), comparison) };
+  }
   if (alerts.length > 0) return { kind: 'alerts', wordings: shorterLists(alerts) };
   if (rejoin !== undefined) return { kind: 'stages', zxid: '', stages: rejoinStages(rejoin) };
 

@@ -21,6 +21,7 @@ export interface SceneView {
 export interface CardView extends Omit<SceneView, 'stage'>, Pick<StageViewModel, 'faults' | 'islands' | 'sides' | 'sites'> {
   /** Whether the servers run different releases. */
   readonly isMixed: boolean;
+  readonly serverNames: readonly string[];
 }
 
 export type PressHandler = (subject: MenuTarget, isShifted: boolean) => void;
