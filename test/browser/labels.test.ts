@@ -21,6 +21,8 @@ ensemble:
 clients: [kafka-controller]
 begin: /partition-state-of-payments exists on zookeeper-east-1
 script:
+  - until: all serving
+  - until: kafka-controller is connected
   - kafka-controller: create /partition-state-of-payments '{"controller_epoch":1,"leader":1,"isr":[1,2,3]}'
   - wait: 1s
   - cut: zookeeper-north > zookeeper-east-2

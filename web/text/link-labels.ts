@@ -22,7 +22,6 @@ export const LINK_TEXT = {
   oneWay: 'One-way cut',
   reset: 'Connection reset',
   inFlight: 'Messages in flight',
-  more: (count: number): string => `+${count}`,
   packets: (listed: number, count: number): string => (listed < count ? `First ${listed} of ${count} packets` : `All ${count} packets`),
 } as const;
 
@@ -76,7 +75,9 @@ function plainWordings(message: MessageViewModel): Wording[] {
   const title = truncateText(first, LENGTH_MAX);
   if (rest.length === 0) return [whole, { title: shortenMiddle(line, SHORT_LENGTH) }];
   const twoLines = [LENGTH_MAX, SHORT_LENGTH].map((length) => ({ title, detail: shortenMiddle(rest.join(' '), length) }));
-  return [whole, ...twoLines, { title }];
+  // An operation and its path or flag say more than the operation alone.
+  const opening = message.type === 'OP' && rest.length > 1 ? [{ title: shortenMiddle(`${first} ${rest[0]}`, LENGTH_MAX) }] : [];
+  return [whole, ...twoLines, ...opening, { title }];
 }
 
 /** `stacked` counts the messages that share its slot. */
@@ -84,7 +85,7 @@ export function messageWordings(message: MessageViewModel, fate: string | null, 
   const append = (suffix: string) => (wording: Wording) => ({ ...wording, title: wording.title + suffix });
   const plain = plainWordings(message);
   const wordings = fate === null ? plain : [...plain.map(append(`, ${fate}`)), ...plain];
-  return stacked === 0 ? wordings : wordings.map(append(` ${LINK_TEXT.more(stacked)}`));
+  return stacked === 0 ? wordings : wordings.map(append(` +${stacked}`));
 }
 
 /** The one or two characters in a message's dot. */

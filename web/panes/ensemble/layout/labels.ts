@@ -1,5 +1,5 @@
 /** Grows each dot that rests in a slot into the longest of its labels that touches nothing. A label never moves to fit. */
-import { expandBox, hiddenArea, type Box, type Size } from '../../../robots/geometry.ts';
+import { boxContains, expandBox, hiddenArea, type Box, type Point, type Size } from '../../../robots/geometry.ts';
 import type { Wording } from '../../../text/link-labels.ts';
 import { crossesAny, type LinkRoute } from './routes.ts';
 import { DOT_SIZE, dotAt, type Slot } from './slots.ts';
@@ -47,10 +47,20 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
       const wording = label.wordings.at(-turn);
       if (wording === undefined) continue;
       const box = { ...label.box, ...measureWording(wording) };
-      if (isClear(box, label)) labels[i] = { ...label, box, wording };
+      // More rows aren't worth hiding which way the message goes.
+      const hidesPointer = box.height > DOT_SIZE && obstacles.some((obstacle) => boxContains(obstacle, locatePointer(box, label.slot)));
+      if (!hidesPointer && isClear(box, label)) labels[i] = { ...label, box, wording };
     }
   }
   return labels;
+}
+
+/** Returns the center of the arrowhead where the link leaves a label. It stands off a long side, which would hide half of it. */
+export function locatePointer({ x, y, width, height }: Box, { angle }: Slot): Point {
+  const [cos, sin] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
+  const edge = Math.min(width / Math.abs(cos), height / Math.abs(sin)) / 2;
+  const reach = width === DOT_SIZE ? DOT_SIZE / 2 + 2 : edge + 5 + 12 * Math.abs(sin * cos);
+  return { x: x + reach * cos, y: y + reach * sin };
 }
 
 function measureWording({ title, detail, cargo, footer }: Wording): Size {

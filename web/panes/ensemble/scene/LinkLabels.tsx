@@ -6,6 +6,7 @@ import type { Box } from '../../../robots/geometry.ts';
 import { messageTitle } from '../../../text/ensemble.ts';
 import { messageMeaning, messageSymbol, type Wording } from '../../../text/link-labels.ts';
 import { linkTitle } from '../../../text/network.ts';
+import { locatePointer } from '../layout/labels.ts';
 import { nodeName } from '../lookups.ts';
 import { classNames, Pressable, type SceneView } from './context.tsx';
 import type { LinkLabel, MessageStack } from './link-labels.ts';
@@ -83,10 +84,7 @@ export function SignLabel({ label, view: { stage }, sign }: Props & { readonly s
   );
 }
 
-/** An arrowhead where the link leaves the label. It stands off a long side, which would hide half of it. */
-function Pointer({ label: { box, slot, wording } }: Pick<Props, 'label'>): ReactElement {
-  const cos = Math.abs(Math.cos((slot.angle * Math.PI) / 180));
-  const sin = Math.abs(Math.sin((slot.angle * Math.PI) / 180));
-  const edge = wording === null ? box.width / 2 : Math.min(box.width / cos, box.height / sin) / 2 + 3 + 12 * sin * cos;
-  return <i style={{ transform: `rotate(${slot.angle}deg) translateX(${edge + 2}px)` }} />;
+function Pointer({ label: { box, slot } }: Pick<Props, 'label'>): ReactElement {
+  const { x, y } = locatePointer(box, slot);
+  return <i style={{ translate: `${x - box.x}px ${y - box.y}px`, rotate: `${slot.angle}deg` }} />;
 }

@@ -3,14 +3,22 @@ import type { ReactElement } from 'react';
 import { shortenMiddle, truncateText } from '../../../../src/base/text.ts';
 import { Icon } from '../../../browser/icons.tsx';
 import { firstToFit, measureText } from '../layout/text-fit.ts';
-import type { CardStatus } from './card-status.ts';
+import type { CardStage, CardStatus } from './card-status.ts';
+import { classNames } from './context.tsx';
 
 const CHECK_WIDTH = 13;
+
+const measureStages = (stages: readonly CardStage[]): number =>
+  CHECK_WIDTH * stages.length + measureText(stages.map(({ label }) => label).join(''));
+
+export function namesAllStages(status: CardStatus | null, room: number): boolean {
+  return status?.kind === 'stages' && measureStages(status.stages) <= room;
+}
 
 /** `room` is in pixels. */
 export function StatusRow({ status, room }: { readonly status: CardStatus; readonly room: number }): ReactElement {
   return (
-    <span className={`scene-status is-${status.kind}`}>
+    <span className={classNames('scene-status', `is-${status.kind}`, namesAllStages(status, room) && 'is-spread')}>
       {status.kind === 'stages' ? (
         <Stages {...status} room={room} />
       ) : (
@@ -23,9 +31,8 @@ export function StatusRow({ status, room }: { readonly status: CardStatus; reado
 /** A narrow card names only the latest stage. */
 function Stages({ zxid, stages, room }: Extract<CardStatus, { kind: 'stages' }> & { readonly room: number }): ReactElement {
   const latest = stages.findLast(({ isDone }) => isDone) ?? stages[0];
-  const spare = room - CHECK_WIDTH * stages.length;
-  const left = spare - measureText(stages.map(({ label }) => label).join(''));
-  const namesLatest = measureText(latest?.label ?? '') <= spare;
+  const left = room - measureStages(stages);
+  const namesLatest = measureText(latest?.label ?? '') <= room - CHECK_WIDTH * stages.length;
   return (
     <>
       {zxid !== '' && measureText(zxid) + 6 < left && <b>{zxid}</b>}

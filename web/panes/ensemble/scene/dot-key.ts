@@ -1,5 +1,5 @@
 /** Builds the key, which explains the messages that had no room for a label. */
-import { LINK_TEXT, messageMeaning, messageSymbol } from '../../../text/link-labels.ts';
+import { messageMeaning, messageSymbol } from '../../../text/link-labels.ts';
 import type { Size } from '../../../robots/geometry.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
 import { measureText, shortenToFit } from '../layout/text-fit.ts';
@@ -15,7 +15,7 @@ export interface KeyEntry {
 const SYMBOL_WIDTH = 28;
 const MORE_WIDTH = 22;
 
-/** Returns the lines of the key. If some entries don't fit, the last one counts them. */
+/** Returns the lines of the key. If some entries don't fit, it ends in an ellipsis. */
 export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyEntry[][] {
   const dots = labels.flatMap(({ occupant, wording }) => (wording === null && 'top' in occupant ? occupant.top : []));
   const messages = [...dots, ...unslotted].sort((a, b) => Number(b.isFollowed) - Number(a.isFollowed));
@@ -42,6 +42,6 @@ export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyE
 
   const hidden = lines.splice(Math.floor(room.height / CAPTION_LINE_HEIGHT)).flat().length;
   const last = hidden === 0 ? undefined : lines.at(-1)?.pop();
-  if (last !== undefined) lines.at(-1)?.push({ ...last, meaning: `${last.meaning} ${LINK_TEXT.more(hidden)}` });
+  if (last !== undefined) lines.at(-1)?.push({ ...last, meaning: `${last.meaning}, …` });
   return lines;
 }
