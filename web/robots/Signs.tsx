@@ -52,11 +52,11 @@ export function AckSign({ acks, isStressed }: { readonly acks: AckCount; readonl
   const { zxid, from, needed, committedAt } = acks;
   return (
     <span className={isStressed ? 'robot-acks is-stressed' : 'robot-acks'}>
-      <b>
-        {SERVER_TEXT.acks(from.length, needed)}
+      <b>{SERVER_TEXT.acks(from.length, needed)}</b>
+      <small>
+        {SERVER_TEXT.acksFor(zxid, from)}
         {committedAt !== null && ' ✓'}
-      </b>
-      <small>{SERVER_TEXT.acksFor(zxid, from)}</small>
+      </small>
     </span>
   );
 }
