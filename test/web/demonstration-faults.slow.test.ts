@@ -131,7 +131,7 @@ test('a lost packet is retransmitted, so the write that needs it commits late, a
       expect(first).toMatchObject({ label: 'Lose the packet', hint: `TCP resends it after ${200 * i} ms` });
       click(session, flatten('', [first!])[0]!.lines);
       expect(findAck()?.retriesAt).toHaveLength(i);
-      expect(stateOf(session).stage.incidents).toMatchObject([{ kind: 'drop', label: 'ACK 1.3' }]);
+      expect(stateOf(session).stage.incidents).toMatchObject([{ kind: 'loss', label: 'ACK 1.3' }]);
       expect(currentCaption(stateOf(session))).toContain('You lost the ACK message from s1 to s3 (TCP resends it).');
     }
     pressUntil(session, /s3 commits it/);

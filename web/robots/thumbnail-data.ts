@@ -80,7 +80,7 @@ function toThumbnailRobot(viewModel: LessonViewModel, server: LessonServer, focu
     look: entry === undefined ? stored : entry.state === 'lost' ? 'lost' : 'uncommitted',
     says:
       acks !== null
-        ? SERVER_TEXT.acks(acks.from.length, acks.needed)
+        ? SERVER_TEXT.acks(acks.from.length)
         : candidate !== undefined && focus.stress.length > 0
           ? THUMBNAIL_TEXT.vote(candidate.votesFor)
           : '',

@@ -71,8 +71,8 @@ export const SERVER_TEXT = {
         .join(', ') || 'no znodes'
     }`,
   switched: (candidate: string) => `Switched its vote to ${candidate}`,
-  acks: (count: number, needed: number | null) =>
-    needed === null ? `Acks: ${count}` : `${count} ${count === 1 ? 'ack' : 'acks'}, ${needed} needed`,
+  acks: (count: number, needed: number | null = null) =>
+    `${count} ${count === 1 ? 'ack' : 'acks'}${needed === null ? '' : `, ${needed} needed`}`,
   acksFor: (zxid: string, from: readonly string[]) => (from.length === 0 ? zxid : `${zxid}: ${from.join(', ')}`),
 } as const;
 

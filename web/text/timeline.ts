@@ -130,7 +130,7 @@ export const MARK_LABELS: Readonly<Record<LaneMark['kind'], string>> = {
 export function markText({ kind }: LaneMark, server: string): string {
   return {
     truncate: `${server} truncates its log`,
-    drop: `A packet is dropped on ${server}’s link`,
+    drop: `A packet is lost on ${server}’s link`,
     retransmit: `A retransmitted packet arrives on ${server}’s link`,
     reset: `A connection of ${server} is reset`,
   }[kind];
