@@ -48,6 +48,20 @@ suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
   const { openAt, problems } = bench;
 
+  test('a drag ends when a shorter scenario replaces the text', async () => {
+    const page = await openAt(700);
+    await openScript(page);
+    const { x, y } = (await editor(page).locator('.cm-line').nth(4).boundingBox())!;
+    await page.mouse.move(x + 60, y + 5);
+    await page.mouse.down();
+
+    await dropText(page, 'name: Short\n');
+    await editor(page).getByText('Short').waitFor();
+    await page.mouse.move(x + 20, y - 30);
+    await page.mouse.up();
+    expect(problems).toEqual([]);
+  });
+
   test('an error appears below its line with an example, which fixes it', async () => {
     const page = await openAt(100);
     await openScript(page);

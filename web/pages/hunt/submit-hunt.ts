@@ -54,8 +54,8 @@ export async function submitHuntForm(): Promise<string> {
     shard: { index: 1, of: 1 },
     // With a single mutation, the hunt stops at the first counterexample. Several mutations, or a release, have more than one bug to find.
     goesOn: settings.preset !== 'fixed' || settings.mutations.length > 1,
-    // Everyone who tries the same change gets the same counterexample.
-    inSeedOrder: target === 'change',
+    // Everyone who tries the same change, or the same seeds, gets the same counterexample.
+    inSeedOrder: target === 'change' || values.last.trim() !== '',
   });
   return '';
 }

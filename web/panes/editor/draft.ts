@@ -20,7 +20,7 @@ import { annotationExtension, markChangedLine } from './annotations.ts';
 import { errorOffset } from './error-box.ts';
 import { checkScenarioText } from './worker-requests.ts';
 import { COMPLETION_EXTENSION } from './completion.ts';
-import { baseExtensions } from './editor-base.ts';
+import { baseExtensions, replaceEditorState } from './editor-base.ts';
 import { downloadScenario } from './download.ts';
 import { rerunScenario } from './rerun.ts';
 import { hasPrograms, readProgramFiles } from '../../../src/scenario/programs/embed.ts';
@@ -179,7 +179,7 @@ function loadScenario({ text, clicks, key }: NonNullable<typeof known>): void {
 function loadText(text: string, isUndoable: boolean): void {
   if (isUndoable) return replaceAll(text);
   state = EditorState.create({ doc: text, extensions });
-  view?.setState(state);
+  if (view !== null) replaceEditorState(view, state);
   draft.set({ text: state.doc.toString() });
 }
 

@@ -2,7 +2,7 @@
 import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { bracketMatching, HighlightStyle, indentOnInput, indentUnit, syntaxHighlighting } from '@codemirror/language';
-import type { Extension } from '@codemirror/state';
+import type { EditorState, Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, highlightActiveLineGutter, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { EDITOR_TEXT } from '../../text/editor.ts';
@@ -51,6 +51,12 @@ function replaceSelected(event: InputEvent, view: EditorView): boolean {
   event.preventDefault();
   view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
   return true;
+}
+
+/** Shows another text. CodeMirror would continue a drag from its place in the old one, so this first reports that no button is down. */
+export function replaceEditorState(view: EditorView, state: EditorState): void {
+  view.dom.ownerDocument.dispatchEvent(new MouseEvent('mousemove', { buttons: 0 }));
+  view.setState(state);
 }
 
 export function createDomElement<K extends keyof HTMLElementTagNameMap>(

@@ -13,7 +13,7 @@ import {
   type StoredProgram,
 } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
-import { baseExtensions, createDomElement } from './editor-base.ts';
+import { baseExtensions, createDomElement, replaceEditorState } from './editor-base.ts';
 
 interface ProgramEditorOptions {
   readonly label: string;
@@ -53,7 +53,7 @@ export function toggleReset(program: StoredProgram): void {
 /** The editor gets a new undo history, because the old one leads to another version's texts. */
 export function openVersion(program: StoredProgram, text: string): void {
   switchProgram(program, text, false);
-  editor?.view.setState(EditorState.create({ doc: text, extensions: editor.extensions }));
+  if (editor !== null) replaceEditorState(editor.view, EditorState.create({ doc: text, extensions: editor.extensions }));
 }
 
 export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, options: ProgramEditorOptions): () => void {
