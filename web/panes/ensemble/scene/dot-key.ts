@@ -19,10 +19,10 @@ const MORE_WIDTH = 22;
 export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyEntry[][] {
   const dots = labels.flatMap(({ occupant, wording }) => (wording === null && 'top' in occupant ? occupant.top : []));
   const messages = [...dots, ...unslotted].sort((a, b) => Number(b.isFollowed) - Number(a.isFollowed));
-  // One vote explains the other votes' symbols.
+  // One vote explains the others, if their symbols are the candidates' names.
   const vote = dots.find((message) => message.vote !== null);
   const all = messages
-    .filter((message) => message.vote === null || message === vote || !dots.includes(message))
+    .filter((message) => message.vote?.candidate !== messageSymbol(message) || message === vote || !dots.includes(message))
     .map((message) => ({ symbol: dots.includes(message) ? messageSymbol(message) : '', meaning: messageMeaning(message) }));
   const entries = all.filter((entry) => all.find(({ meaning }) => meaning === entry.meaning) === entry);
 
