@@ -1,4 +1,4 @@
-// Drives the system's WebKit and Firefox. Playwright needs its own builds of both.
+// Drives the system's WebKit, Firefox, and Chromium in the same way. Playwright would need its own builds of the first two.
 
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
@@ -6,36 +6,97 @@ import { writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { vi } from 'vitest';
+import { launchProfile } from '../../browser/chromium.ts';
 import { newFolder } from '../../support/folder.ts';
 import { freePorts } from '../../conformance/reference.ts';
+import { WAIT_MS } from '../../support/tiers.ts';
 
 /** The WebDriver commands in use, with their routes. */
-const ROUTES = { Navigate: 'url', ExecuteScript: 'execute/sync', PerformActions: 'actions', SetWindowRect: 'window/rect' };
+const ROUTES = {
+  Navigate: 'url',
+  ExecuteScript: 'execute/sync',
+  PerformActions: 'actions',
+  SetWindowRect: 'window/rect',
+  TakeScreenshot: 'screenshot',
+};
+type Send = (command: keyof typeof ROUTES, parameters?: object) => Promise<unknown>;
 
 export interface Driver {
-  readonly send: (command: keyof typeof ROUTES, parameters: object) => Promise<unknown>;
-  readonly stop: () => void;
+  readonly open: (url: string) => Promise<unknown>;
+  readonly evaluate: (expression: string) => Promise<unknown>;
+  readonly click: (x: number, y: number) => Promise<unknown>;
+  /** A newline presses Enter. */
+  readonly type: (text: string) => Promise<unknown>;
+  readonly screenshot: () => Promise<Uint8Array>;
+  readonly stop: () => unknown;
 }
 
-export const PATIENCE = { timeout: 90_000, interval: 500 };
+const WINDOW = { width: 1366, height: 768 };
+const ENTER_KEY = '\uE007';
+
+/** One wait covers a whole grade or hunt, which takes WebKit several times as long as Chromium. */
+export const PATIENCE = { timeout: 3 * WAIT_MS, interval: 250 };
 
 const stopGroup =
   ({ pid }: ChildProcess) =>
   () =>
     void process.kill(-pid!);
 
+async function overWebDriver(send: Send, stop: () => void): Promise<Driver> {
+  const perform = (type: string, actions: object[]) => send('PerformActions', { actions: [{ type, id: type, actions }] });
+  await send('SetWindowRect', WINDOW);
+  return {
+    open: (url) => send('Navigate', { url }),
+    evaluate: (expression) => send('ExecuteScript', { script: `return ${expression}`, args: [] }),
+    click: (x, y) =>
+      perform('pointer', [
+        { type: 'pointerMove', x, y },
+        { type: 'pointerDown', button: 0 },
+        { type: 'pointerUp', button: 0 },
+      ]),
+    type: (text) => {
+      const keys = text.replaceAll('\n', ENTER_KEY).split('');
+      return perform(
+        'key',
+        keys.flatMap((value) => [
+          { type: 'keyDown', value },
+          { type: 'keyUp', value },
+        ]),
+      );
+    },
+    screenshot: async () => Buffer.from(String(await send('TakeScreenshot')), 'base64'),
+    stop,
+  };
+}
+
+export async function startChromium(executable: string): Promise<Driver> {
+  const profile = await launchProfile(executable, newFolder());
+  const page = await profile.newPage();
+  page.setDefaultTimeout(WAIT_MS);
+  await page.setViewportSize(WINDOW);
+  return {
+    open: (url) => page.goto(url),
+    evaluate: (expression) => page.evaluate(expression),
+    click: (x, y) => page.mouse.click(x, y),
+    type: (text) => page.keyboard.type(text),
+    screenshot: () => page.screenshot(),
+    stop: () => profile.close(),
+  };
+}
+
 export async function startWebKit(): Promise<Driver> {
   const [port = 0] = await freePorts(1);
   const env = { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: '1' };
   const words = ['-a', '-s', '-screen 0 1400x1000x24', 'WebKitWebDriver', `--port=${port}`];
   const child = spawn('xvfb-run', words, { stdio: 'ignore', env, detached: true });
-  const post = async (path: string, body: object) => {
-    const { value } = await (await fetch(`http://127.0.0.1:${port}/${path}`, { method: 'POST', body: JSON.stringify(body) })).json();
+  const request = async (path: string, body?: object) => {
+    const options = body === undefined ? {} : { method: 'POST', body: JSON.stringify(body) };
+    const { value } = await (await fetch(`http://127.0.0.1:${port}/${path}`, options)).json();
     if (value?.error) throw new Error(`${value.error}: ${value.message}`);
     return value;
   };
-  const { sessionId } = await vi.waitFor(() => post('session', { capabilities: {} }), PATIENCE);
-  return { send: (command, parameters) => post(`session/${sessionId}/${ROUTES[command]}`, parameters), stop: stopGroup(child) };
+  const { sessionId } = await vi.waitFor(() => request('session', { capabilities: {} }), PATIENCE);
+  return overWebDriver((command, parameters) => request(`session/${sessionId}/${ROUTES[command]}`, parameters), stopGroup(child));
 }
 
 /** Speaks Marionette, which needs no driver: each message is its length, a colon, and JSON. */
@@ -52,7 +113,7 @@ export async function startFirefox(): Promise<Driver> {
   }, PATIENCE);
   let received = Buffer.alloc(0);
   socket.on('data', (chunk: Buffer) => (received = Buffer.concat([received, chunk])));
-  const send = async (command: string, parameters: object) => {
+  const send = async (command: string, parameters: object = {}) => {
     const text = JSON.stringify([0, 1, `WebDriver:${command}`, parameters]);
     received = Buffer.alloc(0);
     socket.write(`${Buffer.byteLength(text)}:${text}`);
@@ -63,5 +124,5 @@ export async function startFirefox(): Promise<Driver> {
     return result.value;
   };
   await send('NewSession', {});
-  return { send, stop: () => (socket.destroy(), stopGroup(child)()) };
+  return overWebDriver(send, () => (socket.destroy(), stopGroup(child)()));
 }

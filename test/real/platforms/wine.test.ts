@@ -28,7 +28,7 @@ suite(
       execFileSync('wine', ['winecfg', '-v', 'win10'], { env, stdio: 'ignore' });
       cwd = join(prefix, 'drive_c', 'Zoë M');
       unpackPackage(cwd);
-    }, 300_000);
+    });
 
     /** Wine can't run npm's shim or hand Node a Unix pipe, so this calls node.exe and goes through a file. */
     function run(...words: string[]) {
@@ -60,7 +60,7 @@ suite(
       expect(run('cmd', '/c', 'paste.cmd').out).toContain('Reproduced');
     });
 
-    test.for(['vote', 'log'])('the lab %s is graded', { timeout: 600_000 }, (lab) => {
+    test.for(['vote', 'log'])('the lab %s is graded', (lab) => {
       mkdirSync(join(cwd, lab), { recursive: true });
       copyFileSync(`test/lab/${lab}/reference.ts`, join(cwd, lab, `${lab}.ts`));
       expect(run(...COMMAND, 'lab', 'grade', lab, '--lab', lab, '--runs', '1').out).toMatch(/100( of |\/)100/);
@@ -71,7 +71,7 @@ suite(
       expect(run(...COMMAND, 'lab', 'grade', 'log.py', '--step', '1', '--runs', '1', '--with', wrapper).out).toContain('5 of 5');
     });
 
-    test("a program that hangs inside --with doesn't crash the grader", { timeout: 120_000 }, () => {
+    test("a program that hangs inside --with doesn't crash the grader", () => {
       writeFileSync(join(cwd, 'log.js'), `console.log('{"do":"done"}'); setTimeout(() => {}, 30_000);`);
       const { status, out } = run(...COMMAND, 'lab', 'grade', 'log.js', '--step', '1', '--runs', '1', '--with', 'call');
       expect([status, out]).toEqual([1, expect.stringContaining("didn't respond")]);
