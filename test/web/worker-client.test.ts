@@ -43,7 +43,7 @@ test('a worker lives for as long as it sends heartbeats, and for two minutes aft
 test("a computer that wakes up after an hour doesn't give up on its worker", () => {
   const due: (() => void)[] = [];
   for (const timer of ['setTimeout', 'setInterval']) vi.stubGlobal(timer, (fire: () => void) => due.push(fire));
-  const onDeath = vi.fn();
+  const onDeath = vi.fn<() => void>();
   void startWorkerClient({ onProgress: () => {}, onDeath }).request({ type: 'acts', note: '', isEarly: false, acts: [] });
 
   // Each overdue timer fires once.
