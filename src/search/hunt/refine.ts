@@ -34,10 +34,12 @@ interface RefinementOptions {
 
 /** `steps` does the work, and yields after each run. */
 export function startRefinement(
-  { minimizingFailure: _, ...found }: HuntCounterexample,
+  saved: HuntCounterexample,
   settings: HuntSettings,
   { minimizes = true, isLate = () => false }: Partial<RefinementOptions> = {},
 ): { refinement: Refinement; steps: Generator<void> } {
+  // A resumed hunt tries again.
+  const { minimizingFailure: _, ...found } = saved;
   const refinement: Refinement = {
     progress: { stage: 'minimizing', runs: 0, deviations: found.deviations },
     extended: found,
