@@ -92,9 +92,9 @@ async function perform(page: Page, { line }: ReturnType<typeof listSolution>[num
     }
     default:
       await region(page, 'Console').getByRole('combobox', { name: 'Client' }).selectOption({ label: verb });
-      await page.locator('.zk-prompt input').fill(value);
-      await act(page, () => page.locator('.zk-prompt input').press('Enter'));
-      await expect.poll(() => page.locator('.zk-prompt input').inputValue()).toBe('');
+      await page.locator('.zk-input').fill(value);
+      await act(page, () => page.locator('.zk-input').press('Enter'));
+      await expect.poll(() => page.locator('.zk-input').inputValue()).toBe('');
   }
 }
 

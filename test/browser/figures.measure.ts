@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { SPACE_TIME_TEXT } from '../../web/text/messages.ts';
 import { RUN_UNTIL_TEXT } from '../../web/text/timeline.ts';
 import { suite } from '../support/suites.ts';
+import { largeTree } from '../view/large-tree.ts';
 import { findChromium } from './chromium.ts';
 import { measureFirstFrame } from './first-frame.ts';
 import { longestFrame, memoryOf, panMessages, seekTimes } from './measuring.ts';
@@ -19,6 +20,7 @@ const SECONDS = 10;
 const VISITS = 5;
 const ZNODES = 10_000;
 const COMPARED_EVENTS = 10_000;
+const STEPPED_FRAMES = 40;
 const MILLION = 1_000_000;
 
 /** One write each millisecond, with a latency of ten milliseconds between servers. About 250 messages are in flight at any time. */
@@ -102,6 +104,41 @@ suite('browser', findChromium(), (chromium) => {
     const seekMs = percentiles(await seekTimes(page, 100, event));
     await showAllMessages(page);
     keepFigures(name, { servers: SERVERS, entries: ENTRIES, event, playing, seekMs, panning: await pan(page) });
+  });
+
+  test('processor time per frame with ten times the znodes', { timeout: 1_200_000 }, async () => {
+    const session = await bench.browser.newBrowserCDPSession();
+    // A renderer's time includes its worker's.
+    const processorMs = async (): Promise<number> => {
+      const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+      return processInfo.reduce((sum, { type, cpuTime }) => sum + (type === 'renderer' ? 1000 * cpuTime : 0), 0);
+    };
+    const measure = async (thousands: number): Promise<number> => {
+      const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=5');
+      await atEvent(page, 5);
+      await dropText(page, largeTree(thousands));
+      await pause(page);
+      await page.getByRole('button', { name: RUN_UNTIL_TEXT.button }).click();
+      await page.locator('#watch').fill('/ready exists on leader');
+      await page.keyboard.press('Enter');
+      await page.getByRole('treeitem', { name: /^ready/ }).waitFor({ timeout: 400_000 });
+      await page.keyboard.press('Escape');
+      await showAllPanes(page);
+
+      const before = await processorMs();
+      for (let frame = 0, event = await eventOf(page); frame < STEPPED_FRAMES; frame++) {
+        await page.locator('body').press('ArrowRight');
+        await page.waitForFunction((last) => document.querySelector('.page')?.getAttribute('data-event') !== String(last), event);
+        event = await eventOf(page);
+        // Queries are throttled, and every frame has to pay for its tree.
+        await page.waitForTimeout(250);
+      }
+      const perFrameMs = ((await processorMs()) - before) / STEPPED_FRAMES;
+      await page.close();
+      return perFrameMs;
+    };
+    const [smallMs, largeMs] = [await measure(10), await measure(100)];
+    keepFigures('tree-size', { znodes: [10_000, 100_000], smallMs, largeMs, ratio: largeMs / smallMs });
   });
 
   test('seek time and memory with a million events', { timeout: 600_000 }, async () => {

@@ -22,8 +22,8 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.inspect-facts > div', { hasText: /^Znodes/ })
       .getByRole('button')
       .click();
-    await page.getByText('Znode on s1').waitFor();
-    expect(await accessibilityViolations(page, '.inspector')).toEqual([]);
+    await page.getByRole('group', { name: 'Details of /' }).getByRole('table').waitFor();
+    expect(await accessibilityViolations(page, '.znode-card')).toEqual([]);
     expect(problems).toEqual([]);
   });
 

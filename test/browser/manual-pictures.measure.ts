@@ -38,6 +38,15 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
     },
   ],
   [
+    'workbench-znodes',
+    '#s=services/kafka-tree',
+    async (page) => {
+      for (const name of ['Maximize Znodes', '2 differ', '2 differ: 1/2']) await page.getByRole('button', { name, exact: true }).click();
+      await page.getByText('stale on s1').waitFor();
+      await page.getByRole('button', { name: 'Set', exact: true }).click();
+    },
+  ],
+  [
     'what-if',
     '#what-if',
     async (page) => {

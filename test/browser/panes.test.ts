@@ -47,12 +47,13 @@ suite('browser', findChromium(), (chromium) => {
     await znode(page, /^config v3/)
       .getByTitle('s1, s2, s3')
       .waitFor();
-    for (const part of ['.log-box', '.znode-box', '.znode-detail', '.events-list', '.timeline'])
+    for (const part of ['.log-box', '.znode-box', '.events-list', '.timeline'])
       expect(await accessibilityViolations(page, part)).toEqual([]);
 
     await znode(page, /^lock/).locator('b').click();
     await page.getByRole('group', { name: 'Details of /app/lock' }).getByText('owned by bob').waitFor();
     await expect.poll(() => logs.locator('.log-zxid[data-chosen] b').allTextContents()).toEqual(['2.2']);
+    await openPanel(page, 'Events');
     await page.locator('.event-line[data-chosen]', { hasText: '2.2' }).waitFor();
     await logs.getByRole('button', { name: /^2\.1/ }).click();
     await znode(page, /^config/)
@@ -85,8 +86,6 @@ suite('browser', findChromium(), (chromium) => {
     for (const key of ['ArrowDown', 'End', 'Enter']) await page.keyboard.press(key);
     await logs.getByRole('button', { name: 's2, 2.3: logged but not fsynced' }).waitFor();
     expect(await eventOf(page)).toBeLessThan(TWO_LEADERS);
-    await page.getByRole('radio', { name: 'List' }).click();
-    await page.locator('.znode-tree[data-layout=list]').waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -95,8 +94,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.log-record[data-mark=missing]').first().waitFor();
     await page.locator('.znode[data-bad]').waitFor();
     expect(await page.locator('.log-remark .ui-step').count()).toBeGreaterThan(1);
-    for (const part of ['.log-box', '.znode-box', '.znode-detail', '.timeline'])
-      expect(await accessibilityViolations(page, part)).toEqual([]);
+    for (const part of ['.log-box', '.znode-box', '.timeline']) expect(await accessibilityViolations(page, part)).toEqual([]);
     await region(page, 'Timeline')
       .getByRole('button', { name: /^Step 1/ })
       .click();

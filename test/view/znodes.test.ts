@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import type { TreeViewModel } from '../../src/view/znodes/view-model.ts';
 import { znodeCaption } from '../../web/text/znodes.ts';
-import { performClick } from '../../web/worker/perform-action.ts';
-import { moveTo } from '../../web/worker/seek.ts';
 import { expectTexts } from '../support/messages.ts';
 import { sessionAt, treeOf } from '../web/moment.ts';
 import { PARTITIONED, sessionOf, TWO_LEADERS } from './partitioned.ts';
@@ -15,56 +13,37 @@ const partitioned = sessionOf(PARTITIONED, TWO_LEADERS);
 test('the trees of all servers show differences, ephemerals, watches, and the pending writes of both leaders', async () => {
   const tree = treeOf(partitioned, -1);
   await expectTexts('view/znodes.txt', { 'all servers': outline(tree), s4: outline(treeOf(partitioned, 3)) });
-  expect(tree.differences).toBe(2);
-  expect(tree.detail).toMatchObject({
+  expect(tree.differences.count).toBe(2);
+  expect(tree.rows.find(({ isDiffering }) => isDiffering)?.facts).toMatchObject({
     path: '/app/config',
     watchers: ['bob'],
     pending: [{ data: 'v2' }],
     versions: [
-      { nodes: [0, 1, 2], state: { data: 'v3', isCommitted: true, isStale: false } },
-      { nodes: [3, 4], state: { data: 'v1', isCommitted: true, isStale: true } },
+      { nodes: [0, 1, 2], state: { excerpt: [{ text: 'v3' }], isCommitted: true, isStale: false } },
+      { nodes: [3, 4], state: { excerpt: [{ text: 'v1' }], isCommitted: true, isStale: true } },
     ],
   });
 });
 
 test("a write that was replayed but never committed doesn't make the committed version stale", () => {
   const tree = treeOf(sessionAt('failures/leader-in-minority', 2067, '1'), -1);
-  expect(tree.detail?.versions).toMatchObject([
-    { nodes: [1, 2, 3], state: { data: '1', isCommitted: true, isStale: false } },
-    { nodes: [0, 4], state: { data: 'minority', isCommitted: false, isStale: false } },
+  expect(tree.rows.find(({ key }) => key === '/a')?.facts.versions).toMatchObject([
+    { nodes: [1, 2, 3], state: { excerpt: [{ text: '1' }], isCommitted: true, isStale: false } },
+    { nodes: [0, 4], state: { excerpt: [{ text: 'minority' }], isCommitted: false, isStale: false } },
   ]);
   expect(outline(tree)).toContain('/a s1 and s5 have “minority”');
 });
 
 test("one server's tree is compared with the leader's", () => {
-  expect(treeOf(partitioned, 3)).toMatchObject({ comparedWith: 's3', differences: 2 });
-  expect(treeOf(partitioned, 0)).toMatchObject({ comparedWith: 's3', differences: 0 });
-  expect(treeOf(partitioned, 2)).toMatchObject({ comparedWith: '', differences: 0 });
+  expect(treeOf(partitioned, 3)).toMatchObject({ comparedWith: 's3', differences: { count: 2 } });
+  expect(treeOf(partitioned, 0)).toMatchObject({ comparedWith: 's3', differences: { count: 0 } });
+  expect(treeOf(partitioned, 2)).toMatchObject({ comparedWith: '', differences: { count: 0 } });
 });
 
 test('a closed znode counts the differences below it, and a pinned path appears even if no server has it', () => {
   const { rows } = treeOf(partitioned, -1, { closed: ['/app'], pinned: ['/gone/child'] });
   expect(rows.map(({ key }) => key)).toEqual(['/', '/app', '/gone', '/gone/child', '/zookeeper']);
   expect(rows[1]).toMatchObject({ isOpen: false, differBelow: 2, children: 5 });
-});
-
-test('thousands of siblings fold by which servers have them, and unfold in batches', () => {
-  const session = sessionAt('basics/first-steps', 900);
-  const create = (prefix: string, count: number): void => {
-    const parts = Array.from({ length: count }, (_, i) => `create /members/${prefix}${String(i).padStart(4, '0')}`);
-    performClick(session, JSON.stringify({ alice: `multi { ${parts.join('; ')} }` }), session.time);
-    moveTo(session, { time: session.time + 50_000 });
-  };
-  create('m', 1500);
-  performClick(session, '{"cut":"s3 > s2"}', session.time);
-  create('n', 5);
-  const folds = (tree: TreeViewModel): number[] => tree.rows.flatMap(({ folded }) => (folded > 0 ? [folded] : []));
-  const tree = treeOf(session, -1);
-  expect(folds(tree)).toEqual([1501, 5]);
-  expect(outline(tree)).toContain('5 znodes missing on s2');
-  const { key } = tree.rows.find(({ folded }) => folded > 5)!;
-  expect(folds(treeOf(session, -1, { unfolded: [key, key] }))).toEqual([1461, 5]);
-  expect(treeOf(session, -1, { pinned: ['/members/m0700'] }).rows.map((row) => row.key)).toContain('/members/m0700');
 });
 
 test('a server that is down has no tree and causes no differences', () => {

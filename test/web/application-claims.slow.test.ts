@@ -155,7 +155,7 @@ test('a paused master’s session drains, and it is fenced out when it resumes',
   ]);
   expect(Math.abs(lanes[1]!.expiries[0]!.at - master!.timeout!.endsAt)).toBeLessThan(20_000);
   expect(
-    JSON.stringify(inspectObject(session.cursor.ensemble, { kind: 'client', node: master!.nodes[0]! }, 0, activeBranch(session).eventLog)),
+    JSON.stringify(inspectObject(session.cursor.ensemble, { kind: 'client', node: master!.nodes[0]! }, activeBranch(session).eventLog)),
   ).toContain('"active"');
 });
 

@@ -6,11 +6,13 @@ import { QUERIES } from '../../web/worker/queries.ts';
 import { inspectSelection } from '../../web/worker/inspect.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import type { Session } from '../../web/worker/session.ts';
+import { describeZnode } from '../../web/worker/znode.ts';
 import { eventOf, NOTHING, sessionAt, stepUntil, treeOf } from './moment.ts';
 import { expectTexts } from '../support/messages.ts';
 
-function detailsOf(session: Session, selection: Selection, selected = 0): InspectorDetails | null {
-  const found = inspectSelection(session, { selection, selected, isFromNarration: false });
+function detailsOf(session: Session, selection: Selection): InspectorDetails | null {
+  if (selection.kind === 'znode') throw new Error('a znode has its own query');
+  const found = inspectSelection(session, { selection, isFromNarration: false });
   return found?.kind === 'details' ? found.details : null;
 }
 
@@ -125,9 +127,8 @@ test('an abandoned session is named by its ID and shows its ephemeral znodes and
 test('a session, a znode, and a message link to each other', () => {
   const session = sessionAt('basics/first-steps', 0);
   stepUntil(session, () => treeOf(session, 2).rows.some(({ facts }) => facts.versions[0]?.state?.owner === 'bob'));
-  const znode = detailsOf(session, { kind: 'znode', path: '/members/bob' }, 2);
-  const owner = rowsOf(znode, 'node')
-    .find(({ key }) => key === 'lives')!
+  const owner = describeZnode(session, '/members/bob', false)
+    .rows.find(({ key }) => key === 'lives')!
     .value.at(-1)!;
   expect(owner.text).toBe('bob');
   const held = detailsOf(session, owner.to as Selection);

@@ -22,7 +22,7 @@ export const ALL: FrameRequest = {
 
 /** Returns the inspector's view of the event at the cursor. */
 export function eventOf(session: Session): Extract<Inspection, { readonly kind: 'event' }> {
-  const found = inspectSelection(session, { selection: { kind: 'event' }, selected: 0, isFromNarration: false });
+  const found = inspectSelection(session, { selection: { kind: 'event' }, isFromNarration: false });
   if (found?.kind !== 'event') throw new Error('no event has happened yet');
   return found;
 }
@@ -33,7 +33,10 @@ export function treeOf(session: Session, node: number, request: Partial<TreeRequ
     node,
     opened: [],
     closed: [],
-    unfolded: [],
+    room: 20,
+    isWide: false,
+    selected: null,
+    matches: [],
     pinned: [],
     ...request,
   });

@@ -73,7 +73,7 @@ test('a real client leaves the stage when its session ends and keeps its identit
 test("a real client's details show its session, server, ephemerals, watches, and last contact", async () => {
   const session = sessionAt(4);
   const { node } = clientNamed(session, FIRST);
-  const found = inspectSelection(session, { selection: { kind: 'client', node }, selected: 0, isFromNarration: false });
+  const found = inspectSelection(session, { selection: { kind: 'client', node }, isFromNarration: false });
   const rows =
     found?.kind === 'details'
       ? found.details.sections.flatMap(({ rows: some }) => some.map((row) => `${row.name}: ${detailRowText(row)}`))

@@ -53,6 +53,6 @@ test('a node restarted after a kill or power loss shows none of its earlier stat
   expect(stage.clients[0]).toMatchObject({ state: 'STARTING', server: -1, pending: 0 });
   expect(logs!.rows[2]!.cells.some(({ applied }) => applied)).toBe(false);
   expect(treeOf(session, 2).rows).toEqual([]);
-  const found = inspectSelection(session, { selection: { kind: 'server', node: 2 }, selected: 0, isFromNarration: false });
+  const found = inspectSelection(session, { selection: { kind: 'server', node: 2 }, isFromNarration: false });
   expect(found).toMatchObject({ kind: 'details', details: { sections: [{ key: 'data' }, { key: 'log' }] } });
 });

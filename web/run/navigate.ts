@@ -1,7 +1,7 @@
 /** Opens pages, panes, and popups. None of this changes the run. */
 import { EMBEDDED } from '../store/embed.ts';
 import type { PaneName } from '../store/panes.ts';
-import { tabGroups, withPaneFirst } from '../store/visible-panes.ts';
+import { showsTreeFirst, tabGroups, withPaneFirst } from '../store/visible-panes.ts';
 import { addressOf, showsRun, type PageName } from '../store/route.ts';
 import type { Popup } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
@@ -34,7 +34,8 @@ export function showPage(page: PageName, id = ''): void {
 export function showPane(pane: PaneName): void {
   update((draft) => {
     const isWithMaximized = tabGroups(getState()).some((tabs) => tabs.includes(pane) && tabs.some((tab) => tab === draft.maximized));
-    draft.maximized = isWithMaximized ? pane : null;
+    const isBesideTree = showsTreeFirst(getState()) && tabGroups(getState()).flat().includes(pane);
+    if (!isBesideTree) draft.maximized = isWithMaximized ? pane : null;
     // On a laptop, Messages takes the room of Znodes.
     const isCovered = pane === 'znodes' && draft.isShort;
     draft.recentPanes = withPaneFirst(draft.recentPanes, pane).filter((each) => !isCovered || each !== 'messages');

@@ -1,4 +1,4 @@
-/** The built-in scenarios that opened at their start up to 0.8, and now have a `begin` just before their subject. */
+/** The built-in scenarios that have a `begin` just before their subject. Those that 0.8 had opened at their start there. */
 import type { RunLink } from '../../src/scenario/link.ts';
 
 const MOVED_OPENINGS: ReadonlySet<string> = new Set([
@@ -19,6 +19,7 @@ const MOVED_OPENINGS: ReadonlySet<string> = new Set([
   'services/barrier',
   'services/configuration',
   'services/group-membership',
+  'services/kafka-tree',
   'services/leader-election',
   'services/local-sessions',
   'services/lock',

@@ -16,6 +16,9 @@ interface QueryOptions<Name extends QueryName> {
   readonly isPartial?: (result: QueryResult<Name>) => boolean;
 }
 
+/** Options for a query that's too costly to repeat with every frame of playback. */
+export const OUTSIDE_FRAMES = { isPartial: (): boolean => false } as const;
+
 interface QueryState<Name extends QueryName> {
   readonly store: Store<{ readonly result?: QueryResult<Name> }>;
   latest: { readonly name: Name; readonly args: QueryArgs<Name>; readonly options: QueryOptions<Name> };

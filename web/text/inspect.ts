@@ -1,4 +1,5 @@
 /** Text of the Inspect tab, apart from the details of the selected object. */
+import { zxidText } from '../../src/base/zxid.ts';
 import type { ChainOrigin } from '../../src/view/causes/causal-chain.ts';
 
 export const INSPECT_TEXT = {
@@ -29,3 +30,30 @@ export const EVENT_ORIGIN_TEXT: Readonly<Record<ChainOrigin, string>> = {
   timeout: "An expected message didn't arrive in time, and no injected fault explains that.",
   earlier: 'The cause is much earlier in the run.',
 };
+
+export const ZNODE_CARD_TEXT = {
+  label: (path: string): string => `Details of ${path}`,
+  close: 'Close the details',
+  version: (version: number): string => `version ${version}`,
+  statusOn: (status: string, names: string): string => `${status} on ${names}`,
+  written: (zxid: number): string => `Written in ${zxidText(zxid)}`,
+  jump: 'Jump to this write on the timeline',
+  beforeRun: 'That write was made before this run began, so it isn’t on the timeline.',
+  down: (names: string, count: number): string => `${names} ${count === 1 ? 'isn’t' : 'aren’t'} running.`,
+  binary: 'binary, in hex',
+  nullData: 'The data is null.',
+  emptyData: 'The data is empty.',
+  showAll: 'Show the whole value',
+  showLess: 'Show less',
+  stat: 'Stat',
+  edits: { set: 'Set', create: 'Add a child', delete: 'Delete' },
+  noClient: 'To edit znodes, add a client to the scenario.',
+  remarks: {
+    base64: 'The prompt can’t express this value as text, so it’s in base64. To type text instead, remove -b.',
+    nullData: '-n keeps the data null. To set a value, remove it and type the value after the path.',
+    tooLong: 'This value is too long for the prompt, so Set can’t fill it in. You can still set a new value in Console.',
+    inexpressible: 'The prompt can’t express this znode’s path.',
+    missing: 'No server has this znode now.',
+    subtree: 'This also deletes every znode below it.',
+  },
+} as const;

@@ -1,4 +1,4 @@
-/** Computes the inspector's details for the selected event, node, message, session, or znode. */
+/** Computes the inspector's details for the selected event, node, message, or session. */
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import { inspectEvent, inspectObject, type Inspection } from '../../src/view/inspector/inspect.ts';
 import { countEntriesUpTo } from '../../src/view/record/event-log.ts';
@@ -11,16 +11,14 @@ import { activeBranch, cursorEvent, type Session } from './session.ts';
 import { eventAt } from './frame.ts';
 
 export interface InspectRequest {
-  readonly selection: Selection;
-  /** The server on which a znode is read. */
-  readonly selected: number;
+  readonly selection: Exclude<Selection, { readonly kind: 'znode' }>;
   /** Whether to show the latest narrated event instead of the one at the cursor, so that the inspector stays readable during playback. */
   readonly isFromNarration: boolean;
 }
 
-export function inspectSelection(session: Session, { selection, selected, isFromNarration }: InspectRequest): Inspection | null {
+export function inspectSelection(session: Session, { selection, isFromNarration }: InspectRequest): Inspection | null {
   if (selection.kind !== 'event') {
-    const details = inspectObject(session.cursor.ensemble, selection, selected, activeBranch(session).eventLog);
+    const details = inspectObject(session.cursor.ensemble, selection, activeBranch(session).eventLog);
     if (details === null) return null;
     return { kind: 'details', details: selection.kind === 'client' ? withClientHistory(session, details) : details };
   }

@@ -26,7 +26,6 @@ import { serverSections, serverDetails } from './server-details.ts';
 import { rowChanges, type RowChange, type DetailSection, type InspectorDetails } from './details.ts';
 import { explainStaleRead } from '../causes/stale-read.ts';
 import { causalSteps, walkCauses, type ChainOrigin } from '../causes/causal-chain.ts';
-import { znodeDetails } from './znode-details.ts';
 import { zxidDetails } from './zxid-details.ts';
 import { latestAt } from '../application/history.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
@@ -64,11 +63,10 @@ export interface PastEvent {
   readonly eventsMax?: number;
 }
 
-/** Builds an object's details; null if it does not exist at the cursor. `selected` is the server whose tree contains the znode. */
+/** Builds an object's details; null if it does not exist at the cursor. */
 export function inspectObject(
   ensemble: Ensemble,
-  selection: Exclude<Selection, { readonly kind: 'event' }>,
-  selected: number,
+  selection: Exclude<Selection, { readonly kind: 'event' | 'znode' }>,
   eventLog: EventLog,
 ): InspectorDetails | null {
   const { hearings } = eventLog;
@@ -92,8 +90,6 @@ export function inspectObject(
       return linkDetails(ensemble, selection.a, selection.b, names);
     case 'zxid':
       return zxidDetails(ensemble, selection.zxid, eventLog);
-    case 'znode':
-      return znodeDetails(ensemble, selected, selection.path);
     default:
       return unreachable(selection);
   }

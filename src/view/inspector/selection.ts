@@ -11,5 +11,4 @@ export type Selection =
   /** A transaction, by its zxid as the page writes it: `1.3`. */
   | { readonly kind: 'zxid'; readonly zxid: string }
   | { readonly kind: 'session'; readonly id: string }
-  /** Znode in the tree of the selected server. */
   | { readonly kind: 'znode'; readonly path: string };

@@ -1,70 +1,105 @@
-/** The inspector's details for a znode: its data, Stat and ACL on one server, and a comparison with the other servers. */
-import { sortedListOf } from '../../zookeeper/server/tree/name-set.ts';
-import { peek } from '../../base/parts.ts';
-import { utf8OfBytes } from '../../base/bytes.ts';
+/** Everything about one znode: each version's value, and its Stat, ACL, owner, watchers, and children on the servers that are up. */
+import { formatCount } from '../../base/english.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
 import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
 import { statRows } from '../../zookeeper/client/zkcli-result.ts';
-import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
-import { findServer, serverView } from '../../ensemble/views.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { isEphemeral, statOf, type Znode } from '../../zookeeper/server/tree/znode.ts';
-import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
+import { groupByKey } from '../logs/collapse.ts';
 import { sessionOwnerName } from '../record/session-owners.ts';
-import {
-  joinWithCommas,
-  detailValue,
-  detailRow,
-  detailSection,
-  makeDetails,
-  type DetailValue,
-  type DetailRow,
-  type InspectorDetails,
-} from './details.ts';
 import { znodeLifetime, redactPasswordHash } from '../stage/znodes.ts';
+import { childPath, firstNames } from '../znodes/order.ts';
+import type { Overlay } from '../znodes/overlay.ts';
+import { textOfPieces, type ValuePiece } from '../znodes/value-diff.ts';
+import { compareValue, escapePieces, excerpt, type ZnodeValue } from '../znodes/values.ts';
+import { znodeVariants } from '../znodes/versions.ts';
+import { collectZnodeFacts, watchingSessions, type ZnodeFacts } from '../znodes/znode-facts.ts';
+import { joinWithCommas, detailValue, detailRow, type DetailValue, type DetailRow } from './details.ts';
 
-const { rows: NAMES, sections: TITLES } = WORDS;
+export interface ShownValue {
+  readonly pieces: readonly ValuePiece[];
+  readonly isBinary: boolean;
+  readonly isShortened: boolean;
+}
+
+export interface ZnodeDetails extends Pick<Overlay, 'servers'> {
+  readonly facts: ZnodeFacts;
+  /** One for each version; null where the znode doesn't exist. */
+  readonly values: readonly (ShownValue | null)[];
+  readonly rows: readonly DetailRow[];
+  /** One for each distinct Stat, beginning with the leader's. */
+  readonly stats: readonly { readonly names: readonly string[]; readonly fields: ReturnType<typeof statRows> }[];
+}
+
+interface Copy {
+  readonly node: number;
+  readonly name: string;
+  readonly znode: Znode;
+}
+
+const { rows: NAMES } = WORDS;
 const CHILDREN_MAX = 40;
+const LONG_VALUE = { length: 4000, context: 120 } as const;
 
-/** Builds a znode's details as server `node` stores it. The comparison appears even if that server lacks the znode. */
-export function znodeDetails(ensemble: Ensemble, node: number, path: string): InspectorDetails | null {
-  const server = findServer(ensemble, node);
-  if (server === undefined) return null;
-  const znode = znodeOn(ensemble, server, path);
-  const acl = znode === null ? null : formatAcl(znode.acl.map(redactPasswordHash));
-  return makeDetails(path, WORDS.znodeAbout(server.name), [
-    detailSection('node', TITLES.node, [
-      detailRow('data', NAMES.data, znode === null ? WORDS.missing : describeData(znode)),
-      znode === null ? null : detailRow('lives', NAMES.lives, lifetimeValues(ensemble, znode)),
-      acl === null ? null : detailRow('access', NAMES.access, acl),
-      ...watcherRows(ensemble, server, path),
-      znode === null || znode.children.length === 0
-        ? null
-        : detailRow('children', NAMES.children, childValues(path, sortedListOf(znode.children))),
-    ]),
-    detailSection(
-      'everywhere',
-      TITLES.everywhere,
-      ensemble.servers.map((other) => detailRow(`on ${other.name}`, other.name, describeDifference(ensemble, other, path, znode))),
-    ),
-    detailSection('stat', TITLES.stat, znode === null ? [] : statRows(statOf(znode)).map(([name, value]) => detailRow(name, name, value))),
-  ]);
+/** Unless `isWhole`, a very long value is cut, and every version after the first shows only the lines that differ. */
+export function znodeDetails(overlay: Overlay, path: string, isWhole: boolean): ZnodeDetails {
+  const { ensemble, servers, shown } = overlay;
+  const variants = znodeVariants(ensemble, overlay.copies, path);
+  const copies = shown.flatMap(({ node, name, refs }) => {
+    const znode = nodeAt(ensemble.world.parts, refs, path);
+    return znode === null ? [] : [{ node, name, znode }];
+  });
+  const first = variants.findIndex(({ znode }) => znode !== null);
+
+  const rows = [
+    ...rowsByServer('lives', copies, (znode) => lifetimeValues(ensemble, znode)),
+    ...rowsByServer('access', copies, ({ acl }) => [detailValue(formatAcl(acl.map(redactPasswordHash)))]),
+    detailRow('watchers', NAMES.watchers, watcherValues(overlay, path)),
+    ...rowsByServer('children', copies, (znode) => childValues(path, znode)),
+  ];
+  return {
+    servers,
+    facts: collectZnodeFacts(overlay, path),
+    values: variants.map(({ znode }, i) => znode && showValue(compareValue(znode, variants), isWhole, i === first)),
+    rows: rows.filter(({ value }) => value.length > 0),
+    stats: groupByKey(copies, ({ znode }) => JSON.stringify(statOf(znode))).map((group) => ({
+      names: namesOf(group),
+      fields: statRows(statOf(group[0].znode)),
+    })),
+  };
 }
 
-function znodeOn(ensemble: Ensemble, { node, refs }: ServerHandle, path: string): Znode | null {
-  return serverView(ensemble, node).power === 'up' ? nodeAt(ensemble.world.parts, refs, path) : null;
+const namesOf = (copies: readonly Copy[]): string[] => copies.toSorted((a, b) => a.node - b.node).map(({ name }) => name);
+
+function showValue({ formatted, isBinary }: ZnodeValue, isWhole: boolean, isFirst: boolean): ShownValue {
+  const lines = isWhole || isFirst ? formatted : differingLines(formatted);
+  const isCut = !isWhole && textOfPieces(lines).length > LONG_VALUE.length;
+  const pieces = isCut ? excerpt(lines, LONG_VALUE.context, LONG_VALUE.length) : lines;
+  return { pieces: escapePieces(pieces, '\n\t'), isBinary, isShortened: textOfPieces(pieces) !== textOfPieces(formatted) };
 }
 
-function describeDifference(ensemble: Ensemble, other: ServerHandle, path: string, here: Znode | null): string {
-  const { power } = serverView(ensemble, other.node);
-  if (power !== 'up') return WORDS.power[power];
-  const there = znodeOn(ensemble, other, path);
-  if (there === null) return WORDS.missing;
-  return there.mzxid === here?.mzxid && there.czxid === here.czxid ? WORDS.sameData : WORDS.otherData(describeData(there), there.version);
+function differingLines(pieces: readonly ValuePiece[]): readonly ValuePiece[] {
+  if (pieces.length === 1) return pieces;
+  return pieces.map(({ text, isMarked }, i) => {
+    if (isMarked || !text.includes('\n')) return { text, isMarked };
+    const endOfLine = i === 0 ? [] : [text.slice(0, text.indexOf('\n'))];
+    const startOfLine = i === pieces.length - 1 ? [] : [text.slice(text.lastIndexOf('\n') + 1)];
+    return { text: [...endOfLine, ...startOfLine].join('\n'), isMarked };
+  });
 }
 
-function describeData({ data }: Znode): string {
-  if (data === null) return WORDS.nullData;
-  return utf8OfBytes(data) || WORDS.emptyData;
+/** Returns one row if the servers agree, and otherwise one for each answer. */
+function rowsByServer(
+  key: 'lives' | 'access' | 'children',
+  copies: readonly Copy[],
+  describe: (znode: Znode) => DetailValue[],
+): DetailRow[] {
+  const groups = groupByKey(copies, ({ znode }) => JSON.stringify(describe(znode)));
+  return groups.map((group) => {
+    const where = groups.length === 1 ? '' : WORDS.onServers(namesOf(group));
+    return detailRow(key + where, NAMES[key] + where, describe(group[0].znode));
+  });
 }
 
 function lifetimeValues(ensemble: Ensemble, znode: Znode): DetailValue[] {
@@ -75,27 +110,16 @@ function lifetimeValues(ensemble: Ensemble, znode: Znode): DetailValue[] {
   return [detailValue(lifetime === 'container' ? WORDS.container : WORDS.ttl(lifetime))];
 }
 
-function childValues(path: string, children: readonly string[]): DetailValue[] {
-  const shown = children
-    .slice(0, CHILDREN_MAX)
-    .map((name) => detailValue(name, { kind: 'znode', path: path === '/' ? `/${name}` : `${path}/${name}` }));
-  return [...joinWithCommas(shown), ...(children.length > CHILDREN_MAX ? [detailValue(`, … (${children.length})`)] : [])];
+function childValues(path: string, { children }: Znode): DetailValue[] {
+  const shown = firstNames(children, CHILDREN_MAX).map((name) => detailValue(name, { kind: 'znode', path: childPath(path, name) }));
+  return [...joinWithCommas(shown), ...(children.length > CHILDREN_MAX ? [detailValue(`, … (${formatCount(children.length)})`)] : [])];
 }
 
-/** Row with the sessions that watch the path at this server. */
-function watcherRows(ensemble: Ensemble, { refs }: ServerHandle, path: string): DetailRow[] {
-  const { parts } = ensemble.world;
-  const { data, child } = peek(parts, refs.watches);
-  const ids = new Set([...(data.byPath.get(path) ?? []), ...(child.byPath.get(path) ?? [])]);
-  const sessions = peek(parts, refs.connections).slots.flatMap((connection) =>
-    connection !== null && ids.has(connection.id) ? [connection.session] : [],
-  );
-  if (sessions.length === 0) return [];
-  return [
-    detailRow(
-      'watchers',
-      NAMES.watchers,
-      joinWithCommas(sessions.map((id) => detailValue(sessionOwnerName(ensemble, id), { kind: 'session', id }))),
+function watcherValues({ ensemble, shown }: Overlay, path: string): DetailValue[] {
+  const watchers = shown.flatMap((server) =>
+    watchingSessions(ensemble, server, path).map((id) =>
+      detailValue(sessionOwnerName(ensemble, id) + WORDS.onServers([server.name]), { kind: 'session', id }),
     ),
-  ];
+  );
+  return joinWithCommas(watchers);
 }

@@ -22,29 +22,9 @@ export function groupByIdenticalTree({ world: { parts } }: Ensemble, servers: re
   });
 }
 
-function isSame(a: Znode | null, b: Znode | null): boolean {
+export function isSameVersion(a: Znode | null, b: Znode | null): boolean {
   if (a === null || b === null) return a === b;
   return a.czxid === b.czxid && a.mzxid === b.mzxid && a.data === b.data && a.aversion === b.aversion;
-}
-
-/**
- * Returns the paths at which any group's tree differs from the first group's. A path is in the chunk with the same index on every server.
- */
-export function differingPaths({ world: { parts } }: Ensemble, [first, ...others]: readonly IdenticalTreeGroup[]): string[] {
-  const found = new Set<string>();
-  for (const [other] of others)
-    for (const [i, chunk] of (first?.[0].refs.chunks ?? []).entries()) {
-      const mine = peek(parts, chunk);
-      const theirs = peek(parts, other.refs.chunks[i] ?? chunk);
-      let shared = 0;
-      mine.forEach((znode, key) => {
-        const copy = theirs.get(key) ?? null;
-        if (copy !== null) shared += 1;
-        if (!isSame(znode, copy)) found.add(key || '/');
-      });
-      if (shared < theirs.size) for (const key of theirs.keys()) if (!mine.has(key)) found.add(key || '/');
-    }
-  return [...found];
 }
 
 /** Returns the distinct states of a znode, starting with the first group's. */
@@ -53,7 +33,7 @@ export function znodeVariants({ world: { parts } }: Ensemble, copies: readonly I
   for (const copy of copies) {
     const znode = nodeAt(parts, copy[0].refs, path);
     const nodes = copy.map(({ node }) => node);
-    const known = versions.find((version) => isSame(version.znode, znode));
+    const known = versions.find((version) => isSameVersion(version.znode, znode));
     if (known === undefined) versions.push({ znode, nodes });
     else known.nodes.push(...nodes);
   }

@@ -1,33 +1,23 @@
-/**
- * The Znodes pane, which overlays the servers' trees. Siblings are folded into one row and subtrees are collapsed until the tree is small,
- * but the znodes on which servers disagree stay in view.
- */
+/** The Znodes pane, which overlays the servers' trees and folds them to fit its room. */
 import { peek } from '../../base/parts.ts';
-import { compareText } from '../../base/text.ts';
-import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
-import { currentServers, serverView } from '../../ensemble/views.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
-import { hasName, listOf, noNames } from '../../zookeeper/server/tree/name-set.ts';
-import { groupByKey } from '../logs/collapse.ts';
-import { outstandingProposals } from '../logs/proposals.ts';
-import { committedUpTo, isCommitted as isAmong } from '../record/commits.ts';
+import { hasName, noNames, type Names } from '../../zookeeper/server/tree/name-set.ts';
+import { nameOf } from '../../zookeeper/server/tree/path.ts';
+import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
-import { findLoggedTxn } from '../record/log-history.ts';
-import { znodeChangesOf } from '../record/znode-changes.ts';
-import { findCurrentLeader } from '../stage/leader.ts';
-import { groupByIdenticalTree, differingPaths, znodeVariants, type IdenticalTreeGroup } from './versions.ts';
-import { DATA_PREVIEW_MAX, collectZnodeFacts, type PendingWrite, type ZnodeFacts } from './znode-facts.ts';
+import { findDifferences, ON_ITS_WAY_US } from './differences.ts';
+import { foldTree, type Branch, type FoldableTree, type FoldingRequest } from './folding.ts';
+import { childPath, firstNames, inTreeOrder, parentPath } from './order.ts';
+import { overlayTrees, type Overlay } from './overlay.ts';
+import { listResults, type ZnodeResults } from './results.ts';
+import { znodeVariants } from './versions.ts';
+import { collectZnodeFacts, type ZnodeFacts } from './znode-facts.ts';
 
-export interface TreeRequest {
+export interface TreeRequest extends FoldingRequest {
   /** Node of the server whose tree is shown; -1 for all servers. */
   readonly node: number;
-  readonly opened: readonly string[];
-  readonly closed: readonly string[];
-  /** Keys of folded rows that the user expanded. Each occurrence of a key reveals one more batch of that row's znodes. */
-  readonly unfolded: readonly string[];
-  /** Paths that stay in view even if no server has them. The first one is described in `detail`. */
-  readonly pinned: readonly string[];
+  readonly selected: string | null;
 }
 
 export interface TreeRow {
@@ -36,210 +26,170 @@ export interface TreeRow {
   /** Key of the parent row; '' for the root. */
   readonly parent: string;
   readonly depth: number;
-  /** The znode, or the first one in the fold. */
+  /** The path from the parent row; '' for a fold. */
+  readonly name: string;
+  /** The first znode along `name` whose other children are in no row; otherwise null. */
+  readonly skipped: string | null;
+  /** A fold has no versions. */
   readonly facts: ZnodeFacts;
   /** Number of siblings in the fold; 0 for a single znode. */
   readonly folded: number;
   readonly children: number;
+  /** The first members of a fold, or the first children of a closed znode. */
+  readonly hiddenNames: readonly string[];
   readonly isOpen: boolean;
-  /** Number of descendants on which servers disagree. */
+  /** Each line after the first shows one version. */
+  readonly lines: number;
+  /** Whether servers disagree, and not just because a write is on its way. */
+  readonly isDiffering: boolean;
+  /** Number of znodes below this one, or in this fold, on which servers disagree. */
   readonly differBelow: number;
 }
 
-export interface TreeViewModel {
-  readonly servers: readonly { readonly node: number; readonly name: string; readonly isUp: boolean }[];
-  /** Name of the server that a single server's tree is compared with; otherwise ''. */
-  readonly comparedWith: string;
+export interface TreeViewModel extends Pick<Overlay, 'servers' | 'comparedWith'> {
+  readonly room: number;
   readonly znodes: number;
-  readonly differences: number;
+  /** A small tree is drawn whole, whatever the room. */
+  readonly isSmall: boolean;
+  readonly differences: ZnodeResults;
   /** In tree order. Empty if no server is up, or if the selected one is down. */
   readonly rows: readonly TreeRow[];
-  /** The first pinned znode, or else the first on which servers disagree. */
-  readonly detail: ZnodeFacts | null;
 }
 
-const SIBLINGS_MAX = 8;
-/** Siblings that are alike fold only if there are more than this. */
-const ALIKE_MAX = 2;
-const UNFOLD_BATCH = 20;
-/** Row counts at which subtrees stop being expanded: ordinary ones, ones where servers differ, and ones that the user opened. */
-const ROWS = { plain: 30, differing: 80, most: 1000 } as const;
-
-interface Overlay {
-  readonly ensemble: Ensemble;
-  readonly request: TreeRequest;
-  readonly isCommitted: (zxid: Zxid) => boolean;
-  readonly copies: readonly IdenticalTreeGroup[];
-  readonly watched: readonly ServerHandle[];
-  readonly differing: ReadonlySet<string>;
-  readonly differBelow: ReadonlyMap<string, number>;
-  readonly pending: ReadonlyMap<string, PendingWrite[]>;
-  /** For each path, the children that differ, have pending writes, are pinned, or lead to such a znode. */
-  readonly notable: ReadonlyMap<string, ReadonlySet<string>>;
+interface RowSource {
+  readonly overlay: Overlay;
+  readonly tree: FoldableTree;
+  readonly lasting: ReadonlySet<string>;
+  /** For each path, the differences at or below it. */
+  readonly differWithin: ReadonlyMap<string, number>;
 }
+
+const SMALL_TREE_MAX = 24;
+const HIDDEN_NAMES_MAX = 12;
+const VERSION_LINES_MAX = 5;
+/** Two values of this length fit in a small tree's name line and caption. */
+const SHORT_VALUE_MAX = 12;
+const CHILDREN_BATCH = 32;
 
 export function treeViewModel(ensemble: Ensemble, eventLog: EventLog, request: TreeRequest): TreeViewModel {
-  const views = currentServers(ensemble).map((server) => ({ server, ...serverView(ensemble, server.node) }));
-  const leader = findCurrentLeader(ensemble);
-  const running = views
-    .filter(({ power }) => power === 'up')
-    .sort((a, b) => +(b.server === leader) - +(a.server === leader) || b.lastProcessedZxid - a.lastProcessedZxid)
-    .map(({ server }) => server);
-  const servers = views.map(({ node, name, power }) => ({ node, name, isUp: power === 'up' }));
-  const watched = request.node === -1 ? running : running.filter(({ node }) => node === request.node);
-  const [first] = watched;
-  if (first === undefined) return { servers, comparedWith: '', znodes: 0, differences: 0, rows: [], detail: null };
-  const others = request.node === -1 ? [] : running.slice(0, 1).filter((server) => server !== first);
-  const overlay = overlayOf(ensemble, eventLog, request, watched, groupByIdenticalTree(ensemble, [...watched, ...others]));
-  const rows = rowsOf(overlay);
-  const detail = request.pinned[0] ?? rows.find(({ facts }) => facts.versions.length > 1)?.facts.path;
-  return {
-    servers,
-    comparedWith: others[0]?.name ?? '',
-    znodes: peek(ensemble.world.parts, first.refs.tree).nodeCount,
-    differences: overlay.differing.size,
-    rows,
-    detail: detail === undefined ? null : factsAt(overlay, detail),
+  const overlay = overlayTrees(ensemble, eventLog, request.node);
+  const { servers, comparedWith, copies, pending } = overlay;
+  const { all, lasting } = findDifferences(ensemble, eventLog.commits, copies);
+  const differences = listResults(all, request.selected);
+  const [first] = overlay.shown;
+  if (first === undefined) return { servers, comparedWith, room: request.room, znodes: 0, isSmall: true, differences, rows: [] };
+
+  const sizeOn = ({ refs }: ServerHandle): number => peek(ensemble.world.parts, refs.tree).nodeCount;
+  const isSmall = copies.every(([server]) => sizeOn(server) <= SMALL_TREE_MAX);
+  const notable = isSmall ? [...all, ...pending.keys()] : [...inTreeOrder(lasting), ...stuckPaths(overlay, eventLog)];
+  const pinned = [request.selected ?? '', ...request.pinned].filter((path) => path.startsWith('/'));
+  const children = listChildren(ensemble, first, [...notable, ...pinned, ...request.matches]);
+  const tree: FoldableTree = {
+    ...children,
+    notable,
+    isPassage: (path) =>
+      !isSmall && children.childCount(path) === 1 && !lasting.has(path) && !nodeAt(ensemble.world.parts, first.refs, path)?.data,
+    linesOf: (path) => 1 + (lasting.has(path) ? countVersionLines(overlay, path, isSmall) : 0),
   };
+
+  const root = foldTree(tree, { ...request, pinned, ...(isSmall && { room: Math.max(request.room, SMALL_TREE_MAX), isWide: true }) });
+  const rows = listRows({ overlay, tree, lasting, differWithin: countWithin(all) }, root, '', 0);
+  return { servers, comparedWith, room: request.room, znodes: sizeOn(first), isSmall, differences, rows };
 }
 
-const parentOf = (path: string): string => path.slice(0, Math.max(1, path.lastIndexOf('/')));
-const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-const childOf = (path: string, name: string): string => (path === '/' ? `/${name}` : `${path}/${name}`);
-
-function overlayOf(
-  ensemble: Ensemble,
-  eventLog: EventLog,
-  request: TreeRequest,
-  watched: readonly ServerHandle[],
-  copies: readonly IdenticalTreeGroup[],
-): Overlay {
-  const differing = differingPaths(ensemble, copies);
-  const pending = pendingWrites(ensemble, request.node);
-  const differBelow = new Map<string, number>();
-  const notable = new Map<string, Set<string>>();
-  for (const path of differing)
-    for (let at = path; at.length > 1; at = parentOf(at)) differBelow.set(parentOf(at), (differBelow.get(parentOf(at)) ?? 0) + 1);
-  for (const path of [...differing, ...pending.keys(), ...request.pinned])
-    for (let at = path; at.length > 1; at = parentOf(at))
-      notable.set(parentOf(at), (notable.get(parentOf(at)) ?? new Set<string>()).add(at));
-  const committed = committedUpTo(eventLog, ensemble.world.events);
-  // Nothing is known about writes from before the run, so they count as committed.
-  const isCommitted = (zxid: Zxid): boolean => isAmong(committed, zxid) || findLoggedTxn(eventLog.logs, zxid) === null;
-  return { ensemble, request, isCommitted, copies, watched, differing: new Set(differing), differBelow, pending, notable };
+/** Returns the paths whose pending writes have waited too long to be merely on their way. */
+function stuckPaths({ ensemble: { world }, pending }: Overlay, { commits: { proposals } }: EventLog): string[] {
+  const from = firstIndexBeyond(proposals.length, (i) => (proposals[i]?.at ?? Infinity) > world.now - ON_ITS_WAY_US);
+  const recent = new Set(proposals.slice(from, countUpToEvent(proposals, world.events)).map(({ txn }) => txn.zxid));
+  const newest = Math.max(0, proposals[countUpToEvent(proposals, world.events) - 1]?.txn.zxid ?? 0);
+  return [...pending].flatMap(([path, writes]) => (writes.some(({ zxid }) => zxid <= newest && !recent.has(zxid)) ? [path] : []));
 }
 
-/** A single server sees only the proposals that it made or has logged. */
-function pendingWrites(ensemble: Ensemble, node: number): Map<string, PendingWrite[]> {
-  const logged = node === -1 ? -1 : serverView(ensemble, node).lastLoggedZxid;
-  const pending = new Map<string, PendingWrite[]>();
-  for (const leader of outstandingProposals(ensemble))
-    for (const { txn } of leader.proposals) {
-      if (node !== -1 && node !== leader.node && !(epochOf(txn.zxid) === epochOf(logged) && txn.zxid <= logged)) continue;
-      for (const { path, text } of znodeChangesOf(txn)) {
-        const writes = pending.get(path) ?? [];
-        writes.push({ zxid: txn.zxid, data: text?.slice(0, DATA_PREVIEW_MAX) ?? null });
-        pending.set(path, writes);
-      }
+/** Lists the children in a server's tree, together with the `added` paths, which it may lack. */
+function listChildren(
+  { world }: Ensemble,
+  { refs }: ServerHandle,
+  added: readonly string[],
+): Pick<FoldableTree, 'childCount' | 'firstChildren'> {
+  const namesBelow = (path: string): Names => nodeAt(world.parts, refs, path)?.children ?? noNames;
+  const absent = new Map<string, Set<string>>();
+  for (const path of added) {
+    for (let at = path; at.length > 1 && !hasName(namesBelow(parentPath(at)), nameOf(at)); at = parentPath(at)) {
+      absent.set(parentPath(at), (absent.get(parentPath(at)) ?? new Set<string>()).add(at));
     }
-  return pending;
-}
-
-function factsAt({ ensemble, copies, pending, watched, isCommitted }: Overlay, path: string): ZnodeFacts {
-  return collectZnodeFacts(ensemble, copies, path, pending.get(path) ?? [], watched, isCommitted);
-}
-
-/** A row of the znode tree that hasn't been marked as expanded or collapsed yet. */
-interface PendingRow {
-  readonly key: string;
-  readonly path: string;
-  readonly folded: number;
-}
-
-/** Opens znodes level by level, so that a tree that is too large loses its deepest levels first. */
-function rowsOf(overlay: Overlay): TreeRow[] {
-  const root = { key: '/', path: '/', folded: 0 };
-  const queue: PendingRow[] = [root];
-  const open = new Map<string, PendingRow[]>();
-  for (const { key, folded } of queue) {
-    if (folded > 0 || queue.length >= rowsAllowed(overlay, key)) continue;
-    const children = entriesBelow(overlay, key);
-    open.set(key, children);
-    queue.push(...children);
   }
-  const rows: TreeRow[] = [];
-  const stack = [{ ...root, parent: '', depth: 0 }];
-  for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
-    const { key, path, folded, parent, depth } = next;
-    const below = open.get(key) ?? [];
-    const children = folded > 0 ? 0 : childCount(overlay, path);
-    const differBelow = overlay.differBelow.get(path) ?? 0;
-    rows.push({ key, parent, depth, facts: factsAt(overlay, path), folded, children, isOpen: below.length > 0, differBelow });
-    stack.push(...below.map((entry) => ({ ...entry, parent: key, depth: depth + 1 })).reverse());
-  }
-  return rows;
+
+  const listed = new Map<string, readonly string[]>();
+  const childCount = (path: string): number => namesBelow(path).length + (absent.get(path)?.size ?? 0);
+  const firstChildren = (path: string, count: number): readonly string[] => {
+    let paths = listed.get(path) ?? [];
+    if (paths.length < Math.min(count, childCount(path))) {
+      const wanted = count + CHILDREN_BATCH;
+      // One more, because /zookeeper moves to the end.
+      const present = firstNames(namesBelow(path), wanted + 1).map((name) => childPath(path, name));
+      paths = inTreeOrder([...present, ...(absent.get(path) ?? [])]).slice(0, wanted);
+      listed.set(path, paths);
+    }
+    return paths.slice(0, count);
+  };
+  return { childCount, firstChildren };
 }
 
-function isPinned({ request }: Overlay, path: string): boolean {
-  return request.pinned.some((pinned) => pinned === path || pinned.startsWith(`${path}/`));
+function countVersionLines({ ensemble, copies }: Overlay, path: string, isSmall: boolean): number {
+  const variants = znodeVariants(ensemble, copies, path);
+  const values = new Set(variants.flatMap(({ znode }) => (znode === null ? [] : [znode.data ?? ''])));
+  const fitsCaption = isSmall && variants.length === 2 && [...values].every(({ length }) => length <= SHORT_VALUE_MAX);
+  return values.size < 2 || fitsCaption ? 0 : Math.min(VERSION_LINES_MAX, variants.length);
 }
 
-function rowsAllowed(overlay: Overlay, path: string): number {
-  const { request, notable } = overlay;
-  if (request.closed.includes(path)) return 0;
-  if (request.opened.includes(path) || request.pinned.some((pinned) => pinned.startsWith(`${path}/`))) return ROWS.most;
-  if (notable.has(path)) return ROWS.differing;
-  return path === '/zookeeper' ? 0 : ROWS.plain;
+function countWithin(paths: ReadonlySet<string>): Map<string, number> {
+  const counts = new Map([['/', paths.size]]);
+  for (const path of paths) for (let at = path; at.length > 1; at = parentPath(at)) counts.set(at, (counts.get(at) ?? 0) + 1);
+  return counts;
 }
 
-function namesBelow({ ensemble, copies: [first] }: Overlay, path: string): typeof noNames {
-  return (first && nodeAt(ensemble.world.parts, first[0].refs, path))?.children ?? noNames;
+function findSkipped(tree: FoldableTree, path: string, parent: string): string | null {
+  let skipped: string | null = null;
+  for (let at = parentPath(path); at !== parent && at !== '/'; at = parentPath(at)) if (tree.childCount(at) > 1) skipped = at;
+  return skipped;
 }
 
-function childCount(overlay: Overlay, path: string): number {
-  const names = namesBelow(overlay, path);
-  const notable = [...(overlay.notable.get(path) ?? [])];
-  return names.length + notable.filter((child) => !hasName(names, nameOf(child))).length;
-}
+function listRows(source: RowSource, { path, branches, shownChildren }: Branch, parent: string, depth: number): TreeRow[] {
+  const { overlay, tree, lasting, differWithin } = source;
+  const facts = collectZnodeFacts(overlay, path);
+  const shown = new Set(shownChildren);
+  const hidden = tree.firstChildren(path, shown.size + HIDDEN_NAMES_MAX).filter((child) => !shown.has(child));
+  const row: TreeRow = {
+    key: path,
+    parent,
+    depth,
+    name: path.slice(parent.length > 1 ? parent.length + 1 : parent.length),
+    skipped: findSkipped(tree, path, parent),
+    facts,
+    folded: 0,
+    children: tree.childCount(path),
+    hiddenNames: hidden.slice(0, HIDDEN_NAMES_MAX).map(nameOf),
+    isOpen: false,
+    lines: tree.linesOf(path),
+    isDiffering: lasting.has(path),
+    differBelow: (differWithin.get(path) ?? 0) - (facts.versions.length > 1 ? 1 : 0),
+  };
+  if (shown.size === 0) return [row];
 
-/** Sequential znodes come last, in the order of their queue, whatever their prefixes. */
-function compareSiblings(a: string, b: string): number {
-  const sequenceOf = (name: string): string => /^\d{10}$/.exec(name.slice(-10))?.[0] ?? '';
-  return compareText(sequenceOf(a), sequenceOf(b)) || compareText(a, b);
-}
-
-/** Works with names, and builds paths only for the rows, because a znode can have tens of thousands of children. */
-function entriesBelow(overlay: Overlay, path: string): PendingRow[] {
-  const notable = new Set([...(overlay.notable.get(path) ?? [])].map(nameOf));
-  const plain = listOf(namesBelow(overlay, path)).filter((name) => !notable.has(name));
-  const single = (name: string): PendingRow => ({ key: childOf(path, name), path: childOf(path, name), folded: 0 });
-  const byPath = (a: PendingRow, b: PendingRow): number =>
-    +(a.path === '/zookeeper') - +(b.path === '/zookeeper') || compareSiblings(a.path, b.path);
-  if (plain.length + notable.size <= SIBLINGS_MAX) return [...plain, ...notable].map(single).sort(byPath);
-  // Znodes with children stay out of the folded row if there are few. With thousands of siblings, only /zookeeper is checked for children.
-  const candidates = plain.length > ROWS.most ? plain.filter((name) => name === 'zookeeper') : plain;
-  const parents = candidates.filter((name) => namesBelow(overlay, childOf(path, name)).length > 0);
-  const kept = parents.length <= SIBLINGS_MAX ? parents : [];
-  const kindOfChild = (name: string): string | null => kindOf(overlay, childOf(path, name));
-  const groups = [
-    { kind: 'same', members: kept.length === 0 ? plain : plain.filter((name) => !kept.includes(name)) },
-    ...groupByKey([...notable], kindOfChild).map((members) => ({ kind: kindOfChild(members[0]), members })),
-  ];
-  const entries = groups.flatMap(({ kind, members }): PendingRow[] => {
-    const key = `${path}//${kind}`;
-    const taken = UNFOLD_BATCH * overlay.request.unfolded.filter((each) => each === key).length;
-    if (members.length <= taken + ALIKE_MAX) return members.map(single);
-    const sorted = taken === 0 ? [members.reduce((a, b) => (compareSiblings(b, a) < 0 ? b : a))] : members.toSorted(compareSiblings);
-    return [...sorted.slice(0, taken).map(single), { key, path: childOf(path, sorted[taken] ?? ''), folded: members.length - taken }];
-  });
-  return [...kept.map(single), ...entries].sort(byPath);
-}
-
-/** Siblings of the same kind can share a fold. */
-function kindOf(overlay: Overlay, path: string): string | null {
-  if (isPinned(overlay, path)) return null;
-  const { ensemble, copies, differing, pending, differBelow } = overlay;
-  const versions = znodeVariants(ensemble, differing.has(path) ? copies : copies.slice(0, 1), path);
-  const holders = versions.map(({ znode, nodes }) => `${znode === null ? '-' : '+'}${nodes.join()}`);
-  return `${holders.join('')} ${+pending.has(path)}${+differBelow.has(path)}`;
+  const fold: TreeRow = {
+    ...row,
+    key: `${path}//`,
+    parent: path,
+    depth: depth + 1,
+    name: '',
+    skipped: null,
+    facts: { path, versions: [], watchers: [], pending: [] },
+    folded: row.children - shown.size,
+    children: 0,
+    lines: 1,
+    isDiffering: false,
+    differBelow: shownChildren.reduce((rest, child) => rest - (differWithin.get(child) ?? 0), row.differBelow),
+  };
+  const below = branches.flatMap((branch) => listRows(source, branch, path, depth + 1));
+  return [{ ...row, isOpen: true, hiddenNames: [] }, ...below, ...(fold.folded > 0 ? [fold] : [])];
 }

@@ -81,8 +81,9 @@ test('each group shows the tab that was opened last, if it still exists', () => 
   ]);
 });
 
-test('a maximized pane leaves only the timeline, and another page hides every pane', () => {
-  expect(visible({ isBroad: true, maximized: 'znodes' })).toEqual(['znodes', 'timeline']);
+test('a maximized pane leaves only the timeline, Znodes also the side pane, and another page hides every pane', () => {
+  expect(visible({ isBroad: true, maximized: 'logs' })).toEqual(['logs', 'timeline']);
+  expect(visible({ isBroad: true, maximized: 'znodes' })).toEqual(['znodes', 'timeline', 'now']);
   expect(visible({ isBroad: true, route: { page: 'docs', id: '' } })).toEqual([]);
 });
 

@@ -10,6 +10,8 @@ interface Props<Id extends string> {
   /** A single tab is shown as a title. */
   readonly tabs: readonly { readonly id: Id; readonly label: string; readonly isBad?: boolean }[];
   readonly value: Id;
+  /** Another tab, which stays mounted behind the selected one. */
+  readonly covered?: { readonly id: Id; readonly content: ReactNode } | undefined;
   readonly onChange: (id: Id) => void;
   /** The last item of the header, such as a button that maximizes the pane. */
   readonly corner: ReactNode;
@@ -19,7 +21,17 @@ interface Props<Id extends string> {
   readonly children: ReactNode;
 }
 
-export function Pane<Id extends string>({ label, tabs, value, onChange, corner, footer, className, children }: Props<Id>): ReactElement {
+export function Pane<Id extends string>({
+  label,
+  tabs,
+  value,
+  covered,
+  onChange,
+  corner,
+  footer,
+  className,
+  children,
+}: Props<Id>): ReactElement {
   const [note, setNote] = useState<HTMLElement | null>(null);
   const [controls, setControls] = useState<HTMLElement | null>(null);
   const slots = useMemo(() => ({ note, controls }), [note, controls]);
@@ -36,7 +48,14 @@ export function Pane<Id extends string>({ label, tabs, value, onChange, corner, 
       {tabs.length > 1 ? (
         <>
           <h2 className="hidden">{label}</h2>
-          <Tabs label={label} tabs={tabs} value={value} onChange={onChange} controls={head}>
+          <Tabs
+            label={label}
+            tabs={tabs}
+            value={value}
+            covered={covered && { ...covered, content: <Slots value={null}>{covered.content}</Slots> }}
+            onChange={onChange}
+            controls={head}
+          >
             {body}
           </Tabs>
         </>

@@ -12,13 +12,15 @@ interface Props<Id extends string> {
   readonly label: string;
   readonly tabs: readonly { readonly id: Id; readonly label: string; readonly isBad?: boolean }[];
   readonly value: Id;
+  /** Another tab, which stays mounted behind the selected one. */
+  readonly covered?: { readonly id: Id; readonly content: ReactNode } | undefined;
   readonly onChange: (id: Id) => void;
   /** Shown in the same row, after the tabs. */
   readonly controls?: ReactNode;
   readonly children: ReactNode;
 }
 
-export function Tabs<Id extends string>({ label, tabs, value, onChange, controls, children }: Props<Id>): ReactElement {
+export function Tabs<Id extends string>({ label, tabs, value, covered, onChange, controls, children }: Props<Id>): ReactElement {
   const last = Math.max(
     TABS_MAX - 1,
     tabs.findIndex(({ id }) => id === value),
@@ -63,9 +65,13 @@ export function Tabs<Id extends string>({ label, tabs, value, onChange, controls
         </div>
         {controls}
       </div>
-      <TabPanel key={value} id={value} className="pane-body">
-        {children}
-      </TabPanel>
+      <div className="ui-tab-panels">
+        {[...(covered === undefined ? [] : [covered]), { id: value, content: children }].map(({ id, content }) => (
+          <TabPanel key={id} id={id} className="pane-body" shouldForceMount>
+            {content}
+          </TabPanel>
+        ))}
+      </div>
     </AriaTabs>
   );
 }

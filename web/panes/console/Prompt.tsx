@@ -34,10 +34,13 @@ const promptStore = createStore<{
 
 const CHOICES_MAX = 12;
 const ANSWER_ROWS = 9;
+/** A longer command is mostly data, and isn't completed. */
+const COMPLETED_LENGTH_MAX = 1000;
+/** For browsers that can't size a field by its content. */
+const CHARACTERS_PER_ROW = 32;
 
-function writeCommand(text: string): void {
+export function writeCommand(text: string): void {
   promptStore.set({ text, error: '', answer: '', back: 0 });
-  document.querySelector<HTMLElement>('.zk-prompt input')?.focus();
 }
 
 export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseClient?: boolean }): ReactElement | null {
@@ -48,10 +51,10 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
   const completion = useCompletion(node, text);
   const errorId = useId();
   if (name === undefined) return null;
-  const onKeyDown = (event: KeyboardEvent): void => {
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>): void => {
     const completed = completion === null ? text : completedText(text, completion);
-    if (event.key === 'ArrowUp' || event.key === 'ArrowDown') void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
-    else if (event.key === 'Enter' && !event.nativeEvent.isComposing) void submit(name);
+    if (asksForHistory(event)) void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
+    else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) void submit(name);
     else if (event.key === 'Tab' && !event.shiftKey && completed !== text) writeCommand(completed);
     else return;
     event.preventDefault();
@@ -80,7 +83,9 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
       </output>
       <div className="text-field">
         {canChooseClient ? <ClientChoice node={node} /> : <b aria-hidden="true">{name}&gt;</b>}
-        <input
+        <textarea
+          className="zk-input"
+          rows={Math.max(text.split('\n').length, Math.ceil(text.length / CHARACTERS_PER_ROW))}
           value={text}
           onChange={(event) => writeCommand(event.target.value)}
           onKeyDown={onKeyDown}
@@ -97,6 +102,12 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
       {sentAt !== null && <PauseAtReply node={node} sentAt={sentAt} />}
     </div>
   );
+}
+
+/** While the user edits a command that takes several lines, Up and Down move between those. */
+function asksForHistory({ key, currentTarget: field }: KeyboardEvent<HTMLTextAreaElement>): boolean {
+  if (key !== 'ArrowUp' && key !== 'ArrowDown') return false;
+  return promptStore.get().back > 0 || field.scrollHeight < 2 * parseFloat(getComputedStyle(field).lineHeight);
 }
 
 function ClientChoice({ node }: { readonly node: number }): ReactElement {
@@ -123,7 +134,8 @@ function ClientChoice({ node }: { readonly node: number }): ReactElement {
 function useCompletion(node: number, text: string): CommandCompletion | null {
   const [known, setKnown] = useState<{ readonly text: string; readonly completion: CommandCompletion } | null>(null);
   useEffect(() => {
-    if (text !== '') void sendQuery('completion', { node, text }).then((completion) => completion && setKnown({ text, completion }));
+    if (text === '' || text.length > COMPLETED_LENGTH_MAX) return;
+    void sendQuery('completion', { node, text }).then((completion) => completion && setKnown({ text, completion }));
   }, [node, text]);
   return known?.text === text && known.completion.words.length > 0 ? known.completion : null;
 }
@@ -186,10 +198,14 @@ interface CommandButtonsProps {
 }
 
 export function CommandButtons({ label, words, before = '', after = '' }: CommandButtonsProps): ReactElement {
+  const choose = (word: string, button: HTMLElement): void => {
+    writeCommand(before + word + after);
+    (button.closest('.zk-prompt, .zk-console') ?? document).querySelector<HTMLElement>('.zk-input')?.focus();
+  };
   return (
     <fieldset className="zk-commands" aria-label={label}>
       {words.map((word) => (
-        <button key={word} type="button" onClick={() => writeCommand(before + word + after)}>
+        <button key={word} type="button" onClick={(event) => choose(word, event.currentTarget)}>
           {word}
         </button>
       ))}

@@ -1,4 +1,4 @@
-/** Details of a server, a client, a session, a znode, a transaction, a link, or a message. */
+/** Details of a server, a client, a session, a transaction, a link, or a message. */
 import type { ReactElement } from 'react';
 import {
   detailRowText,
@@ -43,7 +43,7 @@ function DetailsSection({ section: { key, title, rows, isFolded } }: { readonly 
   );
 }
 
-function Rows({ rows }: { readonly rows: readonly DetailRow[] }): ReactElement {
+export function Rows({ rows }: { readonly rows: readonly DetailRow[] }): ReactElement {
   return (
     <dl className="inspect-facts">
       {rows.map((row) => (

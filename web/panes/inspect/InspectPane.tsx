@@ -6,14 +6,19 @@ import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
 import './inspect.css';
 import { INSPECT_TEXT } from '../../text/inspect.ts';
+import type { InspectRequest } from '../../worker/inspect.ts';
+import { ZnodeCard } from './ZnodeCard.tsx';
 import { EventView } from './EventView.tsx';
 import { DetailsView } from './DetailsView.tsx';
 
 export function InspectPane(): ReactElement {
   const selection = useStore((state) => state.selection);
-  const selected = useStore((state) => state.selected);
+  return selection.kind === 'znode' ? <ZnodeCard /> : <Inspection selection={selection} />;
+}
+
+function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElement {
   const isPlaying = useStore((state) => state.isPlaying);
-  const found = useQuery('inspect', { selection, selected, isFromNarration: isPlaying });
+  const found = useQuery('inspect', { selection, isFromNarration: isPlaying });
   return (
     <div className="inspector">
       <SubjectPicker selection={selection} />

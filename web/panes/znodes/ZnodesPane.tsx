@@ -1,29 +1,31 @@
 /** The Znodes pane: the trees of all servers laid over each other, or one server's tree compared with the leader's. */
-import { useState, type ReactElement } from 'react';
+import { Suspense, useEffect, useRef, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
-import type { TreeViewModel, TreeRow, TreeRequest } from '../../../src/view/znodes/view-model.ts';
+import type { TreeViewModel } from '../../../src/view/znodes/view-model.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
-import { PaneControls, PaneNote } from '../../browser/ui/Pane.tsx';
-import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
+import { PaneControls } from '../../browser/ui/Pane.tsx';
+import { lazyWithPreload } from '../../browser/preloadable.ts';
+import { useSize } from '../../browser/use-size.ts';
 import { stepFocus, useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { visibleMarks } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
+import { hasInspectBesideZnodes, isPaneVisible } from '../../store/visible-panes.ts';
 import { notLoadedText, serverDownText, treeSummaryText, ZNODES_TEXT } from '../../text/znodes.ts';
-import type { ZnodeLayoutMode } from './layout.ts';
-import { ZnodeDetail } from './ZnodeDetail.tsx';
+import { browse, reveal, useBrowsing } from './browsing.ts';
+import { FindField, Matches, Stepper } from './Find.tsx';
+import { measureRoom } from './layout.ts';
 import { ZnodeTree } from './ZnodeTree.tsx';
 import './znodes.css';
 
-type Folding = Pick<TreeRequest, 'opened' | 'closed' | 'unfolded'>;
+const ZnodeCard = lazyWithPreload(async () => (await import('../inspect/ZnodeCard.tsx')).ZnodeCard);
 
 export function ZnodesPane(): ReactElement {
-  const [chosen, setChosen] = useState<ZnodeLayoutMode | null>(null);
-  const [layout, setLayout] = useState<ZnodeLayoutMode>('tree');
-  const [whose, setWhose] = useState(-1);
-  const [folding, setFolding] = useState<Folding>({ opened: [], closed: [], unfolded: [] });
-  // Another scenario may have fewer servers.
+  const { node: whose, opened, closed, find, matches } = useBrowsing();
+  const box = useRef<HTMLDivElement>(null);
+  const size = useSize(box);
+  // The server may have left the ensemble.
   const node = useStore(({ stage }) => (stage.servers.some((server) => server.node === whose) ? whose : -1));
   // The tree's view model arrives later than the ensemble's, so the tree may still be empty when the server is already up.
   const isDown = useStore(({ stage }) =>
@@ -32,33 +34,50 @@ export function ZnodesPane(): ReactElement {
   const highlight = useHighlight();
   const marks = useStore(visibleMarks).flatMap((mark) => (mark.on === 'znode' ? [mark] : []));
   const stepPath = useStore((state) => stepFocus(state)?.path ?? null);
-  const pinned = [highlight.path, ...marks.map(({ path }) => path), stepPath].filter((path) => path !== null);
-  const tree = useQuery('tree', { node, ...folding, pinned }) ?? null;
+  const hasCard = useStore(
+    (state) => state.selection.kind === 'znode' && !hasInspectBesideZnodes(state) && !isPaneVisible(state, 'inspect'),
+  );
+  const selected = highlight.path;
+  useEffect(() => reveal(selected === null ? [] : [selected]), [selected]);
+
+  // During playback, following each step's znode would reshuffle the rows.
+  const isPlaying = useStore((state) => state.isPlaying);
+  const pinned = [...marks.map(({ path }) => path), ...(isPlaying || stepPath === null ? [] : [stepPath])];
+  const answer = useQuery('tree', { node, opened, closed, selected, pinned, matches, ...measureRoom(size) });
+  // The first query is sent before the pane is measured.
+  const tree = answer !== undefined && (answer.room > 0 || answer.isSmall) ? answer : null;
   const name = tree?.servers.find((server) => server.node === node)?.name;
+  const search = { node, text: find.trim(), selected };
   return (
     <>
-      <PaneNote>{tree !== null && treeSummaryText(tree)}</PaneNote>
       <PaneControls>
-        <MenuTrigger>
-          <Button hasMenu>{name ?? ZNODES_TEXT.all}</Button>
-          <ServerMenu servers={tree?.servers ?? []} node={node} onChoose={setWhose} />
-        </MenuTrigger>
-        <SegmentedControl label={ZNODES_TEXT.layout} options={ZNODES_TEXT.layouts} value={chosen ?? layout} onChange={setChosen} />
+        <div className="znode-controls">
+          <span className="znode-count">
+            {search.text === '' ? (
+              tree && <Stepper results={tree.differences} text={treeSummaryText(tree)} />
+            ) : (
+              <Matches request={search} />
+            )}
+          </span>
+          <FindField value={find} request={search} />
+          <MenuTrigger>
+            <Button hasMenu>{name ?? ZNODES_TEXT.all}</Button>
+            <ServerMenu servers={tree?.servers ?? []} node={node} onChoose={(chosen) => browse({ node: chosen })} />
+          </MenuTrigger>
+        </div>
       </PaneControls>
-      {tree?.rows.length === 0 && <p className="znodes-empty">{emptyText(name, isDown)}</p>}
-      {tree !== null && tree.rows.length > 0 && (
-        <ZnodeTree
-          tree={tree}
-          chosen={chosen}
-          onLayout={setLayout}
-          highlight={highlight}
-          stepPath={stepPath}
-          marks={marks}
-          onToggle={(row) => setFolding(toggleRow(folding, row))}
-        />
-      )}
-      {tree !== null && tree.detail !== null && (
-        <ZnodeDetail facts={tree.detail} servers={tree.servers} isSelected={highlight.path !== null} marks={marks} />
+      <div className="znode-box" ref={box}>
+        {tree?.rows.length === 0 && <p className="znodes-empty">{emptyText(name, isDown)}</p>}
+        {tree !== null && tree.rows.length > 0 && (
+          <ZnodeTree tree={tree} size={size} highlight={highlight} stepPath={stepPath} marks={marks} find={search.text} matches={matches} />
+        )}
+      </div>
+      {hasCard && (
+        <div className="znode-drawer">
+          <Suspense fallback={null}>
+            <ZnodeCard />
+          </Suspense>
+        </div>
       )}
     </>
   );
@@ -68,14 +87,6 @@ export function ZnodesPane(): ReactElement {
 function emptyText(name: string | undefined, isDown: boolean): string {
   if (name === undefined) return isDown ? ZNODES_TEXT.allDown : ZNODES_TEXT.notLoaded;
   return isDown ? serverDownText(name) : notLoadedText(name);
-}
-
-/** Closing a znode also refolds its children. */
-function toggleRow({ opened, closed, unfolded }: Folding, { key, folded, isOpen }: TreeRow): Folding {
-  if (folded > 0) return { opened, closed, unfolded: [...unfolded, key] };
-  const without = (paths: readonly string[]): string[] => paths.filter((path) => path !== key);
-  if (!isOpen) return { opened: [...without(opened), key], closed: without(closed), unfolded };
-  return { opened: without(opened), closed: [...closed, key], unfolded: unfolded.filter((fold) => !fold.startsWith(`${key}//`)) };
 }
 
 interface ServerMenuProps extends Pick<TreeViewModel, 'servers'> {

@@ -25,7 +25,9 @@ export function Workbench(): ReactElement | null {
 function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const { id, panes } = group;
   const pane = useStore((state) => selectedTab(panes, state.recentPanes)) ?? 'ensemble';
-  const cards = useStore((state) => cardsBelow(state, group, pane));
+  // Now stays mounted behind a selected znode, so that it keeps its scroll position and its open rows.
+  const coversNow = useStore(({ selection }) => selection.kind === 'znode' && pane === 'inspect' && panes.includes('now'));
+  const cards = useStore((state) => (coversNow ? null : cardsBelow(state, group, pane)));
   if (pane === 'timeline') return <TimelinePane />;
   const tabs = panes.map((each) => ({ id: each, label: PANES[each].title, isBad: each === 'violation' }));
   return (
@@ -34,6 +36,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
       className={`pane-${id}`}
       tabs={tabs}
       value={pane}
+      covered={coversNow ? { id: 'now', content: <Content key="now" pane="now" /> } : undefined}
       onChange={showPane}
       corner={<PaneCornerButton pane={pane} group={group} />}
       footer={cards !== null && <ResultCards shows={cards} />}

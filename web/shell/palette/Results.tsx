@@ -8,16 +8,20 @@ import { PALETTE_TEXT } from '../../text/palette.ts';
 import { labelWords } from './query-words.ts';
 import '../../pages/docs/bundled-pages.ts';
 import { buildPaletteSections } from './sections.ts';
+import { useMatchingPaths } from './znode-commands.ts';
 import { AssumedReleases } from '../../pages/search/AssumedReleases.tsx';
 
 export function PaletteResults({ query }: { readonly query: string }): ReactElement {
   // Read the state only once, so that the list doesn't change while the run plays.
   const [state] = useState(getState);
-  const sections = useMemo(() => buildPaletteSections(state, query), [state, query]);
+  const paths = useMatchingPaths(state, query);
+  const sections = useMemo(() => buildPaletteSections(state, query, paths), [state, query, paths]);
   return (
     <>
       <AssumedReleases query={query} />
       <Menu
+        // Znodes arrive a moment later, and the focus has to move to the new first result.
+        key={paths.length > 0 ? 'with znodes' : 'without'}
         className="palette-results"
         aria-label={PALETTE_TEXT.results}
         autoFocus="first"

@@ -11,6 +11,7 @@ import { SITE_COMMANDS } from './frame-commands.ts';
 import { matchesQueryWords, labelWords } from './query-words.ts';
 import { COMMAND_SOURCES } from './sources.ts';
 import { commandsFromQuery } from './typed-commands.ts';
+import { znodeCommands } from './znode-commands.ts';
 import { openPastedLink, readPastedLink } from '../../pages/search/pasted-link.ts';
 import { PALETTE_TEXT } from '../../text/palette.ts';
 
@@ -26,7 +27,7 @@ export interface PaletteSection {
 }
 
 /** Commands for the run are offered only while it's on the screen, so that nothing changes out of sight. */
-export function buildPaletteSections(state: State, query: string): PaletteSection[] {
+export function buildPaletteSections(state: State, query: string, paths: readonly string[] = []): PaletteSection[] {
   if (readPastedLink(query) !== null) {
     const run = (): void => void openPastedLink(query);
     return [{ group: 'open', commands: [{ group: 'open', label: PALETTE_TEXT.openLink, hint: PALETTE_TEXT.openLinkHint, run }] }];
@@ -34,7 +35,8 @@ export function buildPaletteSections(state: State, query: string): PaletteSectio
   const showsRun = hasRunBar(state) && state.run !== null;
   const commands = [...(showsRun ? COMMAND_SOURCES.flatMap((source) => source(state)) : []), ...FILE_COMMANDS, ...SITE_COMMANDS];
   if (query.trim() === '') return groupIntoSections(GROUPS, commands, SUGGESTIONS_PER_SECTION);
-  const typed = showsRun ? commandsFromQuery(query, state) : [];
+  const znodes = showsRun ? znodeCommands(query, paths) : [];
+  const typed = showsRun ? [...commandsFromQuery(query, state), ...(query.trim().startsWith('/') ? znodes : [])] : [];
   const named = commands.filter(({ label }) => label.toLowerCase() === query.trim().toLowerCase());
   const byLabel = commands.filter(({ label }) => matchesQueryWords(label, query));
   const byHint = commands.filter(({ label, hint = '', keywords = '' }) => matchesQueryWords(`${label} ${hint} ${keywords}`, query));
@@ -43,7 +45,7 @@ export function buildPaletteSections(state: State, query: string): PaletteSectio
   const titled = entries
     .slice(0, 1)
     .filter(({ label }) => label.toLowerCase() === query.trim().toLowerCase() && labelWords(query).length > 1);
-  const found = [...new Set([...typed, ...named, ...titled, ...byLabel, ...byHint, ...entries])];
+  const found = [...new Set([...typed, ...named, ...titled, ...byLabel, ...byHint, ...znodes, ...entries])];
   // The section with the best match comes first, so that Enter runs that match.
   return groupIntoSections([...new Set(found.map(({ group }) => group))], found, RESULTS_MAX);
 }

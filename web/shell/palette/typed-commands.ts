@@ -1,4 +1,4 @@
-/** Commands made from the query itself: a zxid, a path, a time, an event number, an ensemble size, a zkCli command, or a script line. */
+/** Commands made from the query itself: a zxid, a time, an event number, an ensemble size, a zkCli command, or a script line. */
 import { COMMAND_NAMES } from '../../../src/zookeeper/client/zkcli.ts';
 import { SERVERS_MAX, setEnsembleSize } from '../../panes/ensemble/actions.ts';
 import type { State } from '../../store/state.ts';
@@ -18,10 +18,7 @@ export function commandsFromQuery(query: string, state: State): PaletteCommand[]
   const [, amount, unit] = /^(\d{1,6}(?:\.\d+)?) ?(ms|s)$/.exec(text) ?? [];
   const [, event] = /^(?:event |#)(\d{1,9})$/i.exec(text) ?? [];
   const [, verb, value = ''] = /^([a-z][\w-]*): +(\S.*)$/.exec(text) ?? [];
-  if (/^\d+\.\d+$/.test(text))
-    return [{ group: 'go', icon: 'find', label: COMMAND_LABELS.zxid(text), run: () => select('logs', { kind: 'zxid', zxid: text }) }];
-  if (/^\/\S*$/.test(text))
-    return [{ group: 'go', icon: 'find', label: COMMAND_LABELS.znode(text), run: () => select('znodes', { kind: 'znode', path: text }) }];
+  if (/^\d+\.\d+$/.test(text)) return [{ group: 'go', icon: 'find', label: COMMAND_LABELS.zxid(text), run: () => selectZxid(text) }];
   if (amount !== undefined) {
     const time = Math.round(Number(amount) * (unit === 's' ? 1_000_000 : 1000));
     return [{ group: 'go', icon: 'arrow', label: COMMAND_LABELS.goTo(`${amount} ${unit}`), run: () => goToTime(time) }];
@@ -59,9 +56,9 @@ function requestCommands(text: string, { stage, consoleNode }: State): PaletteCo
   }));
 }
 
-function select(pane: 'logs' | 'znodes', selection: Parameters<typeof setSelection>[0]): void {
-  setSelection(selection);
-  showPane(pane);
+function selectZxid(zxid: string): void {
+  setSelection({ kind: 'zxid', zxid });
+  showPane('logs');
 }
 
 async function runLine(verb: string, yaml: string): Promise<void> {

@@ -1,0 +1,86 @@
+// Browsing, comparing, and editing a large tree in the built page.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
+import { eventOf, workbench } from './workbench.ts';
+
+const KAFKA = '#s=services/kafka-tree';
+const STATE = '/brokers/topics/users/partitions/2/state';
+
+const press = (within: Page | Locator, name: string | RegExp): Promise<void> =>
+  within.getByRole('button', { name, exact: true }).first().click();
+const cardOf = (page: Page, path: string): Locator => page.getByRole('group', { name: `Details of ${path}`, exact: true });
+
+suite('browser', findChromium(), (chromium) => {
+  const { open, problems } = workbench(chromium);
+
+  test('the count leads to a stale field, Set changes it, and Undo takes that back', async () => {
+    const page = await open(KAFKA);
+    await press(page, 'Maximize Znodes');
+    await press(page, '2 differ');
+    await press(page, '2 differ: 1/2');
+    const card = cardOf(page, STATE);
+    await card.getByText('stale on s1').waitFor();
+    expect(await card.locator('[data-standing=stale] mark').allTextContents()).toEqual(['0', '3', '[1, 2, 3]']);
+
+    await press(card, 'Set');
+    await card.locator('.zk-input:focus').waitFor();
+    for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) expect(await accessibilityViolations(page, part)).toEqual([]);
+    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.insertText(',"note":"<img src=x> 東京"');
+    await page.keyboard.press('Enter');
+    const note = card.getByText('"note": "<img src=x> 東京"').first();
+    await note.waitFor();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+
+    await card.getByRole('heading').click();
+    await page.keyboard.press('Control+z');
+    await note.waitFor({ state: 'detached' });
+    const event = await eventOf(page);
+    await press(card.locator('[data-standing=stale]'), /^Written in/);
+    await card.getByText('version 0').waitFor();
+    expect(await eventOf(page)).toBeLessThan(event);
+    expect(problems).toEqual([]);
+  });
+
+  test('Find and the palette select a znode by keyboard, and Now keeps its place', async () => {
+    const page = await open(KAFKA, { viewport: { width: 1366, height: 650 } });
+    await page.getByRole('tree').waitFor();
+    const story = page.locator('.now-story');
+    await story.evaluate((box) => void (box.scrollTop = 20));
+
+    await page.getByRole('searchbox', { name: 'Find a znode' }).fill('pay');
+    for (const topic of ['payments', 'payouts']) {
+      await page.keyboard.press('Enter');
+      await cardOf(page, `/brokers/topics/${topic}`).waitFor();
+    }
+    await page.keyboard.press('Escape');
+
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog').getByRole('combobox').pressSequentially('/refu');
+    await page.locator('[role=menuitem][data-focused]', { hasText: '/brokers/topics/refunds' }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('treeitem', { name: /refunds/, selected: true }).waitFor();
+
+    await press(page, 'Close the details');
+    await story.waitFor();
+    expect(await story.evaluate((box) => box.scrollTop)).toBe(20);
+    expect(problems).toEqual([]);
+  });
+
+  test('on a phone, the details are under the tree, where a child is added and deleted', async () => {
+    const page = await open(KAFKA, { viewport: { width: 390, height: 844 } });
+    await page.getByRole('tab', { name: 'Znodes' }).click();
+    await page.getByRole('treeitem', { name: /^brokers/ }).click();
+    await press(page, 'Add a child');
+    await page.locator('.zk-input:focus').pressSequentially('seqid\n');
+    await press(cardOf(page, '/brokers'), 'seqid');
+    await press(cardOf(page, '/brokers/seqid'), 'Delete');
+    await page.locator('.zk-input:focus').press('Enter');
+    await page.getByText(/doesn’t exist on .*s3/).waitFor();
+    expect(problems).toEqual([]);
+  });
+});

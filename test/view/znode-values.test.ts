@@ -1,0 +1,56 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { firstNames, inTreeOrder } from '../../src/view/znodes/order.ts';
+import { markValue, textOfPieces, type ValuePiece } from '../../src/view/znodes/value-diff.ts';
+import { noNames, withName } from '../../src/zookeeper/server/tree/name-set.ts';
+
+const marked = (pieces: readonly ValuePiece[]): string[] => pieces.filter(({ isMarked }) => isMarked).map(({ text }) => text);
+
+test('formatting JSON keeps large numbers, escapes, and repeated keys', () => {
+  const text = '{"id":12345678901234567890,"a":"\\u00e9 \\"[,]","a":[1.0,2e3],"b":{}}';
+  expect(textOfPieces(markValue(text, text).formatted)).toBe(
+    '{\n  "id": 12345678901234567890,\n  "a": "\\u00e9 \\"[,]",\n  "a": [1.0, 2e3],\n  "b": {}\n}',
+  );
+});
+
+test('formatted JSON means the same as the original', () => {
+  fc.assert(
+    fc.property(fc.json(), fc.json(), (text, other) => {
+      expect(JSON.parse(textOfPieces(markValue(text, other).formatted))).toEqual(JSON.parse(text));
+    }),
+  );
+});
+
+test('marking keeps the text, and marks something exactly if two values differ', () => {
+  const value = fc.oneof(
+    fc.json(),
+    fc.string({ unit: fc.constantFrom('a', '1', ' ', '\n', '東', '😀') }),
+    fc.constantFrom('{"a":1}', '{"a": 1}', '{"a":1,"b":2}'),
+  );
+  fc.assert(
+    fc.property(value, value, (a, b) => {
+      expect(textOfPieces(markValue(a, b).raw)).toBe(a);
+      expect(marked([...markValue(a, b).formatted, ...markValue(b, a).formatted]).length > 0).toBe(a !== b);
+    }),
+  );
+});
+
+test.for([
+  ['{"a":1,"b":{"a":2},"c":3}', '{"c":3,"a":1,"b":{"a":1}}', ['2']],
+  ['host=db1 port=5432 mode=rw', 'host=db2 port=5432 mode=ro', ['db1', 'rw']],
+  ['東京,大阪,京都', '東京,京都', ['大阪,']],
+] as const)('only the differing parts of %s are marked', ([text, other, parts]) => {
+  expect(marked(markValue(text, other).formatted)).toEqual(parts);
+});
+
+test('numbers sort by value, and sequential znodes by their place in the queue', () => {
+  const paths = ['/', '/a', '/a/2', '/a/10', '/a/w-0000000001', '/a/r-0000000002', '/a-b', '/zz', '/zookeeper'];
+  expect(inTreeOrder(paths.toReversed())).toEqual(paths);
+
+  let names = noNames;
+  for (let i = 300; i > 0; i--) {
+    names = withName(names, `n${i}`);
+    expect(firstNames(names, 1)).toEqual([`n${i}`]);
+  }
+  expect(firstNames(names, 3)).toEqual(['n1', 'n2', 'n3']);
+});

@@ -1,0 +1,67 @@
+/** Set, Add a child, and Delete. They only fill in the prompt, so an edit is an ordinary request. */
+import { useEffect, useRef, type ReactElement } from 'react';
+import type { ZnodeState } from '../../../src/view/znodes/znode-facts.ts';
+import { Button } from '../../browser/ui/Button.tsx';
+import { sendQuery } from '../../run/controller.ts';
+import { useQuery } from '../../run/use-query.ts';
+import { getState, useStore } from '../../store/store.ts';
+import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';
+import type { EditCommand, ZnodeEdit } from '../../worker/znode.ts';
+import { ConsolePrompt, writeCommand } from '../console/Prompt.tsx';
+
+export interface StartedEdit extends EditCommand {
+  readonly event: number;
+}
+
+interface Props {
+  readonly path: string;
+  /** Undefined if no server has the znode. */
+  readonly state: ZnodeState | undefined;
+  readonly onStart: (edit: StartedEdit) => void;
+}
+
+export function EditButtons({ path, state, onStart }: Props): ReactElement {
+  const hasClient = useStore(({ run, consoleNode }) => run?.nodes.some(({ node }) => node === consoleNode) === true);
+  if (!hasClient) return <p className="muted">{TEXT.noClient}</p>;
+
+  const start = async (edit: ZnodeEdit): Promise<void> => {
+    const command = await sendQuery('znodeEdit', { path, edit });
+    if (command === undefined) return;
+    if (command.text !== null) writeCommand(command.text);
+    onStart({ ...command, event: getState().cursor.event });
+  };
+  // An ephemeral znode can't have children.
+  const isPossible = { set: true, create: state?.owner === null, delete: path !== '/' };
+  return (
+    <div className="znode-card-edits">
+      {(['set', 'create', 'delete'] as const).map((edit) => (
+        <Button key={edit} isDisabled={state === undefined || !isPossible[edit]} onPress={() => void start(edit)}>
+          {TEXT.edits[edit]}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
+export function EditPrompt({ edit }: { readonly edit: StartedEdit }): ReactElement {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const field = box.current?.querySelector<HTMLTextAreaElement>('.zk-input');
+    // What the user types belongs inside a closing quote.
+    const caret = edit.text?.replace(/['"]$/, '').length ?? 0;
+    field?.focus();
+    field?.setSelectionRange(caret, caret);
+  }, [edit]);
+
+  // A success shows in the card itself, but a refusal would go unnoticed.
+  const entries = useQuery('console', { node: useStore((state) => state.consoleNode) })?.entries;
+  const reply = entries?.findLast(({ kind, event }) => (kind === 'failed' || kind === 'answered') && event > edit.event);
+  return (
+    <div className="znode-card-prompt" ref={box}>
+      <output>
+        {reply?.kind === 'failed' ? <span className="error">{reply.lines.join(' ')}</span> : edit.remark && TEXT.remarks[edit.remark]}
+      </output>
+      {edit.text !== null && <ConsolePrompt canChooseClient />}
+    </div>
+  );
+}
