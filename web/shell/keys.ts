@@ -166,7 +166,7 @@ function handlePresenterKey(direction: 1 | -1): boolean {
 /** Focuses the console's prompt as soon as it has loaded. */
 function focusConsole(): void {
   requestAnimationFrame(() => {
-    const input = document.querySelector<HTMLElement>('[data-pane=console] input');
+    const input = document.querySelector<HTMLElement>('[data-pane=console] .zk-input');
     if (input !== null) takeFocus(input);
     else if (isPaneVisible(getState(), 'console')) focusConsole();
   });

@@ -5,7 +5,7 @@ import { useStore } from '../../store/store.ts';
 import { selectedTab, tabGroups } from '../../store/visible-panes.ts';
 import { WORKBENCH_TEXT } from '../../text/page.ts';
 
-const TAB_STOPS = ':is(button, input, a[href], [tabindex]):not([tabindex="-1"], :disabled)';
+const TAB_STOPS = ':is(button, input, textarea, a[href], [tabindex]):not([tabindex="-1"], :disabled)';
 
 function focusPane(pane: PaneName): void {
   const stops = [...document.querySelectorAll<HTMLElement>(`[data-pane="${pane}"] ${TAB_STOPS}`)];
