@@ -97,7 +97,7 @@ function processSettings(world: World, node: number, type: Action['type']): Sett
   const { power, paused } = peek(world.parts, nodeOf(world, node).part);
   if (type === 'pause' || type === 'resume') return [{ key: `pause ${node}`, restore: paused ? null : { type: 'resume', node } }];
   const isRunning = power === 'up' && (isSimulatedClient(world, node) || !isShuttingDown(world, node));
-  const running: Setting = { key: `process ${node}`, restore: isRunning ? { type: 'start', node } : null };
+  const running: Setting = { key: `process ${node}`, restore: isRunning || type === 'restart' ? { type: 'start', node } : null };
   // A pause ends with its process.
   return type === 'start' || type === 'stop' ? [running] : [running, { key: `pause ${node}`, restore: null, isReset: true }];
 }

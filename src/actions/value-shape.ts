@@ -70,6 +70,8 @@ interface NumberShape {
   readonly is: 'whole' | 'counts';
   readonly min: number;
   readonly max: number;
+  /** Set if a size such as 8MB is accepted too, and counted in units of this many bytes. */
+  readonly unitBytes?: number;
 }
 
 interface ChoiceShape {

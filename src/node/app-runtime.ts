@@ -17,6 +17,7 @@ import type { Run } from '../simulation/run-scenario.ts';
 import { advanceSimulation } from '../simulation/simulation.ts';
 import { actionsForLine } from '../actions/line.ts';
 import type { AppSettings } from './app-settings.ts';
+import { specOfServer } from '../ensemble/server-program.ts';
 
 const ELECTION_MAX_US = 60_000_000;
 
@@ -45,7 +46,7 @@ export class AppRuntime extends ProgramRuntime {
     if (run.scenario.lines.length === 0 && run.scenario.document.start !== 'none')
       advanceSimulation(this.simulation, { until: ELECTION_MAX_US, stops: isServing });
     this.traffic = new ClientTraffic(ensemble.world, outside, {
-      frameMax: ensemble.spec.zoo.juteMaxBuffer,
+      frameMaxOf: (server) => specOfServer(ensemble.world, server).zoo.juteMaxBuffer,
       logins,
       freezesPausedApps: false,
       digestHash: ensemble.spec.server.digestHash,

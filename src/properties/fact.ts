@@ -52,7 +52,14 @@ export interface ActiveFaults {
 
 /** Read-only access to the simulated world just after the event being checked. Each `node` argument is a server's process index. */
 export interface WorldReader {
+  /** Has the longest timeouts that any server has had (mixed-settings.ts). */
   readonly spec: EnsembleSpec;
+  /** Has the server's own settings. */
+  readonly specOf: (node: number) => EnsembleSpec;
+  /** The settings of the server that a client is using, newest first. Its handshake may have been answered before a restart. */
+  readonly specsServing: (client: number) => readonly EnsembleSpec[];
+  readonly haveSettingsConflict: () => boolean;
+  readonly hasSmallerBuffer: (node: number) => boolean;
   readonly activeFaults: () => ActiveFaults;
   /** A thread or socket that should have been released by `settledAt`; null for none. */
   readonly leak: (settledAt: number) => ResourceLeak | null;

@@ -10,7 +10,7 @@ const LASTING_DISCONNECTION = 'To keep a client away for a time, use "cut-off"';
 
 /** What to write instead of `for` beside a verb that has nothing to undo. */
 const INSTEAD_OF_FOR = new Map([
-  ['restart', 'To keep a server down for a time, use "stop" or "kill"'],
+  ['upgrade', 'To keep the server down for a time, use "restart"'],
   ['disconnect', LASTING_DISCONNECTION],
   ['close', LASTING_DISCONNECTION],
   ['expire', LASTING_DISCONNECTION],

@@ -9,6 +9,7 @@ import { InputError, nearestName, unknownNameMessage } from './input-error.ts';
 import { guessLineFromText } from './line-error.ts';
 import { isRecord, valueAt, type YamlPath, type ParsedYaml } from './yaml-text.ts';
 import { describeUnusableSetting } from './settings/ensemble-keys.ts';
+import { describeRefusedSetting } from './settings/refused-settings.ts';
 
 type Issue = z.core.$ZodIssue;
 /** A schema issue with its path from the root of the file. */
@@ -121,11 +122,8 @@ function unknownKey(yaml: ParsedYaml, at: YamlPath, key: string, schema: Schema,
   if (misplaced !== null) return misplaced;
   const unusable = at.join() === 'ensemble' ? describeUnusableSetting(key) : null;
   if (unusable !== null) return new InputError(place, unusable);
-  if ((at.at(-1) === 'restart' || at.at(-1) === 'add') && describeUnusableSetting(key) !== null)
-    return new InputError(
-      place,
-      `"${at.at(-1)}" can't change ${key}, because it's the same on all servers for the whole run. It takes only ${joinWithAnd(known)}. Set ${key} under "ensemble", and compare values with "vary"`,
-    );
+  const refusal = describeRefusedSetting(String(at.at(-1)), key);
+  if (refusal !== null) return new InputError(place, refusal);
   const meant = SYNONYMS.get(key) ?? key;
   const home = at.length === 0 ? ['ensemble', 'network'].find((section) => knownKeys(schema, [section]).includes(meant)) : undefined;
   if (home !== undefined) {

@@ -70,7 +70,7 @@ function schemaOf(form: ValueShape): z.ZodMiniType {
     case 'nothing':
       return noValueSchema;
     case 'whole':
-      return integerSchema(form.min, form.max);
+      return integerSchema(form.min, form.max, form.unitBytes);
     case 'counts':
       return z.record(textSchema, integerSchema(form.min, form.max));
     case 'choice':

@@ -72,7 +72,7 @@ test.each([
   ['ensemble: { group.1: [1, 2, 3] }', 'wait: 1s', 'group.1=1:2:3'],
   ['ensemble: { group.1: 1:2:3, weight.4: 0 }', 'wait: 1s', 'weight.4 refers to 4'],
   ['ensemble: { group.1: 1:2:3 }', 'add: s4', 'new quorum groups'],
-  ['', 'restart: { server: s1, tickTime: 1s }', "it's the same on all servers"],
+  ['', 'restart: { server: s1, reconfigEnabled: true }', "it's the same on all servers"],
   ['', 'kill: looking', 'did you mean LOOKING'],
 ])('%s %s is refused', (head, lines, message) => {
   expect(() => open(head, lines)).toThrow(message);

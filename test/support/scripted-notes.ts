@@ -35,8 +35,13 @@ export interface NotedRunOptions extends CheckOptions {
 
 /** Makes a reader of an empty world. `options` replaces single functions. */
 export function readerOf(options: Partial<WorldReader>): WorldReader {
+  const { spec = makeEnsembleSpec() } = options;
   return {
-    spec: makeEnsembleSpec(),
+    spec,
+    specOf: () => spec,
+    specsServing: () => [spec],
+    haveSettingsConflict: () => false,
+    hasSmallerBuffer: () => false,
     activeFaults: () => ({ network: Infinity, nodes: [], delays: Infinity, drainedAt: Infinity }),
     leak: () => null,
     treeDigest: () => null,

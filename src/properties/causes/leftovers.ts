@@ -7,12 +7,13 @@ import { openLinks } from '../../kernel/network-faults.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import { isSeal } from '../../zookeeper/zab/snapshot-file.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 
 export type Leftover = 'old-snapshots' | 'orphaned-watches' | 'old-socket';
 
 /** `hasPurged` says whether a purge has been due since the server's last snapshot. */
-export function findServerLeftover({ world, spec }: Ensemble, node: number, hasPurged: boolean): Leftover | null {
-  if (hasPurged && countSealedSnapshots(world, node) > spec.zoo.snapRetainCount) return 'old-snapshots';
+export function findServerLeftover({ world }: Ensemble, node: number, hasPurged: boolean): Leftover | null {
+  if (hasPurged && countSealedSnapshots(world, node) > specOfServer(world, node).zoo.snapRetainCount) return 'old-snapshots';
   const refs = serverRefsAt(world, node);
   const open = peek(world.parts, refs.connections).slots.map((connection) => connection?.id);
   const { data, child } = peek(world.parts, refs.watches);

@@ -3,7 +3,9 @@ import { formsQuorum } from '../../spec/quorum.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { ClientGhost, ServerGhost } from '../ghost/ghost.ts';
 import { clientFaultHistory, hadRecentFault, serverFaultHistory } from './recent-faults.ts';
-import type { FailureContext } from './server-failures.ts';
+import type { ZooConfig } from '../../ensemble/spec.ts';
+import { specOfNode, type FailureContext } from './server-failures.ts';
+import { shortestTickUs } from './mixed-settings.ts';
 
 export type ServerObligation = 'step-down' | 'leave-leader' | 'read-only' | 'end-read-only' | 'catch-up' | 'snapshot';
 
@@ -22,7 +24,7 @@ export function findOverdueObligation(moment: FailureContext, server: ServerGhos
   if (server.state === 'LOOKING') {
     // A new configuration restarts the election, and with it the wait for read-only mode.
     const since = Math.max(lookingAt, delays, past.reconfigAt);
-    const dueAt = since + Math.max(READ_ONLY_DELAY_US, 1000 * spec.zoo.tickTimeMs) + IMMEDIATE_WORK_LIMIT_US;
+    const dueAt = since + Math.max(READ_ONLY_DELAY_US, 1000 * specOfNode(moment, server.node).zoo.tickTimeMs) + IMMEDIATE_WORK_LIMIT_US;
     return spec.zoo.readOnlyModeEnabled && readOnlyAt === Infinity && at > dueAt ? 'read-only' : null;
   }
   if (servingAt === Infinity) return null;
@@ -36,7 +38,7 @@ export function findOverdueObligation(moment: FailureContext, server: ServerGhos
 }
 
 /** Time by which a server must have noticed that a peer is silent. Packets that a partition held back can restart the timeout once. */
-function silenceDetectionUs({ spec: { zoo } }: FailureContext, ticks: number): number {
+function silenceDetectionUs(zoo: ZooConfig, ticks: number): number {
   return 1000 * zoo.tickTimeMs * (2 * ticks + 2);
 }
 
@@ -45,19 +47,20 @@ function silenceDetectionUs({ spec: { zoo } }: FailureContext, ticks: number): n
  * the quorum for longer (initLimit).
  */
 function hasLongLostQuorum(moment: FailureContext, leader: ServerGhost): boolean {
-  const { past, ghost, spec, at } = moment;
-  const { syncLimit, initLimit } = spec.zoo;
+  const { past, ghost, at } = moment;
+  const { zoo } = specOfNode(moment, leader.node);
+  const { syncLimit, initLimit } = zoo;
   const { servingAt, activeConfig } = serverFaultHistory(past, leader.node);
   // A leader that missed a reconfiguration counts other voters.
   if (past.reconfigAt > -Infinity && activeConfig !== ghost.config.version) return false;
-  if (at <= Math.max(servingAt, ghost.faults.delays, past.reconfigAt) + silenceDetectionUs(moment, syncLimit)) return false;
+  if (at <= Math.max(servingAt, ghost.faults.delays, past.reconfigAt) + silenceDetectionUs(zoo, syncLimit)) return false;
   const supporters = ghost.servers.flatMap((server) => {
     if (server === undefined) return [];
     const { lostAt, gaveUpAt } = serverFaultHistory(past, server.node);
     const hasLaterLeader = server.zabState === 'BROADCAST' && server.currentEpoch > leader.currentEpoch;
     // A leader counts ticks, and it misses those during which it's held up.
     const isRecent = (leftAt: number, ticks: number): boolean =>
-      leftAt > -Infinity && at <= Math.max(leftAt, ghost.faults.delays) + silenceDetectionUs(moment, ticks);
+      leftAt > -Infinity && at <= Math.max(leftAt, ghost.faults.delays) + silenceDetectionUs(zoo, ticks);
     const mayCount = (server.state !== 'LOOKING' && !hasLaterLeader) || isRecent(lostAt, syncLimit) || isRecent(gaveUpAt, initLimit);
     return mayCount ? [server.sid] : [];
   });
@@ -66,12 +69,13 @@ function hasLongLostQuorum(moment: FailureContext, leader: ServerGhost): boolean
 
 /** Whether a learner still serves long after its leader is gone (LIVE-10). */
 function hasLongLostLeader(moment: FailureContext, { node, ackedEpoch }: ServerGhost): boolean {
-  const { past, ghost, spec, at } = moment;
+  const { past, ghost, at } = moment;
+  const { zoo } = specOfNode(moment, node);
   const leader = ghost.epochs.get(ackedEpoch)?.leader;
   if (leader === undefined) return false;
   const { lostAt } = serverFaultHistory(past, leader);
   const { servingAt } = serverFaultHistory(past, node);
-  return lostAt > servingAt && at > Math.max(lostAt, ghost.faults.delays) + silenceDetectionUs(moment, spec.zoo.syncLimit);
+  return lostAt > servingAt && at > Math.max(lostAt, ghost.faults.delays) + silenceDetectionUs(zoo, zoo.syncLimit);
 }
 
 /** Whether a client still considers itself connected long after the server has stopped serving it (CLI-03). */
@@ -111,7 +115,9 @@ const IDLE_EVENTS = { burst: 20_000, perTick: 200 };
  */
 export function isBusyLooping(moment: FailureContext, event: number): boolean {
   const { past, ghost, spec, at } = moment;
-  const ticks = (at - past.lastAt) / (1000 * spec.zoo.tickTimeMs);
+  if (event - past.lastEvent <= IDLE_EVENTS.burst) return false;
+
+  const ticks = (at - past.lastAt) / shortestTickUs(ghost);
   const most = IDLE_EVENTS.burst + IDLE_EVENTS.perTick * ticks * Math.max(ghost.servers.length, ghost.clients.length);
   return event - past.lastEvent > most && spec.mode === 'fine' && !hadRecentFault(moment, ghost.faults.any);
 }

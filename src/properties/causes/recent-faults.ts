@@ -264,7 +264,7 @@ function recordLoggedTxn(past: RecentFaults, { reader, faults }: GhostState, { a
   // A fault may be holding up the previous snapshot.
   const logged = at <= faults.delays ? 0 : (past.logged[node] ?? 0) + 1;
   past.logged[node] = logged;
-  if (logged === 3 * (reader?.spec.zoo.snapCount ?? Infinity) + TXNS_DURING_SNAPSHOT)
+  if (logged === 3 * (reader?.specOf(node).zoo.snapCount ?? Infinity) + TXNS_DURING_SNAPSHOT)
     past.servers[node] = { ...serverFaultHistory(past, node), snapshotDueAt: at };
 }
 
@@ -332,11 +332,13 @@ const messageAndFsyncTimes = new WeakMap<EnsembleSpec, number>();
 
 /** Whether the settings alone can cause timeouts, so that the whole run counts as one long fault. */
 export function canSettingsCauseTimeouts(spec: EnsembleSpec): boolean {
-  const { network, servers, zoo, hardware } = spec;
+  const { network, servers, hardware } = spec;
   if (hardware !== null) return true; // with simulated hardware, load can cause any delay
-  return (
-    network.lossPerMillion > 0 || servers.some(({ isReal }) => isReal === true) || 5 * maxMessageAndFsyncUs(spec) > 1000 * zoo.tickTimeMs
-  );
+  return network.lossPerMillion > 0 || servers.some(({ isReal }) => isReal === true) || isTickTooShort(spec);
+}
+
+export function isTickTooShort(spec: EnsembleSpec): boolean {
+  return 5 * maxMessageAndFsyncUs(spec) > 1000 * spec.zoo.tickTimeMs;
 }
 
 /**

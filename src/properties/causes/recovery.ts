@@ -105,7 +105,9 @@ function observeTimers(recovery: Recovery, { world }: Ensemble): void {
   if (latest !== undefined) recovery.longestTimerUs = Math.max(recovery.longestTimerUs, latest.at - world.now);
 }
 
-function openWindowIfDue(recovery: Recovery, { ghost, live }: CheckState, { world, spec }: Ensemble): void {
+function openWindowIfDue(recovery: Recovery, { ghost, live }: CheckState, ensemble: Ensemble): void {
+  const { world } = ensemble;
+  const { spec } = ghost.reader ?? ensemble;
   const { longestSessionUs, longestTimerUs, since, beganAt } = recovery;
   // A client may take one session timeout to give up its session, and the leader another one to expire it.
   const expiryUs = 2 * longestSessionUs + 1000 * spec.zoo.tickTimeMs;

@@ -15,6 +15,11 @@ export interface FailureContext {
   readonly at: number;
 }
 
+/** Returns the run's specification with a server's own settings. */
+export function specOfNode({ ghost, spec }: FailureContext, node: number): EnsembleSpec {
+  return ghost.reader?.specOf(node) ?? spec;
+}
+
 /**
  * Whether a server had a legitimate reason to stop leading or following. An election may end on outdated votes, so no reason is needed
  * until there is a working leader. After that, it takes a fault, a reconfiguration, or the loss of a server that the role depends on.

@@ -55,6 +55,7 @@ function check({ ghost, counts }: CheckState, note: EventNote, { node }: NoteOri
     case 'refused-to-start':
       counts['I-BOOT'] += 1;
       if (memory.damaged.includes(node)) return null;
+      if (note.why === 'oversized-record' && ghost.reader?.hasSmallerBuffer(node) === true) return null;
       if (ghost.servers[node]?.hasInitialData === true) {
         memory.damaged = [...memory.damaged, node];
         return null;

@@ -19,6 +19,7 @@ import type { NoteOrigin } from '../fact.ts';
 import { sidOfNode } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
 
 type Limit = 'initLimit' | 'syncLimit';
 
@@ -90,7 +91,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
 /** A learner counts toward the quorum for initLimit after it connects, and then for syncLimit after each packet (LIVE-03, LIVE-04). */
 function checkStepDown(check: CheckState, { node, at }: NoteOrigin, { connections, skewed, hasReconfig }: Memory): Finding | null {
   const { ghost } = check;
-  const zoo = ghost.reader?.spec.zoo;
+  const zoo = ghost.reader?.specOf(node).zoo;
   // A reconfiguration needs a second quorum, and servers with edited member lists disagree about the first.
   if (zoo === undefined || hasReconfig || skewed.includes(node)) return null;
   if (ghost.servers.some((server) => (server?.editedVoters ?? null) !== null)) return null;
@@ -123,7 +124,8 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
 }
 
 /** A read may time out after initLimit until the ack of NEWLEADER, and after syncLimit from then on (DISC-03, LIVE-09). */
-function checkReader(check: CheckState, { world: { record }, spec: { zoo } }: Ensemble, input: Item, memory: Memory): Finding | null {
+function checkReader(check: CheckState, { world }: Ensemble, input: Item, memory: Memory): Finding | null {
+  const { record } = world;
   const { node, thread, at } = record;
   if (input.type === 'run')
     memory.connections.push({ node, thread, openedAt: at, sid: null, heardAt: at, stage: 'synchronizing', owed: null });
@@ -134,6 +136,7 @@ function checkReader(check: CheckState, { world: { record }, spec: { zoo } }: En
   if (closed === undefined) return null;
   memory.connections = memory.connections.filter((each) => each !== connection);
   const limit = connection.stage === 'synchronizing' ? 'initLimit' : 'syncLimit';
+  const { zoo } = specOfServer(world, node);
   const isEarly = closed.why === 'read-timeout' && at < connection.heardAt + 1000 * zoo.tickTimeMs * zoo[limit];
   return isEarly ? finding('early-drop', check, connection, limit) : null;
 }
@@ -164,11 +167,13 @@ function recordSent({ node, thread, at }: EventRecord, packet: Item, { connectio
 }
 
 /** Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its pings (BCAST-20). */
-function checkOwedAcks(check: CheckState, { world: { record }, spec: { zoo } }: Ensemble, memory: Memory): Finding | null {
+function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): Finding | null {
+  const { record } = world;
   for (const note of notesOf(record))
     if (note.type === 'handler-closed')
       memory.connections = memory.connections.filter(({ node, sid }) => node !== record.node || sid !== note.sid);
   if (record.input?.type !== 'timeout' || check.ghost.servers[record.node]?.zabState !== 'BROADCAST') return null;
+  const { zoo } = specOfServer(world, record.node);
   const dueSince = record.at - 1000 * zoo.tickTimeMs * zoo.syncLimit;
   const late = memory.connections.find(({ node, owed }) => node === record.node && owed !== null && owed.since < dueSince);
   return late === undefined ? null : finding('late-drop', check, late, 'syncLimit');

@@ -247,7 +247,7 @@ function haveAllJoinedLeader({ servers, config }: GhostState): boolean {
   );
 }
 
-function findExemption({ servers, config }: GhostState): CheckState['live']['excuse'] {
+function findExemption({ servers, config, reader }: GhostState): CheckState['live']['excuse'] {
   const live: number[] = [];
   let refused = 0;
   for (const server of servers) {
@@ -258,6 +258,7 @@ function findExemption({ servers, config }: GhostState): CheckState['live']['exc
   // Servers with different member lists may each have a quorum of their own, or none.
   const lists = new Set(servers.flatMap((server) => (server !== undefined && isLive(server) ? [String(server.editedVoters)] : [])));
   if (lists.size > 1) return 'different-members';
+  if (reader?.haveSettingsConflict() === true) return 'conflicting-settings';
   if (formsQuorum(config.verifier, live)) return null;
   return refused > 0 ? 'refused-to-start' : 'no-quorum';
 }

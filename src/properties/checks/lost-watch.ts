@@ -15,7 +15,7 @@ import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { lastAppliedZxid } from '../ghost/applied-history.ts';
 import { clientFaultsEndAt } from '../ghost/fault-windows.ts';
 import type { ClientGhost } from '../ghost/ghost.ts';
-import { grantedTimeoutMs } from '../reference/sessions.ts';
+import { possibleTimeoutsMs } from '../reference/sessions.ts';
 import { defineInvariant } from '../property.ts';
 import { isWatchSatisfiedBy, type TrackedWatch, type WatchGhost } from '../ghost/watch-registry.ts';
 import { watchMemory } from '../ghost/watch-ghost.ts';
@@ -78,8 +78,8 @@ function checkClient(check: CheckState, node: number, at: number, due: readonly 
 }
 
 /** Whether the connection has outlasted the client's timeout without a fault, so that everything sent by `since` must have arrived. */
-function hasWorkingConnection({ ghost, live }: CheckState, { name, node }: ClientGhost, since: number, at: number): boolean {
+function hasWorkingConnection({ ghost, live }: CheckState, { node }: ClientGhost, since: number, at: number): boolean {
   if (ghost.reader === null || canSettingsCauseTimeouts(ghost.reader.spec)) return false;
-  const timeoutUs = 1000 * (grantedTimeoutMs(ghost, name) ?? Infinity);
+  const timeoutUs = 1000 * Math.max(...(possibleTimeoutsMs(ghost, node) ?? [Infinity]));
   return Math.max(since, clientFaultsEndAt(ghost.faults, node)) + timeoutUs + live.graceUs < at;
 }

@@ -78,6 +78,6 @@ function reportsArriveSince({ faults, reader, servers }: GhostState, client: Cli
   // A deposed leader and its followers serve their clients until they time out.
   if (server.node !== leader && (server.state === 'LEADING' || server.ackedEpoch !== ledEpoch)) return Infinity;
   // A follower whose link has failed leaves within syncLimit ticks, and packets that were held back can restart that timeout once.
-  const { syncLimit, tickTimeMs } = reader.spec.zoo;
+  const { syncLimit, tickTimeMs } = reader.specOf(server.node).zoo;
   return clientFaultsEndAt(faults, client.node) + 2000 * syncLimit * tickTimeMs;
 }

@@ -51,7 +51,7 @@ import {
 import {
   copySessionLifetimes,
   checkSessionLifetime,
-  grantedTimeoutMs,
+  possibleTimeoutsMs,
   makeSessionLifetimes,
   findZnodeOverdueForDeletion,
   findSessionOverdueForExpiry,
@@ -222,8 +222,10 @@ function checkClient(
   if (client === undefined) return null;
   if (note.type === 'client-session') {
     const { timeoutMs } = note;
-    const expectedMs = grantedTimeoutMs(ghost, client) ?? timeoutMs;
-    return timeoutMs === expectedMs ? null : { property: 'I-REF', kind: 'timeout', operands: { client, timeoutMs, expectedMs } };
+    const [expectedMs = timeoutMs, ...earlier] = possibleTimeoutsMs(ghost, node) ?? [];
+    return timeoutMs === expectedMs || earlier.includes(timeoutMs)
+      ? null
+      : { property: 'I-REF', kind: 'timeout', operands: { client, timeoutMs, expectedMs } };
   }
   const watch = checkClientWatches(watches, node, note, (path) =>
     withheld.some((each) => each.path === path && each.session === ghost.clients[node]?.session),

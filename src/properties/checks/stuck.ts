@@ -19,6 +19,8 @@ import type { FaultWindows } from '../ghost/fault-windows.ts';
 import { sidOfNode, type ClientGhost, type ServerGhost } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
+import { haveSettingsConflict } from '../causes/mixed-settings.ts';
 
 type Finding =
   | { readonly property: 'I-STUCK'; readonly kind: 'unanswered'; readonly operands: { readonly client: string; readonly sid: number } }
@@ -65,7 +67,7 @@ function lookPeriodically(check: CheckState, ensemble: Ensemble, waits: Waits): 
   const { now } = ensemble.world;
   if (now < waits.lookAt) return null;
   waits.lookAt = now + LOOK_INTERVAL_US;
-  if (canSettingsCauseTimeouts(ensemble.spec)) return null;
+  if (canSettingsCauseTimeouts(ensemble.spec) || haveSettingsConflict(ensemble)) return null;
   const before = waits.faults === check.ghost.faults ? waits.open : NO_WAITS;
   const open = new Map<number, Wait>();
   waits.faults = check.ghost.faults;
@@ -103,7 +105,7 @@ function checkRequests({ ghost, counts }: CheckState, ensemble: Ensemble, leader
   const working = waiting.length === 0 ? null : findWorkingServers(ghost, ensemble, leader);
   if (working === null) return null;
   // A leader looks for a failed thread of its own every half tick.
-  const limitUs = hangLimitUs(spec) + 500 * spec.zoo.tickTimeMs;
+  const limitUs = hangLimitUs(spec) + 500 * specOfServer(world, leader.node).zoo.tickTimeMs;
   // Behind RequestThrottler, a request also waits for those of other clients.
   const others = limitsRequests(spec) ? ghost.clients.map((client) => client?.lastXid).join() : '';
   for (const client of waiting) {

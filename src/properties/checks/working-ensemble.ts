@@ -37,8 +37,10 @@ import type { NoteOf, NoteOrigin, WorldReader } from '../fact.ts';
 import { committedTree, sidOfNode, type ClientGhost, type GhostState } from '../ghost/ghost.ts';
 import { clientNameOfNode, recipeResultPath } from '../ghost/recipe-ghost.ts';
 import { defineInvariant } from '../property.ts';
-import { grantedTimeoutMs } from '../reference/sessions.ts';
+import { possibleTimeoutsMs } from '../reference/sessions.ts';
 import { isBlocked, isErrorAllowed, isSuccessAllowed, type RecipeCall } from '../reference/recipes.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
+import { shortestTickUs } from '../causes/mixed-settings.ts';
 
 interface Failure<Kind, Operands> {
   readonly property: 'I-WORK';
@@ -103,11 +105,17 @@ function checkPing(ghost: GhostState, fresh: FreshSessions, id: string, at: numb
   const client = ghost.clients[ghost.sessions.get(id)?.client ?? -1];
   const session = client?.session === id ? findFreshSession(fresh, client.node) : undefined;
   if (client === undefined || session === undefined || ghost.reader === null) return null;
-  const quietUs = Math.min(1_000_000, (1000 * (grantedTimeoutMs(ghost, client.name) ?? 0)) / 3);
+  const quietUs = Math.min(1_000_000, (1000 * Math.min(...(possibleTimeoutsMs(ghost, client.node) ?? [0]))) / 3);
   return at < session.answeredAt + quietUs - hangLimitUs(ghost.reader.spec) ? failure('needless-ping', { client: client.name }) : null;
 }
 
-function checkConnection(ghost: GhostState, { spec }: WorldReader, { name }: ClientGhost, note: EventNote, idleUs: number): Finding | null {
+function checkConnection(
+  ghost: GhostState,
+  { spec, specOf }: WorldReader,
+  { name }: ClientGhost,
+  note: EventNote,
+  idleUs: number,
+): Finding | null {
   if (note.type === 'client-expired') return failure('expired', { client: name });
   if (note.type !== 'client-state' && note.type !== 'client-attempt-failed') return null;
   const { why, server } = note;
@@ -117,7 +125,8 @@ function checkConnection(ghost: GhostState, { spec }: WorldReader, { name }: Cli
   if (note.type === 'client-state')
     return why === 'xid-out-of-order' && spec.server.enableEagerACLCheck === true ? null : failure('disconnected', operands);
   const target = ghost.servers[server];
-  const isOpen = target?.up === true && (spec.zoo.leaderServes || target.state !== 'LEADING') && !mayExceedConnectionLimit(spec, name);
+  const isOpen =
+    target?.up === true && (spec.zoo.leaderServes || target.state !== 'LEADING') && !mayExceedConnectionLimit(specOf(server), name);
   const hasWaited = why !== 'connect-timeout' || idleUs > maxHealthyLatencyUs(spec);
   return isOpen && hasWaited ? failure('turned-away', operands) : null;
 }
@@ -184,12 +193,12 @@ function findUnfinishedWork(ghost: GhostState, world: World, fresh: FreshSession
 }
 
 /** Checks for a thread that takes steps forever without achieving anything, so that time never advances and no deadline passes. */
-function checkSpinning({ committed, startsWithData }: GhostState, { world, spec }: Ensemble, fresh: FreshSessions): Finding | null {
+function checkSpinning(ghost: GhostState, { world, spec }: Ensemble, fresh: FreshSessions): Finding | null {
+  const { committed, startsWithData } = ghost;
   const events = world.events - fresh.progress;
   // Reading or sending a large tree takes many events too.
   if (events < SPIN_EVENTS + SPIN_EVENTS_PER_TXN * committed.length || startsWithData) return null;
-  const isSpinning =
-    fresh.quietAt <= fresh.progressAt && world.now - fresh.progressAt < 1000 * spec.zoo.tickTimeMs && spec.hardware === null;
+  const isSpinning = fresh.quietAt <= fresh.progressAt && world.now - fresh.progressAt < shortestTickUs(ghost) && spec.hardware === null;
   fresh.progress = world.events;
   fresh.progressAt = world.now;
   return isSpinning ? failure('spinning', { events }) : null;
@@ -206,7 +215,7 @@ function checkLeftovers(ghost: GhostState, ensemble: Ensemble, fresh: FreshSessi
 function findLeftover(ghost: GhostState, ensemble: Ensemble, fresh: FreshSessions, node: number): Leftover | null {
   const { world, spec } = ensemble;
   if (ghost.servers[node]?.up === true) {
-    const { purgeIntervalMs } = spec.zoo;
+    const { purgeIntervalMs } = specOfServer(world, node).zoo;
     const purgedBy = Math.max(fresh.quietAt, fresh.snapshotAt[node] ?? 0) + 1000 * purgeIntervalMs + maxHealthyLatencyUs(spec);
     return findServerLeftover(ensemble, node, purgeIntervalMs > 0 && world.now > purgedBy);
   }

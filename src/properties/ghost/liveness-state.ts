@@ -18,7 +18,7 @@ export interface LivenessOptions {
 }
 
 /** Reason why an ensemble cannot be expected to serve. */
-export type LivenessExemption = 'no-quorum' | 'refused-to-start' | 'different-members';
+export type LivenessExemption = 'no-quorum' | 'refused-to-start' | 'different-members' | 'conflicting-settings';
 
 export interface LivenessState extends LivenessOptions {
   /** Virtual time at which the last fault ended; -1 while a fault is active. */

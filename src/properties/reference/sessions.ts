@@ -10,6 +10,7 @@ import { firstBroadcastAt } from '../ghost/broadcast-index.ts';
 import type { NoteOrigin } from '../fact.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import type { ReferenceTree } from './tree.ts';
+import { grantedTimeoutMs } from '../causes/mixed-settings.ts';
 
 /** Times are in virtual microseconds. */
 export interface SessionLifetimes {
@@ -150,13 +151,9 @@ export function findSessionOverdueForExpiry(
   return null;
 }
 
-/** The timeout that the client requests, within the servers' limits (CFG-06). Null if the run's settings are unknown. */
-export function grantedTimeoutMs({ reader }: GhostState, client: string): number | null {
-  const requestedMs = reader?.spec.clients.find(({ name }) => name === client)?.sessionTimeoutMs;
+/** The timeouts that a client's server grants it now, and did before each edit. Null if the run's settings are unknown. */
+export function possibleTimeoutsMs({ reader, clients }: GhostState, node: number): number[] | null {
+  const requestedMs = reader?.spec.clients.find(({ name }) => name === clients[node]?.name)?.sessionTimeoutMs;
   if (reader === null || requestedMs === undefined) return null;
-  const { zoo, server } = reader.spec;
-  return Math.min(
-    Math.max(requestedMs, server.minSessionTimeoutMs ?? 2 * zoo.tickTimeMs),
-    server.maxSessionTimeoutMs ?? 20 * zoo.tickTimeMs,
-  );
+  return reader.specsServing(node).map((spec) => grantedTimeoutMs(spec, requestedMs));
 }

@@ -18,6 +18,7 @@ import { canRoundTrip } from '../../kernel/link-path.ts';
 import { strandedClients } from '../../ensemble/names.ts';
 import { scenarioClients, scenarioServers } from '../ensemble-spec.ts';
 import { assert } from '../../base/assert.ts';
+import { hasEditedSettings } from '../../ensemble/server-program.ts';
 
 function clientOfEvent({ document }: Scenario, { clients, world }: Ensemble) {
   return document.clients?.[clients.findIndex(({ node }) => node === world.record.node)];
@@ -43,11 +44,21 @@ export function changedTimeoutWarning(scenario: Scenario, ensemble: Ensemble, gr
   if (client?.timeout === undefined || Math.floor(client.timeout / 1000) === grantedMs) return null;
   const { name, group = name, timeout, entry } = client;
   const advice = grantedMs * 1000 < timeout ? 'Raise maxSessionTimeout (default: 20 ticks)' : 'Lower minSessionTimeout (default: 2 ticks)';
+  const where = hasEditedSettings(ensemble.world) ? 'on every server' : 'under "ensemble"';
   return {
     kind: 'timeout-changed',
-    text: `${group} asked for a session timeout of ${formatDuration(timeout)}, but the server granted ${formatDuration(grantedMs * 1000)}. ${advice} under "ensemble"`,
+    text: `${group} asked for a session timeout of ${formatDuration(timeout)}, but the server granted ${formatDuration(grantedMs * 1000)}. ${advice} ${where}`,
     place: scenario.placeOf(['clients', entry, 'timeout']),
   };
+}
+
+/** Drops the warning about a client's earlier timeout when it gets a new one, since a restart may have changed the limits. */
+export function withoutOldTimeout(warnings: readonly RunWarning[], scenario: Scenario, ensemble: Ensemble): readonly RunWarning[] {
+  const client = warnings.length > 0 && hasEditedSettings(ensemble.world) ? clientOfEvent(scenario, ensemble) : undefined;
+  if (client?.timeout === undefined) return warnings;
+
+  const { line, column } = scenario.placeOf(['clients', client.entry, 'timeout']);
+  return warnings.filter(({ kind, place }) => kind !== 'timeout-changed' || place.line !== line || place.column !== column);
 }
 
 /** A partition with a single group means to cut off everything else. */

@@ -18,6 +18,7 @@ import { isServingCondition } from '../conditions/evaluate-condition.ts';
 import { nodesInCondition, scriptStateOf, type ScriptState } from '../driver.ts';
 import type { ExpectationState } from '../outcome.ts';
 import {
+  withoutOldTimeout,
   canConnect,
   changedTimeoutWarning,
   groupOfEvent,
@@ -40,6 +41,7 @@ import { misreadValues } from './misread-values.ts';
 import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-periods.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
+import { adviseWaitForStop } from './stop-advice.ts';
 
 /** A fault that waits for a matching packet. */
 export interface ArmedRule {
@@ -155,6 +157,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
 function onSession(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble, timeoutMs: number): void {
   const { nodes, record } = ensemble.world;
   if (account.newcomers.length > 0) account.newcomers = account.newcomers.filter(({ name }) => name !== nodes[record.node]?.name);
+  account.warnings = withoutOldTimeout(account.warnings, scenario, ensemble);
   warn(account, changedTimeoutWarning(scenario, ensemble, timeoutMs));
 }
 
@@ -198,7 +201,7 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   const early = checkEarlyFault(scenario, ensemble, account.newcomers, current);
   account.newcomers = early.newcomers;
   warn(account, early.warning);
-  const problem = findIdleLine(ensemble, current, previous?.at === world.now ? previous : null);
+  const problem = findIdleLine(scenario, ensemble, current, previous?.at === world.now ? previous : null);
   if (problem !== null) warn(account, { kind: 'no-effect', text: `"${current.line.text}" ${problem}`, place: current.line.place });
   if (current.line.verb === 'workload') onWorkload(account, current);
   if (current.line.verb === 'workload' && current.line.value.for !== undefined) {
@@ -239,7 +242,7 @@ function sharedDiskWarning({ document, placeOf }: Scenario): RunWarning | null {
 }
 
 /** Says why the line that has just ended did nothing. `before` is the last line that acted, unless time has passed since. */
-function findIdleLine(ensemble: Ensemble, { line, acted }: EnteredLine, before: EnteredLine | null): string | null {
+function findIdleLine(scenario: Scenario, ensemble: Ensemble, { line, acted }: EnteredLine, before: EnteredLine | null): string | null {
   const nodesOf = (notes: readonly ActionNote[]): number[] =>
     affectedNodes(
       ensemble,
@@ -264,7 +267,11 @@ function findIdleLine(ensemble: Ensemble, { line, acted }: EnteredLine, before: 
   const isHit = (node: number): boolean =>
     before.line.verb === 'stop' || before.line.verb === 'pause' ? hit.includes(node) : isInMinority(ensemble, node);
   if (!servers.some(isHit)) return null;
-  return `didn't wait, because it still held right after "${before.line.text}". Wait for the change instead, as in "until: new leader"`;
+  const advice =
+    before.line.verb === 'stop' && condition.is !== 'leader-elected'
+      ? adviseWaitForStop(scenario, ensemble, before.line)
+      : 'Wait for the change instead, as in "until: new leader"';
+  return `didn't wait, because it still held right after "${before.line.text}". ${advice}`;
 }
 
 function onReply(

@@ -1,0 +1,129 @@
+// Rolling restarts that take time and change settings.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { actionToScriptLine } from '../../src/actions/line.ts';
+import { serverContextOf } from '../../src/ensemble/views.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+
+function play(script: readonly string[], head = 'clients: [app]') {
+  const lines = ['until: all serving', ...script].map((line) => `  - { ${line} }\n`).join('');
+  const run = openRun(parseScenario(`name: t\n${head}\nscript:\n${lines}`, 't.yaml'));
+  const { expectations, properties, warnings } = runToEnd(run);
+  const alarms = properties.flatMap(({ violation }) => violation ?? []);
+  const problems = [...expectations.filter(({ ok }) => !ok), ...alarms];
+  return { ensemble: run.ensemble, alarms, problems, warnings: warnings.map(({ text }) => text) };
+}
+
+const roll = (settings: string): string => `repeat: all, do: [{ restart: { server: $it, ${settings} }, for: 20s }, until: all serving]`;
+const CLEAN = { problems: [], warnings: [] };
+
+test('a restart with "for" takes one server down at a time, and starts it with its edits', () => {
+  const result = play(['app: create -e /k', roll('to: 3.9.5'), 'check: no sessions expired']);
+  expect(result).toMatchObject(CLEAN);
+  expect(result.ensemble.world.now).toBeGreaterThan(60_000_000);
+  expect(result.ensemble.servers.map(({ preset }) => preset)).toEqual(['3.9.5', '3.9.5', '3.9.5']);
+});
+
+test.each(['wait: 1s', 'kill: s1', 'pause: s1', 'kill: s1, for: 1s'])(
+  'after "%s", a restart keeps the server down for its time',
+  (line) => {
+    expect(play([line, 'restart: s1, for: 5s', 'wait: 4900ms', 'check: s1 is down', 'until: s1 serving, within: 2s']).problems).toEqual([]);
+  },
+);
+
+test.each(['$it', 's1', 'follower', 'leader'])('the warning about "stop: %s" suggests a line that works', (who) => {
+  const script = (as: string, wait: string) => [
+    'app: create /k',
+    `repeat: all, do: [{ stop: ${who}, for: 20s${as} }, ${wait}until: all serving]`,
+  ];
+  const warning = play(script('', '')).warnings.join();
+  const wait = /rite "(until: \S+ is down)"/.exec(warning)?.[1];
+  expect(play([...script(warning.includes('as: old') ? ', as: old' : '', `${wait}, `), 'check: no sessions expired'])).toMatchObject(CLEAN);
+});
+
+test.each([
+  'tickTime: 500ms',
+  'initLimit: 7, syncLimit: 3',
+  'minSessionTimeout: 5s, maxSessionTimeout: 1min, maxClientCnxns: 9',
+  'jute.maxbuffer: 8MB',
+  'snapCount: 10, snapRetainCount: 5, purgeInterval: 30min, snapshot.trust.empty: true',
+  'autopurge.snapRetainCount: 4, autopurge.purgeInterval: 2',
+])('%s means the same as under "ensemble", stays, and affects only its server', (settings) => {
+  const { ensemble } = play([`restart: { server: s1, ${settings} }`, 'restart: s1']);
+  expect(serverContextOf(ensemble, 0).config).toEqual(serverContextOf(play([], `ensemble: { ${settings} }`).ensemble, 0).config);
+  expect(serverContextOf(ensemble, 1).config).toEqual(serverContextOf(play([]).ensemble, 1).config);
+});
+
+test.each([
+  ['restart: { server: s1, forceSync: no }', 'same on all servers'],
+  ['restart: { server: s1, zookeeper.snapCount: 5 }', 'as "snapCount"'],
+  ['restart: { server: s1, snapSizeLimitInKb: 5 }', "isn't modeled"],
+  ['add: { server: s4, initLimit: 5 }', 'with a "restart"'],
+])('%s is refused with the reason', (line, reason) => {
+  expect(() => play([line])).toThrow(reason);
+});
+
+test('a stored action keeps its trustsEmptySnapshot', () => {
+  const action = parseRecordedAction({ type: 'restart', node: 0, trustsEmptySnapshot: true });
+  expect(actionToScriptLine(action, ['s1'])).toEqual({ restart: { server: 's1', 'snapshot.trust.empty': true } });
+});
+
+test('a large write keeps a follower out until it gets the higher jute.maxbuffer too', () => {
+  const raise = (server: string) => [`restart: { server: ${server}, jute.maxbuffer: 8000000 }`, 'wait: 3s'];
+  const outage = ['until: app is connected', 'app: create /big, size: 3MB, expect: ok', 'wait: 1s', 'check: s1 not serving'];
+  const script = [...raise('s2'), ...raise('s3'), ...outage, ...raise('s1'), 'check: /big exists on all'];
+  expect(play(script, 'clients: [{ name: app, servers: s2, timeout: 30s }]')).toMatchObject(CLEAN);
+});
+
+test('the warning about a session timeout goes away once the limit is high enough', () => {
+  const warningsWith = (limit: string) =>
+    play(['app: create /k', roll(`maxSessionTimeout: ${limit}`), 'until: app is connected'], 'clients: [{ name: app, timeout: 2min }]')
+      .warnings;
+  expect(warningsWith('2min')).toEqual([]);
+  expect(warningsWith('1min')).toEqual([expect.stringMatching(/granted 1min.*on every server/)]);
+});
+
+const SETTINGS = fc.record(
+  {
+    tickTime: fc.constantFrom('100ms', '500ms', '3s', '10s'),
+    initLimit: fc.constantFrom(2, 5, 60),
+    syncLimit: fc.constantFrom(1, 2, 30),
+    minSessionTimeout: fc.constantFrom('1s', '15s'),
+    maxSessionTimeout: fc.constantFrom('20s', '2min'),
+    'jute.maxbuffer': fc.constantFrom(2000, 8_000_000),
+    maxClientCnxns: fc.constantFrom(0, 1),
+    snapCount: fc.constantFrom(4, 1000),
+    snapRetainCount: fc.constantFrom(3, 8),
+    purgeInterval: fc.constantFrom('0s', '2s', '1h'),
+  },
+  { requiredKeys: [] },
+);
+const MEANWHILE = fc.constantFrom(
+  'wait: 1s',
+  'kill: s3, for: 3s',
+  'isolate: s2, for: 40s',
+  'pause: s3, for: 15s',
+  'big: set /k, size: 10KB, async: true',
+);
+
+test('generated rolling changes raise no false alarm', () => {
+  const head = `ensemble: { snapCount: 6, purgeInterval: 5s }
+clients: [{ name: big, address: 10.1.1.1, timeout: 1min }, { name: app, address: 10.1.1.1 }]`;
+  const servers = fc.shuffledSubarray(['s1', 's2', 's3'], { minLength: 1 });
+
+  const property = fc.property(SETTINGS, fc.nat(1023), servers, MEANWHILE, (drawn, mask, names, line) => {
+    const settings = Object.fromEntries(Object.entries(drawn).filter((_, i) => (mask >> i) % 2 === 1));
+    const restarts = names.flatMap((server) => [
+      `restart: ${JSON.stringify({ server, ...settings })}, for: 1s`,
+      'wait: 5s',
+      line,
+      'wait: 20s',
+    ]);
+    const load = 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 80s }';
+    expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual([]);
+  });
+  fc.assert(property, { numRuns: 40, endOnFailure: true });
+});
