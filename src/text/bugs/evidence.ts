@@ -119,8 +119,12 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     on: ['3.6.3', '3.9.4', 'master'],
     note: 'On 3.9.4, the server sometimes refuses to start after the crash instead.',
   },
-  'upgraded-session-ignored': { isInSource: true },
-  'write-waits-for-old-voters': { isInSource: true, note: NEEDS_RECONFIG },
+  'upgraded-session-ignored': { on: ['3.8.0'], isInSource: true, note: 'It took pausing two of four real servers while the client moved.' },
+  'write-waits-for-old-voters': {
+    on: ['3.8.0'],
+    isInSource: true,
+    note: 'Real servers showed it only with delayed acks, and 18 unforced attempts missed it.',
+  },
 };
 
 export interface BugEvidence {
