@@ -45,7 +45,31 @@ export function checkConfigFile(file: ConfigFile, preset: string | null): Config
   if (kind === 'compose') return checkCompose(text, name, preset);
   const mismatch = (kind === null ? undefined : WRONG_KINDS[kind]) ?? whyNoConfig(text, name);
   if (mismatch !== null) return [uncheckedResult(name, mismatch)];
-  return [checkZooCfg(file, parseSettings(file.text, name), preset, { release: preset, sid: null }, [])];
+
+  const settings = parseSettings(file.text, name);
+  if (isDynamicFile(name, settings)) return [checkDynamicFile(file, preset)];
+  return [checkZooCfg(file, settings, preset, { release: preset, sid: null }, [])];
+}
+
+/** A zoo.cfg that has nothing but servers is still a zoo.cfg, which a server would refuse. */
+function isDynamicFile(name: string, settings: readonly RawSetting[]): boolean {
+  const keys = settings.map(({ key }) => key);
+  if (keys.includes('dataDir') || !keys.some((key) => key.startsWith('server.'))) return false;
+  if (/dynamic[^\\/]*$/.test(name)) return true;
+  return !/\.(?:cfg|properties)$/.test(name) && keys.every((key) => /^(?:server\.|group|weight|version$)/.test(key));
+}
+
+/** Stands in for the zoo.cfg that names a dynamic file. */
+const ANY_STATIC_FILE = 'dataDir=data\ninitLimit=10\nsyncLimit=5\nstandaloneEnabled=false\ndynamicConfigFile=members';
+
+function checkDynamicFile({ name, text }: ConfigFile, preset: string | null): ConfigCheck {
+  // Only the file of a proposed configuration has its version inside.
+  const members = name.endsWith('.next') ? text.replace(/^version=.*/m, '') : text;
+  const refusal = findStartupError(ANY_STATIC_FILE, () => members, preset);
+  if (refusal !== null) return refusedResult(name, formatStartupError(refusal));
+
+  const verdict = 'no errors found in this dynamic configuration file. Whether a server starts also depends on its zoo.cfg';
+  return { name, outcome: 'partial', verdict, warnings: [] };
 }
 
 /** A zoo.cfg in UTF-16 is still a zoo.cfg, although a real server can't read it. */

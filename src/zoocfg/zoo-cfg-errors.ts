@@ -157,7 +157,7 @@ function numberOf(values: Values, key: string, usual: number): number {
 }
 
 /** Reads the dynamic configuration file. If its path does not exist, a file of that name next to the zoo.cfg is used. */
-function dynamicProperties(name: string, readFile: (name: string) => string | null): Property[] {
+export function dynamicProperties(name: string, readFile: (name: string) => string | null): Property[] {
   const text = readFile(name) ?? readFile(name.replace(/^.*[\\/]/, ''));
   if (text === null) throw illegalArgument(`${name} (No such file or directory)`);
   const properties = loadProperties(text);

@@ -5,6 +5,7 @@ import { formatReportAsMarkdown } from '../../src/serverlog/markdown.ts';
 import { adviceForEvent, formatLogEvent, type IncidentReport } from '../../src/serverlog/report.ts';
 import { LOG_RULES } from '../../src/serverlog/rules/match.ts';
 import { FROZEN, logLine, reportOn, sample, SAMPLES } from './read.ts';
+import { zablab } from '../support/command-line.ts';
 
 /** Everything that the report tells the user. */
 const textOf = (report: IncidentReport): string =>
@@ -169,4 +170,14 @@ test('a count covers only the server and the file that its title names', () => {
   expect(others.find(({ id }) => id === 'no-epoch-file')?.count).toBe(1);
   const refusal = (host: number): string => logLine(host, 1, 'WARN', `Too many connections from /192.0.2.${host} - max is 60`);
   expect(textOf(reportOn([refusal(1) + refusal(1) + refusal(2)]))).toContain('2 times, and 1 similar entry');
+});
+
+test.each([
+  [' (has a later activated configuration)', 'turns away a follower'],
+  [', leader summary: 1 (current epoch), 5 (last zxid)', "can't lead"],
+])('"Follower is ahead of the leader%s" means that the leader %s', async (detail, title) => {
+  const stdin = `2020-03-01 11:07:03,081 [myid:3] - ERROR [LearnerHandler-/192.0.2.1:40000:LearnerHandler@719] - Unexpected exception
+java.io.IOException: Follower is ahead of the leader${detail}
+`;
+  expect((await zablab(['logs', '-'], { stdin })).out).toContain(`root cause: s3 ${title}`);
 });

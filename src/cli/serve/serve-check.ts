@@ -2,13 +2,14 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
-import { checkConfigFile, type ConfigCheck } from '../../zoocfg/check.ts';
+import { checkConfigFile, type ConfigCheck, type ConfigFile } from '../../zoocfg/check.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { parseRunOptions } from '../io/run-options.ts';
 import { readFileWithLimit } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { relativeFileReader, decodeLatin1 } from './zoo-cfg-file.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { withMemberWarnings } from '../../zoocfg/member-lists.ts';
 
 export interface ConfigCheckFlags {
   readonly check?: readonly string[];
@@ -18,7 +19,11 @@ export interface ConfigCheckFlags {
 
 export function checkConfigFiles({ check: files = [], preset: named, quiet }: ConfigCheckFlags, terminal: Terminal): ExitCode {
   const { preset = null } = parseRunOptions(named === undefined ? {} : { preset: named }, null);
-  const results = files.flatMap((file) => checkFile(file, preset));
+  const read = files.map((file) => checkFile(file, preset));
+  const results = withMemberWarnings(
+    read.flatMap(({ checks }) => checks),
+    read.flatMap(({ file }) => file ?? []),
+  );
   if (quiet !== true) warnOfAssumedReleases(terminal, named);
   for (const { name, outcome, verdict } of results) {
     const line = escapeControlChars(`${name}: ${verdict}`);
@@ -31,13 +36,14 @@ export function checkConfigFiles({ check: files = [], preset: named, quiet }: Co
   return results.some(({ outcome }) => outcome === 'refused') ? EXIT_CODE.failed : EXIT_CODE.ok;
 }
 
-function checkFile(name: string, preset: string | null): ConfigCheck[] {
+function checkFile(name: string, preset: string | null): { readonly file: ConfigFile | null; readonly checks: ConfigCheck[] } {
   const hasDirectory = (path: string): boolean => existsSync(resolve(dirname(name), path));
   try {
-    return checkConfigFile({ name, text: decodeLatin1(readFileWithLimit(name)), readFile: relativeFileReader(name), hasDirectory }, preset);
+    const file = { name, text: decodeLatin1(readFileWithLimit(name)), readFile: relativeFileReader(name), hasDirectory };
+    return { file, checks: checkConfigFile(file, preset) };
   } catch (error) {
     if (!(error instanceof Error && 'syscall' in error)) throw error;
     const verdict = `refused: it cannot be read (${'code' in error ? String(error.code) : error.message})`;
-    return [{ name, outcome: 'refused', verdict, warnings: [] }];
+    return { file: null, checks: [{ name, outcome: 'refused', verdict, warnings: [] }] };
   }
 }
