@@ -15,6 +15,7 @@ import type { Flow, InFlight, LinkEnd, LinkPart, Side } from './network-state.ts
 import { scheduleLink } from './schedule.ts';
 import { wakeConnectingThread, wakeReader, wakeWriters } from './wake.ts';
 import type { World } from './world.ts';
+import { nextRetransmissionAt } from './backoff.ts';
 
 /** Microseconds until a SYN is first retransmitted; the wait doubles each time. */
 export const SYN_RETRY_US = 1_000_000;
@@ -94,7 +95,7 @@ function closeSide(world: World, link: LinkPart, side: Side, state: 'closed' | '
   if (isKnown && outward.end === null) {
     const held = !canDeliverOn(world, link, side);
     const when = Math.max(outward.lastAt, lastArrival(outward), world.now + reliableDelayOf(world, link, side, END_DRAW));
-    outward.end = { how: 'eof', at: held ? Infinity : when, cause: world.record.id, held };
+    outward.end = { how: 'eof', sentAt: world.now, at: held ? Infinity : when, cause: world.record.id, held };
     wakeReader(world, link, other);
     // Unread and later packets reach a closed socket, which answers with a reset.
     if (first !== null && first.at !== Infinity && !held) {
@@ -172,8 +173,8 @@ export function resetStaleSide(world: World, slot: Ref<LinkPart>, side: Side): v
 
 /** Schedules the reset that answers this side's retransmissions to a machine that does not know the connection. */
 export function resetLater(world: World, link: LinkPart, side: Side): void {
-  const delay = world.config.network.retransmitUs + reliableDelayOf(world, link, otherSide(side), RESET_DRAW);
-  resetSide(world, link, side, world.now + delay, true);
+  const delay = reliableDelayOf(world, link, otherSide(side), RESET_DRAW);
+  resetSide(world, link, side, nextRetransmissionAt(world, link, side) + delay, true);
 }
 
 /** Starts the timers after which a side gives up: keepalive, and retransmission if some of its packets are unacknowledged. */

@@ -1,5 +1,4 @@
 /** Turns schema errors into one InputError, which names the field, quotes the value, and gives an example. */
-import { joinWithAnd } from '../base/english.ts';
 import { closestMatch } from '../base/text.ts';
 import type * as z from 'zod/mini';
 import { isConditionText } from './modifier-error.ts';

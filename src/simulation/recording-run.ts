@@ -12,7 +12,7 @@ import type { RunMonitor, Simulation } from './simulation.ts';
 import { isRecordingFile } from './recording-format.ts';
 import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
-import { hasLegacyCurator, predatesCorrections } from '../base/version.ts';
+import { predatesBackoff, hasLegacyCurator, predatesCorrections } from '../base/version.ts';
 
 /** Arguments for `openRun`. */
 export interface RunArguments {
@@ -55,6 +55,7 @@ export function runArgumentsFromHeader(head: RecordingHeader): RunArguments {
       // Before 0.4, only the gateway knew jute.maxbuffer, so those recordings may have requests of any length.
       zoo: /^0\.[0-3]\./.test(head.version) ? { juteMaxBuffer: Infinity, ...zoo } : zoo,
       server: { ...withHash(server), matchesRelease },
+      ...(predatesBackoff(head.version) && { oldVersion: head.version }),
       apps: head.apps ?? [],
       runsApps: head.runsApps === true,
       hasSimulatedTiming: head.hasSimulatedTiming === true,

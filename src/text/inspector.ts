@@ -79,6 +79,7 @@ export const INSPECTOR_TEXT = {
   notSynced: 'not fsynced yet',
 
   sections: {
+    settings: 'Changed settings',
     role: 'Role',
     data: 'Data',
     log: 'Log, newest first',

@@ -7,6 +7,10 @@ import { serverContextOf } from '../../src/ensemble/views.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { repeats } from '../support/sample.ts';
+import { runText } from '../support/run-text.ts';
+import { serverDetails } from '../../src/view/inspector/server-details.ts';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
 
 function play(script: readonly string[], head = 'clients: [app]') {
   const lines = ['until: all serving', ...script].map((line) => `  - { ${line} }\n`).join('');
@@ -86,6 +90,48 @@ test('the warning about a session timeout goes away once the limit is high enoug
   expect(warningsWith('1min')).toEqual([expect.stringMatching(/granted 1min.*on every server/)]);
 });
 
+test('each server grants a session timeout within its own limits', () => {
+  const head = 'clients: [{ name: a, servers: s1, timeout: 20s }, { name: b, servers: s2, timeout: 20s }]';
+  const { problems, warnings } = play(['restart: { server: s1, maxSessionTimeout: 8s }', 'wait: 5s'], head);
+  expect([...problems, ...warnings]).toEqual([expect.stringMatching(/^a asked .* granted 8s/)]);
+});
+
+test("a follower with a much shorter tick than its leader's times out between pings", () => {
+  const { result, notes } = runText('', ['until: all serving', 'restart: { server: s1, tickTime: 100ms }'], { untilUs: 20_200_000 });
+  expect(result.violation).toBeNull();
+  expect(notes.filter((note) => note.type === 'left-role' && note.why === 'leader-silent')).toHaveLength(20);
+});
+
+test('Inspect lists the settings that a restart has changed', () => {
+  const { ensemble } = play(['restart: { server: s1, initLimit: 30, syncLimit: 5 }']);
+  const shown = (node: number) => JSON.stringify(serverDetails(ensemble, node, makeNameLookup(ensemble)));
+  expect(shown(0)).toMatch(/Changed settings.*initLimit.*"30"/);
+  expect(shown(1)).not.toContain('Changed settings');
+});
+
+const OLD_FOLLOWER = 'preset: 3.5.4\nclients: [{ name: app, servers: s3 }]';
+const DOWNGRADE = ['restart: { server: s1, to: 3.4.13 }', 'until: all serving'];
+
+test.each([
+  ['create -c /a', 'createContainer'],
+  ['create2 /a', 'create2'],
+  ['create /a', null],
+])('a 3.4 server that meets "%s" in its log or from its leader warns of %s', (command, kind) => {
+  const write = [`app: ${command}`, 'wait: 1s'];
+  const expected = kind === null ? [] : [expect.stringContaining(`3.4.13 server can't read a ${kind} transaction`)];
+  expect(play([...write, ...DOWNGRADE], OLD_FOLLOWER).warnings).toEqual(expected);
+  expect(play([...DOWNGRADE, ...write], OLD_FOLLOWER).warnings).toEqual(expected);
+});
+
+test.each([
+  ['servers: 1, observers: 1', 'wait: 1s', 'standaloneEnabled: false'],
+  ['servers: 2', 'restart: { server: all, voters: s1, observers: s2 }', 'standaloneEnabled: false'],
+  ['servers: 3', 'restart: { server: s1, maxSessionTimeout: 3s }', 'above its maxSessionTimeout'],
+  ['servers: 1, observers: 1, standaloneEnabled: false', 'wait: 1s', null],
+])('with %s and %s, a configuration that ZooKeeper refuses gets a warning', (ensemble, line, advice) => {
+  expect(play([line], `ensemble: { ${ensemble} }`).warnings).toEqual(advice === null ? [] : [expect.stringContaining(advice)]);
+});
+
 const SETTINGS = fc.record(
   {
     tickTime: fc.constantFrom('100ms', '500ms', '3s', '10s'),
@@ -125,5 +171,5 @@ clients: [{ name: big, address: 10.1.1.1, timeout: 1min }, { name: app, address:
     const load = 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 80s }';
     expect(play(['app: create /k', load, ...restarts, 'wait: 25s', 'calm: all', 'wait: 200s'], head).alarms).toEqual([]);
   });
-  fc.assert(property, { numRuns: 40, endOnFailure: true });
+  fc.assert(property, { numRuns: repeats(60, 8), endOnFailure: true });
 });

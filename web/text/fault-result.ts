@@ -196,6 +196,7 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
   return {
     timeout: 'The followers waited out syncLimit',
     'leader-timeout': 'The leader waited out syncLimit',
+    backoff: "TCP hadn't retransmitted yet",
     unnoticed: 'No server had reacted yet',
     'no-quorum': 'Too few servers were left for a quorum',
     election: elected === null ? 'The servers looked for a leader' : `They elected ${elected.name} and synchronized`,

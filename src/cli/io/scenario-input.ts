@@ -22,6 +22,7 @@ import { joinFirstFew } from '../../base/english.ts';
 import { SCRIPT_FILE } from '../../programs/files.ts';
 import { HUNT_FILE, scenariosIn } from './scenario-files.ts';
 import { loadScenarioCode } from './scenario-code.ts';
+import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -55,8 +56,10 @@ async function readInput(named: string, terminal: Terminal): Promise<ScenarioInp
   const { link, isChanged } = await readLink(named);
   const { scenario } = link;
   if (isChanged) terminal.err('zablab: this link was truncated or edited after it was created\n');
-  const read = 'text' in scenario ? { file: 'link', text: scenario.text } : readBuiltInOrThrow(scenario.name, 'link');
-  return { ...read, link };
+  if ('text' in scenario) return { file: 'link', text: scenario.text, link };
+
+  const read = readBuiltInOrThrow(scenario.name, 'link');
+  return { ...read, text: await withLinkedVersion(read.text, link), link };
 }
 
 /** Returns the sorted names of the built-in scenarios, such as `failures/leader-crash`. */

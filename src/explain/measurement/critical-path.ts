@@ -47,6 +47,8 @@ export interface PathLog {
   readonly pauses: Map<number, Piece[]>;
   /** The event in which each server's SyncThread took the request's transaction. */
   readonly takenAt: Map<number, number>;
+  /** When links on which TCP had backed off were restored. */
+  readonly healedAt: number[];
 }
 
 /** Of a wait with more events, the earlier ones aren't kept, and their time isn't attributed. */
@@ -54,7 +56,7 @@ const EVENTS_MAX = 1_000_000;
 const FROM_NETWORK: readonly string[] = ['packet', 'closed', 'accepted', 'connected', 'refused'];
 
 export function makePathLog(span: Span): PathLog {
-  return { span, events: new Map(), syncing: new Map(), diskTimes: new Map(), pauses: new Map(), takenAt: new Map() };
+  return { span, events: new Map(), syncing: new Map(), diskTimes: new Map(), pauses: new Map(), takenAt: new Map(), healedAt: [] };
 }
 
 export function recordPathEvent(log: PathLog, ensemble: Ensemble): void {
@@ -65,6 +67,7 @@ export function recordPathEvent(log: PathLog, ensemble: Ensemble): void {
     if (type === 'node-paused') track(listAt(pauses, node), at, { use: 'paused', place: `on ${nameOf(ensemble, node)}` });
     else if (type === 'node-resumed' || type === 'node-down') track(listAt(pauses, node), at, null);
   }
+  if (notesOf(record).some((note) => note.type === 'acted' && note.backoffUs !== undefined)) log.healedAt.push(at);
   recordDiskTime(log, ensemble);
   if (at < span.from || span.endEvent === null || id <= span.endEvent - EVENTS_MAX) return;
   const isSyncInput = input !== null && thread !== -1 && kindOf(thread) === SYNC;
@@ -118,8 +121,11 @@ function splitStep(log: PathLog, ensemble: Ensemble, step: Interval, event: Path
   if (awaited === 'queue' || awaited === 'rate') return atThread(log, ensemble, step, event);
   const place = describeLink(ensemble, cause?.node ?? -1, node);
   const sent = awaited === 'packet' ? cause?.sent : null;
-  if (cause === undefined || sent === null || sent === undefined)
-    return cover({ ...step, use: 'network', place }, log.pauses.get(node) ?? []);
+  if (cause === undefined || sent === null || sent === undefined) {
+    const healedAt = awaited === 'resent' ? log.healedAt.findLast((at) => at >= step.from && at < step.to) : undefined;
+    const backoff: Piece[] = healedAt === undefined ? [] : [{ from: healedAt, to: step.to, use: 'backoff', place: '' }];
+    return cover({ ...step, use: 'network', place }, backoff).flatMap((piece) => cover(piece, log.pauses.get(node) ?? []));
+  }
   const wire = clip(sent, step);
   return [
     ...atThread(log, ensemble, { from: wire.to, to: step.to }, event),

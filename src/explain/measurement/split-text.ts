@@ -14,6 +14,7 @@ const USE_TEXT: Readonly<Record<TimeUse, string>> = {
   'leader-timeout': 'while the leader waited out syncLimit for silent followers',
   unnoticed: 'without a working leader, before any server reacted',
   'no-quorum': 'with too few servers for a quorum',
+  backoff: "waiting for TCP's next retransmission after the network healed",
   election: 'in the election and synchronization',
   reconnect: 'without a connection',
   'no-server': 'with no server to connect to',

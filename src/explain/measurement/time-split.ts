@@ -70,7 +70,15 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
   const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
-  return { pieces: coverWithOutages(pieces, awaited, outages, unexplained), busiest };
+  return { pieces: coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained), busiest };
+}
+
+/** If a timeout comes before TCP's retransmission, the wait's path shows only that timeout. */
+function coverWithBackoff(pieces: readonly Piece[], span: Span, { actions, steps, timeouts }: OutageLog): Piece[] {
+  const waits = outageSpans(span, actions, steps, timeouts).flatMap(({ from, to, phase }): Piece[] =>
+    phase === 'backoff' ? [{ from, to, use: phase, place: '' }] : [],
+  );
+  return pieces.flatMap((piece) => (['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece));
 }
 
 function coverWithOutages(

@@ -1,13 +1,26 @@
-/** A saved run's `traceVersion` selects the clients that its programs and `curator: true` get, so that it replays as it ran. */
+/** A saved run's `traceVersion` selects its programs' client, Curator's rule, and TCP's backoff, so that it replays as it ran. */
 import { hasLegacyClient, hasLegacyCurator, VERSION } from '../../base/version.ts';
 import { setEntry } from '../edit-entry.ts';
 import { readYaml, valueAt } from '../yaml-text.ts';
 import { hasPrograms } from './embed.ts';
+import { InputError } from '../input-error.ts';
 
 /** A link keeps its version outside the scenario. */
 export function withClientsOfVersion(text: string, version: string): string {
   if (hasLegacyClient(version) && hasPrograms(text)) return isLegacy(text) ? text : setEntry(text, 'traceVersion', '0.5.0', 'name');
   return hasLegacyCurator(version) && hasUnversionedCurator(text) ? setEntry(text, 'traceVersion', '0.6.0', 'name') : text;
+}
+
+/** A draft that isn't valid YAML stays as it is. */
+export function withoutBackoff(text: string): string {
+  try {
+    const { plain } = readYaml(text, 'scenario');
+    const isSimple = (valueAt(plain, ['timing']) ?? 'simple') === 'simple';
+    return isSimple || valueAt(plain, ['traceVersion']) !== undefined ? text : setEntry(text, 'traceVersion', '0.8.0', 'name');
+  } catch (error) {
+    if (error instanceof InputError) return text;
+    throw error;
+  }
 }
 
 function hasUnversionedCurator(text: string): boolean {

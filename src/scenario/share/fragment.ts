@@ -11,7 +11,7 @@ import {
   type RunLink,
   type PackedPart,
 } from '../link.ts';
-import { hasLegacyClient, hasLegacyCurator } from '../../base/version.ts';
+import { withLinkedVersion } from './linked-version.ts';
 
 export interface DecodedLink {
   readonly link: RunLink;
@@ -27,13 +27,8 @@ export async function readFragment(fragment: string): Promise<DecodedLink | null
     text: 'packed' in scenario ? await unpack(scenario.packed, 'text', isChanged) : null,
     clicks: clicks === null ? null : await unpack(clicks, 'clicks', isChanged),
   });
-  const { engine } = link;
-  const text = 'text' in link.scenario ? link.scenario.text : null;
-  if (text === null || engine === null) return { link, isChanged };
-  if (!hasLegacyClient(engine) && !(hasLegacyCurator(engine) && text.includes('curator'))) return { link, isChanged };
-  // Few links need the YAML parser here.
-  const { withClientsOfVersion } = await import('../programs/client-version.ts');
-  return { link: { ...link, scenario: { text: withClientsOfVersion(text, engine) } }, isChanged };
+  if ('name' in link.scenario) return { link, isChanged };
+  return { link: { ...link, scenario: { text: await withLinkedVersion(link.scenario.text, link) } }, isChanged };
 }
 
 export async function writeFragment(link: RunLink): Promise<string> {

@@ -42,6 +42,9 @@ import { followIdlePeriods, type IdlePeriods } from '../../measurements/idle-per
 import { sourceLineText } from '../../text/narration/programs.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { adviseWaitForStop } from './stop-advice.ts';
+import { newerTxnWarning, refusedConfigWarning } from './real-refusals.ts';
+import { oldTimingWarning } from './old-timing.ts';
+import { isServer } from '../../ensemble/views.ts';
 
 /** A fault that waits for a matching packet. */
 export interface ArmedRule {
@@ -131,6 +134,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
   for (const note of notesOf(record)) {
     account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
     account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
+    warn(account, modelGapWarning(scenario, ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
       if (index !== undefined) onReply(account, ensemble, scenario, scenario.lines[index], note);
@@ -152,6 +156,12 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
       warn(account, sharedDiskWarning(scenario));
     else if (note.type === 'call-sent') warn(account, unknownPeerWarning(scenario, ensemble, note));
   }
+}
+
+function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
+  if (note.type === 'logged' || note.type === 'recovered') return newerTxnWarning(ensemble, note);
+  if (note.type === 'node-up' && isServer(ensemble, ensemble.world.record.node)) return refusedConfigWarning(ensemble);
+  return note.type === 'acted' ? oldTimingWarning(scenario, note) : null;
 }
 
 function onSession(account: ScriptAccount, scenario: Scenario, ensemble: Ensemble, timeoutMs: number): void {

@@ -16,5 +16,5 @@ function findLastingName({ source }: Scenario, { servers }: Ensemble, { value, p
   if (ref === undefined || others.length > 0 || !servers.some(({ name }) => name === ref)) return null;
 
   const written = source.split('\n')[place.line - 1]?.slice(place.column - 1) ?? '';
-  return /stop:\s*["']?(\$[\w-]+)?/.exec(written)?.[1] ?? ref;
+  return /^["'[]*(\$[\w-]+)/.exec(written)?.[1] ?? ref;
 }

@@ -165,7 +165,10 @@ export function lastingText({ lastsUs }: { readonly lastsUs?: number }): string 
 }
 
 /** Describes a performed action and its result. */
-export function describeActionNote({ action, upshot: result, packets, isProlonging, sparesLinks }: ActionNote, w: NameLookup): string {
+export function describeActionNote(
+  { action, upshot: result, packets, isProlonging, sparesLinks, backoffUs }: ActionNote,
+  w: NameLookup,
+): string {
   if (isMissing(result)) return `no effect: ${describeMissingTarget(action, result, w)}`;
   const words = `${describeAction(action, w)}${action.lastsUs === undefined ? '' : ` (for ${timeSpanText(action.lastsUs)})`}`;
   if (isProlonging === true) return `an earlier fault now lasts longer: ${words}`;
@@ -173,6 +176,7 @@ export function describeActionNote({ action, upshot: result, packets, isProlongi
     return `no change: ${w.holder(action.session)} is already using ${w.node(action.server)}`;
   if (result === 'already' && action.type !== 'recover')
     return `no change: ${action.type === 'move-client' ? `${w.node(action.node)} is already using ${w.node(action.server)}` : words}`;
+  if (backoffUs !== undefined) return `${words}, but TCP waits up to ${timeSpanText(backoffUs)} for its next retransmission`;
   if (sparesLinks === true) return `${words}, except those that \`link\` has changed`;
   if (action.type === 'upgrade') return words + assumedReleaseSuffix(action.to);
   if (packets === undefined || action.type !== 'packets') return words;

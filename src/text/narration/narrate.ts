@@ -98,7 +98,8 @@ export function isNarrated(note: EventNote, level: NarrationLevel): boolean {
   if (note.type === 'script') return SCRIPT_FAILURES.includes(note.what);
   if (level === 'detail') return note.type !== 'digest';
   if (note.type === 'acted' && isHeartbeat(note.action)) return false;
-  if (note.type === 'acted') return !note.applied || !(note.action.type === 'invoke' || isCoveredByNotes(note.action));
+  if (note.type === 'acted')
+    return !note.applied || note.backoffUs !== undefined || !(note.action.type === 'invoke' || isCoveredByNotes(note.action));
   if (note.type === 'packet-dropped' || note.type === 'packet-retransmitted' || note.type === 'connection-reset')
     return isKeyNetworkNote(note);
   if (note.type === 'call-ended') return 'code' in note.outcome;

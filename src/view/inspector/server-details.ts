@@ -27,6 +27,8 @@ import {
   type InspectorDetails,
 } from './details.ts';
 import { threadSections } from './thread-rows.ts';
+import { specOfServer } from '../../ensemble/server-program.ts';
+import { listWrittenSettings } from '../../actions/restart-settings.ts';
 
 const { rows: NAMES, sections: TITLES } = WORDS;
 
@@ -51,6 +53,7 @@ export function serverSections(ensemble: Ensemble, node: number, names: NameLook
     detailSection('role', TITLES.role, isUp ? roleRows(ensemble, handle, names) : []),
     detailSection('data', TITLES.data, dataRows(ensemble, handle)),
     detailSection('members', TITLES.members, memberRows(ensemble, handle, names)),
+    detailSection('settings', TITLES.settings, settingRows(ensemble, node)),
     ...(isUp
       ? [
           ...leaderSections(ensemble, handle, names),
@@ -58,6 +61,15 @@ export function serverSections(ensemble: Ensemble, node: number, names: NameLook
         ]
       : []),
   ];
+}
+
+/** The settings that a restart has changed. */
+function settingRows({ world, spec }: Ensemble, node: number): DetailRow[] {
+  const own = specOfServer(world, node);
+  const initial = new Map(listWrittenSettings({ ...spec.zoo, ...spec.server }));
+  return listWrittenSettings({ ...own.zoo, ...own.server })
+    .filter(([name, value]) => initial.get(name) !== value)
+    .map(([name, value]) => detailRow(name, name, String(value)));
 }
 
 const LOG_ROWS = 8;

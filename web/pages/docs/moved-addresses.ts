@@ -18,6 +18,7 @@ const RENAMED = new Map(
     'lecture#the-plan': 'teaching#give-a-lecture',
     legend: 'reference/workbench#legend',
     model: 'fidelity',
+    'operating#rehearse-adding-a-server': 'reference/operations#edit-zoocfg-and-restart',
     'model#limits': 'fidelity#whats-left-out',
     'real-clients#limits': 'reference/clients#limits-of-serve',
     'real-clients#test-from-a-program': 'reference/clients#the-control-api',

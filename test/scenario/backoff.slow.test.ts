@@ -1,0 +1,83 @@
+// With realistic timing, TCP backs off during a partition.
+
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
+import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { zablab } from '../support/command-line.ts';
+import { runText } from '../support/run-text.ts';
+import { repeats } from '../support/sample.ts';
+
+const CLIENT = 'clients: [{ name: app, servers: s3, timeout: 20s }]';
+const READY = ['until: all serving', 'app: create /k', 'wait: 100ms'];
+
+test.each([
+  ['realistic', '100ms', 0.2],
+  ['realistic', '2s', 3.2],
+  ['realistic', '4s', 6.4],
+  ['simple', '4s', 4.2],
+])('with %s timing, a cut of %s holds up a write for %s s', (timing, cut, seconds) => {
+  const { notes, narration } = runText(`timing: ${timing}\n${CLIENT}`, [...READY, `{ isolate: [s3, app], for: ${cut} }`, 'app: set /k x']);
+  const secondsAt = (type: string): number => notes.findLast((note) => note.type === type)!.atUs / 1e6;
+  expect(secondsAt('client-returned') - secondsAt('client-invoked')).toBeCloseTo(seconds, 1);
+  expect(narration.some((line) => line.includes('for its next retransmission'))).toBe(timing === 'realistic');
+});
+
+test.each([
+  ['4s', /2\.4\d s waiting for TCP's next retransmission/],
+  ['8s', /2\.0 s waiting for TCP's next retransmission.* in the election/],
+])('the split of the outage after a cut of %s names the wait for TCP', async (cut, part) => {
+  const stdin = `${readFileSync('test/real/what-if/short-partition.yaml', 'utf8')}expect: [app has outage below 1s]\n`;
+  const { out } = await zablab(['run', '-', '--set', `cut=${cut}`, '--seed', '1'], { stdin });
+  expect(out.replaceAll('\n', ' ')).toMatch(part);
+});
+
+test('generated partitions raise no false alarm', () => {
+  const fault = fc.constantFrom(
+    'isolate: s3',
+    'isolate: s1',
+    'partition: [[s1], [s2], [s3]]',
+    'cut: s3 > s2',
+    'cut-off: app',
+    'power-loss: s3',
+  );
+  const seconds = fc.constantFrom(1, 4, 7, 14, 27, 110);
+  const faults = fc.array(fc.tuple(fault, seconds, seconds), { minLength: 1, maxLength: 3 });
+
+  const property = fc.property(faults, fc.nat(99), (drawn, seed) => {
+    const lines = drawn.flatMap(([line, lasts, wait]) => [`{ ${line}, for: ${lasts}s }`, `wait: ${wait}s`]);
+    const script = [...READY, 'workload: { clients: app, do: set /k $n, rate: 1/s, for: 60s }', ...lines, 'calm: all', 'wait: 320s'];
+    expect(runText('timing: realistic\nclients: [app]', script, { seed: String(seed), traced: false }).result.violation).toBeNull();
+  });
+  fc.assert(property, { numRuns: repeats(80, 8), endOnFailure: true });
+});
+
+const kept = (ending: string): string => readFileSync(`test/kept/partition${ending}`, 'utf8');
+
+function replay(text: string) {
+  const { scenario, options } = parseScenarioOrRecording(text, 'old');
+  return runToEnd(openRun(scenario, options));
+}
+
+test.each(['yaml', 'ndjson'])('a %s file from 0.8 replays as it ran, because of its version', (kind) => {
+  const text = kept(`-0.8.0.${kind}`);
+  expect(text).toContain(replay(text).traceHash);
+  expect(text).not.toContain(replay(text.replace('0.8.0', '0.9.0')).traceHash);
+});
+
+test('a link from 0.8 replays as it ran, and says how to get the corrected result', async () => {
+  const { link } = (await readFragment(kept('-0.8.0.fragment').trim()))!;
+  const { traceHash, warnings } = runToEnd(openRun(parseScenario('text' in link.scenario ? link.scenario.text : '', 'link')));
+  expect(traceHash).toBe(link.hash);
+  expect(warnings.map(({ text }) => text)).toEqual([expect.stringContaining('Remove "traceVersion"')]);
+
+  const draft = { ...link, scenario: { text: 'timing: realistic\nscript: [' } };
+  expect((await readFragment(await writeFragment(draft)))?.link).toEqual(draft);
+});
+
+test('a link from 0.8 that partitions a built-in experiment replays as it ran', async () => {
+  expect((await zablab(['run', kept('-click-0.8.0.fragment').trim()])).out).toContain('trace 84a80e33e5a2361f');
+});
