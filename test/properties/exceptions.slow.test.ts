@@ -11,7 +11,14 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
   const run = openRun(parseScenario(text, id));
   const { ensemble } = run;
   const checker = makeChecker(ensemble, { properties: [id] });
-  checker.state.ghost.reader = { ...makeWorldReader(ensemble), spec: { ...ensemble.spec, ...spec?.(ensemble.spec) }, ...reader };
+  const assumed = { ...ensemble.spec, ...spec?.(ensemble.spec) };
+  checker.state.ghost.reader = {
+    ...makeWorldReader(ensemble),
+    spec: assumed,
+    specOf: () => assumed,
+    specsServing: () => [assumed],
+    ...reader,
+  };
   runToEnd(run, ({ world: { record } }) => {
     const where = { event: record.id, at: record.at, node: record.node };
     const exit = record.isExit ? [{ type: 'node-down', how: 'exit', why: '' } as const] : [];

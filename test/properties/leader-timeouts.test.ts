@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { makeChecker, observeEvent } from '../../src/properties/checker.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { withServerSettings } from '../../src/ensemble/server-settings.ts';
 
 function check(script: string, assumed: object): string | undefined {
   const text = `name: test
@@ -11,8 +12,9 @@ ensemble: { tickTime: 200ms, syncLimit: 5, initLimit: 10, reconfigEnabled: true 
 clients: [{ name: alice, servers: s3 }]
 script: [until: all serving, until: alice is connected, wait: 1s, ${script}, wait: 3s]`;
   const run = openRun(parseScenario(text, 'test.yaml'));
-  const { spec, servers } = run.ensemble;
-  const ensemble = { ...run.ensemble, servers, spec: { ...spec, zoo: { ...spec.zoo, ...assumed } } };
+  const { ensemble } = run;
+  // Only the leader's own limits count.
+  Object.assign(ensemble.world.nodes[2]!.program, { specs: [withServerSettings(ensemble.spec, assumed)] });
   const checker = makeChecker(ensemble, { properties: ['I-TIME'] });
   runToEnd(run, () => observeEvent(checker, ensemble));
   return checker.violations[0]?.kind;

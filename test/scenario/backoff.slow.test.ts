@@ -10,6 +10,7 @@ import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
 import { repeats } from '../support/sample.ts';
+import { readRunKeys } from '../../src/search/shrink/document.ts';
 
 const CLIENT = 'clients: [{ name: app, servers: s3, timeout: 20s }]';
 const READY = ['until: all serving', 'app: create /k', 'wait: 100ms'];
@@ -66,6 +67,10 @@ test.each(['yaml', 'ndjson'])('a %s file from 0.8 replays as it ran, because of 
   const text = kept(`-0.8.0.${kind}`);
   expect(text).toContain(replay(text).traceHash);
   expect(text).not.toContain(replay(text.replace('0.8.0', '0.9.0')).traceHash);
+});
+
+test('a counterexample from 0.8 keeps its version when it is minimized', () => {
+  expect(readRunKeys(parseScenario(kept('-0.8.0.yaml'), 'old'))).toMatchObject({ traceVersion: '0.8.0' });
 });
 
 test('a link from 0.8 replays as it ran, and says how to get the corrected result', async () => {

@@ -18,6 +18,7 @@ import { incidentViewModel, type Incident } from '../../../src/view/incident.ts'
 import { checkConfigFile, type ConfigCheck } from '../../../src/zoocfg/check.ts';
 import { configFileKind } from '../../../src/zoocfg/file-kind.ts';
 import { NO_DATA_ERROR, TOO_MANY_EVENTS_ERROR, TOO_MUCH_DATA_ERROR } from '../../text/incident.ts';
+import { withMemberWarnings } from '../../../src/zoocfg/member-lists.ts';
 
 export interface DroppedFile {
   /** Path from the dropped directory down to the file. */
@@ -89,15 +90,16 @@ function checkConfigs(configFiles: readonly DroppedFile[], all: readonly Dropped
   const used = new Set(configFiles);
   const textOf = ({ file }: DroppedFile): string =>
     Array.from(readBytes(file, 0, CONFIG_BYTES_MAX), (byte) => String.fromCharCode(byte)).join('');
-  const configs = configFiles.flatMap((config) => {
+  const files = configFiles.map((config) => {
     const readFile = (name: string): string | null => {
       const beside = all.find(({ path }) => path === config.path.replace(/[^/]*$/, '') + name);
       if (beside !== undefined) used.add(beside);
       return beside === undefined ? null : textOf(beside);
     };
-    return checkConfigFile({ name: config.path, text: textOf(config), readFile }, null);
+    return { name: config.path, text: textOf(config), readFile };
   });
-  return { configs, used };
+  const checks = files.flatMap((file) => checkConfigFile(file, null));
+  return { configs: withMemberWarnings(checks, files), used };
 }
 
 function readLogs(files: readonly DroppedFile[], onPiece: (bytes: number) => void): Pick<DroppedFilesResult, 'incident' | 'skipped'> {
