@@ -67,7 +67,7 @@ suite('browser', findChromium(), (chromium) => {
     const search = page.getByRole('combobox', { name: 'Search or run a command' });
     await search.fill('lead');
     release();
-    await page.locator('[data-pane=console] input').waitFor({ state: 'attached' });
+    await page.locator('[data-pane=console] .zk-input').waitFor({ state: 'attached' });
     await page.waitForTimeout(200);
     await page.keyboard.type('er');
     expect(await search.inputValue()).toBe('leader');
