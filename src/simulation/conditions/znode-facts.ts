@@ -7,7 +7,7 @@ import { unreachable } from '../../base/assert.ts';
 import { utf8OfBytes } from '../../base/bytes.ts';
 import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { peek } from '../../base/parts.ts';
-import { truncateText } from '../../base/text.ts';
+import { compareText, truncateText } from '../../base/text.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -105,7 +105,7 @@ function describeZnode(ensemble: Ensemble, server: ServerHandle, znode: Znode, {
   if (about === 'version') return `has version ${znode.version}`;
   if (about === 'ephemeral') return isEphemeral(znode) ? 'is ephemeral' : "isn't ephemeral";
   if (about === 'other-data') return `= ${truncateText(dataAt(ensemble, server, znode.path || '/'))}`;
-  const children = childNames(ensemble, server, znode);
+  const children = childNames(ensemble, server, znode).toSorted(compareText);
   return children.length === 0 ? 'has no children' : `has ${pluralize(children.length, 'child', 'children')} (${joinFirstFew(children)})`;
 }
 
