@@ -258,6 +258,8 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     run.find('client-event', client).filter(({ note }) => note.event.startsWith('Node') && [note.path, '/*'].includes(path)).length <=
     count,
   'no-watch': (facts, run) => watchesOf(run, facts).length === 0,
+  'undelivered-event': (facts, run) =>
+    isConnected(facts, run) && watchesOf(run, facts).length > 0 && (!facts.isHeld || acted(run, 'message-rule') || acted(run, 'packets')),
   'no-such-watch': (_, run) => lastReply(run).error === 'NOWATCHER',
   'watch-refused': ({ client, request, error }, run) => replies(run, client, request).some(({ note }) => note.error === error),
   'wrong-watch': ({ client, request, watchEvent }, run) =>

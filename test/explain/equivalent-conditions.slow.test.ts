@@ -107,6 +107,11 @@ const REPLAY =
 test.for<[string, RegExp]>([
   ['kill: ann; check: /w has 1 children', LINGERS],
   ['kill: ann; check: /w has children bob', LINGERS],
+  ['kill: ann; check: not /w has 2 children', LINGERS],
+  ['expire: ann; wait: 1s; check: not /w has 1 children', /deleted the ephemeral znode \/w\/ann/],
+  ['expire: ann; wait: 1s; check: not /w has children bob', /deleted the ephemeral znode \/w\/ann/],
+  ['ann: get -w /w; ann: set /w 1; ann: set /w 2; check: not ann received exactly 1 events', /fires only once/],
+  ['eve: get -w /w; delay: { type: EVENT, by: 1s }; ann: set /w 1; wait: 100ms; check: not eve received no events', /still on its way/],
   ['kill: bob; check: /w has 1 children', /although bob was down/],
   ['check: /w has 1 children', /^2 children of \/w had been created, and none had been deleted/],
   ['expire: ann; wait: 1s; bob: create /w/x; bob: delete /w/x; check: /w has 2 children', /deleted the ephemeral znode \/w\/ann/],

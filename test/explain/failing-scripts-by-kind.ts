@@ -13,6 +13,12 @@ export const ROWS_BY_KIND: readonly Row[] = [
     's1 had no tree loaded',
   ],
   [
+    'a held event',
+    'clients: [a, b]',
+    'until: all serving, a: get -w /, {hold: {type: EVENT}, for: 4s}, b: set / 1, {until: a received NodeDataChanged /, within: 1s}',
+    'had sent NodeDataChanged / to a, but a `hold` fault',
+  ],
+  [
     'too few events of several types',
     'clients: [a]',
     'until: all serving, a: addWatch /, a: create /a, a: set /a 1, check: a received exactly 3 events',
@@ -312,7 +318,7 @@ export const ROWS_BY_KIND: readonly Row[] = [
     "a dead owner's child",
     'clients: [a, b]',
     'until: all serving, a: create /p, b: create -e /p/c, kill: b, wait: 5s, {a: delete /p, expect: ok}',
-    "hadn't expired yet although b was down (for 5 s). It had",
+    "hadn't expired yet although b was down (for 5 s). It would have lasted another",
   ],
   [
     'a lock that is taken over too early',

@@ -135,7 +135,7 @@ const ROWS: readonly Row[] = [
     'a long partition',
     'clients: [{name: alice, timeout: 4s}]',
     'until: all serving, alice: create /a, isolate: alice, wait: 10s, heal, wait: 2s, {alice: get /a, expect: ok}',
-    'expired while alice was cut off',
+    "couldn't reach a server within the session timeout: alice was cut off from every server",
   ],
   [
     'an unfilled barrier',

@@ -105,3 +105,13 @@ test("a wait that an earlier session's expiry satisfies gets a warning, whose ad
   expect(advised.result.warnings).toEqual([]);
   expect(sessionRecordOf(advised.ensemble.world).expiries).toHaveLength(2);
 });
+
+test.for(['isolate: a', 'pause: a', 'kill: all'])('a closed client and its expired session have one cause after "%s"', (fault) => {
+  const script = ['a: ls /', `{ ${fault}, for: 9s }`, 'wait: 20s'];
+  const whyOf = (line: string) => explainScript('clients: [{ name: a, timeout: 4s }]', [...script, line]).cause;
+  const cause = whyOf('check: session of a not expired');
+
+  expect(cause).toMatch(/session \(timeout 4 s\)/);
+  expect(whyOf('check: a is connected')).toBe(cause);
+  expect(whyOf('{ a: ls /, expect: ok }')).toBe(cause);
+});

@@ -1,4 +1,5 @@
 /** Explains a condition on a znode's children through the child that makes it fail. */
+import { isPathPattern } from '../../actions/path-pattern.ts';
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { serverAt } from '../../ensemble/views.ts';
 import { isInRange, type CountRange, type ZnodeFact } from '../../scenario/condition.ts';
@@ -37,11 +38,21 @@ export function accountForChildNames(view: ServerViewpoint, parent: string, { na
 }
 
 /** Returns why the listed children are all there, although `not` denies it. */
-export function accountForDeniedChildNames(view: ServerViewpoint, parent: string, { names }: Listing): Account {
+export function accountForDeniedChildNames(view: ServerViewpoint, parent: string, { names, isAll }: Listing): Account {
+  if (isAll && !names.some(isPathPattern)) return accountForDeniedChildCount(view, parent);
+
   const listed = listChildren(view, parent).filter((child) => names.some((name) => matchesPath(childPath(parent, name), child)));
   const excess = names.length === 1 ? listed.length : 1;
 
   return accountForSurplus(view, listed, excess) ?? accountForTally(view, parent);
+}
+
+/** Returns why there's neither a child less nor a child more. Either would do, so the run decides which one the line means. */
+export function accountForDeniedChildCount(view: ServerViewpoint, parent: string): Account {
+  const [leaving] = findLeaving(view, listChildren(view, parent));
+  if (leaving !== undefined) return accountForUnwanted(view, leaving);
+
+  return accountForChildCount(view, parent, { min: listChildren(view, parent).length + 1, max: Infinity });
 }
 
 export function accountForChildCount(view: ServerViewpoint, parent: string, wanted: CountRange): Account {
@@ -66,11 +77,7 @@ export function accountForChildCount(view: ServerViewpoint, parent: string, want
 
 /** Returns why `excess` of these znodes haven't gone; null if the run doesn't show which ones the line means. */
 export function accountForSurplus(view: ServerViewpoint, paths: readonly string[], excess: number): Account | null {
-  const present = new Set(paths);
-  const isWanted: PathTest = (path) => present.has(path);
-
-  const unseen = listCommitted(view, isWanted).filter((change) => isDeletion(change) && change.txn.zxid > view.zxid);
-  const leaving = new Set([...unseen.map(({ path }) => path), ...listLingering(view, isWanted)]);
+  const leaving = findLeaving(view, paths);
   const [first] = leaving;
   if (first !== undefined && leaving.size >= excess) return accountForUnwanted(view, first);
 
@@ -78,7 +85,20 @@ export function accountForSurplus(view: ServerViewpoint, paths: readonly string[
   const staying = paths.find((path) => !leaving.has(path));
   if (staying !== undefined && excess === paths.length) return accountForUnwanted(view, staying);
 
-  return accountForDeviation(view, isWanted, { helps: () => false, hurts: isCreation });
+  return accountForDeviation(view, membershipTest(paths), { helps: () => false, hurts: isCreation });
+}
+
+/** Returns those of the znodes that are on their way out. */
+function findLeaving(view: ServerViewpoint, paths: readonly string[]): Set<string> {
+  const isWanted = membershipTest(paths);
+  const unseen = listCommitted(view, isWanted).filter((change) => isDeletion(change) && change.txn.zxid > view.zxid);
+
+  return new Set([...unseen.map(({ path }) => path), ...listLingering(view, isWanted)]);
+}
+
+function membershipTest(paths: readonly string[]): PathTest {
+  const members = new Set(paths);
+  return (path) => members.has(path);
 }
 
 /** Returns why `shortage` more of these znodes aren't there; null if the run doesn't show which ones the line means. */

@@ -11,7 +11,7 @@ import { causeOf, type Cause } from './cause.ts';
 import type { Reply } from './changes.ts';
 import { findNotes, listKnownServers, rewindScene, type Scene } from './record.ts';
 import { explainNoQuorum, explainOutage, explainStopped, quorumHistory } from './servers.ts';
-import { accountForClientTimeout, accountForGivingUp, accountForSessionEnd, sessionFacts, wasExpiredByServers } from './session.ts';
+import { accountForClientTimeout, accountForExpiry, accountForSessionEnd, sessionFacts, wasExpiredByServers } from './session.ts';
 
 const REFUSALS: readonly string[] = ['connect-refused-newer-zxid', 'too-many-connections', 'request-too-long', 'session-moved'];
 
@@ -37,9 +37,8 @@ export function accountForConnection(scene: Scene, node: number): Account {
   const closed = findNotes(scene, 'client-state', node).at(-1)?.note;
   const ended = closed?.session ?? session;
   if (closed?.why === 'closed') return { cause: causeOf('session-closed', sessionFacts(scene, ended)), steps };
-  if (wasExpiredByServers(scene, ended)) return withSteps(accountForSessionEnd(scene, ended), steps);
   if (ended === NO_SESSION) return withSteps(accountForFailedStart(scene, node), steps);
-  return withSteps(accountForGivingUp(scene, ended), steps);
+  return withSteps(accountForExpiry(scene, { session: ended }), steps);
 }
 
 /** Why a client stopped trying before it had a session. */

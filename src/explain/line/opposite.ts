@@ -19,7 +19,7 @@ export function findOpposite(condition: Condition): Condition | null {
     case 'session':
       return { ...condition, known: !condition.known };
     case 'received': {
-      const { min, max } = oppositeRange({ min: condition.times, max: condition.timesMax ?? Infinity });
+      const { min, max } = oppositeOfGrowing({ min: condition.times, max: condition.timesMax ?? Infinity });
       return { ...condition, times: min, timesMax: max };
     }
     case 'at-least': {
@@ -45,9 +45,16 @@ function findOppositeFact(fact: ZnodeFact): ZnodeFact | null {
   if ('not' in fact) return { ...fact, not: !fact.not };
   if (!('range' in fact)) return null;
 
-  // A version only grows, so whoever denies the current one is waiting for a write.
   const { about, range } = fact;
-  return { about, range: oppositeRange(about === 'version' && range.max < Infinity ? { ...range, min: 0 } : range) };
+  if (about === 'version') return { about, range: oppositeOfGrowing(range) };
+
+  const hasTwoSides = range.min > 0 && range.max < Infinity;
+  return hasTwoSides ? null : { about, range: oppositeRange(range) };
+}
+
+/** Returns the opposite for a count that only grows. Whoever denies its current value is waiting for more. */
+function oppositeOfGrowing(range: CountRange): CountRange {
+  return oppositeRange(range.max < Infinity ? { ...range, min: 0 } : range);
 }
 
 /** Returns the counts below the range, or if there are none, those above it. */

@@ -20,7 +20,7 @@ import { joined } from './wordings/wording.ts';
 
 export interface LineReplays {
   readonly sentences: readonly string[];
-  /** The faults in question. It's `isNeeded` if the line passes without it, or fails in another way. */
+  /** The faults in question. It's `isNeeded` if the line passes without it, or fails with a different result. */
   readonly faults: readonly { readonly label: string; readonly event: number; readonly isNeeded: boolean }[];
   /** The events of the faults without which the line fails in the same way, and of those that it needs. */
   readonly cleared: readonly number[];
@@ -167,7 +167,7 @@ function describeNeeded({ reduced, needed }: LineFaults): string[] {
     const subject = labels.length > 2 ? `any one of ${joinWithAnd(labels)}` : labels.join(' or ');
     const removal = reduced.omitted.length === 0 ? `without ${subject}` : `if ${subject} is removed too`;
     const change = removal + describeTiming(alike.map(({ without }) => without));
-    return found === undefined ? `passes ${change}` : `fails in another way ${change}: ${truncateText(found, 100)}`;
+    return found === undefined ? `passes ${change}` : `gets a different result ${change}, but fails anyway: ${truncateText(found, 100)}`;
   });
 }
 

@@ -17,7 +17,7 @@ import { znodeHistory, type Change, type PathTest, type Reply } from './changes.
 import { accountForConnection, accountForDisconnect, accountForUnsent, connectionHistory } from './connection.ts';
 import { findNotes, type Scene } from './record.ts';
 import { listFellowVoters, quorumHistory } from './servers.ts';
-import { accountForLiveSession, accountForSessionEnd, explainSurvival, wasExpiredByServers } from './session.ts';
+import { accountForExpiry, accountForLiveSession, accountForSessionEnd, explainSurvival, wasExpiredByServers } from './session.ts';
 import { accountForCreation, accountForData, accountForExisting, accountForLag, accountForMissing } from './znode.ts';
 import { listLiving, visibleChanges, type Viewpoint } from './znode.ts';
 import { childPath } from '../../simulation/conditions/znode-facts.ts';
@@ -69,7 +69,7 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   if (error === 'CONNECTIONLOSS' && note.xid !== 0) return accountForLostReply(scene, reply);
   if (error === 'CONNECTIONLOSS') return accountForUnsent(scene, reply, false);
   if (error === 'SESSIONEXPIRED' && wasExpiredByServers(scene, note.session))
-    return withSteps(accountForSessionEnd(scene, note.session), connectionHistory(scene, node));
+    return withSteps(accountForExpiry(scene, note), connectionHistory(scene, node));
   // The client refuses this by itself.
   if (error === 'NOWATCHER') return accountForNoWatcher(scene, reply);
   if (note.server === null || note.zxid < 0 || error === 'SESSIONEXPIRED') return accountForConnection(scene, node);

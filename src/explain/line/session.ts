@@ -39,13 +39,15 @@ export function wasExpiredByServers({ sessions }: Scene, session: string, before
 }
 
 /** Why a session counts as expired. Its client may have given it up before the servers ended it. */
-export function accountForExpiry(scene: Scene, { session, event }: Expiry): Account {
-  const isGivenUp = findSession(scene.sessions, session)?.givenUp?.event === event;
+export function accountForExpiry(scene: Scene, { session }: Pick<Expiry, 'session'>): Account {
+  const expiry = scene.sessions.expiries.find((each) => each.session === session);
+  const isGivenUp = expiry !== undefined && findSession(scene.sessions, session)?.givenUp?.event === expiry.event;
+
   return isGivenUp ? accountForGivingUp(scene, session) : accountForSessionEnd(scene, session);
 }
 
 /** Why a client concluded that its session had expired, although the servers hadn't expired it. */
-export function accountForGivingUp(scene: Scene, session: string): Account {
+function accountForGivingUp(scene: Scene, session: string): Account {
   const { client: node = null, givenUp = null } = findSession(scene.sessions, session) ?? {};
   if (node === null || givenUp === null) return { cause: null, steps: [] };
 

@@ -18,7 +18,14 @@ import {
   type FailedAttempt,
   type PathTest,
 } from './changes.ts';
-import { accountForChildCount, accountForChildNames, accountForDeniedChildNames, accountForSurplus, accountForTally } from './children.ts';
+import {
+  accountForChildCount,
+  accountForChildNames,
+  accountForDeniedChildCount,
+  accountForDeniedChildNames,
+  accountForSurplus,
+  accountForTally,
+} from './children.ts';
 import { accountForOwnership } from './ownership.ts';
 import { accountForDeviation, accountForNone, isCreation, isDeletion, type ServerViewpoint } from './presence.ts';
 import { accountForAttempt, accountForData, accountForLoss, accountForMissing, listLiving, visibleChanges } from './znode.ts';
@@ -40,13 +47,15 @@ export function accountForTree(view: ServerViewpoint, condition: TreeCondition):
   return withHistory(view, condition, account);
 }
 
-/** Returns why a list of children holds although `not` denies it. Every other fact has an opposite. */
+/** Returns why a list or an exact count of children holds although `not` denies it. Every other fact has an opposite. */
 export function accountForDeniedFact(view: ServerViewpoint, condition: FactCondition): Account {
   const [parent] = listMatches(view, condition.path);
   const { fact } = condition;
-  if (parent === undefined || fact.about !== 'children') return UNKNOWN;
+  if (parent === undefined || isInternal(parent)) return UNKNOWN;
 
-  return withHistory(view, condition, accountForDeniedChildNames(view, parent, fact));
+  if (fact.about === 'children') return withHistory(view, condition, accountForDeniedChildNames(view, parent, fact));
+  if (fact.about === 'child-count') return withHistory(view, condition, accountForDeniedChildCount(view, parent));
+  return UNKNOWN;
 }
 
 /** An account of a lag already shows the missed commit, in more detail. */

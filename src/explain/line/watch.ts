@@ -2,6 +2,7 @@
 import { matchesPath } from '../../ensemble/request-pattern.ts';
 import { kindOfChange } from '../../ensemble/txn-view.ts';
 import { clientView } from '../../ensemble/views.ts';
+import { findPackets } from '../../kernel/network-faults.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { decisive, stepOf, withSteps, type Account } from './account.ts';
@@ -64,7 +65,7 @@ export function accountForWatch(scene: Scene, node: number, wanted: Received): A
 
   const triggers = listChanges(scene, isChanged).filter((change) => change.isCommitted && isWatched(eventPath(change, event) ?? ''));
   const account = accountForTriggers(scene, { ...wanted, node, watches, triggers, isWatched, isBelow });
-  return withSteps(account ?? accountForDelivery(scene, node, isChanged), steps);
+  return withSteps(account ?? accountForDelivery(scene, node, wanted, isChanged), steps);
 }
 
 /** Returns why too few writes fired a watch; null if enough did. */
@@ -248,11 +249,30 @@ function accountForEndOfWatch(scene: Scene, watch: Watch, change: Change, write:
 }
 
 /** The watch was set, so the event is still on its way. */
-function accountForDelivery(scene: Scene, node: number, isChanged: PathTest): Account {
+function accountForDelivery(scene: Scene, node: number, wanted: Received, isChanged: PathTest): Account {
   const connection = accountForConnection(scene, node);
   if (connection.cause !== null) return connection;
   const { name, state, server } = clientView(scene.ensemble, node);
   if (state !== 'CONNECTED') return connection;
+
+  const undelivered = explainUndelivered(scene, server, node, wanted);
+  if (undelivered !== null) return { ...connection, cause: undelivered };
+
   const view = viewpointOf(scene, server);
   return accountForLag(view, { server, isWanted: isChanged, client: { name, role: 'watches through' } }) ?? connection;
+}
+
+/** Returns the event that the server has sent and the network still has; null if there's none. */
+function explainUndelivered({ ensemble, names }: Scene, server: number, node: number, wanted: Received): Cause | null {
+  for (const { packet, entry } of findPackets(ensemble.world, { from: server, to: node, packet: 'EVENT' })) {
+    if (!('event' in packet && 'path' in packet) || packet.event !== wanted.event) continue;
+
+    const path = String(packet.path);
+    if (!matchesPath(wanted.path, path)) continue;
+
+    const ends = { client: names.node(node), server: names.node(server) };
+    return causeOf('undelivered-event', { ...ends, watchEvent: wanted.event, path, isHeld: entry.held === 'rule' });
+  }
+
+  return null;
 }

@@ -67,7 +67,7 @@ function describeLiveSession(session: LiveSession, { because, yet, leftUs }: Con
   const duration = hinderedUs === null || hinderedUs < 1000 ? '' : ` (for ${timeSpanText(hinderedUs)})`;
   const takeover = reset?.isStandalone === true ? "the server's restart" : 'a failover';
   const restart = reset === null ? '' : `: ${takeover} had reset its timeout at ${shortTimeText(reset.at)}`;
-  const left = leftUs === null ? '' : `. It had ${timeSpanText(leftUs)} left`;
+  const left = leftUs === null ? '' : `. It would have lasted another ${timeSpanText(leftUs)}`;
   return `${sessionText(session)}, which hadn't expired${yet} although ${because}${duration}${restart}${left}`;
 }
 
@@ -164,6 +164,8 @@ export const CLIENT_WORDINGS = {
   'no-watch': (f: Client & { path: string }) => `${f.client} hadn't set a watch on ${f.path === ANY_PATH ? 'any znode' : f.path}`,
   'fired-watch': (f: Client & { request: string; watchEvent: string }) =>
     `${f.client} had a watch from ${f.request}, and received ${f.watchEvent} for it`,
+  'undelivered-event': (f: Connection & { watchEvent: string; path: string; isHeld: boolean }) =>
+    `${f.server} had sent ${f.watchEvent} ${f.path} to ${f.client}, but ${f.isHeld ? 'a `hold` fault was keeping it back' : 'it was still on its way'}`,
   'no-such-watch': (f: Client & { path: string }) => `${f.client} had no such watch on ${f.path}`,
   'watch-refused': (f: Client & { request: string; error: string }) =>
     `${f.client}'s ${f.request} failed with ${f.error}, so it set no watch`,
