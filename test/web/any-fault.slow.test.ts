@@ -228,6 +228,18 @@ test.for([
   expect(cardOf(playToCard([line])).parts[0]?.phase).toBe(phase);
 });
 
+test('with realistic timing, the card of a short partition names the wait for TCP', () => {
+  const session = openAtFault(undefined, (text) => `${text}\ntiming: realistic\n`);
+  const { parts } = cardOf(playToCard([{ partition: [['s1'], ['s2']] }, 4, { heal: 'all' }], session));
+  expect(parts.map(({ phase }) => phase)).toEqual(expect.arrayContaining(['no-quorum', 'backoff']));
+});
+
+test('a restart of the leader that takes time has a card with its election', async () => {
+  const session = playToCard([{ restart: { server: 's3', initLimit: 30 }, for: '20s' }]);
+  expect(cardOf(session).parts[0]?.phase).toBe('election');
+  await checkCard('timed restart', session);
+});
+
 test('a session that ends without a quorum is on the card, before and after the servers expire it', () => {
   const session = playToCard([{ kill: ['s1', 's2'] }, 30]);
   expect(cardOf(session)).toMatchObject({ abandoned: expect.arrayContaining(['alice']), expired: [] });
