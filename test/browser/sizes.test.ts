@@ -28,7 +28,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(1500, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 390, height: 664 }, hasTouch: true });
     for (const name of ['Ensemble', 'Logs', 'Znodes', 'Events']) {
       await openPanel(page, name);
-      await page.locator(`[data-pane=${name.toLowerCase()}] button`).nth(2).waitFor();
+      await page.locator(`[data-pane=${name.toLowerCase()}] :is(button, input)`).nth(2).waitFor();
       expect(await page.locator('[data-pane]:not([data-pane=timeline])').count()).toBe(1);
       const small = await page
         .locator('button:visible, a:visible')

@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { base64OfBytes } from '../../src/base/base64.ts';
 import { bytesOfArray, bytesOfUtf8 } from '../../src/base/bytes.ts';
+import { replaceClicksSection } from '../../src/scenario/click.ts';
 import { detailRowText } from '../../src/view/inspector/details.ts';
 import { findDifferences } from '../../src/view/znodes/differences.ts';
 import { overlayTrees } from '../../src/view/znodes/overlay.ts';
@@ -10,7 +11,7 @@ import { znodeVariants } from '../../src/view/znodes/versions.ts';
 import type { TreeRequest } from '../../src/view/znodes/view-model.ts';
 import { dumpTree, nodeAt } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { excerptText } from '../../web/text/znodes.ts';
-import { performClick } from '../../web/worker/perform-action.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { describeZnode, findWriteEvent, searchZnodes, writeEditCommand } from '../../web/worker/znode.ts';
@@ -152,6 +153,14 @@ test('an unchanged Set keeps every byte', () => {
     send(session, { alice: text });
     expect(writeEditCommand(session, '/a', 'set').text).toBe(text);
   }
+});
+
+test('an edit keeps its bytes when saved clicks are replayed', () => {
+  const session = openAt(KAFKA, 5);
+  const line = JSON.stringify({ kafka1: `set /admin '{"a":"$5",\n"b":"東京"}'` });
+  const clicks = [{ line, at: session.time, after: session.cursor.ensemble.world.events }];
+  const shared = openSession({ text: replaceClicksSection(KAFKA, clicks), file: 'shared.yaml', seed: '1', event: clicks[0]!.after + 100 });
+  expect(JSON.stringify({ kafka1: writeEditCommand(shared, '/admin', 'set').text })).toBe(line);
 });
 
 test('a value of 1 MB is cut until all of it is asked for, and binary data is in hex', () => {

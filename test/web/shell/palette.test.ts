@@ -13,7 +13,6 @@ const state = { ...INITIAL_STATE, run: runInfo(session), stage: frameAt(session,
 
 test.for([
   ['2.1', ['Select zxid 2.1']],
-  ['/app/config', ['Select znode /app/config']],
   ['12.4s', ['Jump to 12.4 s']],
   ['event 300', ['Jump to event 300']],
   ['cut: s1 > s3', ['cut: s1 > s3']],
@@ -27,4 +26,13 @@ test.for([
   ['create a lock', []],
 ] as const)('typing "%s" offers %j', ([query, labels]) => {
   expect(commandsFromQuery(query, state).map(({ label }) => label)).toEqual(labels);
+});
+
+test.for([
+  ['/app/config', [], ['/app/config']],
+  ['/pay', ['/topics/payments'], ['/topics/payments', '/pay']],
+  ['/config', ['/app/config', '/config'], ['/config', '/app/config']],
+  ['pay', ['/topics/payments'], ['/topics/payments']],
+] as const)('typing "%s" with the matches %j offers the znodes %j', ([query, matches, paths]) => {
+  expect(znodeCommands(query, matches).map(({ label }) => label)).toEqual(paths.map((path) => `Select znode ${path}`));
 });
