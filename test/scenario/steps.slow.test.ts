@@ -63,14 +63,17 @@ test('disabling a step changes an existing `off: false` in place', () => {
 
 describe.for(SHIPPED)('%s', ([file, text]) => {
   test('toggling each step off and on leaves the file unchanged', () => {
-    const { lines } = parseScenario(text, file);
+    // A `repeat` around one line is one step, however often it runs.
+    const countWritten = (source: string): number =>
+      new Set(parseScenario(source, file).lines.map(({ place }) => `${place.line}:${place.column}`)).size;
+    const written = countWritten(text);
     const all = listScriptSteps(text);
-    expect(all.filter(({ section }) => section === 'script')).toHaveLength(lines.length);
+    expect(all.filter(({ section }) => section === 'script')).toHaveLength(written);
     for (const [i, { toggle }] of all.entries()) {
       const turned = edited(text, toggle);
       const step = listScriptSteps(turned)[i]!;
       expect(step.isOn).toBe(false);
-      expect(parseScenario(turned, file).lines).toHaveLength(lines.length - 1);
+      expect(countWritten(turned)).toBe(written - 1);
       expect(edited(turned, step.toggle)).toBe(text);
     }
   });

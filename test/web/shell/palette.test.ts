@@ -5,6 +5,7 @@ import { NOTHING, sessionAt } from '../moment.ts';
 // These modules read the page's address when they load.
 vi.stubGlobal('location', { search: '', hash: '' });
 const { commandsFromQuery } = await import('../../../web/shell/palette/typed-commands.ts');
+const { znodeCommands } = await import('../../../web/shell/palette/znode-commands.ts');
 const { INITIAL_STATE } = await import('../../../web/store/state.ts');
 vi.unstubAllGlobals();
 
