@@ -83,7 +83,8 @@ function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic } = result;
   const requests = traffic === 'reads' ? 'Reads' : 'Writes';
   const repair = headlineRepair(result);
-  const until = repair === undefined ? '' : `, until ${repairText(repair)}`;
+  const backoff = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
+  const until = repair === undefined ? '' : `, until ${repairText(repair)}${backoff}`;
   switch (impact.kind) {
     case 'still-stopped':
       return [
