@@ -66,13 +66,27 @@ function treeOn({ cursor: { ensemble } }: Session, node: number): string {
   return entries.map(({ path, node: { data, mzxid } }) => `${path} ${znodeDataText(data)} ${mzxid}`).join();
 }
 
-function treeAfterPowerLoss(session: Session, node: number): string {
+/** A copy of the session in which the server has loaded its disk after these faults, and has heard from nobody. */
+function startAlone(session: Session, node: number, faults: readonly string[] = []): Session {
   const fork = { ...activeBranch(session), ...forkBranchAt(activeBranch(session), cursorEvent(session)) };
   const copy = { ...session, branches: [fork], active: 0, cursor: fork.simulation };
   const { name } = serverView(copy.cursor.ensemble, node);
-  for (const verb of ['power-loss', 'isolate', 'start']) performClick(copy, JSON.stringify({ [verb]: name }), copy.time);
+  for (const verb of [...faults, 'isolate', 'start']) performClick(copy, JSON.stringify({ [verb]: name }), copy.time);
   moveTo(copy, { time: copy.time + 50_000 });
-  return treeOn(copy, node);
+  return copy;
+}
+
+const treeAfterPowerLoss = (session: Session, node: number): string => treeOn(startAlone(session, node, ['power-loss']), node);
+
+function stoppedCardClaims(session: Session, { stage, live }: Frame): Claim[] {
+  const stopped = stage.servers.find(({ role }) => role === 'down' || role === 'off');
+  const card = stage.subject?.servers.find(({ node }) => node === stopped?.node)?.znode;
+  if (stopped === undefined || !card || live.progress.current?.facts.kind !== 'winner') return [];
+
+  const { world, servers } = startAlone(session, stopped.node).cursor.ensemble;
+  const znode = nodeAt(world.parts, servers.find(({ node }) => node === stopped.node)!.refs, card.path);
+  const loaded = znode && znodeDataText(znode.data);
+  return [{ says: String(card.value), isTrue: card.value === loaded && card.isUncommitted === (loaded !== 'first') }];
 }
 
 function cardClaims(session: Session, { stage, cursor }: Frame): Claim[] {
@@ -133,6 +147,12 @@ test('without bugs, every rejoining ends repaired, on disk, and in sync', () => 
   const claims = claimsOfRuns([]);
   expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
   expect(wordsOf(claims)).toEqual(['committed', 'in sync', 'it’s all on my disk', 'no znode', 'repaired']);
+});
+
+test('a stopped server’s card shows what it would load, even if that’s uncommitted', () => {
+  const claims = SEEDS.flatMap((seed) => listClaims(generateRun(seed, []), [stoppedCardClaims]));
+  expect(claims.filter(({ isTrue }) => !isTrue)).toEqual([]);
+  expect(wordsOf(claims)).toEqual(expect.arrayContaining(['first', 'stray']));
 });
 
 test('with bugs, the picture claims only what’s true', () => {

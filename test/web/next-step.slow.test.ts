@@ -253,8 +253,14 @@ test('a new leader finishes an expiry, and the znode’s deletion is uncommitted
     stateOf(session).stage.subject!.servers.map(({ znode }) => (znode!.isUncommitted ? 'uncommitted' : znode!.value));
   while (!pressNext(session, 1)[0]!.includes('now leads')) expect(copies()).not.toContain(null);
   expect(pressNext(session, 1)).toEqual(['s2 commits 1.4, which ends alice’s session and deletes its ephemeral znode /owner.']);
-  expect(copies()).toEqual([null, null, 'alice']);
+  expect(copies()).toEqual([null, null, null]);
   expect(stateOf(session).stage.subject!.clients[0]).toMatchObject({ kind: 'expired' });
+
+  // The old leader had logged the deletion, so it needs nobody to tell it.
+  for (const line of ['{"isolate":"s3"}', '{"start":"s3"}']) performClick(session, line, session.time);
+  moveTo(session, { time: session.time + 50_000 });
+  expect(stateOf(session).stage.servers[2]!.role).toBe('looking');
+  expect(copies()).toEqual([null, null, null]);
 });
 
 test('a lost ACK commits 200 ms late if the quorum needs it, and not otherwise', () => {
