@@ -172,6 +172,14 @@ test.for([...idsIn('sync'), 'failures/long-absence'])('%s opens within a dozen p
   expect(steps.slice(0, 12).some(({ sequence, facts }) => sequence.topic === 'sync' && facts.kind === 'sync')).toBe(true);
 });
 
+test('the total power loss is a few presses away, but an old link opens where it used to', () => {
+  const name = 'failures/power-loss-of-all';
+  expect(press(open(name), 8).some(({ stage }) => stage.servers.some(({ role }) => role === 'off'))).toBe(true);
+
+  const former = open(name, scenarioText(name).replace(/^begin: .*/m, 'begin: all serving && alice is connected'));
+  expect(linkedEvent({ scenario: { name }, engine: '0.8.0', event: null })).toBe(cursorEvent(former));
+});
+
 test('only the scenarios about the first election open at their start', () => {
   const ids = ['basics', 'failures', 'services'].flatMap(idsIn);
   expect(ids.filter((id) => cursorEvent(open(id)) === 0)).toEqual([

@@ -47,10 +47,14 @@ const MOVED_OPENINGS: ReadonlySet<string> = new Set([
   'sync/sync-62-one-log-file',
 ]);
 
+/** The scenarios whose `begin` was earlier in 0.8, with its event for the default seed. */
+const FORMER_BEGINS: ReadonlyMap<string, number> = new Map([['failures/power-loss-of-all', 444]]);
+
 export const opensAtSubject = (id: string | null): boolean => id !== null && MOVED_OPENINGS.has(id);
 
 /** The event at which a link opens; null for the scenario's `begin`. A link that was copied during playback has a version, but no event. */
 export function linkedEvent({ event, engine, scenario }: Pick<RunLink, 'event' | 'engine' | 'scenario'>): number | null {
-  const hasMoved = 'name' in scenario && opensAtSubject(scenario.name) && /^0\.[0-8]\./.test(engine ?? '');
-  return event ?? (hasMoved ? 0 : null);
+  const isOld = /^0\.[0-8]\./.test(engine ?? '');
+  if (event !== null || !isOld || !('name' in scenario)) return event;
+  return opensAtSubject(scenario.name) ? 0 : (FORMER_BEGINS.get(scenario.name) ?? null);
 }
