@@ -83,7 +83,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     await page.locator('.grouped-headway', { hasText: /^s31 has \d+ of 31 votes/ }).waitFor();
     await page.getByRole('progressbar', { name: 'Starting the ensemble' }).waitFor();
-    await page.getByText('None. Click a server.').waitFor();
+    await page.getByText('Click a server to break it.').waitFor();
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.evaluate(() => dispatchEvent(new Event('release')));
     await atEvent(page, 10_000);

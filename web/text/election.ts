@@ -31,8 +31,8 @@ const SHORT_REASONS = { epoch: 'higher epoch', zxid: 'newer zxid', sid: 'higher 
 
 /** A server's vote on its card, with the reason if it has compared two. The longest wording comes first. */
 export function voteWordings(server: string, candidate: string, shownName: string, comparison: VoteComparison | undefined): string[] {
-  const choice = `for ${shownName}`;
-  const plain = [`votes for ${candidate === server ? 'itself' : shownName}`, choice, shownName];
+  const choice = `for ${candidate === server ? 'itself' : shownName}`;
+  const plain = [`votes ${choice}`, choice, shownName];
   if (comparison?.isByOrder !== true || winnerOf(comparison).candidate !== candidate) return plain;
 
   const figures = `${choice}: ${comparisonTag(comparison, true)}`;

@@ -90,7 +90,7 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
 /** What's unusual about a server's copy of a znode, longest wording first. */
 export function copyRemarks({ value, isStale, isUncommitted, owner }: ZnodeCopy, isRunning: boolean, gap: string): string[] {
   if (isUncommitted) return [...(gap === '' ? [] : [`${SERVER_TEXT.uncommitted}, ${gap}`]), SERVER_TEXT.uncommitted];
-  if (gap !== '') return [gap];
+  if (gap !== '') return [gap, 'log differs'].filter(({ length }) => length <= gap.length);
   if (isStale && isRunning) return [SERVER_TEXT.stale];
   if (owner !== null) return [SERVER_TEXT.owner(owner, String), `${owner.client}’s session`, 'ephemeral'];
   return value === null || isRunning ? [] : [SERVER_TEXT.onDisk];
@@ -233,7 +233,7 @@ export function arrivalText({ held, arriveAt }: MessageViewModel, time: number):
 
 export const FAULT_BAR_TEXT = {
   label: 'Faults',
-  none: (hasLinks: boolean): string => `None. Click a server${hasLinks ? ' or a link' : ''}.`,
+  none: (hasLinks: boolean): string => `Click a server${hasLinks ? ' or a link' : ''} to break it.`,
   tryOne: 'None. Try one:',
   add: 'Add',
   addLabel: 'Add a fault',

@@ -76,7 +76,8 @@ function plainWordings(message: MessageViewModel): Wording[] {
   if (rest.length === 0) return [whole, { title: shortenMiddle(line, SHORT_LENGTH) }];
   const twoLines = [LENGTH_MAX, SHORT_LENGTH].map((length) => ({ title, detail: shortenMiddle(rest.join(' '), length) }));
   // An operation and its path or flag say more than the operation alone.
-  const opening = message.type === 'OP' && rest.length > 1 ? [{ title: shortenMiddle(`${first} ${rest[0]}`, LENGTH_MAX) }] : [];
+  const opening =
+    message.type === 'OP' && rest.length > 1 && message.content === '' ? [{ title: shortenMiddle(`${first} ${rest[0]}`, LENGTH_MAX) }] : [];
   return [whole, ...twoLines, ...opening, { title }];
 }
 
@@ -96,7 +97,14 @@ export function messageSymbol(message: MessageViewModel): string {
   return /^[a-z]/i.exec(messageLine(message))?.[0] ?? message.type.charAt(0);
 }
 
-/** What the key says about a message. */
+/** What the key can say about a message, longest first. */
+export function keyWordings(message: MessageViewModel): string[] {
+  if (message.sync === undefined) return [messageMeaning(message)];
+  const { title, text, chips, short } = syncLabel(message.sync);
+  const contents = `${text} ${chips.map(({ zxid }) => zxid).join(', ')}`.trim();
+  return contents === '' ? [short] : [`${title}: ${contents}`, short];
+}
+
 export function messageMeaning(message: MessageViewModel): string {
   return message.vote === null ? messageLine(message) : `vote for ${message.vote.candidate}`;
 }

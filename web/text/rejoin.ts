@@ -47,7 +47,7 @@ function parcelLabel({ mode, epoch, header, count, ends }: Extract<SyncPart, { r
   }
 
   const common = { title: mode, footer: count === 0 ? footer : `then ${range} and NEWLEADER` };
-  if (mode === 'SNAP') return { ...common, text: 'the whole tree at', chips: [{ zxid: target, value: '' }], short: `SNAP at ${target}` };
+  if (mode === 'SNAP') return { ...common, text: 'all my data as of', chips: [{ zxid: target, value: '' }], short: `SNAP at ${target}` };
   return { ...common, text: 'go back to', chips: [{ zxid: target, value: header.value }], short: `TRUNC to ${target}` };
 }
 

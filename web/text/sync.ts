@@ -55,7 +55,7 @@ function contentsText({ discarded, clients, paths, isOnlySessionEnds }: SyncEnd)
   if (isOnlySessionEnds) return `, which would have ended ${pluralize(discarded.length, 'client session')}`;
   if (clients.length === 0) return '';
   const target = paths.length === 1 ? ` to ${shortenMiddle(paths.join(), PATH_LENGTH_MAX)}` : '';
-  return `, including what ${clients.length > 2 ? 'several clients' : joinWithAnd(clients)} wrote${target}`;
+  return `, ${discarded.length === 1 ? 'which' : 'including what'} ${clients.length > 2 ? 'several clients' : joinWithAnd(clients)} wrote${target}`;
 }
 
 /** A learner's row in the Now tab. */

@@ -4,12 +4,19 @@ import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { drawBelow, makeKey, streamOf } from '../../../src/base/random.ts';
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
+import { keyRoom } from '../../../web/panes/ensemble/layout/caption-rooms.ts';
 import { figureParts } from '../../../web/panes/ensemble/layout/clients.ts';
 import type { LinkRoute } from '../../../web/panes/ensemble/layout/routes.ts';
 import { serverParts } from '../../../web/panes/ensemble/layout/seats.ts';
 import { buildDotKey } from '../../../web/panes/ensemble/scene/dot-key.ts';
 import type { LinkLabel } from '../../../web/panes/ensemble/scene/link-labels.ts';
-import { boxContains, hiddenArea, overlapArea, type Point } from '../../../web/robots/geometry.ts';
+import { boxContains, expandBox, hiddenArea, overlapArea, type Point } from '../../../web/robots/geometry.ts';
+import { messageMeaning } from '../../../web/text/link-labels.ts';
+import { DEMONSTRATIONS } from '../../../web/text/now.ts';
+import { frameAt } from '../../../web/worker/frame.ts';
+import { openSession } from '../../../web/worker/perform-action.ts';
+import { moveTo } from '../../../web/worker/seek.ts';
+import { NOTHING, scenarioText } from '../moment.ts';
 import { DEMONSTRATION, drawPicture, LAPTOP, makeMessage, PHONE, stageAfter, type Picture } from './picture.ts';
 
 const TITLES = ['ACK 1.2', 'PROPOSAL 12.3456', 'COMMITANDACTIVATE 1.3', 'set /services/db/primary-host db2.example.com'];
@@ -119,4 +126,48 @@ test('a client’s line reaches the person or the name below, and not just the r
     ),
   );
   expect(failed).toEqual([]);
+});
+
+test('an arrowhead sticks out of its label, and covers no words', () => {
+  const failed = failures(({ layout, labels }) => {
+    const words = [...layout.seats.values(), ...layout.groups.flatMap(figureParts), ...layout.captions].map((box) => expandBox(box, -2));
+    return labels.some((label) => covers(label, label.tip) || words.some((box) => boxContains(box, label.tip)));
+  });
+  expect(failed).toEqual([]);
+});
+
+function stagesOfSteps(id: string, presses: number): StageViewModel[] {
+  const session = openSession({ text: scenarioText(id), file: `${id}.yaml` });
+  return range(presses).map(() => {
+    moveTo(session, { nextStep: 1 });
+    const { stage } = frameAt(session, NOTHING);
+    return { ...stage, messages: stage.messages.filter(({ isFollowed }) => isFollowed) };
+  });
+}
+
+test.for([...DEMONSTRATIONS.keys()])('each message in %s has its whole label', (id) => {
+  const pictures = stagesOfSteps(id, 24).map((stage) => drawPicture(stage, DEMONSTRATION));
+  const labels = pictures.flatMap((picture) => picture.labels);
+  const shortened = labels.flatMap(({ occupant, wording }) => {
+    if (!('top' in occupant)) return [];
+    const { top } = occupant;
+    const text = `${wording?.title.replace(/, held| \+\d+/g, '')} ${wording?.detail}`;
+    const isWhole = wording !== null && (top.vote !== null || top.sync !== undefined || text.startsWith(messageMeaning(top)));
+    return isWhole ? [] : `${messageMeaning(top)} as ${text}`;
+  });
+  expect([...shortened, ...pictures.flatMap(({ unslotted }) => unslotted)]).toEqual([]);
+  expect(labels).not.toEqual([]);
+});
+
+test('on a phone, the key has the plain words that a rejoining server’s link has no room for', () => {
+  const keys = stagesOfSteps('sync/old-leader-trunc', 4).flatMap((stage) => {
+    const picture = drawPicture(stage, { ...PHONE, height: 260 });
+    return buildDotKey(picture, keyRoom(picture.layout.rooms, false)).flat();
+  });
+  expect(keys.map(({ meaning }) => meaning)).toEqual([
+    'ACKEPOCH: my log ends at 1.4',
+    'TRUNC: go back to 1.3',
+    'ACK of NEWLEADER: it’s all on my disk',
+    'UPTODATE: you may serve clients',
+  ]);
 });

@@ -40,6 +40,11 @@ export function captionsInCorners({ card, boxes, ports }: ServerPlacement, stage
   };
 }
 
+/** Returns the key's box. On a narrow stage, it also borrows the count's while that's empty. */
+export function keyRoom({ subject, count, key }: CaptionRooms, hasCount: boolean): Box {
+  return key !== subject || hasCount ? key : { ...key, x: key.x + count.width / 2, width: key.width + count.width };
+}
+
 /** Returns the parts of one line along the bottom. */
 export function captionsInStrip({ width, height }: Size): CaptionRooms {
   const between = (left: number, right: number): Box => ({

@@ -16,6 +16,8 @@ export interface Label {
   readonly box: Box;
   /** Null if it stays a dot. */
   readonly wording: Wording | null;
+  /** The tip of its arrowhead. */
+  readonly tip: Point;
 }
 
 export interface Surroundings {
@@ -30,10 +32,16 @@ const PADDING = 7;
 const GAP = 1;
 const ROW_HEIGHTS = { detail: 16, cargo: 24, footer: 18 };
 /** The padding of an item of cargo, and the gap beside it. */
-const CARGO_PADDING = 14;
+const CARGO_PADDING = 18;
+const ARROW_LENGTH = 12;
+/** How far an arrowhead must stick out to be seen. */
+const ARROW_LENGTH_MIN = 5;
+/** An obstacle has no words this close to its edge. */
+const BLANK_EDGE = 2;
 
 export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage, obstacles, routes }: Surroundings): (Dot & Label)[] {
-  const labels = dots.map((dot): Dot & Label => ({ ...dot, box: dotAt(dot.slot), wording: null }));
+  const words = obstacles.map((obstacle) => expandBox(obstacle, -BLANK_EDGE));
+  const labels = dots.map((dot): Dot & Omit<Label, 'tip'> => ({ ...dot, box: dotAt(dot.slot), wording: null }));
   const isClear = (box: Box, own: Dot): boolean => {
     const others = labels.filter((other) => other !== own).map((other) => expandBox(other.box, GAP));
     const touchesLink = routes.some((route) => route !== own.route && crossesAny(route.points, [expandBox(box, GAP)]));
@@ -47,20 +55,37 @@ export function growLabels<Dot extends RestingDot>(dots: readonly Dot[], { stage
       const wording = label.wordings.at(-turn);
       if (wording === undefined) continue;
       const box = { ...label.box, ...measureWording(wording) };
-      // More rows aren't worth hiding which way the message goes.
-      const hidesPointer = box.height > DOT_SIZE && obstacles.some((obstacle) => boxContains(obstacle, locatePointer(box, label.slot)));
-      if (!hidesPointer && isClear(box, label)) labels[i] = { ...label, box, wording };
+      // More words aren't worth hiding which way the message goes, if a dot would show it.
+      const tipsMin = box.height > DOT_SIZE ? 2 : Math.min(1, listTips(dotAt(label.slot), label.slot, words).length);
+      if (listTips(box, label.slot, words).length >= tipsMin && isClear(box, label)) labels[i] = { ...label, box, wording };
     }
   }
-  return labels;
+
+  return labels.map((label) => {
+    const tips = listTips(label.box, label.slot, words);
+    const neighbors = labels.filter((other) => other !== label).map(({ box }) => expandBox(box, ARROW_LENGTH));
+    return { ...label, tip: tips.find((tip) => isOutside(tip, neighbors)) ?? tips.at(-1) ?? pointAhead(label.box, label.slot, GAP) };
+  });
 }
 
-/** Returns the center of the arrowhead where the link leaves a label. It stands off a long side, which would hide half of it. */
-export function locatePointer({ x, y, width, height }: Box, { angle }: Slot): Point {
-  const [cos, sin] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
-  const edge = Math.min(width / Math.abs(cos), height / Math.abs(sin)) / 2;
-  const reach = width === DOT_SIZE ? DOT_SIZE / 2 + 2 : edge + 5 + 12 * Math.abs(sin * cos);
-  return { x: x + reach * cos, y: y + reach * sin };
+const isOutside = (point: Point, boxes: readonly Box[]): boolean => !boxes.some((box) => boxContains(box, point));
+
+const directionOf = ({ angle }: Slot): Point => ({ x: Math.cos((angle * Math.PI) / 180), y: Math.sin((angle * Math.PI) / 180) });
+
+/** Returns the point that's this far past where the link leaves a label. */
+function pointAhead({ x, y, width, height }: Box, slot: Slot, length: number): Point {
+  const way = directionOf(slot);
+  const edge = (width === DOT_SIZE ? DOT_SIZE : Math.min(width / Math.abs(way.x), height / Math.abs(way.y))) / 2;
+  return { x: x + (edge + length) * way.x, y: y + (edge + length) * way.y };
+}
+
+/** Returns where an arrowhead can end without covering words, farthest first. It stands off a long side, which would hide half of it. */
+function listTips(box: Box, slot: Slot, words: readonly Box[]): Point[] {
+  const way = directionOf(slot);
+  const longest = box.width === DOT_SIZE ? 8 : ARROW_LENGTH * (1 + Math.abs(way.x * way.y)) - 1;
+  return [longest, (longest + ARROW_LENGTH_MIN) / 2, ARROW_LENGTH_MIN]
+    .map((length) => pointAhead(box, slot, length))
+    .filter((tip) => isOutside(tip, words));
 }
 
 function measureWording({ title, detail, cargo, footer }: Wording): Size {

@@ -57,7 +57,7 @@ function listSubjects({ stage, layout }: SceneView): string[] {
   ];
 }
 
-function findCount(stage: StageViewModel): Count | null {
+export function findCount(stage: StageViewModel): Count | null {
   const acks = stage.subject?.servers.find((server) => server.acks !== null)?.acks ?? null;
   if (acks !== null) {
     const { zxid, from, needed } = acks;
@@ -65,7 +65,7 @@ function findCount(stage: StageViewModel): Count | null {
   }
 
   const [favorite] = tallyVotes(stage);
-  if (favorite === undefined) return null;
+  if (favorite === undefined || favorite.votes === 0) return null;
   const needed = stage.quorum.of === 'servers' ? stage.quorum.needed : null;
   const names = stage.servers.map(({ name }) => name);
   return { name: dropSharedPrefix(favorite.candidate, names), count: favorite.votes, needed, text: voteCountText(favorite.votes, needed) };

@@ -6,7 +6,6 @@ import type { Box } from '../../../robots/geometry.ts';
 import { messageTitle } from '../../../text/ensemble.ts';
 import { messageMeaning, messageSymbol, type Wording } from '../../../text/link-labels.ts';
 import { linkTitle } from '../../../text/network.ts';
-import { locatePointer } from '../layout/labels.ts';
 import { nodeName } from '../lookups.ts';
 import { classNames, Pressable, type SceneView } from './context.tsx';
 import type { LinkLabel, MessageStack } from './link-labels.ts';
@@ -59,7 +58,7 @@ function Rows({ title, detail, cargo, footer }: Wording): ReactElement {
         {detail}{' '}
         {cargo?.map(({ zxid, value }) => (
           <span key={zxid}>
-            <b>{zxid}</b> {value}{' '}
+            <b>{zxid}</b> {value !== '' && <i>{value}</i>}{' '}
           </span>
         ))}
       </span>
@@ -84,7 +83,6 @@ export function SignLabel({ label, view: { stage }, sign }: Props & { readonly s
   );
 }
 
-function Pointer({ label: { box, slot } }: Pick<Props, 'label'>): ReactElement {
-  const { x, y } = locatePointer(box, slot);
-  return <i style={{ translate: `${x - box.x}px ${y - box.y}px`, rotate: `${slot.angle}deg` }} />;
+function Pointer({ label: { box, slot, tip } }: Pick<Props, 'label'>): ReactElement {
+  return <i style={{ translate: `${tip.x - box.x}px ${tip.y - box.y}px`, rotate: `${slot.angle}deg` }} />;
 }

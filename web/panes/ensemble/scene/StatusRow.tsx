@@ -28,9 +28,9 @@ export function StatusRow({ status, room }: { readonly status: CardStatus; reado
   );
 }
 
-/** A narrow card names only the latest stage. */
+/** A narrow card names only the latest stage that it has passed. */
 function Stages({ zxid, stages, room }: Extract<CardStatus, { kind: 'stages' }> & { readonly room: number }): ReactElement {
-  const latest = stages.findLast(({ isDone }) => isDone) ?? stages[0];
+  const latest = stages.findLast(({ isDone }) => isDone);
   const left = room - measureStages(stages);
   const namesLatest = measureText(latest?.label ?? '') <= room - CHECK_WIDTH * stages.length;
   return (

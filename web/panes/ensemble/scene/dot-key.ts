@@ -1,8 +1,9 @@
 /** Builds the key, which explains the messages that had no room for a label. */
-import { messageMeaning, messageSymbol } from '../../../text/link-labels.ts';
+import type { MessageViewModel } from '../../../../src/view/stage/messages.ts';
+import { keyWordings, messageMeaning, messageSymbol } from '../../../text/link-labels.ts';
 import type { Size } from '../../../robots/geometry.ts';
 import { CAPTION_LINE_HEIGHT } from '../layout/caption-rooms.ts';
-import { measureText, shortenToFit } from '../layout/text-fit.ts';
+import { firstToFit, measureText, shortenToFit } from '../layout/text-fit.ts';
 import type { LinkLabels } from './link-labels.ts';
 
 export interface KeyEntry {
@@ -21,9 +22,11 @@ export function buildDotKey({ labels, unslotted }: LinkLabels, room: Size): KeyE
   const messages = [...dots, ...unslotted].sort((a, b) => Number(b.isFollowed) - Number(a.isFollowed));
   // One vote explains the others, if their symbols are the candidates' names.
   const vote = dots.find((message) => message.vote !== null);
+  const explain = (message: MessageViewModel): string =>
+    messages.length === 1 ? firstToFit(keyWordings(message), room.width - SYMBOL_WIDTH) : messageMeaning(message);
   const all = messages
     .filter((message) => message.vote?.candidate !== messageSymbol(message) || message === vote || !dots.includes(message))
-    .map((message) => ({ symbol: dots.includes(message) ? messageSymbol(message) : '', meaning: messageMeaning(message) }));
+    .map((message) => ({ symbol: dots.includes(message) ? messageSymbol(message) : '', meaning: explain(message) }));
   const entries = all.filter((entry) => all.find(({ meaning }) => meaning === entry.meaning) === entry);
 
   const width = room.width - (entries.length > 1 ? MORE_WIDTH : 0);
