@@ -42,7 +42,7 @@ expect:
   - trace: { note: committed, zxid: "1.4" }
     times: 0
   - holds: [I-LOSS, I-REC, I-BOOT]
-begin: /a = 2 on all && all has synced 1.3
+begin: /a = 2 on s3 && all has synced 1.3
 ask: What survives a total power loss?
 answer: Every write that got a success reply.
 watch:
