@@ -7,6 +7,7 @@ mode: fine
 ensemble:
   servers: 1
   observers: 1
+  standaloneEnabled: false
   forceSnapshotSync: true
 clients:
   - name: alice
