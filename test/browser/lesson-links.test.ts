@@ -50,7 +50,7 @@ suite('browser', findChromium(), (chromium) => {
   ] as const)('Back after a reload in the challenge of %s shows the run of the step before', async ([name, heading]) => {
     const page = await open(`#s=lessons/${name}&seed=1&lesson=6`, { reducedMotion: 'reduce' });
     const goBack = async (): Promise<unknown> => {
-      await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash), null);
+      await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
       const { hash } = new URL(page.url());
       await press(page, GUIDE_TEXT.back);
       await lesson(page).getByRole('heading', { name: heading }).waitFor();
@@ -64,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
     await skipStills(page);
     await press(page, GUIDE_TEXT.guess);
     await press(page, GUIDE_TEXT.next);
-    await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash), null);
+    await page.waitForFunction(() => /lesson=told-0(\.-?\d+){9}(&|$)/.test(location.hash));
     await page.reload();
     expect(await goBack()).toEqual(expected);
     expect(problems).toEqual([]);

@@ -4,8 +4,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
+import { runCli } from '../../src/cli/program.ts';
 import { HUNT_STRATEGIES } from '../../src/search/strategies/strategy.ts';
-import { zablab } from '../support/command-line.ts';
+import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { summarizeSeed } from './strategy-seeds.ts';
 
@@ -36,6 +37,14 @@ test('a seed that passes with both strategies is reported and saved as one run o
   const out = newFolder();
   expect(await hunt('--seed 46 --out', out)).toMatchObject({ code: 0, err: '' });
   expect(savedIn(out)).toMatchObject({ strategy: 'varied', runs: 1 });
+});
+
+test("Ctrl-C during a seed's second strategy isn't a pass", async () => {
+  const out = newFolder();
+  // The first strategy's hunt is saved as complete when it ends.
+  const breathe = async () => readdirSync(out).includes('hunt.json') && savedIn(out).complete;
+  const terminal = { ...memoryTerminal({ out: '', err: '' }), breathe };
+  expect(await runCli(['hunt', '--seed', '46', '--jobs', '1', '--out', out], terminal)).toBe(130);
 });
 
 test('the command that repeats a finding names the default strategy too', async () => {

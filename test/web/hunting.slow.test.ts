@@ -10,6 +10,7 @@ import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts
 import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
 import { addCards } from '../../web/pages/hunt/refine-cards.ts';
 import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
+import { refinementText } from '../../web/text/hunt.ts';
 import type { Jobs } from '../../web/worker/jobs/jobs.ts';
 
 const isCanary = ({ settings }: ChunkTask): boolean => settings.mutations.includes(CANARY_MUTATION);
@@ -116,10 +117,28 @@ test('Stop works while a worker hangs in the check of a change, or in the search
   expect(huntStore.get().phase).toBe('over');
   const settings = { preset: 'fixed', mutations: ['mine@00000000'], properties: [] };
   huntStore.set({ order: { settings } as never });
-  addCards([{ property: 'I-DUR', kind: '', mutations: settings.mutations } as never], settings as never);
+  addCards([{ property: 'I-DUR', kind: '', brokenRule: null, deviations: 2, mutations: settings.mutations } as never], settings as never);
   stopSearching();
   await vi.advanceTimersByTimeAsync(2000);
   expect(huntStore.get().cards).toMatchObject([{ progress: null }]);
+
+  const { found, refined } = huntStore.get().cards[0]!;
+  expect(refinementText(found, refined, null)).toBe('It has 2 actions. The search for harm stopped early.');
+});
+
+test.for([
+  [{ harmlessRuns: 1101 }, 1006],
+  [{ harmlessRuns: 3, isHarmSearchUnfinished: true }, 6],
+  [{ harmlessRuns: 0 }, 6],
+] as const)('after a search for harm with %j, a longer search starts at seed %i', async ([outcome, first]) => {
+  huntFormStore.set({ last: '40' });
+  await submitHuntForm();
+  await isOver();
+
+  huntStore.set({ cards: [{ found: { seed: 5 }, refined: outcome } as never] });
+  searchLonger();
+  await isOver();
+  expect(huntStore.get().order).toMatchObject({ first });
 });
 
 test('a long hunt groups its runs into a few boxes, each showing its best result', () => {

@@ -2,7 +2,7 @@
 import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { isCustomMutation } from '../../src/mutations/custom-mutations.ts';
 import { abortedGroupTitle, type AbortedRunGroup } from '../../src/search/hunt/aborted-runs.ts';
-import { describeRefinementFailures, describeWorseHarm } from '../../src/search/hunt/refinement-text.ts';
+import { describeHarmSearch, describeRefinementFailures } from '../../src/search/hunt/refinement-text.ts';
 import type { StrategyName } from '../../src/search/strategies/strategy.ts';
 import type { HuntCounterexample } from '../../src/search/hunt/hunt-state.ts';
 import type { RefinementProgress } from '../../src/search/hunt/refine.ts';
@@ -205,7 +205,7 @@ export function refinementText(
   return [
     ...(brokenRule === null ? [] : [`The hunt extended a broken rule (${brokenRule}) into this harm.`]),
     size,
-    ...describeWorseHarm(refined),
+    ...describeHarmSearch(refined),
     ...describeRefinementFailures(refined),
   ].join(' ');
 }

@@ -6,7 +6,7 @@ import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { describeBrokenRule, describeRefinementFailures, describeWorseHarm, showedNoHarm } from '../../search/hunt/refinement-text.ts';
+import { describeBrokenRule, describeHarmSearch, describeRefinementFailures, showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm-level.ts';
 import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
@@ -174,7 +174,7 @@ function evidenceLines(json: HuntJson, found: CounterexampleJson): string[] {
 function harmSearchLines(found: CounterexampleJson): string[] {
   const isHarmless = showedNoHarm(found);
   if (isBrokenRule(found.property)) return [`${describeBrokenRule(found)}${isHarmless ? ' to a client. Other runs might' : ''}.`];
-  return describeWorseHarm(found).map((sentence) => (isHarmless ? `${sentence} Other runs might.` : sentence));
+  return describeHarmSearch(found).map((sentence) => (isHarmless ? `${sentence} Other runs might.` : sentence));
 }
 
 function unexplainedLines({ property, brokenRule }: CounterexampleJson): string[] {

@@ -75,7 +75,7 @@ function hasFailures({ found, aborted }: HuntJson): boolean {
   return found.length + aborted.length > 0;
 }
 
-/** Hunts the run that 0.7.0 gave a seed. If that finds nothing, it returns null, and leaves the folder as it is. */
+/** Hunts the run that 0.7.0 gave a seed. If that run ends and finds nothing, it returns null. Only a failure is saved. */
 async function tryFormerDefault(
   options: HuntOptions,
   code: string | null,
@@ -87,7 +87,7 @@ async function tryFormerDefault(
   };
   const settings = { ...options.settings, strategy: FORMER_DEFAULT_STRATEGY } as const;
   const outcome = await runWholeHunt({ ...options, settings }, code, { earlier: null, write }, terminal);
-  if (!hasFailures(outcome.json)) return null;
+  if (!hasFailures(outcome.json)) return outcome.isInterrupted ? outcome : null;
 
   terminal.err(
     `Seed ${options.first} found nothing with the default strategy. It fails with --strategy ${FORMER_DEFAULT_STRATEGY}, which was the default in 0.7.0.\n`,

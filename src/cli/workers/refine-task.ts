@@ -30,7 +30,9 @@ export async function refineUntil(
   shouldStop: (progress: RefinementProgress) => boolean | Promise<boolean>,
   stepLimitMs = STEP_LIMIT_MS,
 ): Promise<HuntCounterexample> {
-  const start = () => ({ ...startRefinement(found, settings, { minimizes, isLate: () => Date.now() > deadlineMs }), stepsDone: 0 });
+  // A search that starts over has to reach the harm that it had found in time.
+  const isLate = (): boolean => furthest.refinement.extended.brokenRule === null && Date.now() > deadlineMs;
+  const start = () => ({ ...startRefinement(found, settings, { minimizes, isLate }), stepsDone: 0 });
   const watch = makeWatchdog(stepLimitMs);
   let current = start();
   let furthest = current;

@@ -9,19 +9,14 @@ import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { selectedMutations, type BugSelection } from './required-mutations.ts';
-import type { HuntRunOptions, HuntRunResult } from './hunt-run.ts';
+import type { HuntRunResult } from './hunt-run.ts';
 import type { HuntPlan } from '../strategies/plan.ts';
 
 /**
  * Returns the scenario file of a run that violated the property. Null if the file does not reproduce the violation, which is a bug in
  * Zablab.
  */
-export function writeCounterexample(
-  hunted: HuntRunResult,
-  selection: BugSelection,
-  { id, violation }: PropertyReport,
-  onEvent?: HuntRunOptions['onEvent'],
-): string | null {
+export function writeCounterexample(hunted: HuntRunResult, selection: BugSelection, { id, violation }: PropertyReport): string | null {
   const mutations = selectedMutations(selection).map((mutation) => mutation.id);
   const head = {
     ...scenarioHeader(hunted.plan, selection, mutations),
@@ -30,10 +25,10 @@ export function writeCounterexample(
     script: actionsToScriptLines(hunted),
     expect: [{ violates: id }],
   };
-  const dropped = runDocument(head, onEvent).expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
+  const dropped = runDocument(head).expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
   // Drops calls of ended sessions. They had no effect in the hunt, but a script reports them as failures.
   const script = head.script.filter((_, i) => !dropped.includes(i));
-  const { properties, traceHash } = runDocument({ ...head, script }, onEvent);
+  const { properties, traceHash } = runDocument({ ...head, script });
   const violated = properties.flatMap((property) => (property.status === 'violated' ? [property.id] : []));
   if (!violated.includes(id)) return null;
   const others = violated.filter((other) => other !== id);
@@ -46,9 +41,9 @@ export function writeCounterexample(
   });
 }
 
-function runDocument(document: Readonly<Record<string, unknown>>, onEvent: HuntRunOptions['onEvent']) {
+function runDocument(document: Readonly<Record<string, unknown>>) {
   const scenario = parseScenario(formatScenarioYaml(document), 'found');
-  const { properties, traceHash, expectations } = runToEnd(openRun(scenario), ({ world }) => onEvent?.(world));
+  const { properties, traceHash, expectations } = runToEnd(openRun(scenario));
   const lineAt = new Map(scenario.lines.map(({ place }, i) => [place.line, i]));
   return { properties, traceHash, expectations: expectations.map(({ ok, place }) => ({ ok, line: lineAt.get(place.line) ?? null })) };
 }

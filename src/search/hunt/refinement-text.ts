@@ -1,5 +1,6 @@
 /** Says how far the search for harm and minimizing got, for the command and the Hunt page. */
 import { pluralize } from '../../base/english.ts';
+import { isBrokenRule } from './harm-level.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 
 type RefinementOutcome = Pick<HuntCounterexample, 'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'>;
@@ -21,9 +22,10 @@ export function describeBrokenRule(outcome: RefinementOutcome): string {
 }
 
 /** Returns a sentence about a search that has found nothing worse, if it says anything. */
-export function describeWorseHarm(outcome: RefinementOutcome): string[] {
-  if (outcome.isHarmSearchUnfinished === true) return ['The search for worse harm stopped early.'];
-  return showedNoHarm(outcome) ? [`The search for worse harm found none in ${pluralize(outcome.harmlessRuns, 'more run')}.`] : [];
+export function describeHarmSearch(outcome: RefinementOutcome & { readonly property: string }): string[] {
+  const search = isBrokenRule(outcome.property) ? 'The search for harm' : 'The search for worse harm';
+  if (outcome.isHarmSearchUnfinished === true) return [`${search} stopped early.`];
+  return showedNoHarm(outcome) ? [`${search} found none in ${pluralize(outcome.harmlessRuns, 'more run')}.`] : [];
 }
 
 export function describeRefinementFailures({ crashes, minimizingFailure }: RefinementOutcome): string[] {

@@ -5,13 +5,14 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { setTimeout as pause } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { beat } from '../../../src/base/heartbeat.ts';
 import { parseHuntOptions, requestedBudgetMs } from '../../../src/cli/hunt/options.ts';
 import { startAwakeClock, startCpuClock } from '../../../src/cli/workers/clocks.ts';
 import { refineUntil } from '../../../src/cli/workers/refine-task.ts';
 import { runWithWatchdog } from '../../../src/cli/workers/watchdog.ts';
 import { HangError } from '../../../src/search/hunt/chunk.ts';
+import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
 import { describeBrokenRule, describeRefinementFailures } from '../../../src/search/hunt/refinement-text.ts';
 import { HeapFullError, setRunGuard } from '../../../src/simulation/run-guard.ts';
 import { zablab } from '../../support/command-line.ts';
@@ -22,8 +23,9 @@ const freeze = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer
 
 async function orderFor(bug: string) {
   const { out } = await zablab(['hunt', '--bug', bug, '--runs', '32', '--jobs', '1', '--no-shrink', '--json']);
-  const { settings } = parseHuntOptions({ mutate: [bug] }, null);
-  return { found: JSON.parse(out).found[0], settings, minimizes: true, deadlineMs: Infinity };
+  const { found, mutations } = JSON.parse(out);
+  const { settings } = parseHuntOptions({ mutate: mutations }, null);
+  return { found: found[0], settings, minimizes: true, deadlineMs: Infinity };
 }
 
 test('the watchdog lets frozen and slow work finish, and stops a loop', () => {
@@ -68,6 +70,40 @@ test('a counterexample is refined in the same way if a run is frozen until the w
   setRunGuard(() => void (++looks === 100 && freeze(Infinity)));
   expect(await refineUntil(order, () => false, 2000)).toEqual(undisturbed);
   expect(looks).toBeGreaterThan(100);
+});
+
+test('harm that was found within the budget survives a suspension that outlasts the budget', async ({ onTestFinished }) => {
+  const file = join(newFolder(), 'late-harm.mjs');
+  writeFileSync(
+    file,
+    `export const commits = () => true;
+    export const voteBeats = (a, b) => {
+      globalThis.onVote?.();
+      return (a.peerEpoch - b.peerEpoch || a.zxid - b.zxid || a.leader - b.leader) > 0;
+    };`,
+  );
+  const order = { ...(await orderFor(file)), deadlineMs: Number.MAX_SAFE_INTEGER - 1 };
+  onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks());
+
+  // No budget can end the first 201 runs, so they have to fail.
+  let votes = 0;
+  let isMinimizing = false;
+  let wasSuspended = false;
+  vi.stubGlobal('onVote', () => {
+    if (++votes <= 201) throw new Error('not yet');
+    if (!isMinimizing || wasSuspended) return;
+    wasSuspended = true;
+    votes = 0;
+    vi.spyOn(Date, 'now').mockReturnValue(Number.MAX_SAFE_INTEGER);
+    freeze(Infinity);
+  });
+  const noteStage = ({ stage }: RefinementProgress) => {
+    isMinimizing = stage === 'minimizing';
+    return false;
+  };
+
+  expect(await refineUntil(order, noteStage, 4000)).toMatchObject({ brokenRule: order.found.property, shrunk: true });
+  expect(wasSuspended).toBe(true);
 });
 
 test("minimizing that gives up says why, and its file doesn't call itself minimized", async ({ onTestFinished }) => {

@@ -49,8 +49,10 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
   const change = (changed: Partial<CounterexampleCard>): void =>
     huntStore.set({ cards: huntStore.get().cards.map((card) => (card.found === found ? { ...card, ...changed } : card)) });
   const { subject, target } = huntStore.get();
-  change({ progress: { stage: needsHarmSearch(found, settings) ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
-  let refined = found;
+  const seeksHarm = needsHarmSearch(found, settings);
+  change({ progress: { stage: seeksHarm ? 'extending' : 'minimizing', runs: 0, deviations: found.deviations } });
+
+  let refined: HuntCounterexample = seeksHarm ? { ...found, isHarmSearchUnfinished: true } : found;
   const onSign = ({ progress, extended }: Jobs['refine']['sign']): void => {
     refined = extended;
     change({ progress });

@@ -4,6 +4,7 @@ import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { presetMutations } from '../../../src/mutations/presets.ts';
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { OWN_CHANGE_SEEDS } from '../../../src/search/hunt/own-change.ts';
+import { showedNoHarm } from '../../../src/search/hunt/refinement-text.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { runJobInput } from '../../run/job-input.ts';
 import { getState } from '../../store/store.ts';
@@ -79,7 +80,11 @@ export function switchTarget(target: HuntTarget, values: Partial<HuntFormValues>
 export function searchLonger(): void {
   const { target, subject, order, codeNotes, cards, nextSeed } = huntStore.get();
   if (order === null) return;
-  const first = Math.max(nextSeed, ...cards.map(({ found }) => found.seed + OWN_CHANGE_SEEDS + 1));
+
+  // Only a search for harm that ran to its end has tried the seeds after its own.
+  const untried = cards.map(({ found, refined }) => found.seed + 1 + (showedNoHarm(refined) ? OWN_CHANGE_SEEDS : 0));
+  // A hunt that ends at a counterexample drops the later seeds that its workers were given.
+  const first = cards.length > 0 && !order.goesOn ? Math.max(...untried) : Math.max(nextSeed, ...untried);
   restart({ target, subject, codeNotes: { ...codeNotes, notes: codeNotes.notes.filter(({ isError }) => !isError) } });
   startHunt({ ...order, first, last: first + order.last - order.first });
 }
