@@ -36,7 +36,6 @@ suite('browser', findChromium(), (chromium) => {
     await note.waitFor();
     await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
 
-    await card.getByRole('heading').click();
     await page.keyboard.press('Control+z');
     await note.waitFor({ state: 'detached' });
     const event = await eventOf(page);

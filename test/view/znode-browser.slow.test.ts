@@ -107,6 +107,7 @@ test('Find matches part of a path on any server, leaves out descendants, and wra
   expect(find('PAY')).toMatchObject({ paths, position: 0, next: paths[0] });
   expect(find('topics/pay', paths[1])).toMatchObject({ position: 2, next: paths[0] });
   expect(find('ids/').paths).toEqual(['/brokers/ids/1', '/brokers/ids/2', '/brokers/ids/3']);
+  for (const text of ['paym 2 state', 'state  2 paym']) expect(find(text).paths).toEqual([`${paths[0]}/partitions/2/state`]);
   expect(find('.*').count).toBe(0);
   expect(keysOf(kafka, { room: 6, matches: paths })).toEqual(expect.arrayContaining(paths));
   expect(treeOf(kafka, -1, { selected: '/brokers/ids/3' }).differences).toMatchObject({ position: 1, next: STATE });
@@ -129,6 +130,27 @@ test("the details begin with the leader's version, show the stale fields, and le
     return describeZnode(session, STATE, false).values.length;
   });
   expect(counts).toEqual([1, 2]);
+});
+
+test('a match gets a row whatever is selected, and before any difference', () => {
+  for (const text of ['pay', 'config', '4/state']) {
+    const { paths: matches } = searchZnodes(kafka, { node: -1, text, selected: null });
+    for (let room = 1; room < 12; room++) {
+      const keys = keysOf(kafka, { room, matches, selected: STATE });
+      expect(keys).toContain(matches[0]);
+      expect(keys.includes('/brokers/ids/3') && matches.some((path) => !keys.includes(path))).toBe(false);
+    }
+  }
+});
+
+test.for([
+  ['/brokers/ids/1', '{"version":5,"host":"kafka-1.example.com","port":9093}', '…"port":9093}'],
+  ['/admin', '\0\0\0A', '00 00 00 41'],
+] as const)('a proposed write to %s shows what it changes', ([path, value, data]) => {
+  const session = openAt(KAFKA, 5);
+  send(session, { isolate: 's2' });
+  send(session, { kafka1: `set -b ${path} ${base64OfBytes(bytesOfUtf8(value))}` });
+  expect(describeZnode(session, path, false).facts.pending).toMatchObject([{ data }]);
 });
 
 test('an unchanged Set keeps every byte', () => {
@@ -169,7 +191,9 @@ test('a value of 1 MB is cut until all of it is asked for, and binary data is in
   send(session, { kafka1: 'set -b /config /wAQ' });
   expect(JSON.stringify([treeOf(session, -1), describeZnode(session, '/admin', false)]).length).toBeLessThan(30_000);
   expect(textOfPieces(describeZnode(session, '/admin', true).values[0]!.pieces)).toHaveLength(1_000_000);
-  expect(writeEditCommand(session, '/admin', 'set')).toEqual({ text: null, remark: 'tooLong' });
+  expect(writeEditCommand(session, '/admin', 'set')).toEqual({ text: 'set /admin ', remark: 'tooLong' });
+  expect(() => send(session, { kafka1: 'set /admin' })).toThrow(/data/);
+  expect(textOfPieces(describeZnode(session, '/admin', false).values[0]!.pieces).length).toBeLessThan(300);
   expect(describeZnode(session, '/config', false).values[0]).toMatchObject({ isBinary: true, pieces: [{ text: 'ff 00 10' }] });
 });
 

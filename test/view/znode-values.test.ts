@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { bytesOfArray, bytesOfUtf8 } from '../../src/base/bytes.ts';
 import { firstNames, inTreeOrder } from '../../src/view/znodes/order.ts';
 import { markValue, textOfPieces, type ValuePiece } from '../../src/view/znodes/value-diff.ts';
+import { compareValue } from '../../src/view/znodes/values.ts';
 import { noNames, withName } from '../../src/zookeeper/server/tree/name-set.ts';
 
 const marked = (pieces: readonly ValuePiece[]): string[] => pieces.filter(({ isMarked }) => isMarked).map(({ text }) => text);
@@ -41,6 +43,12 @@ test.for([
   ['東京,大阪,京都', '東京,京都', ['大阪,']],
 ] as const)('only the differing parts of %s are marked', ([text, other, parts]) => {
   expect(marked(markValue(text, other).formatted)).toEqual(parts);
+});
+
+test('a binary counter is in hex at every count, and lines of text are not', () => {
+  const counts = Array.from({ length: 256 }, (_, count) => bytesOfArray(Uint8Array.of(0, 0, 0, count)));
+  expect(counts.filter((data) => !compareValue({ data }, []).isBinary)).toEqual([]);
+  expect(compareValue({ data: bytesOfUtf8('a\t東京\r\n') }, []).isBinary).toBe(false);
 });
 
 test('numbers sort by value, and sequential znodes by their place in the queue', () => {

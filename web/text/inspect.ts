@@ -51,7 +51,7 @@ export const ZNODE_CARD_TEXT = {
   remarks: {
     base64: 'The prompt can’t express this value as text, so it’s in base64. To type text instead, remove -b.',
     nullData: '-n keeps the data null. To set a value, remove it and type the value after the path.',
-    tooLong: 'This value is too long for the prompt, so Set can’t fill it in. You can still set a new value in Console.',
+    tooLong: 'This value is too long for the prompt. Type a new one to replace it.',
     inexpressible: 'The prompt can’t express this znode’s path.',
     missing: 'No server has this znode now.',
     subtree: 'This also deletes every znode below it.',

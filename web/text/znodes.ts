@@ -3,9 +3,8 @@ import { formatCount, pluralize } from '../../src/base/english.ts';
 import { truncateText } from '../../src/base/text.ts';
 import { zxidText } from '../../src/base/zxid.ts';
 import type { TreeViewModel, TreeRow } from '../../src/view/znodes/view-model.ts';
-import type { PendingWrite } from '../../src/view/znodes/overlay.ts';
 import type { ZnodeResults } from '../../src/view/znodes/results.ts';
-import type { ZnodeState, ZnodeVersion } from '../../src/view/znodes/znode-facts.ts';
+import type { ProposedValue, ZnodeState, ZnodeVersion } from '../../src/view/znodes/znode-facts.ts';
 
 export const ZNODES_TEXT = {
   tree: 'Znode tree',
@@ -39,7 +38,7 @@ const differVerb = (n: number): string => (n === 1 ? 'differs' : 'differ');
 const positionText = ({ position, count }: ZnodeResults): string => `${formatCount(position)} of ${formatCount(count)}`;
 
 export function matchCountText(results: ZnodeResults): string {
-  if (results.count === 0) return 'No matches';
+  if (results.count === 0) return 'No such path';
   return results.position > 0 ? positionText(results) : pluralize(results.count, 'match', 'matches');
 }
 
@@ -60,7 +59,7 @@ function znodeKindText({ owner, lifetime }: ZnodeState): string {
   return lifetime === null ? '' : lifetime === 'container' ? lifetime : `TTL ${formatCount(lifetime)} ms`;
 }
 
-export function pendingWriteText({ zxid, data }: PendingWrite, exists: boolean): string {
+export function pendingWriteText({ zxid, data }: ProposedValue, exists: boolean): string {
   return `${data === null ? 'delete ' : exists ? `${data === '' ? 'write' : quoted(data)} ` : ''}proposed in ${zxidText(zxid)}`;
 }
 

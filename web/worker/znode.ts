@@ -81,7 +81,9 @@ export function writeEditCommand(session: Session, path: string, edit: ZnodeEdit
   if (setsExactly(ensemble, asText, path, znode.data)) return { text: asText, remark: null };
 
   const asBase64 = `set -b ${word} ${base64OfBytes(znode.data)}`;
-  return setsExactly(ensemble, asBase64, path, znode.data) ? { text: asBase64, remark: 'base64' } : { text: null, remark: 'tooLong' };
+  return setsExactly(ensemble, asBase64, path, znode.data)
+    ? { text: asBase64, remark: 'base64' }
+    : { text: `set ${word} `, remark: 'tooLong' };
 }
 
 /** Reads the command as the prompt would, where `$name` may stand for a path. */

@@ -40,9 +40,10 @@ interface Copy {
 
 const { rows: NAMES } = WORDS;
 const CHILDREN_MAX = 40;
-const LONG_VALUE = { length: 4000, context: 120 } as const;
+/** A long value's excerpt leaves room on the screen for the next version. */
+const LONG_VALUE = { length: 1000, excerpt: 200, context: 40 } as const;
 
-/** Unless `isWhole`, a very long value is cut, and every version after the first shows only the lines that differ. */
+/** Unless `isWhole`, a long value is cut, and every version after the first shows only the lines that differ. */
 export function znodeDetails(overlay: Overlay, path: string, isWhole: boolean): ZnodeDetails {
   const { ensemble, servers, shown } = overlay;
   const variants = znodeVariants(ensemble, overlay.copies, path);
@@ -75,7 +76,7 @@ const namesOf = (copies: readonly Copy[]): string[] => copies.toSorted((a, b) =>
 function showValue({ formatted, isBinary }: ZnodeValue, isWhole: boolean, isFirst: boolean): ShownValue {
   const lines = isWhole || isFirst ? formatted : differingLines(formatted);
   const isCut = !isWhole && textOfPieces(lines).length > LONG_VALUE.length;
-  const pieces = isCut ? excerpt(lines, LONG_VALUE.context, LONG_VALUE.length) : lines;
+  const pieces = isCut ? excerpt(lines, LONG_VALUE.context, LONG_VALUE.excerpt) : lines;
   return { pieces: escapePieces(pieces, '\n\t'), isBinary, isShortened: textOfPieces(pieces) !== textOfPieces(formatted) };
 }
 

@@ -59,12 +59,13 @@ function fillRoom(tree: FoldableTree, request: FoldingRequest, pinned: readonly 
   for (const path of pinned) choose(plan, path);
 
   // Even the smallest pane shows one result, and scrolls if it must.
-  const [first] = [...request.matches, ...tree.notable];
-  if (first !== undefined && pinned.length === 0) choose(plan, first);
-  for (const paths of [request.matches, tree.notable]) {
-    // The root's fold is the last line, so a result may push it out of view.
-    for (const path of paths) if (!chooseIfFits(plan, path, request.room + 1)) break;
-  }
+  const results = [...request.matches, ...tree.notable];
+  const [first] = results;
+  const hasPinnedResult = pinned.some((path) => request.matches.length === 0 || request.matches.includes(path));
+  if (first !== undefined && !hasPinnedResult) choose(plan, first);
+
+  // The root's fold is the last line, so a result may push it out of view.
+  for (const path of results) if (!chooseIfFits(plan, path, request.room + 1)) break;
   chooseShallow(plan);
 
   for (const { path, count } of request.opened.filter((each) => tree.childCount(each.path) > 0)) {

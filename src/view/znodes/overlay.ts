@@ -8,15 +8,15 @@ import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { findLoggedTxn } from '../record/log-history.ts';
-import { znodeChangesOf } from '../record/znode-changes.ts';
+import { isUserNode } from '../record/znode-changes.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
-import { DATA_PREVIEW_MAX } from './values.ts';
+import type { DataHolder } from './values.ts';
 import { groupByIdenticalTree, type IdenticalTreeGroup } from './versions.ts';
 
-/** A write that was proposed but isn't committed yet. `data` is null for a delete. */
+/** A write that was proposed but isn't committed yet. `body` is null for a delete. */
 export interface PendingWrite {
   readonly zxid: Zxid;
-  readonly data: string | null;
+  readonly body: DataHolder | null;
 }
 
 export interface Overlay {
@@ -78,9 +78,10 @@ function pendingWrites(ensemble: Ensemble, node: number): Map<string, PendingWri
   for (const leader of outstandingProposals(ensemble))
     for (const { txn } of leader.proposals) {
       if (node !== -1 && node !== leader.node && !(epochOf(txn.zxid) === epochOf(logged) && txn.zxid <= logged)) continue;
-      for (const { path, text } of znodeChangesOf(txn)) {
+      for (const { kind, path, body } of listTreeChanges(txn)) {
+        if (kind === 'setAcl' || !isUserNode(path)) continue;
         const writes = pending.get(path) ?? [];
-        writes.push({ zxid: txn.zxid, data: text?.slice(0, DATA_PREVIEW_MAX) ?? null });
+        writes.push({ zxid: txn.zxid, body: body !== null && 'data' in body ? body : null });
         pending.set(path, writes);
       }
     }

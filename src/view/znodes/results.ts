@@ -29,15 +29,16 @@ export function listResults(paths: Iterable<string>, selected: string | null): Z
   };
 }
 
-/** Ignores case. A match has to reach into the znode's own name, or else all descendants of a match would be listed too. */
+/** Finds the paths that contain every word, ignoring case. One has to reach into the znode's own name, or else all descendants of a match would be listed too. */
 export function findZnodes({ ensemble, copies }: Overlay, text: string, selected: string | null): ZnodeResults {
-  const wanted = text.toLowerCase();
+  const words = text.toLowerCase().match(/\S+/g) ?? [];
   const found = new Set<string>();
-  const chunks = wanted === '' ? [] : copies.flatMap(([{ refs }]) => refs.chunks);
+  const chunks = words.length === 0 ? [] : copies.flatMap(([{ refs }]) => refs.chunks);
   for (const chunk of chunks) {
     for (const key of peek(ensemble.world.parts, chunk).keys()) {
       const path = key.toLowerCase() || '/';
-      if (path.includes(wanted, path.lastIndexOf('/') + 1 - wanted.length)) found.add(key || '/');
+      const reachesName = words.some((word) => path.includes(word, path.lastIndexOf('/') + 1 - word.length));
+      if (reachesName && words.every((word) => path.includes(word))) found.add(key || '/');
     }
   }
   return listResults(found, selected);

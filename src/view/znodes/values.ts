@@ -6,25 +6,28 @@ import { markValue, plainPiece, type MarkedValue, type ValuePiece } from './valu
 import type { ZnodeVariant } from './versions.ts';
 
 export interface ZnodeValue extends MarkedValue {
-  /** Data that isn't UTF-8 is shown in hex. */
+  /** Data that isn't text is shown in hex. */
   readonly isBinary: boolean;
 }
 
-export const DATA_PREVIEW_MAX = 200;
+/** A znode, or a transaction that writes one. */
+export type DataHolder = Pick<Znode, 'data'>;
+
+const DATA_PREVIEW_MAX = 200;
 /** Characters that a row keeps before a difference, which is enough for a field's name. */
 const ROW_CONTEXT = 20;
 
-const compared = new WeakMap<Znode, { readonly other: Znode['data']; readonly value: ZnodeValue }>();
+const compared = new WeakMap<DataHolder, { readonly other: Znode['data']; readonly value: ZnodeValue }>();
 
 /** Returns the value, marked against the first variant that has other data. */
-export function compareValue(znode: Znode, variants: readonly ZnodeVariant[]): ZnodeValue {
-  const { data: other } = variants.find((each) => each.znode !== null && each.znode.data !== znode.data)?.znode ?? znode;
-  const known = compared.get(znode);
+export function compareValue(holder: DataHolder, variants: readonly ZnodeVariant[]): ZnodeValue {
+  const { data } = holder;
+  const { data: other } = variants.find(({ znode }) => znode !== null && znode.data !== data)?.znode ?? holder;
+  const known = compared.get(holder);
   if (known?.other === other) return known.value;
 
-  const { text, isBinary } = decode(znode.data);
-  const value = { ...markValue(text, other === znode.data ? text : decode(other).text), isBinary };
-  compared.set(znode, { other, value });
+  const value = markData(data, other);
+  compared.set(holder, { other, value });
   return value;
 }
 
@@ -55,9 +58,18 @@ export function excerpt(pieces: readonly ValuePiece[], context: number, length: 
   return kept;
 }
 
-function decode(data: Znode['data']): { readonly text: string; readonly isBinary: boolean } {
-  if (data === null) return { text: '', isBinary: false };
+function markData(data: Znode['data'], other: Znode['data']): ZnodeValue {
+  const text = decodeText(data);
+  const otherText = other === data ? text : decodeText(other);
+  if (text !== null) return { ...markValue(text, otherText ?? spacedHex(other)), isBinary: false };
+  return { ...markValue(spacedHex(data), spacedHex(other)), isBinary: true };
+}
+
+const spacedHex = (data: Znode['data']): string => (data === null ? '' : hexOfBytes(data).replace(/..(?!$)/g, '$& '));
+
+/** Returns null for binary data. A small integer is valid UTF-8, but its control characters give it away. */
+function decodeText(data: Znode['data']): string | null {
+  if (data === null) return '';
   const text = utf8OfBytes(data);
-  const isBinary = bytesOfUtf8(text) !== data;
-  return { text: isBinary ? hexOfBytes(data).replace(/..(?!$)/g, '$& ') : text, isBinary };
+  return bytesOfUtf8(text) === data && !/(?![\t\n\r])\p{Cc}/u.test(text) ? text : null;
 }

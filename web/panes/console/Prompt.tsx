@@ -2,6 +2,7 @@
 import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
 import { createStore } from '../../browser/create-store.ts';
+import { redo, undo } from '../../run/branches.ts';
 import { performAction } from '../../run/perform-action.ts';
 import { sendQuery, pause } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
@@ -21,6 +22,8 @@ const promptStore = createStore<{
   readonly answer: string;
   /** The scenario that the error or the answer is about. */
   readonly scenario: State['scenario'] | null;
+  /** Whether nothing was typed since the last command, so that Ctrl+Z is meant for that command. */
+  readonly isJustSent: boolean;
   readonly back: number;
   readonly sentAt: number | null;
 }>({
@@ -28,6 +31,7 @@ const promptStore = createStore<{
   error: '',
   answer: '',
   scenario: null,
+  isJustSent: false,
   back: 0,
   sentAt: null,
 });
@@ -40,7 +44,7 @@ const COMPLETED_LENGTH_MAX = 1000;
 const CHARACTERS_PER_ROW = 32;
 
 export function writeCommand(text: string): void {
-  promptStore.set({ text, error: '', answer: '', back: 0 });
+  promptStore.set({ text, error: '', answer: '', back: 0, isJustSent: false });
 }
 
 export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseClient?: boolean }): ReactElement | null {
@@ -56,6 +60,7 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
     if (asksForHistory(event)) void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
     else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) void submit(name);
     else if (event.key === 'Tab' && !event.shiftKey && completed !== text) writeCommand(completed);
+    else if (asksForUndo(event)) void (event.shiftKey ? redo() : undo());
     else return;
     event.preventDefault();
   };
@@ -108,6 +113,11 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
 function asksForHistory({ key, currentTarget: field }: KeyboardEvent<HTMLTextAreaElement>): boolean {
   if (key !== 'ArrowUp' && key !== 'ArrowDown') return false;
   return promptStore.get().back > 0 || field.scrollHeight < 2 * parseFloat(getComputedStyle(field).lineHeight);
+}
+
+function asksForUndo({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
+  const { text, isJustSent } = promptStore.get();
+  return (ctrlKey || metaKey) && !altKey && key.toLowerCase() === 'z' && isJustSent && text === '';
 }
 
 function ClientChoice({ node }: { readonly node: number }): ReactElement {
@@ -171,6 +181,7 @@ async function submit(client: string): Promise<void> {
   const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
   const answer = mayBeWord ? await sendQuery('fourLetterWord', { text: command, selected, client: consoleNode }) : null;
   if (typeof answer === 'string') return promptStore.set({ answer });
+  promptStore.set({ isJustSent: true });
   // `connect` belongs to zkCli itself, so it isn't an operation of the client.
   const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
   const error = await (server === undefined ? performAction(client, command) : performAction('move', { client, to: server }));

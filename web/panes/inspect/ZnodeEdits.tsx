@@ -59,7 +59,8 @@ export function EditPrompt({ edit }: { readonly edit: StartedEdit }): ReactEleme
   return (
     <div className="znode-card-prompt" ref={box}>
       <output>
-        {reply?.kind === 'failed' ? <span className="error">{reply.lines.join(' ')}</span> : edit.remark && TEXT.remarks[edit.remark]}
+        {reply === undefined && edit.remark !== null && TEXT.remarks[edit.remark]}
+        {reply?.kind === 'failed' && <span className="error">{reply.lines.join(' ')}</span>}
       </output>
       {edit.text !== null && <ConsolePrompt canChooseClient />}
     </div>

@@ -110,9 +110,14 @@ export function ZnodeRow(props: Props): ReactElement {
 
 /** The search may span several rows' names, of which this one has the last. */
 function markMatch(name: string, find: string): ReactNode {
-  const wanted = find.slice(find.lastIndexOf('/') + 1).toLowerCase();
-  const at = name.toLowerCase().lastIndexOf(wanted);
-  if (at === -1 || wanted === '') return name;
+  const lowerName = name.toLowerCase();
+  const wanted = find
+    .toLowerCase()
+    .match(/[^\s/]+/g)
+    ?.findLast((part) => lowerName.includes(part));
+  if (wanted === undefined) return name;
+
+  const at = lowerName.lastIndexOf(wanted);
   return [name.slice(0, at), <mark key="match">{name.slice(at, at + wanted.length)}</mark>, name.slice(at + wanted.length)];
 }
 
