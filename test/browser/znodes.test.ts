@@ -26,6 +26,8 @@ suite('browser', findChromium(), (chromium) => {
     await card.getByText('stale on s1').waitFor();
     expect(await card.locator('[data-standing=stale] mark').allTextContents()).toEqual(['0', '3', '[1, 2, 3]']);
 
+    const find = page.getByRole('searchbox', { name: 'Find a znode' });
+    await find.fill('users');
     await press(card, 'Set');
     await card.locator('.zk-input:focus').waitFor();
     for (const part of ['[data-pane=znodes]', '[data-pane=inspect]']) expect(await accessibilityViolations(page, part)).toEqual([]);
@@ -38,6 +40,7 @@ suite('browser', findChromium(), (chromium) => {
 
     await page.keyboard.press('Control+z');
     await note.waitFor({ state: 'detached' });
+    expect(await find.inputValue()).toBe('users');
     const event = await eventOf(page);
     await press(card.locator('[data-standing=stale]'), /^Written in/);
     await card.getByText('version 0').waitFor();

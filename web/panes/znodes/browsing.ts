@@ -1,30 +1,29 @@
 /** What the user has opened, closed, and searched for. It outlasts the pane, which is rebuilt whenever the layout changes. */
 import type { TreeRequest, TreeRow } from '../../../src/view/znodes/view-model.ts';
 import { createStore } from '../../browser/create-store.ts';
-import type { State } from '../../store/state.ts';
 import { getState, useStore } from '../../store/store.ts';
 
 interface Browsing extends Pick<TreeRequest, 'node' | 'opened' | 'closed'> {
   readonly find: string;
   readonly matches: readonly string[];
-  /** Another scenario starts afresh. */
-  readonly scenario: State['scenario'] | null;
+  /** Another scenario starts afresh, but another branch or seed doesn't. */
+  readonly scenarioText: string | null;
 }
 
-const FRESH: Browsing = { node: -1, opened: [], closed: [], find: '', matches: [], scenario: null };
+const FRESH: Browsing = { node: -1, opened: [], closed: [], find: '', matches: [], scenarioText: null };
 const UNFOLD_BATCH = 25;
 
 const store = createStore(FRESH);
-const current = (): Browsing => (store.get().scenario === getState().scenario ? store.get() : FRESH);
+const current = (): Browsing => (store.get().scenarioText === getState().scenario.text ? store.get() : FRESH);
 const isBelow = (path: string, ancestor: string): boolean => path !== ancestor && (ancestor === '/' || path.startsWith(`${ancestor}/`));
 
 export function useBrowsing(): Browsing {
   const browsing = store.use();
-  return useStore((state) => state.scenario === browsing.scenario) ? browsing : FRESH;
+  return useStore((state) => state.scenario.text === browsing.scenarioText) ? browsing : FRESH;
 }
 
 export function browse(change: Partial<Browsing>): void {
-  store.set({ ...current(), ...change, scenario: getState().scenario });
+  store.set({ ...current(), ...change, scenarioText: getState().scenario.text });
 }
 
 /** Closes an open znode. A closed one or a fold shows one more batch of children. */
