@@ -6,10 +6,10 @@
 import { peek } from '../base/parts.ts';
 import { endpointAt, otherSide } from './link-index.ts';
 import { qualityOf } from './link-path.ts';
-import type { LinkPart, Side } from './network-state.ts';
+import type { Flow, LinkPart, Side } from './network-state.ts';
 import type { World } from './world.ts';
 
-export const RETRANSMIT_MAX_US = 120_000_000;
+const RETRANSMIT_MAX_US = 120_000_000;
 
 /** Returns when this side next sends what a cut has held back. */
 export function nextRetransmissionAt(world: World, link: Readonly<LinkPart>, side: Side): number {
@@ -38,12 +38,31 @@ export function remainingBackoffUs(world: World, port?: string): number {
     const link = peek(world.parts, slot);
     if ((port !== undefined && link.port !== port) || link.ends.some(({ state }) => state !== 'open')) continue;
 
-    for (const { queue } of link.flows) {
-      const resent = queue.items.find(({ isResent, held, at }) => isResent === true && held === null && at > world.now);
-      latest = Math.max(latest, resent?.at ?? 0);
+    for (const flow of link.flows) latest = Math.max(latest, resentAt(world, flow));
+  }
+  return latest - world.now;
+}
+
+/** Returns how long an open socket on `port` still waits for a retransmission, or for the news that its peer is gone; 0 without backoff. */
+export function remainingSilenceUs(world: World, port: string): number {
+  if (world.config.network.backsOff !== true) return 0;
+
+  let latest = world.now;
+  for (const slot of peek(world.parts, world.links).slots.values()) {
+    const link = peek(world.parts, slot);
+    for (const side of [0, 1] as const) {
+      if (link.port !== port || link.ends[side].state !== 'open') continue;
+
+      const inward = link.flows[otherSide(side)];
+      const endsAt = inward.end?.at ?? Infinity;
+      latest = Math.max(latest, resentAt(world, inward), endsAt === Infinity ? 0 : endsAt);
     }
   }
   return latest - world.now;
+}
+
+function resentAt({ now }: World, { queue }: Readonly<Flow>): number {
+  return queue.items.find(({ isResent, held, at }) => isResent === true && held === null && at > now)?.at ?? now;
 }
 
 function roundTripUs(world: World, link: Readonly<LinkPart>, side: Side): number {

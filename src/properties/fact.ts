@@ -60,6 +60,7 @@ export interface WorldReader {
   readonly specsServing: (client: number) => readonly EnsembleSpec[];
   readonly haveSettingsConflict: () => boolean;
   readonly hasSmallerBuffer: (node: number) => boolean;
+  readonly voteBackoffUs: () => number;
   readonly activeFaults: () => ActiveFaults;
   /** A thread or socket that should have been released by `settledAt`; null for none. */
   readonly leak: (settledAt: number) => ResourceLeak | null;

@@ -56,6 +56,35 @@ test('generated partitions raise no false alarm', () => {
   fc.assert(property, { numRuns: repeats(80, 8), endOnFailure: true });
 });
 
+/** I-LIVE and I-STUCK allow these servers 8 s. */
+const QUICK = 'timing: realistic\nensemble: { tickTime: 200ms, maxNotificationInterval: 1s }\ncheck: [I-LIVE, I-STUCK]';
+
+test.each(['partition: [[s1], [s2], [s3]]', 'cut: s3 > s2', 'isolate: s1'])('after a long "%s", an election may wait for TCP', (fault) => {
+  const { result } = runText(QUICK, ['until: all serving', fault, 'wait: 60s', 'calm: all', 'wait: 70s', 'check: all serving']);
+  expect(result).toMatchObject({ ok: true, violation: null });
+});
+
+test("a scenario's own liveWithin includes the wait for TCP", () => {
+  const script = ['until: all serving', 'partition: [[s1], [s2], [s3]]', 'wait: 60s', 'calm: all', 'wait: 55s'];
+  const passes = (limit: string): boolean => runText(`${QUICK}\nliveWithin: ${limit}`, script).result.ok;
+  expect(['20s', '50s'].map(passes)).toEqual([false, true]);
+});
+
+test.each([
+  ['I-LIVE', 0],
+  ['I-LIVE', 2],
+  ['I-STUCK', 0],
+  ['I-STUCK', 2],
+])('%s reports a stuck election after a cut of %s s, later by no more than that', (id, seconds) => {
+  const cut = seconds === 0 ? '' : `- isolate: s3\n  - wait: ${seconds}s\n  `;
+  const text = readFileSync('scenarios/bugs/best-vote-never-repeated.yaml', 'utf8').replace('- calm: all', `${cut}- calm: all`);
+  const reportedAt = (timing: string): number => {
+    const { properties } = runToEnd(openRun(parseScenario(`${text}timing: ${timing}\ncheck: [I-LIVE, I-STUCK]`, 'stuck.yaml')));
+    return (properties.find(({ violation }) => violation?.property === id)?.violation?.at ?? NaN) / 1e6;
+  };
+  expect(reportedAt('realistic')).toBeLessThan(reportedAt('simple') + seconds + 1);
+});
+
 const kept = (ending: string): string => readFileSync(`test/kept/partition${ending}`, 'utf8');
 
 function replay(text: string) {

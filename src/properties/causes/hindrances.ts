@@ -3,12 +3,13 @@ import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import { serverContextOf } from '../../ensemble/views.ts';
+import { remainingSilenceUs } from '../../kernel/backoff.ts';
 import { linkOf } from '../../kernel/link-index.ts';
 import { isSameQuality, qualityOf, usualQuality } from '../../kernel/link-path.ts';
 import { isLinkIntact, openLinks } from '../../kernel/network-faults.ts';
 import type { LinkPart } from '../../kernel/network-state.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
-import { QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
+import { ELECTION_PORT, QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import { currentConfig, nextConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { ClientGhost, GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
@@ -44,9 +45,15 @@ export function findWorkingServers(ghost: GhostState, ensemble: Ensemble, leader
 export function findUnhinderedServers(ghost: GhostState, ensemble: Ensemble): readonly ServerGhost[] | null {
   const running = runningServers(ghost);
   if (running.length === 0 || ghost.faults.network > ensemble.world.now) return null;
+  if (!isSoon(ensemble, ensemble.world.now + voteBackoffUs(ensemble))) return null;
   const isReady = (server: ServerGhost): boolean =>
     server.editedVoters === null && isUnhindered(ensemble, server.node) && isQuorumFor(ensemble, server, running);
   return running.every(isReady) ? running : null;
+}
+
+/** Returns how long TCP's backoff still holds up votes. Only election connections have no timeout that would end the wait. */
+export function voteBackoffUs({ world }: Ensemble): number {
+  return remainingSilenceUs(world, ELECTION_PORT);
 }
 
 export function hasWorkingConnection(ensemble: Ensemble, { node }: ClientGhost): boolean {

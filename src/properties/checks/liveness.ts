@@ -73,10 +73,12 @@ function checkNote({ live, ghost }: CheckState, note: EventNote, where: NoteOrig
   if (note.type === 'calm') {
     live.calmAt = where.at;
     live.phase = 'settling';
-    live.settledBy = where.at + live.withinUs;
+    live.backoffUs = ghost.reader?.voteBackoffUs() ?? 0;
+    const resumesAt = where.at + live.backoffUs;
+    live.settledBy = (live.waitsForTcp ? resumesAt : where.at) + live.withinUs;
     const isElecting = areAllElecting(ghost) && !hasTwoVoters(ghost) && isNextEpochNew(ghost) && !mayElectOnLostZxid(ghost);
     live.ledEpoch = haveAllJoinedLeader(ghost) ? ghost.maxEstablished : -1;
-    live.deadline = isElecting || live.ledEpoch !== -1 ? Math.min(where.at + live.electionUs, live.settledBy) : live.settledBy;
+    live.deadline = isElecting || live.ledEpoch !== -1 ? Math.min(resumesAt + live.electionUs, live.settledBy) : live.settledBy;
     live.lastEvent = isElecting ? where.event + live.electionEvents : Infinity;
     live.excuse = null;
   } else if (note.type === 'acted' && note.applied && faultEffectOf(note.action) === 'fault') {

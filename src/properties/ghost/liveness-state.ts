@@ -15,6 +15,8 @@ export interface LivenessOptions {
   readonly electionEvents: number;
   /** Grace period before a missing watch event is a violation, in microseconds. */
   readonly graceUs: number;
+  /** Whether `withinUs` begins only once TCP has retransmitted. A limit that the caller chose doesn't. */
+  readonly waitsForTcp: boolean;
 }
 
 /** Reason why an ensemble cannot be expected to serve. */
@@ -23,6 +25,8 @@ export type LivenessExemption = 'no-quorum' | 'refused-to-start' | 'different-me
 export interface LivenessState extends LivenessOptions {
   /** Virtual time at which the last fault ended; -1 while a fault is active. */
   calmAt: number;
+  /** How long after `calmAt` TCP's backoff still held up votes. */
+  backoffUs: number;
   phase: 'faults' | 'settling' | 'stable' | 'excused';
   /** Virtual time of the next liveness check; Infinity for none. */
   deadline: number;
@@ -40,13 +44,15 @@ export interface LivenessState extends LivenessOptions {
 }
 
 /** Built as one object literal, so that all instances share a V8 hidden class. That matters because every event reads this state. */
-export function makeLivenessState({ withinUs, electionUs, electionEvents, graceUs }: LivenessOptions): LivenessState {
+export function makeLivenessState({ withinUs, electionUs, electionEvents, graceUs, waitsForTcp }: LivenessOptions): LivenessState {
   return {
     withinUs,
     electionUs,
     electionEvents,
     graceUs,
+    waitsForTcp,
     calmAt: -1,
+    backoffUs: 0,
     phase: 'faults',
     deadline: Infinity,
     lastEvent: Infinity,
@@ -70,7 +76,9 @@ export function copyLivenessState(live: LivenessState): LivenessState {
     electionUs: live.electionUs,
     electionEvents: live.electionEvents,
     graceUs: live.graceUs,
+    waitsForTcp: live.waitsForTcp,
     calmAt: live.calmAt,
+    backoffUs: live.backoffUs,
     phase: live.phase,
     deadline: live.deadline,
     lastEvent: live.lastEvent,

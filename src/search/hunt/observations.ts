@@ -105,7 +105,7 @@ function recordObservations(world: World, checker: Checker, observations: RunObs
 export function runEndTime(watchUs: number, { state, circle }: Checker, { calmAt, wellAt }: RunObservations): number {
   if (circle !== null) return -Infinity;
   if (calmAt === -1) return Infinity;
-  if (wellAt === -1) return calmAt + 2 * state.live.withinUs + 1;
+  if (wellAt === -1) return calmAt + state.live.backoffUs + 2 * state.live.withinUs + 1;
   return Math.max(calmAt + watchUs, wellAt + Math.min(watchUs, GRACE_US));
 }
 
