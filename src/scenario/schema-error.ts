@@ -183,12 +183,15 @@ function innermostIssue(issue: Issue, path: YamlPath, root: unknown): LocatedIss
   const here = [...path, ...issue.path.map((part) => (typeof part === 'number' ? part : String(part)))];
   if (issue.code !== 'invalid_union') return { issue, path: here };
   const value = valueAt(root, here);
-  const fitting = issue.errors.filter((branch) => branch.every((each) => each.path.length > 0 || !isTypeMismatch(each)));
+  const fitting = issue.errors.filter((branch) => !branch.some(isTypeMismatch));
   const [meant] = fitting.slice().sort((a, b) => countKeyMismatches(a, value) - countKeyMismatches(b, value));
   return meant === undefined ? { issue, path: here } : mostHelpfulIssue(meant, here, root);
 }
 
+/** Whether the value as a whole is of the wrong kind. An alternative may itself be a union. */
 function isTypeMismatch(issue: Issue): boolean {
+  if (issue.path.length > 0) return false;
+  if (issue.code === 'invalid_union') return issue.errors.every((branch) => branch.some(isTypeMismatch));
   return issue.code === 'invalid_type' || issue.code === 'invalid_value';
 }
 

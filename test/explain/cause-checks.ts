@@ -120,7 +120,8 @@ const SERVER_CHECKS: Checks<typeof SERVER_WORDINGS> = {
   },
   forming: ({ server }, run) => leaders(run).includes(server) && !run.server(server).serving,
   electing: ({ isFirst }, run) => leaders(run).length === 0 && isFirst === (run.find('established').length === 0),
-  outsider: ({ server, why }, run) => {
+  outsider: ({ server, why, failure }, run) => {
+    if (failure !== undefined && run.find('left-role', server).length < 2) return false;
     const leader = run.find('established').at(-1)!.who;
     if (why === 'cut-off' || why === 'full-disk') return why === 'cut-off' ? !run.reaches(server, leader) : run.isFull(server);
     if (why === 'own-name' || why === 'leader-name') return acted(run, 'dns');

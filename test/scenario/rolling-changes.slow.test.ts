@@ -8,6 +8,8 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { parseRecordedAction } from '../../src/simulation/recording-actions.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { repeats } from '../support/sample.ts';
+import { zablab } from '../support/command-line.ts';
+import { SETTING_SHAPES } from '../../src/actions/restart-settings.ts';
 import { runText } from '../support/run-text.ts';
 import { serverDetails } from '../../src/view/inspector/server-details.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
@@ -68,6 +70,37 @@ test.each([
   ['add: { server: s4, initLimit: 5 }', 'with a "restart"'],
 ])('%s is refused with the reason', (line, reason) => {
   expect(() => play([line])).toThrow(reason);
+});
+
+test.each(Object.keys(SETTING_SHAPES))('the error for a wrong value of %s names that setting', (key) => {
+  expect(() => play([`restart: { server: s1, ${key}: plenty }`])).toThrow(`"${key}" must be`);
+});
+
+test.each([
+  'repeat: all, do: [restart: $it, WAIT]',
+  'repeat: all, do: [{ restart: { server: $it, initLimit: 30 }, for: 10s }, WAIT]',
+  'repeat: all, do: [{ restart: $it, for: 10s }, wait: 5s, WAIT]',
+  'repeat: 1, do: [restart: s3, WAIT restart: s1]',
+])("a rolling restart that doesn't wait gets advice that works: %s", (line) => {
+  expect(play([line.replace('WAIT', '')]).warnings).toEqual([expect.stringContaining('add "until: all serving"')]);
+  expect(play([line.replace('WAIT', 'until: all serving,')])).toMatchObject(CLEAN);
+});
+
+test('servers that restart together on purpose get no warning', () => {
+  expect(play(['restart: all', 'restart: { server: s1, initLimit: 30 }', 'restart: { server: s2, initLimit: 40 }'])).toMatchObject(CLEAN);
+});
+
+test('a line that fails because a follower has a lower jute.maxbuffer names that setting', async () => {
+  const stdin = `clients: [{ name: app, servers: s3 }]
+script:
+  - restart: { server: s1, jute.maxbuffer: 2000 }
+  - until: all serving
+  - { app: create /big, size: 10KB }
+  - { until: /big exists on all, within: 1s }`;
+  const { out } = await zablab(['run', '-'], { stdin });
+  expect(out.replaceAll(/\s+/g, ' ')).toContain(
+    's1 kept leaving the leader, since a transaction from the leader is too long for jute.maxbuffer',
+  );
 });
 
 test('a stored action keeps its trustsEmptySnapshot', () => {

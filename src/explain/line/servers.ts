@@ -1,4 +1,5 @@
 /** Explains the state of the servers: why there's no quorum, why one is outside it, or why another one leads. */
+import type { EventNote } from '../../actions/note.ts';
 import { establishedLeader } from '../../actions/server-ref.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
@@ -112,17 +113,25 @@ function explainUnnoticedLoss(scene: Scene, { name, node, refs }: ServerHandle):
 function explainFailedTerms(scene: Scene): Cause | null {
   const wins = findNotes(scene, 'elected');
   const established = findNotes(scene, 'established').at(-1)?.event ?? 0;
-  const changed = scene.evidence.faultSnapshots.findLast(({ action }) => action !== null)?.event ?? 0;
+  const changed = lastFaultChange(scene);
   const terms = findNotes(scene, 'left-role').filter(({ event, node, note }) => {
     if (note.role !== 'LEADING' || event < changed) return false;
     return (wins.findLast((each) => each.node === node && each.event < event)?.event ?? 0) > established;
   });
   const last = terms.at(-1);
   if (last === undefined) return null;
-  const { limit, why } = last.note;
+  const { why } = last.note;
   const times = terms.length - 1 - terms.findLastIndex(({ node, note }) => node !== last.node || note.why !== why);
-  const reason = describeLeaveReason(last.note) + (limit === undefined ? '' : ` (${limit.name} is ${timeoutText(limit.ms)})`);
-  return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason });
+  return causeOf('failed-terms', { server: scene.names.node(last.node), times, reason: describeLeaving(last.note) });
+}
+
+function lastFaultChange({ evidence }: Scene): number {
+  return evidence.faultSnapshots.findLast(({ action }) => action !== null)?.event ?? 0;
+}
+
+function describeLeaving(note: Extract<EventNote, { type: 'left-role' }>): string {
+  const { limit } = note;
+  return describeLeaveReason(note) + (limit === undefined ? '' : ` (${limit.name} is ${timeoutText(limit.ms)})`);
 }
 
 function syncLimitOf(ensemble: Ensemble, node: number): number {
@@ -179,7 +188,16 @@ export function explainOutage(scene: Scene, node: number): Cause | null {
   // It's about to notice that its leader is gone.
   if (serving && state !== 'LOOKING' && why === 'looking' && currentEpoch === serverView(ensemble, quorum.leader.node).currentEpoch)
     return null;
-  return causeOf('outsider', facts, { prospect: { from: ensemble, isOver: (later) => serverView(later, node).serving } });
+  const prospect: Prospect = { from: ensemble, isOver: (later) => serverView(later, node).serving };
+  return causeOf('outsider', { ...facts, ...findRepeatedFailure(scene, node) }, { prospect });
+}
+
+/** Returns why a learner's last two attempts with this leader ended, if they ended alike and no fault or repair has come since. */
+function findRepeatedFailure(scene: Scene, node: number): { readonly failure: string } | null {
+  const since = Math.max(lastFaultChange(scene), findNotes(scene, 'established').at(-1)?.event ?? 0);
+  const attempts = findNotes(scene, 'left-role', node).filter(({ event, note }) => event > since && note.role !== 'LEADING');
+  const [before, last] = attempts.slice(-2);
+  return last !== undefined && before?.note.why === last.note.why ? { failure: describeLeaving(last.note) } : null;
 }
 
 /** A server that can reach no other stays outside, whatever the rest of them do. */

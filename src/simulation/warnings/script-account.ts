@@ -43,6 +43,7 @@ import { sourceLineText } from '../../text/narration/programs.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { adviseWaitForStop } from './stop-advice.ts';
 import { newerTxnWarning, refusedConfigWarning } from './real-refusals.ts';
+import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { oldTimingWarning } from './old-timing.ts';
 import { isServer } from '../../ensemble/views.ts';
 
@@ -208,6 +209,7 @@ function onDriverEvent(account: ScriptAccount, scenario: Scenario, ensemble: Ens
   }
   const { current, previous } = account;
   if (current === null || lines[script.line] === current.line) return;
+  warn(account, overlappingRestartWarning(ensemble, current, previous));
   const early = checkEarlyFault(scenario, ensemble, account.newcomers, current);
   account.newcomers = early.newcomers;
   warn(account, early.warning);

@@ -59,7 +59,8 @@ export const SERVER_WORDINGS = {
   // An election that never ends has another cause.
   electing: (f: { isFirst: boolean }, { leftUs }: Context) =>
     leftUs === null ? null : `the servers hadn't elected ${f.isFirst ? 'their first' : 'a new'} leader yet`,
-  outsider: (f: { server: string; why: Outsider['why'] }, { yet }: Context) => `${f.server} ${OUTSIDERS[f.why]}${yet}`,
+  outsider: (f: { server: string; why: Outsider['why']; failure?: string }, { yet }: Context) =>
+    f.failure === undefined ? `${f.server} ${OUTSIDERS[f.why]}${yet}` : `${f.server} kept leaving the leader, since ${f.failure}`,
   deposed: (f: { server: string; epoch: number }) =>
     `${f.server} still led epoch ${f.epoch}, and hadn't noticed that it had lost its quorum`,
   'unaware-leader': (f: { server: string; syncLimitUs: number }, { yet }: Context) =>
