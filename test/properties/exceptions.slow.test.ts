@@ -13,7 +13,7 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
   const checker = makeChecker(ensemble, { properties: [id] });
   const assumed = { ...ensemble.spec, ...spec?.(ensemble.spec) };
   checker.state.ghost.reader = {
-    ...makeWorldReader(ensemble),
+    ...makeWorldReader(ensemble, checker.state.ghost),
     spec: assumed,
     specOf: () => assumed,
     specsServing: () => [assumed],

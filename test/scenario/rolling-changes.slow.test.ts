@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { readFileSync } from 'node:fs';
 import { actionToScriptLine } from '../../src/actions/line.ts';
 import { serverContextOf } from '../../src/ensemble/views.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -101,6 +102,13 @@ script:
   expect(out.replaceAll(/\s+/g, ' ')).toContain(
     's1 kept leaving the leader, since a transaction from the leader is too long for jute.maxbuffer',
   );
+});
+
+test('different values of jute.maxbuffer excuse no stuck election while all writes are small', () => {
+  const stuck = readFileSync('scenarios/bugs/best-vote-never-repeated.yaml', 'utf8');
+  const text = stuck.replace('script:\n', 'script:\n  - restart: { server: s1, jute.maxbuffer: 8MB }\n');
+  expect(text).not.toBe(stuck);
+  expect(runToEnd(openRun(parseScenario(text, 'stuck.yaml'))).violation).toMatchObject({ id: 'I-LIVE' });
 });
 
 test('a stored action keeps its trustsEmptySnapshot', () => {

@@ -28,7 +28,7 @@ export function shortestTickUs({ servers, reader }: GhostState): number {
 }
 
 /** Whether edited settings can break a connection or end a session without any fault. */
-export function haveSettingsConflict(ensemble: Ensemble): boolean {
+export function haveSettingsConflict(ensemble: Ensemble, { maxTxnBytes }: GhostState): boolean {
   const { world, spec } = ensemble;
   if (!hasEditedSettings(world)) return false;
 
@@ -40,8 +40,9 @@ export function haveSettingsConflict(ensemble: Ensemble): boolean {
     isTickTooShort(own) ||
     own.zoo.tickTimeMs * Math.min(own.zoo.syncLimit, own.zoo.initLimit) <= leaderTickMs ||
     spec.clients.some(({ sessionTimeoutMs }) => grantedTimeoutMs(own, sessionTimeoutMs) < 2 * leaderTickMs);
+  const isOutgrown = (node: number): boolean => hasSmallerBuffer(world, node) && specOfServer(world, node).zoo.juteMaxBuffer < maxTxnBytes;
 
-  return specs.some(isImpatient) || nodes.some((node) => hasSmallerBuffer(world, node));
+  return specs.some(isImpatient) || nodes.some(isOutgrown);
 }
 
 /** Whether a server may meet a transaction that was accepted under a higher jute.maxbuffer than its own. */

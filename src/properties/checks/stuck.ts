@@ -67,7 +67,7 @@ function lookPeriodically(check: CheckState, ensemble: Ensemble, waits: Waits): 
   const { now } = ensemble.world;
   if (now < waits.lookAt) return null;
   waits.lookAt = now + LOOK_INTERVAL_US;
-  if (canSettingsCauseTimeouts(ensemble.spec) || haveSettingsConflict(ensemble)) return null;
+  if (canSettingsCauseTimeouts(ensemble.spec) || haveSettingsConflict(ensemble, check.ghost)) return null;
   const before = waits.faults === check.ghost.faults ? waits.open : NO_WAITS;
   const open = new Map<number, Wait>();
   waits.faults = check.ghost.faults;

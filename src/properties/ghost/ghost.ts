@@ -148,6 +148,8 @@ export interface GhostState {
   readonly epochs: Map<number, EpochGhost>;
   maxEstablished: number;
   maxBroadcastEpoch: number;
+  /** Size of the largest transaction that any leader has proposed. */
+  maxTxnBytes: number;
   readonly sessions: Map<string, SessionGhost>;
   /** Newest configuration that any server has activated. The initial one has version 0. */
   config: Pick<QuorumConfig, 'version' | 'verifier'>;
@@ -183,6 +185,7 @@ export function makeGhostState({
     epochs: new Map(),
     maxEstablished: -1,
     maxBroadcastEpoch: -1,
+    maxTxnBytes: 0,
     sessions: new Map(),
     config: {
       version: 0,
@@ -251,6 +254,7 @@ export function copyGhostState(ghost: GhostState): GhostState {
     epochs: new Map(ghost.epochs),
     maxEstablished: ghost.maxEstablished,
     maxBroadcastEpoch: ghost.maxBroadcastEpoch,
+    maxTxnBytes: ghost.maxTxnBytes,
     sessions,
     config: ghost.config,
     uncommittedReplies: ghost.uncommittedReplies,
