@@ -81,6 +81,7 @@ function isShown({ from, to, use, place }: Piece, span: Span, rows: readonly Row
       return rows.some((row) => row.at <= from && row.at > 0 && has(row, 'acted'));
     // A wait that ended has a cause for every moment, unless the script itself ended it.
     case 'other':
+    case 'scheduled':
       return span.endEvent === null || rows.some((row) => row.at === to && row.actor === 'driver');
     default:
       return true;
@@ -290,6 +291,17 @@ test.each([
   expect(explain(head, lines, limit)).toMatch(cause);
 });
 
+const TWO_KILLS = '{ kill: s1, for: 8s }, { kill: s2, for: 3s }';
+
+test.each([
+  [TWO_KILLS, 's1 is not down', /all of it waiting for a scheduled fault or repair/],
+  [TWO_KILLS, 'all serving', /: 8\.00 s waiting for a scheduled fault or repair/],
+  [TWO_KILLS, 's2 serving', /: 3\.00 s with too few servers/],
+  ['isolate: s3', 's3 is not LEADING', /all of it waiting for timeouts and timers \(.*in s3's/],
+])('after %s, a wait for "%s" is charged only to what it depended on', (faults, condition, cause) => {
+  expect(explain('', `wait: 1s, ${faults}, { until: ${condition}, measure: took }`, 'took below 1s')).toMatch(cause);
+});
+
 test('a limit that a line of the script checks is explained as of that line', () => {
   const lines = '{ workload: { clients: app1, as: app, do: get /no, rate: 1/s } }, wait: 1500ms, check: app has errors below 1, wait: 5s';
   expect(explain('', lines, '')).toMatch(/^Of app's 2 requests, 2 got NONODE/);
@@ -315,4 +327,9 @@ test("a program's measured work is split too", async () => {
   const head = `clients: [admin, { name: app, run: app }]\nprogram: { main.mjs: "${main}" }`;
   await loadPrograms(head);
   expect(explain(head, 'wait: 2s', 'job has p50 below 100ms')).toMatch(/: 300 ms waiting for timeouts and timers \(on app\)/);
+});
+
+test("the followers' wait for syncLimit isn't charged to the election that their restarted leader begins", () => {
+  const lines = 'until: all serving, wait: 1500ms, { power-loss: s3, for: 4s }, { until: leader elected, measure: took }';
+  expect(play(`script: [${lines}]\nexpect: [took below 1s]`).why()).toMatch(/: 9\.\d+ s while the followers waited out syncLimit/);
 });

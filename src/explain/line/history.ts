@@ -48,6 +48,8 @@ import type { RunLimit } from './wordings/lines.ts';
 export interface LineFindings extends Moment {
   readonly line: string;
   readonly place: SourceLocation;
+  /** When the line was checked. A run can end some time after its last event. */
+  readonly checkedAt: number;
   /** What was expected, and what happened. */
   readonly mismatch: string;
   readonly account: Account;
@@ -142,6 +144,7 @@ export function* examineLine(
   return {
     event: ensemble.world.events,
     at: ensemble.world.now,
+    checkedAt: now,
     line: escapeControlChars(truncateText(turn.line?.text ?? result.text, 200)),
     place,
     mismatch: escapeControlChars(truncateText(threshold === undefined ? capitalizeSentence(mismatch, scene) : mismatch, 400)),

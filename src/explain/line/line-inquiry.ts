@@ -41,7 +41,7 @@ const NOTICEABLE_US = 100_000;
 
 export function inquireIntoLine({ scenario, options: given }: RunSource, findings: LineFindings, budget: Budget): Inquiry<LineOutcome> {
   // A fault can lengthen a run, through its `for` or a wait for its effect. Leaving it out must not take that time away too.
-  const options = { ...given, throughUs: findings.at };
+  const options = { ...given, throughUs: findings.checkedAt };
   const run = openRun(scenario, options);
 
   return {
@@ -64,7 +64,7 @@ export function isPremise(suspect: Suspect, findings: LineFindings): boolean {
 }
 
 /** Returns a function that plays a run up to the line's verdict. Its first run must be the unchanged one. */
-function makeLinePlayer(run: Run, { place, at }: LineFindings): Inquiry<LineOutcome>['play'] {
+function makeLinePlayer(run: Run, { place, checkedAt }: LineFindings): Inquiry<LineOutcome>['play'] {
   const { scenario } = run;
   const measured = listMeasuredLines(scenario, place);
   const isAtDefaultEnd = run.untilUs === null && expectationAt(scenario, place) !== undefined;
@@ -84,7 +84,7 @@ function makeLinePlayer(run: Run, { place, at }: LineFindings): Inquiry<LineOutc
     const isMeasured = measured.every((line) => statusOf(line) === 'done' || statusOf(line) === 'rejected');
 
     const end = defaultEndOf(simulation.monitor.outcome);
-    actualEnd ??= Math.min(at, end);
+    actualEnd ??= Math.min(checkedAt, end);
     return {
       failure: result && classifyFailure(run, result, isQueued()),
       isEvidence: !isReplaced && isMeasured,

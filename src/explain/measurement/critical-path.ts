@@ -23,6 +23,13 @@ export interface Span extends Interval {
   readonly request: { readonly event: number; readonly zxid: Zxid } | null;
 }
 
+export interface CriticalPath {
+  /** They cover the whole span. */
+  readonly pieces: readonly Piece[];
+  /** The time between each event and its cause, with the event's node. The latest comes first. */
+  readonly hops: readonly (Interval & { readonly node: number })[];
+}
+
 interface PathEvent {
   readonly at: number;
   readonly node: number;
@@ -79,11 +86,10 @@ export function recordPathEvent(log: PathLog, ensemble: Ensemble): void {
   events.set(id, { at, node, thread, cause, lateUs, awaited: isSyncInput ? 'queue' : findAwaited(ensemble), sent: findTransit(ensemble) });
 }
 
-/** Returns pieces that cover the whole span, and the nodes on the path. */
-export function followCriticalPath(log: PathLog, ensemble: Ensemble): { readonly pieces: Piece[]; readonly nodes: Set<number> } {
+export function followCriticalPath(log: PathLog, ensemble: Ensemble): CriticalPath {
   const { span, events } = log;
   const pieces: Piece[] = [];
-  const nodes = new Set<number>();
+  const hops: CriticalPath['hops'][number][] = [];
   let [id, to] = [span.endEvent ?? 0, span.to];
   let isSilent = false;
   for (let event = events.get(id); event !== undefined && event.cause > 0 && id !== span.request?.event; event = events.get(id)) {
@@ -100,13 +106,13 @@ export function followCriticalPath(log: PathLog, ensemble: Ensemble): { readonly
         ? cover({ ...step, use: 'unanswered', place: '' }, log.pauses.get(event.node) ?? [])
         : splitStep(log, ensemble, step, event, cause)),
     );
-    nodes.add(event.node);
+    hops.push({ ...step, node: event.node });
     [id, to] = [event.cause, from];
   }
   const rest = { from: span.from, to };
   const submission = id === span.request?.event ? events.get(id) : undefined;
   pieces.push(...(submission === undefined ? cover({ ...rest, use: 'other', place: '' }, []) : atThread(log, ensemble, rest, submission)));
-  return { pieces, nodes };
+  return { pieces, hops };
 }
 
 /** Splits the time between an event and its cause. */

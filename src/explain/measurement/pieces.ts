@@ -10,6 +10,7 @@ import { firstIndexBeyond } from '../../view/record/binary-search.ts';
  * reconnect: the client had no connection.
  * no-server: it had none, and every server that it knows was down.
  * unanswered: it had a connection, but never got an answer.
+ * scheduled: a fault or a repair wasn't due yet, such as the restart after a `kill` with `for`.
  * other: the run doesn't show what the wait was for.
  */
 export type TimeUse =
@@ -23,6 +24,7 @@ export type TimeUse =
   | 'paused'
   | 'no-server'
   | 'unanswered'
+  | 'scheduled'
   | 'other';
 
 /** Virtual microseconds. */

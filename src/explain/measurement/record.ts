@@ -46,7 +46,7 @@ export interface MeasurementRecord {
   /** The longest wait that each `measure` has timed. One that timed out counts as longer than any other. */
   readonly waits: Map<string, Span>;
   enteredAt: number;
-  /** The last event that wasn't the script's own. It's what ended a wait. */
+  /** The last event in which the script didn't just move on. It's what ended a wait. */
   lastEvent: number;
 }
 
@@ -73,7 +73,7 @@ export function subjectOf({ subjects }: MeasurementRecord, name: string): Subjec
 /** `state` must follow every call. */
 export function recordMeasurementEvent(record: MeasurementRecord, state: MeasurementState, ensemble: Ensemble): void {
   const { id: event, at, node, actor, notes } = ensemble.world.record;
-  if (actor !== 'driver') record.lastEvent = event;
+  if (actor !== 'driver' || notes.some(({ type }) => type === 'acted')) record.lastEvent = event;
   if (notes.length === 0) return;
   recordNotes(record, state, ensemble);
   for (const change of state.changes ?? []) {

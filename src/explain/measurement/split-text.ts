@@ -19,6 +19,7 @@ const USE_TEXT: Readonly<Record<TimeUse, string>> = {
   reconnect: 'without a connection',
   'no-server': 'with no server to connect to',
   unanswered: 'on a connection that brought no answer',
+  scheduled: 'waiting for a scheduled fault or repair',
   other: "waiting for something that the run doesn't show",
 };
 

@@ -5,7 +5,7 @@ import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
-import { currentServers, processStatus } from '../../ensemble/views.ts';
+import { currentServers, processStatus, serverView } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
@@ -17,7 +17,7 @@ import type { Step } from '../../view/live/steps.ts';
 import { recordFaultSnapshot, type FaultSnapshot } from '../../view/record/fault-spans.ts';
 import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
-import { followCriticalPath, makePathLog, recordPathEvent, type Span } from './critical-path.ts';
+import { followCriticalPath, makePathLog, recordPathEvent, type CriticalPath, type Span } from './critical-path.ts';
 import { clip, cover, lengthOf, sum, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
 
 export interface TimeSplit {
@@ -50,8 +50,11 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const loadPeriod = { from: Math.min(span.from, span.to - LOAD_MIN_US), to: span.to };
   const leaderless: Piece[] = [];
   const disconnected: Piece[] = [];
+  const deposed = new Map<number, readonly number[]>();
   const trackStates = (at: number): void => {
-    track(leaderless, at, findWorkingQuorum(ensemble) === null ? { use: 'unnoticed', place: '' } : null);
+    const quorum = findWorkingQuorum(ensemble);
+    if (quorum !== null && leaderless.at(-1)?.to === Infinity) deposed.set(at, listDeposedLeaders(ensemble, quorum.leader.node));
+    track(leaderless, at, quorum === null ? { use: 'unnoticed', place: '' } : null);
     if (span.client !== null) track(disconnected, at, describeDisconnection(ensemble, span.client));
   };
   const simulation = openSimulation(run, ({ world: { record } }) => {
@@ -63,14 +66,40 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   yield* runInSlices(simulation, Infinity, { until: span.from - 1 });
   trackStates(span.from);
   yield* runInSlices(simulation, span.endEvent ?? Infinity, { until: span.to });
-  const { pieces: steps, nodes } = followCriticalPath(path, ensemble);
+
+  const { pieces: steps, hops } = followCriticalPath(path, ensemble);
+  const nodes = new Set(hops.map(({ node }) => node));
   const pieces = steps.flatMap((piece) => cover(piece, disconnected));
-  // A wait that ended while there was still no leader didn't wait for one.
-  const awaited = leaderless.filter(({ to }) => span.endEvent === null || to <= span.to).map((each) => clip(each, span));
+  const awaited = leaderless.filter(({ to }) => waitedForLeader(span, hops, to, deposed.get(to) ?? [])).map((each) => clip(each, span));
   const [resource, load] = [...loads].filter(([, { node }]) => nodes.has(node)).sort(([, a], [, b]) => b.busyUs - a.busyUs)[0] ?? [];
   const busiest = resource === undefined || load === undefined ? null : { resource, share: load.busyUs / lengthOf(loadPeriod) };
   const unexplained = span.client !== null && span.endEvent === null ? 'unanswered' : 'other';
-  return { pieces: coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained), busiest };
+  const covered = coverWithOutages(coverWithBackoff(pieces, span, outages), awaited, outages, unexplained);
+  return { pieces: covered.map((piece) => markScheduled(piece, span, outages)), busiest };
+}
+
+/** Returns the other servers that still think that they lead. */
+function listDeposedLeaders(ensemble: Ensemble, leader: number): number[] {
+  return currentServers(ensemble)
+    .map(({ node }) => node)
+    .filter((node) => node !== leader && serverView(ensemble, node).state === 'LEADING');
+}
+
+/** Whether the wait depended on the outage that ended at `ledAt`, and didn't just overlap it. */
+function waitedForLeader(span: Span, hops: CriticalPath['hops'], ledAt: number, deposed: readonly number[]): boolean {
+  if (span.endEvent === null) return true;
+  if (ledAt > span.to) return false;
+  if (span.client !== null || ledAt === span.to) return true;
+
+  // Neither the script's schedule nor a deposed leader waits for the other servers' election.
+  const hop = hops.find(({ from }) => from <= ledAt);
+  return hop !== undefined && !deposed.includes(hop.node);
+}
+
+/** A path that begins with a fault or a repair had to wait for it. */
+function markScheduled(piece: Piece, { client, endEvent }: Span, { actions }: OutageLog): Piece {
+  const isBeforePath = piece.use === 'other' && client === null && endEvent !== null;
+  return isBeforePath && actions.some(({ at }) => at === piece.to) ? { ...piece, use: 'scheduled' } : piece;
 }
 
 /** If a timeout comes before TCP's retransmission, the wait's path shows only that timeout. */
@@ -97,10 +126,19 @@ function coverWithOutages(
   const transfers = pieces.filter(isTransfer).flatMap((piece) => cover(piece, elections).filter(({ use }) => use === 'election'));
   // If an election mostly waits for a snapshot or a distant site, that's the better answer.
   const isMostlyTransfer = sum(transfers.map(lengthOf)) > sum(elections.map(lengthOf)) / 2;
-  const overTransfers = isMostlyTransfer ? phases.filter(({ use }) => use !== 'election') : phases;
+
+  // While a follower on the path waits for its old leader, another server's election isn't what takes the time.
+  const isSyncLimit = ({ use, to }: Piece): boolean => use === 'timer' && timeouts.some(({ by, at }) => by === 'follower' && at === to);
+  const apartFromElections = phases.filter(({ use }) => use !== 'election');
+  const overSyncLimit = leaderless.flatMap((each) => cover({ ...each, use: 'timeout' }, apartFromElections));
+  const phasesOver = (piece: Piece): Piece[] => {
+    if (isSyncLimit(piece)) return overSyncLimit;
+    return isTransfer(piece) && isMostlyTransfer ? apartFromElections : phases;
+  };
+
   return pieces
     .flatMap((piece) => (piece.use === 'other' ? cover({ ...piece, use: unexplained }, leaderless) : piece))
-    .flatMap((piece) => cover(piece, isTransfer(piece) ? overTransfers : phases));
+    .flatMap((piece) => cover(piece, phasesOver(piece)));
 }
 
 function recordOutageEvent({ faultSnapshots, actions, steps, timeouts }: OutageLog, ensemble: Ensemble): void {
