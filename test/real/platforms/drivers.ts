@@ -121,8 +121,17 @@ export async function startFirefox(): Promise<Driver> {
     while (body().length !== Number.parseInt(received.toString(), 10)) await once(socket, 'data');
     const [, , error, result] = JSON.parse(body().toString());
     if (error !== null) throw new Error(error.message);
-    return result.value;
+    return 'value' in result ? result.value : result;
   };
   await send('NewSession', {});
-  return overWebDriver(send, () => (socket.destroy(), stopGroup(child)()));
+  const driver = await overWebDriver(send, () => (socket.destroy(), stopGroup(child)()));
+
+  // On a busy machine, Firefox can stay on a page that has only just loaded, so each page gets a new tab.
+  const open = async (url: string) => {
+    const { handle } = await send('NewWindow', { type: 'tab' });
+    await send('CloseWindow');
+    await send('SwitchToWindow', { handle });
+    return driver.open(url);
+  };
+  return { ...driver, open };
 }

@@ -32,7 +32,13 @@ let driver: Driver;
 let host: StaticHost;
 let visits = 0;
 
-const open = (fragment: string) => driver.open(`${host.address}?visit=${++visits}${fragment}`);
+async function open(fragment: string): Promise<void> {
+  const search = `?visit=${++visits}`;
+  await driver.open(host.address + search + fragment);
+  // Otherwise, the previous page could pass for this one.
+  await until(`location.search === '${search}'`);
+}
+
 const until = (code: string) => vi.waitUntil(() => driver.evaluate(code), PATIENCE);
 const shown = (pattern: RegExp) => until(`document.body.innerText.match(${pattern})?.[0]`);
 const hashAt = (event: number) => until(`document.querySelector('.page[data-event="${event}"]')?.dataset.hash`);
@@ -125,6 +131,7 @@ for (const [name, start, tool] of ENGINES) {
       await hashAt(700);
       await click(/^Command for alice/, 'input, textarea');
       await driver.type('create -s /q\n');
+      await shown(/created \/q\d+/);
       const typed = await restingLink('basics/first-steps', 700);
       expect(typed.lines).toEqual([expect.stringContaining('create -s /q')]);
 
