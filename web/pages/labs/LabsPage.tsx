@@ -1,12 +1,11 @@
 /** Course labs: the task, an editor for the student's program, and its grade. */
-import { useMemo, type ReactElement, type ReactNode } from 'react';
+import { useMemo, type ReactElement } from 'react';
 import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import { adaptHandout } from '../../../src/lab/directory/handout.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
 import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
-import { makeManualPlan, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
+import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { loadProgram } from '../../store/saved-program.ts';
@@ -17,8 +16,9 @@ import { downloadBlob } from '../../panes/editor/download.ts';
 import { ProgramVersions } from '../../panes/editor/ProgramVersions.tsx';
 import { toggleReset, useCanUndoReset } from '../../panes/editor/stored-program.ts';
 import './labs.css';
-import { gradeText, LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
-import { gradeProgram, runBugScript, runPublicScenario, chooseStep, showFailure, runLive, stopGrading, useGrading } from './grading.ts';
+import { LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
+import { gradeProgram, runBugScript, runPublicScenario, chooseStep, runLive, stopGrading, useGrading } from './grading.ts';
+import { GradeReport } from './GradeReport.tsx';
 import { Handout } from './Handout.tsx';
 import { useLab } from './selected-lab.ts';
 import { SITE_LABS } from './site-labs.ts';
@@ -58,7 +58,7 @@ export function LabsPage(): ReactElement | null {
           <Program key={lab.name} lab={lab} />
           <Scenarios lab={lab} />
         </div>
-        <Verdict lab={lab} />
+        <GradeReport lab={lab} />
       </div>
     </div>
   );
@@ -133,80 +133,4 @@ function LogButtons({ lab }: { readonly lab: LoadedLab & ProgramLab }): ReactEle
       </MenuTrigger>
     </>
   );
-}
-
-/** In a short window, the results would otherwise appear off screen. */
-const scrollToHeading = (heading: HTMLElement | null): void => heading?.scrollIntoView({ block: 'nearest' });
-
-function Verdict({ lab }: { readonly lab: LoadedLab }): ReactElement {
-  const { runs, grade, problem } = useGrading();
-  return (
-    <section className="lab-marks" aria-label={LABS_TEXT.verdict}>
-      {problem !== '' && (
-        <p className="error" ref={scrollToHeading}>
-          {problem}
-        </p>
-      )}
-      {grade !== null && grade.name === lab.name && (
-        <>
-          <h3 ref={scrollToHeading}>{gradeText(grade.marks, runs === null)}</h3>
-          <ul>
-            {withoutRepeatedErrors(grade.marks).map((mark, i) => (
-              <GradeItem
-                key={mark.title}
-                mark={mark}
-                whole={grade.marks[i] ?? mark}
-                onOpen={(plan) => void runLive(lab, plan, grade.source)}
-              />
-            ))}
-          </ul>
-        </>
-      )}
-    </section>
-  );
-}
-
-interface GradeItemProps {
-  readonly mark: GradedItem;
-  /** The item with its error spelled out, because the workbench doesn't show the items above it. */
-  readonly whole: GradedItem;
-  readonly onOpen: (plan: LogRunPlan) => void;
-}
-
-function GradeItem({ mark, whole, onOpen }: GradeItemProps): ReactElement {
-  const { title, points, of, why, scenario, story, plan, output = [] } = mark;
-  // In lab 7, the program's own error output follows the first two lines.
-  const [reasons, quoted] = plan === undefined ? [why, []] : [why.slice(0, 2), why.slice(2)];
-  return (
-    <li>
-      <p>
-        <span className={points === of ? 'tag' : 'tag bad'}>
-          {points === of ? '✓' : '✕'} {points}/{of}
-        </span>{' '}
-        <b>{renderInlineCode(title)}</b>
-      </p>
-      {reasons.map((each) => (
-        <p key={each}>{renderInlineCode(each)}</p>
-      ))}
-      {quoted.length > 0 && <pre>{quoted.join('\n')}</pre>}
-      {output.length > 0 && <pre>{[LABS_TEXT.output, ...output].join('\n')}</pre>}
-      {scenario !== null && <Button onPress={() => void showFailure(scenario, whole)}>{LABS_TEXT.show}</Button>}
-      {plan !== undefined && <Button onPress={() => onOpen(plan)}>{LABS_TEXT.show}</Button>}
-      {story !== undefined && (
-        <details>
-          <summary>{LABS_TEXT.narration}</summary>
-          <pre>{story}</pre>
-        </details>
-      )}
-    </li>
-  );
-}
-
-/** The grader puts names between backticks. The rest may be a student's text, so it isn't Markdown. */
-function renderInlineCode(text: string): ReactNode[] {
-  let at = 0;
-  return text.split('`').map((part, i) => {
-    at += part.length + 1;
-    return i % 2 === 1 ? <code key={at}>{part}</code> : part;
-  });
 }
