@@ -1,5 +1,3 @@
-// Titles name a bug only by its ID, so that a passing run reveals nothing about the unseen ones.
-
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,7 +28,7 @@ describe('planted bugs', () => {
   });
 
   test('bugs are selected by set or by ID, and an unknown name is refused', () => {
-    expect(['tuning', 'unseen'].map((set) => readPlantedBugs([set]).length)).toEqual([10, 30]);
+    expect(['tuning', 'unseen'].map((set) => readPlantedBugs([set]).length)).toEqual([14, 30]);
     expect(readPlantedBugs(['failed-log']).map(({ id }) => id)).toEqual(['failed-log']);
     expect(() => readPlantedBugs(['tuning', 'nope'])).toThrow('"nope"');
   });

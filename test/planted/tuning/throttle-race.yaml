@@ -27,8 +27,8 @@ edits:
       import { countOutstanding } from './processors/request-accounting.ts';
       import { processPacket }
   - file: src/zookeeper/server/server.ts
-    old: "'own-session',"
-    new: "'own-session', 'count',"
+    old: 'READER_INPUTS)'
+    new: "READER_INPUTS.add('count'))"
 scenario:
   ensemble: { globalOutstandingLimit: 2 }
   clients: [{ name: alice, servers: s1 }, { name: bob, servers: s1, start: none }]
