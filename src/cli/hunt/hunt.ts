@@ -12,9 +12,9 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { carryCode } from '../io/carry-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
-import { openHuntFolder, type HuntFolder } from './output-directory.ts';
+import { assertNoSavedHunt, openHuntFolder, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
-import { mergeHunts } from './merge.ts';
+import { haveSameSettings, mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
 import { resumeHunt } from './resume.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
@@ -39,27 +39,18 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const options = parseHuntOptions(flags, target.base);
   if (flags.resume === true && flags.out === undefined)
     throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
-  const folder = flags.out === undefined ? null : openHuntFolder(flags.out, flags.resume);
-  // A resumed hunt keeps its strategy, which may have been the default of an earlier version.
-  const saved = flags.strategy === undefined ? findStrategy(folder?.earlier?.strategy ?? '') : null;
-  const skipsSpecification = folder?.earlier?.checksSpecification === false;
-  const skipsTimeouts = folder?.earlier?.checksTimeouts === false;
-  const skipsFirstStart = folder?.earlier?.disturbsFirstStart === false;
+  if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => canResume(options, flags, earlier));
+  const folder = flags.out === undefined ? null : openHuntFolder(flags.out);
+  const earlier = folder?.earlier ?? null;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
 
-  const settings = {
-    ...options.settings,
-    strategy: saved ?? options.settings.strategy,
-    skipsSpecification,
-    skipsTimeouts,
-    skipsFirstStart,
-  };
+  const settings = inheritSettings(options, flags, earlier);
   const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal);
   const isSeedAmbiguous =
     flags.seed !== undefined &&
     flags.strategy === undefined &&
-    saved === null &&
+    earlier === null &&
     strategyForSeed(settings.strategy, options.first) !== FORMER_DEFAULT_STRATEGY;
   const triesFormerDefault = isSeedAmbiguous && !hasFailures(outcome.json) && !outcome.isInterrupted;
   const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;
@@ -69,6 +60,23 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
   const code = reportHunt(json, request, terminal);
   return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;
+}
+
+/** A resumed hunt keeps its strategy and its checks, which may have been the defaults of an earlier version. */
+function inheritSettings({ settings }: HuntOptions, flags: HuntFlags, earlier: HuntJson | null): HuntOptions['settings'] {
+  const saved = flags.strategy === undefined && earlier !== null ? findStrategy(earlier.strategy) : null;
+  return {
+    ...settings,
+    strategy: saved ?? settings.strategy,
+    skipsSpecification: earlier?.checksSpecification === false,
+    skipsTimeouts: earlier?.checksTimeouts === false,
+    skipsFirstStart: earlier?.disturbsFirstStart === false,
+  };
+}
+
+function canResume(options: HuntOptions, flags: HuntFlags, earlier: HuntJson): boolean {
+  const hunt = makeHunt({ ...options, settings: inheritSettings(options, flags, earlier) });
+  return haveSameSettings(earlier, buildHuntJson(hunt, earlier.canary, options.seeds, false));
 }
 
 function hasFailures({ found, aborted }: HuntJson): boolean {

@@ -6,7 +6,7 @@ import { bugKey, withDuplicateSeeds } from '../../search/hunt/hunt-state.ts';
 import { DEFAULT_STRATEGY, findStrategy } from '../../search/strategies/strategy.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { ExitCode } from '../io/exit-code.ts';
-import { openHuntFolder, readSavedHunt } from './output-directory.ts';
+import { assertNoSavedHunt, openHuntFolder, readSavedHunt } from './output-directory.ts';
 import type { SeedChunkJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts';
@@ -31,6 +31,7 @@ export function mergeHunts(folders: readonly string[], flags: HuntFlags, termina
       `can't merge hunts with different settings. This one used ${describeHuntSettings(json)}, but ${first.folder} used ${describeHuntSettings(first.json)}.${advice}`,
     );
   }
+  if (flags.out !== undefined) assertNoSavedHunt(flags.out, () => false);
   const out = flags.out === undefined ? null : openHuntFolder(flags.out);
   const merged = mergeReports(
     first.json,

@@ -20,15 +20,24 @@ export function unusedOutFlag(): string {
   return `--out ${folder}`;
 }
 
-/** Opens the folder. Throws InputError if it holds an earlier hunt and `resumes` is false, because the two hunts would be mixed. */
-export function openHuntFolder(folder: string, resumes = false): HuntFolder {
+/**
+ * Throws InputError if the folder holds an earlier hunt, because the two would be mixed. `canResume` says whether the same command would
+ * continue that hunt with `--resume`.
+ */
+export function assertNoSavedHunt(folder: string, canResume: (earlier: HuntJson) => boolean): void {
+  if (!existsSync(join(folder, HUNT_FILE))) return;
+
+  const earlier = readSavedHuntIfValid(folder);
+  const advice =
+    earlier !== null && canResume(earlier)
+      ? `Add --resume to continue it, or start a new hunt with ${unusedOutFlag()}.`
+      : `Choose another directory, such as ${unusedOutFlag()}.`;
+  throw new InputError({ file: '--out', line: 0, column: 0 }, `"${folder}" already contains a hunt (${HUNT_FILE}). ${advice}`);
+}
+
+export function openHuntFolder(folder: string): HuntFolder {
   ensureWritableDirectory('--out', folder);
-  const isThere = existsSync(join(folder, HUNT_FILE));
-  if (isThere && !resumes) {
-    const expected = `Add --resume to continue it, or start a new hunt with ${unusedOutFlag()}.`;
-    throw new InputError({ file: '--out', line: 0, column: 0 }, `"${folder}" already contains a hunt (${HUNT_FILE}). ${expected}`);
-  }
-  const earlier = isThere ? readSavedHunt(folder) : null;
+  const earlier = existsSync(join(folder, HUNT_FILE)) ? readSavedHunt(folder) : null;
   let written: readonly string[] = earlier === null ? [] : earlier.found.map((each, i) => counterexampleFileName(earlier, each, i));
   return {
     earlier,
@@ -56,6 +65,15 @@ export function readSavedHunt(folder: string): HuntJson {
   const file = join(folder, HUNT_FILE);
   const json = parseHuntJson(file, readText(file));
   return { ...json, found: json.found.map((each) => ({ ...each, repro: readText(join(folder, basename(each.repro))) })) };
+}
+
+function readSavedHuntIfValid(folder: string): HuntJson | null {
+  try {
+    return readSavedHunt(folder);
+  } catch (error) {
+    if (error instanceof InputError) return null;
+    throw error;
+  }
 }
 
 function parseHuntJson(file: string, text: string): HuntJson {
