@@ -5,6 +5,7 @@ export const LABS_TEXT = {
   which: 'Choose a lab',
   handout: 'Handout',
   scenarios: 'Run in the workbench:',
+  givenFiles: 'Read the lab’s other files:',
   editor: 'Your program',
   grade: 'Grade',
   stop: 'Stop',

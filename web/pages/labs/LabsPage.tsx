@@ -4,7 +4,7 @@ import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import { adaptHandout } from '../../../src/lab/directory/handout.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
+import { submissionFileName, isApplicationLab, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
@@ -18,6 +18,7 @@ import { toggleReset, useCanUndoReset } from '../../panes/editor/stored-program.
 import './labs.css';
 import { LABS_TEXT, labTaskText, practiceRunsText, stepText } from '../../text/labs.ts';
 import { gradeProgram, runBugScript, runPublicScenario, chooseStep, runLive, stopGrading, useGrading } from './grading.ts';
+import { GivenFiles } from './GivenFiles.tsx';
 import { GradeReport } from './GradeReport.tsx';
 import { Handout } from './Handout.tsx';
 import { useLab } from './selected-lab.ts';
@@ -52,6 +53,7 @@ export function LabsPage(): ReactElement | null {
         <div>
           <h2>{lab.title}</h2>
           <p className="muted">{lab.about || labTaskText(lab.id)}</p>
+          {isApplicationLab(lab) && <GivenFiles lab={lab} />}
           <Handout key={lab.name} text={handout} hints={lab.hints} />
         </div>
         <div className="lab-program">

@@ -5,6 +5,7 @@ import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { isApplicationLab, starterFileName, submissionFileName } from '../../../src/lab/lab.ts';
 import { rememberOpenLab, type StoredProgram } from '../../store/saved-program.ts';
 import { completeDeclarations, mountStoredProgram } from '../../panes/editor/stored-program.ts';
+import { markSyntaxErrors } from '../../panes/editor/syntax-errors.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 import { completeClient } from '../../panes/code/client-completion.ts';
 
@@ -20,7 +21,10 @@ export function mountProgramEditor(lab: LoadedLab, onRun: () => void): (root: Sh
       label: LABS_TEXT.editor,
       onRun,
       completions: [...(isApplicationLab(lab) ? [completeClient] : []), completeDeclarations(program.starter)],
-      extensions: starterFileName(lab).endsWith('.ts') ? javascript({ typescript: true }) : yaml(),
+      extensions: [
+        starterFileName(lab).endsWith('.ts') ? javascript({ typescript: true }) : yaml(),
+        markSyntaxErrors(submissionFileName(lab)),
+      ],
     });
   };
 }

@@ -23,7 +23,7 @@ export class Widget extends WidgetType {
   }
 }
 
-export function errorOffset({ line, column }: PlacedError, doc: Text): number {
+export function errorOffset({ line, column }: Pick<PlacedError, 'line' | 'column'>, doc: Text): number {
   const { from, length } = doc.line(Math.min(doc.lines, Math.max(1, line)));
   return from + Math.min(length, Math.max(0, column - 1));
 }

@@ -14,6 +14,7 @@ import {
 } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { baseExtensions, createDomElement, replaceEditorState } from './editor-base.ts';
+import { errorOffset } from './error-box.ts';
 
 interface ProgramEditorOptions {
   readonly label: string;
@@ -54,6 +55,17 @@ export function toggleReset(program: StoredProgram): void {
 export function openVersion(program: StoredProgram, text: string): void {
   switchProgram(program, text, false);
   if (editor !== null) replaceEditorState(editor.view, EditorState.create({ doc: text, extensions: editor.extensions }));
+}
+
+/** Puts the cursor at a place, or as near to it as the text allows. */
+export function revealInProgram(place: { readonly line: number; readonly column: number }): void {
+  if (editor === null) return;
+  const { view } = editor;
+  const anchor = errorOffset(place, view.state.doc);
+
+  view.dom.scrollIntoView({ block: 'nearest' });
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'nearest', yMargin: 100 }) });
+  view.focus();
 }
 
 export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, options: ProgramEditorOptions): () => void {
