@@ -170,8 +170,8 @@ beats:
       its paths start there. That's a chroot, which is convenient but protects nothing.
   - say: >
       Survive the loss of Paris.
-      All five voters are running again, three of them in Paris. As Alice, choose voters that can lose any one city. Then kill the three in Paris, and
-      get a new leader elected.
+      All five voters are running again. As Alice, choose voters that can lose any one city ("reconfig -remove 3" removes paris3). Then kill the
+      three in Paris, and get a new leader elected.
     show: [paris3, paris4, paris5]
     rewind: 1
     draw: [quorum]
@@ -181,7 +181,7 @@ beats:
       The three servers in Paris are down: paris3, paris4, paris5 is down
       Boston and Tokyo serve without them: paris3, paris4, paris5 is down && leader elected && boston, tokyo serving
     for: 2s
-    hint: No city may hold a majority of the voters, or even half. The command "reconfig -remove 3" takes paris3 off the list.
+    hint: No city may hold a majority of the voters, or even half.
     lost:
       Paris took three of the five votes with it, and it takes a quorum to change the voters.: paris3, paris4, paris5 is down && never paris5 has logged 1.5
     survive:

@@ -1,13 +1,14 @@
 /** The steps of a run, stored so that any of them can be described later with the values that it saw. */
 import type { World } from '../kernel/world.ts';
 import { describeStep, type Firing } from './firing.ts';
+import { phaseOf } from './phases.ts';
 import { refineEvent, type Refinement } from './refinement.ts';
 import { at, copyZab, type Zab } from './state.ts';
 import { RULES, scopeOf, type Step } from './step.ts';
 
 export interface StepLog {
   readonly refinement: Refinement;
-  readonly steps: { readonly event: number; readonly step: Step }[];
+  readonly steps: { readonly event: number; readonly step: Step; readonly phase: string }[];
   /** Saved states from before some of the steps. Any other state is rebuilt by replaying steps from a checkpoint. */
   readonly checkpoints: { readonly index: number; readonly zab: Zab }[];
 }
@@ -25,7 +26,7 @@ export function logSteps({ refinement, steps, checkpoints }: StepLog, world: Wor
     // A new server also needs a checkpoint, because adding one isn't a step and can't be replayed.
     if (last === undefined || steps.length - last.index >= CHECKPOINT_STEPS || last.zab.servers.length < zab.servers.length)
       checkpoints.push({ index: steps.length, zab: copyZab(zab) });
-    steps.push({ event: world.record.id, step });
+    steps.push({ event: world.record.id, step, phase: phaseOf(zab, step) });
   });
 }
 

@@ -9,6 +9,7 @@ const REJECTION_ADVICE: Readonly<Partial<Record<ErrorCode, string>>> = {
   RECONFIGINPROGRESS: 'Another reconfiguration is in progress. Try again when it finishes.',
   BADVERSION: 'The membership has changed since that version. Check the current configuration and try again.',
   BADARGUMENTS: 'The new configuration is invalid. It needs at least two voters, and each server needs its own address.',
+  MARSHALLINGERROR: `The leader couldn't parse the request. Identify servers by their numeric IDs, as in "reconfig -remove 3".`,
   UNIMPLEMENTED: "A standalone server can't be reconfigured. Start with at least two servers.",
   CONNECTIONLOSS: "The client was disconnected before the reply arrived. Check each server's current configuration.",
   SESSIONEXPIRED: "The client's session has expired. Open a new session and try again.",

@@ -49,3 +49,12 @@ test('a logged step is described with the values that it saw, across checkpoints
   expect([refinement.end, log.checkpoints.length > 2, seen.some(({ server }) => server === 's4')]).toEqual([null, true, true]);
   expect(log.steps.map((_, index) => describeLoggedStep(log, index))).toEqual(seen);
 });
+
+test('accept belongs to Synchronization for a DIFF, and to Broadcast for a proposal', () => {
+  const firstAccept = (phase: string) => {
+    const { event } = findNextFiring(sessionAt('failures/leader-crash', 1), 'accept', phase);
+    return protocolAt(sessionAt('failures/leader-crash', event!)).firings.find(({ rule }) => rule === 'accept')?.call;
+  };
+  expect(firstAccept('Broadcast')).toContain('accept(1.1)');
+  expect(firstAccept('Synchronization')).toBe('s3 accept(2.1)');
+});

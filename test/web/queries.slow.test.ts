@@ -35,7 +35,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   properties: null,
   explanation: null,
   protocol: null,
-  nextFiring: { rule: 'commit' },
+  nextFiring: { rule: 'commit', phase: 'Broadcast' },
   metrics: null,
   requestMetrics: { client: null, kind: null, width: 600, height: 300 },
   requestDetails: { event: 200, dueAt: 0 },

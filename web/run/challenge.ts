@@ -6,6 +6,7 @@ import { pause, sendQuery, sendRequest } from './controller.ts';
 import { beatDestination } from './first-beat.ts';
 import { buildFrameRequest } from './frame-request.ts';
 import { changeProgress, fetchBoundNames, playBeat, runBeat, runInBeat, SOLVED_BY_READER } from './lesson.ts';
+import { dismiss } from './notify.ts';
 import { endReplay } from './replay.ts';
 
 /** Fetches the checklist of a challenge that hasn't played yet. */
@@ -56,6 +57,7 @@ export async function showContinuation({ event, clicks, until }: FaultContinuati
 }
 
 export async function undoTo(event: number): Promise<void> {
+  dismiss('act');
   await showContinuation({ event, clicks: [], until: event });
   await stopClock();
   changeProgress({ verdict: null });

@@ -11,6 +11,7 @@ import { prefersReducedMotion } from './clock.ts';
 import { sendExclusive, sendQuery, cancelSearch, openedRunCount, waitUntilIdle, pause, sendRequest } from './controller.ts';
 import { beatDestination, isAutomaticBeat, UNPLAYED } from './first-beat.ts';
 import { hasBeatStart, type StepAddress } from './lesson-progress.ts';
+import { dismiss } from './notify.ts';
 import { showPage } from './navigate.ts';
 import { openRun } from './open-run.ts';
 import { play } from './play.ts';
@@ -29,6 +30,7 @@ export function changeProgress(by: Partial<LessonProgress>): void {
 
 /** Shows the lesson's run in the workbench, at the same event. The browser's Back button returns to the lesson. */
 export async function openInWorkbench(): Promise<void> {
+  dismiss('act');
   pause();
   await writeAddressNow(false);
   pushHistoryEntry();
@@ -240,6 +242,7 @@ export async function returnToBeat(place: number): Promise<void> {
   const { guide, branches, run, scenario } = getState();
   const begun = guide?.begun[place];
   if (guide === null || run === null || begun === undefined) return;
+  dismiss('act');
   if (!hasBeatStart(run.beats, guide.begun, place)) {
     // The overrides hold the bugs of the current beat, and playing the lesson again switches them at the right steps.
     const overrides = run.beats.some(({ bugs }) => bugs !== null) ? {} : scenario.overrides;

@@ -18,7 +18,7 @@ export function showPage(page: PageName, id = ''): void {
     enterPage(addressOf(page, id));
   }
   update((draft) => {
-    if (page !== route.page) draft.notices = draft.notices.filter(({ kind }) => kind !== 'confirmation');
+    if (page !== route.page) draft.notices = draft.notices.filter(({ kind, of }) => kind !== 'confirmation' && of !== 'opening');
     draft.route = { page, id };
     draft.isPaused = isPaused;
     draft.navigations += 1;

@@ -6,6 +6,7 @@ import { copyLink } from '../run/copy-link.ts';
 import { replaceOpenRun, openDefaultScenario, restart } from '../run/open-run.ts';
 import { openExperiment } from '../run/open-experiment.ts';
 import { dismiss } from '../run/notify.ts';
+import { showsRun } from '../store/route.ts';
 import type { Notice, NoticeAction } from '../store/state.ts';
 import { getState, useStore } from '../store/store.ts';
 import { NOTICES_LABEL, NOTICE_ACTION_LABELS, dismissLabel, SHOW_ALL_LABEL } from '../text/notices.ts';
@@ -13,7 +14,11 @@ import { NOTICES_LABEL, NOTICE_ACTION_LABELS, dismissLabel, SHOW_ALL_LABEL } fro
 const AUTO_DISMISS_MS = 10_000;
 
 export function Notices(): ReactElement {
-  const notices = useStore((state) => state.notices);
+  const all = useStore((state) => state.notices);
+  // Without a run, its notice says why none could start, which matters on any page.
+  const isRunHidden = useStore(({ route, run }) => run !== null && !showsRun(route.page));
+  const notices = isRunHidden ? all.filter(({ of }) => of !== 'run' && of !== 'branch') : all;
+
   return (
     <section className="notices" aria-label={NOTICES_LABEL} aria-live="polite">
       {notices.toReversed().map((notice) => (

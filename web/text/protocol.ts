@@ -3,7 +3,7 @@
 export const PROTOCOL_TEXT = {
   rules: 'Rules of Zab',
   jump: (title: string): string => `${title}. Jump to its next firing.`,
-  noLater: (rule: string): string => `${rule} doesn't fire again in the run so far.`,
+  noLater: (rule: string, phase: string): string => `${phase}'s ${rule} doesn't fire again in the run so far.`,
   nothingYet: 'No rule has fired yet. Click one to jump to its next firing.',
   working: 'Working out which rules fired…',
   atEvent: (event: number): string => `Event ${event}`,

@@ -59,14 +59,13 @@ export interface EventLog extends CauseEvidence {
   readonly highlights: LessonHighlight[];
   /** Calls entered with `-s`, whose Stat the console prints. The client's own notes do not record this flag. */
   readonly withStat: Call[];
-  /** Rejected reconfigurations. */
-  readonly refusals: Refusal[];
+  readonly reconfigResults: ReconfigResult[];
   readonly commits: CommitRecord;
   /** Last event recorded. Events replayed up to here are ignored. */
   upTo: number;
 }
 
-interface Refusal {
+interface ReconfigResult {
   readonly event: number;
   readonly error: ErrorCode;
 }
@@ -94,7 +93,7 @@ export function makeEventLog(): EventLog {
     agreementEvents: [],
     highlights: [],
     withStat: [],
-    refusals: [],
+    reconfigResults: [],
     commits: makeCommitRecord(),
     upTo: 0,
   };
@@ -119,7 +118,7 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     agreementEvents: eventLog.agreementEvents.slice(0, countUpToEvent(eventLog.agreementEvents, id)),
     highlights: eventLog.highlights.slice(0, countUpToEvent(eventLog.highlights, id)),
     withStat: eventLog.withStat.slice(0, countUpToEvent(eventLog.withStat, id)),
-    refusals: eventLog.refusals.slice(0, countUpToEvent(eventLog.refusals, id)),
+    reconfigResults: eventLog.reconfigResults.slice(0, countUpToEvent(eventLog.reconfigResults, id)),
     commits: commitRecordUpTo(eventLog.commits, id),
     upTo: id,
   };
@@ -168,8 +167,8 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   addTrafficToRows(eventLog.rows, routine, ended, ensemble);
   for (const note of notes) {
     if (note.type === 'client-session') eventLog.sessionOwners.set(note.session, record.node);
-    if (note.type === 'client-returned' && note.operation.op === 'reconfig' && note.error !== 'OK')
-      eventLog.refusals.push({ event: record.id, error: note.error });
+    if (note.type === 'client-returned' && note.operation.op === 'reconfig')
+      eventLog.reconfigResults.push({ event: record.id, error: note.error });
   }
 }
 

@@ -84,5 +84,5 @@ async function readFileText(file: File): Promise<string | null> {
 }
 
 function reportFileError(text: string): void {
-  notify({ id: 'file', of: 'run', kind: 'warning', title: FILE_ERROR_TEXT.title, text, offers: [] });
+  notify({ id: 'file', of: 'opening', kind: 'warning', title: FILE_ERROR_TEXT.title, text, offers: [] });
 }

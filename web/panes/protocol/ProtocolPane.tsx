@@ -2,7 +2,8 @@
 import { useState, type ReactElement } from 'react';
 import { brokenCondition } from '../../../src/spec/firing.ts';
 import { outOfScopeText } from '../../../src/spec/scope-limits.ts';
-import { PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
+import { RULES_BY_PHASE } from '../../../src/spec/phases.ts';
+import { RULES, type RuleName } from '../../../src/spec/step.ts';
 import { goTo, pause, sendQuery } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { addressOf } from '../../store/route.ts';
@@ -15,20 +16,21 @@ import './protocol.css';
 export function ProtocolPane(): ReactElement {
   const latest = useQuery('protocol', null, { isPartial: ({ isDone }) => !isDone });
   const viewModel = latest?.isDone === true ? latest : null;
-  const [missing, setMissing] = useState<{ readonly rule: RuleName; readonly cursor: number } | null>(null);
+  const [missing, setMissing] = useState<{ readonly rule: RuleName; readonly phase: string; readonly cursor: number } | null>(null);
   const isMissingHere = useStore(({ cursor }) => cursor.event === missing?.cursor);
 
-  async function jumpTo(rule: RuleName): Promise<void> {
+  async function jumpTo(rule: RuleName, phase: string): Promise<void> {
     pause();
-    let found = await sendQuery('nextFiring', { rule });
-    while (found?.isDone === false) found = await sendQuery('nextFiring', { rule });
+    let found = await sendQuery('nextFiring', { rule, phase });
+    while (found?.isDone === false) found = await sendQuery('nextFiring', { rule, phase });
     if (found === undefined) return;
-    setMissing(found.event === null ? { rule, cursor: found.cursor } : null);
+    setMissing(found.event === null ? { rule, phase, cursor: found.cursor } : null);
     if (found.event !== null) goTo(found.event);
   }
 
-  const stateOf = (rule: RuleName): 'fired' | 'broken' | undefined => {
-    const firing = viewModel?.end?.type === 'out-of-scope' ? undefined : viewModel?.firings.find((each) => each.rule === rule);
+  const stateOf = (rule: RuleName, phase: string): 'fired' | 'broken' | undefined => {
+    const firing =
+      viewModel?.end?.type === 'out-of-scope' ? undefined : viewModel?.firings.find((each) => each.rule === rule && each.phase === phase);
     return firing && (brokenCondition(firing) === undefined ? 'fired' : 'broken');
   };
   const isSealed = viewModel?.isSealed === true;
@@ -36,29 +38,29 @@ export function ProtocolPane(): ReactElement {
     <div className="protocol">
       <div>
         <div className="protocol-latest">
-          <output>{isMissingHere && missing !== null && PROTOCOL_TEXT.noLater(missing.rule)}</output>
+          <output>{isMissingHere && missing !== null && PROTOCOL_TEXT.noLater(missing.rule, missing.phase)}</output>
           {viewModel === null ? <p className="muted">{PROTOCOL_TEXT.working}</p> : <LatestSteps viewModel={viewModel} />}
           <a className="link small" href={addressOf('zab')}>
             {PROTOCOL_TEXT.page}
           </a>
         </div>
         <dl className="protocol-rules" aria-label={PROTOCOL_TEXT.rules}>
-          {PHASES.map(({ name, rules }) => (
+          {RULES_BY_PHASE.map(({ name, rules }) => (
             <div key={name}>
               <dt>{name}</dt>
               <dd>
-                {rules.map((rule) => (
+                {rules.map(({ rule, paper }) => (
                   <button
                     key={rule}
                     type="button"
                     title={PROTOCOL_TEXT.jump(RULES[rule].title)}
-                    data-rule={stateOf(rule)}
+                    data-rule={stateOf(rule, name)}
                     disabled={isSealed}
-                    aria-current={stateOf(rule) !== undefined}
-                    onClick={() => void jumpTo(rule)}
+                    aria-current={stateOf(rule, name) !== undefined}
+                    onClick={() => void jumpTo(rule, name)}
                   >
                     {rule}
-                    {RULES[rule].paper.length > 0 && <small> {RULES[rule].paper.join(', ')}</small>}
+                    {paper.length > 0 && <small> {paper.join(', ')}</small>}
                   </button>
                 ))}
               </dd>

@@ -10,6 +10,7 @@ import { replayTo, seek } from '../../../src/simulation/timeline.ts';
 import type { Firing } from '../../../src/spec/firing.ts';
 import { copyRefinement, openRefinement, type RefinementEnd } from '../../../src/spec/refinement.ts';
 import { describeLoggedStep, logSteps, makeStepLog, type StepLog } from '../../../src/spec/step-log.ts';
+import { at } from '../../../src/spec/state.ts';
 import type { RuleName } from '../../../src/spec/step.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
 import { continueExplanation } from '../explanation.ts';
@@ -22,7 +23,7 @@ export interface ProtocolViewModel {
   /** The latest event up to the cursor that took a step; 0 if none has. */
   readonly event: number;
   /** That event's steps in order. Of several steps of one rule, only the last is listed. */
-  readonly firings: readonly Firing[];
+  readonly firings: readonly (Firing & { readonly phase: string })[];
   /** Null while the run conforms up to the cursor. */
   readonly end: RefinementEnd | null;
   /** Set if all steps are left out, because even the place where they stop would give a sealed bug away. */
@@ -58,14 +59,16 @@ export function protocolAt(session: Session): ProtocolViewModel {
   const lastOfRule = new Map<RuleName, number>();
   const first = countUpToEvent(steps, event - 1);
   for (const [i, { step }] of steps.slice(first, count).entries()) lastOfRule.set(step.rule, first + i);
-  const firings = [...lastOfRule.values()].sort((a, b) => a - b).map((index) => describeLoggedStep(log, index));
+  const firings = [...lastOfRule.values()]
+    .sort((a, b) => a - b)
+    .map((index) => ({ ...describeLoggedStep(log, index), phase: at(steps, index).phase }));
   return { isDone, event, firings, end: refinement.end !== null && refinement.end.event <= cursor ? refinement.end : null };
 }
 
-export function findNextFiring(session: Session, rule: RuleName): NextFiring {
+export function findNextFiring(session: Session, rule: RuleName, inPhase?: string): NextFiring {
   const cursor = cursorEvent(session);
   const nextIn = ({ steps }: StepLog): number | null =>
-    steps.find(({ event, step }) => event > cursor && step.rule === rule)?.event ?? null;
+    steps.find(({ event, step, phase }) => event > cursor && step.rule === rule && phase === (inPhase ?? phase))?.event ?? null;
   const { log, isDone } = continueReplay(session, eventCount(session));
   const event = nextIn(log);
   if (event !== null || !isDone) return { isDone: event !== null, cursor, event };
