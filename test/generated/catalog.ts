@@ -4,6 +4,7 @@ import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { HOME_SCENARIO_ID } from '../../web/worker/home/scenario.ts';
 import { apiPage } from './api.ts';
 import { bugEvidencePage } from './bug-evidence.ts';
+import { COURSE_FILES } from './course.ts';
 import { editableRules } from './editable-rules.ts';
 import { EXPERIMENT_NAMES, experimentResults, resultsPath } from './experiment-results.ts';
 import { factsWithStatuses } from './facts.ts';
@@ -42,6 +43,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'docs/reference/settings.md': marked(settingsPage),
   'docs/reference/verbs.md': marked(() => `# Script verbs\n\n${verbsText()}`),
   'docs/rules.md': marked(rulesPage),
+  ...COURSE_FILES,
 };
 
 /** These take many runs, so the slow tier checks them. */

@@ -52,17 +52,17 @@ test.for([
   const storage = new Map([['zablab-bookmark', stored as string]]);
   vi.stubGlobal('localStorage', { getItem: (key: string) => storage.get(key) ?? null, setItem: storage.set.bind(storage) });
   onTestFinished(() => void vi.unstubAllGlobals());
-  const { bookmark } = readProgress();
+  const bookmark = readProgress().bookmarks[0] ?? null;
   expect(bookmark).toEqual(place && { id: stored.split(' ')[0], ...place });
   if (bookmark !== null) saveStep(bookmark, [bookmark.steps]);
-  expect(readProgress().bookmark).toEqual(bookmark);
+  expect(readProgress().bookmarks).toEqual([bookmark]);
 });
 
 test('the progress that version 0.4.0 stored in the browser still counts', () => {
   const stored: Record<string, string> = JSON.parse(readFileSync('test/kept/lesson-progress-0.4.0.json', 'utf8'));
   vi.stubGlobal('localStorage', { getItem: (key: string) => stored[key] ?? null });
   onTestFinished(() => void vi.unstubAllGlobals());
-  expect(readProgress()).toMatchObject({ finished: ['lessons/07-lightning'], bookmark: { id: THIRD, step: 4, steps: 8 } });
+  expect(readProgress()).toMatchObject({ finished: ['lessons/07-lightning'], bookmarks: [{ id: THIRD, step: 4, steps: 8 }], next: THIRD });
   expect(solvedChallenges('lessons/07-lightning')).toEqual([6]);
 });
 

@@ -15,7 +15,7 @@ import {
 } from '../../web/robots/visible-details.ts';
 import { boxContains, curveAround, pointOnCurve, type Point } from '../../web/robots/geometry.ts';
 import { computeLessonLayout } from '../../web/robots/seats.ts';
-import { COURSE, type LessonId } from '../../web/text/course-order.ts';
+import { COURSE_LESSONS, type LessonId } from '../../src/lab/course.ts';
 import { messageLabel } from '../../web/text/robots.ts';
 import { scenesOf, type Scene } from './lesson-player.ts';
 
@@ -24,7 +24,8 @@ const played = new Map<string, ReturnType<typeof scenesOf>>();
 
 /** `lesson` is a name, or the number that the file's name begins with. */
 function step(lesson: number | LessonId, number: number): { readonly before: Scene; readonly after: Scene } {
-  const id = typeof lesson === 'string' ? lesson : COURSE.find((each) => each.startsWith(`lessons/${String(lesson).padStart(2, '0')}`))!;
+  const id =
+    typeof lesson === 'string' ? lesson : COURSE_LESSONS.find((each) => each.startsWith(`lessons/${String(lesson).padStart(2, '0')}`))!;
   if (!played.has(id)) played.set(id, scenesOf('lesson.yaml', textOf(id)));
   return played.get(id)![number - 1]!;
 }

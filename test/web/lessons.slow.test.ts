@@ -16,7 +16,7 @@ import { zablab } from '../support/command-line.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../support/shipped-scenarios.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { checkLesson } from '../../src/simulation/lesson/check-lesson.ts';
-import { COURSE } from '../../web/text/course-order.ts';
+import { COURSE_LESSONS } from '../../src/lab/course.ts';
 import { fillLibrary, findScenario } from '../../web/run/scenarios.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -32,7 +32,7 @@ const all = SHIPPED.filter(([, text]) => /^beats:/m.test(text));
 const lessons = all.filter(([file]) => file.startsWith('scenarios/lessons/'));
 
 test('the course includes every lesson, and each links to the next', () => {
-  const course = [...COURSE];
+  const course = [...COURSE_LESSONS];
   expect(course.map((id) => `scenarios/${id}.yaml`).toSorted()).toEqual(lessons.map(([file]) => file).toSorted());
   const nextOf = (id: string): string | undefined =>
     parseScenario(lessons.find(([file]) => file === `scenarios/${id}.yaml`)![1], id).document.next?.[0];
@@ -151,7 +151,10 @@ test("ZOOKEEPER-1549 revives the 9 from s3's snapshot, as the lesson on synchron
 });
 
 test('a link from before lesson 4 changed its preset opens the old text', () => {
-  expect(['0.4.0', '0.5.0'].map((version) => resolveLinkedName(COURSE[3], version))).toEqual(['earlier/04-who-gets-the-crown', COURSE[3]]);
+  expect(['0.4.0', '0.5.0'].map((version) => resolveLinkedName(COURSE_LESSONS[3]!, version))).toEqual([
+    'earlier/04-who-gets-the-crown',
+    COURSE_LESSONS[3],
+  ]);
 });
 
 test("a link from before lesson 9 slowed s3's clock opens the old text", () => {

@@ -10,9 +10,10 @@ import * as files from '../../src/programs/files.ts';
 import * as click from '../../src/scenario/click.ts';
 import * as createStore from '../../web/browser/create-store.ts';
 import type * as Course from '../../web/store/course.ts';
+import type * as Scores from '../../web/store/lab-scores.ts';
 import type * as Programs from '../../web/store/saved-program.ts';
 import type * as Works from '../../web/store/saved-work.ts';
-import * as courseOrder from '../../web/text/course-order.ts';
+import * as courseOrder from '../../src/lab/course.ts';
 
 type Values = Record<string, string>;
 
@@ -22,7 +23,7 @@ interface StorageEvent {
   readonly newValue: string | null;
 }
 
-export interface SimulatedTab extends Readonly<typeof Programs & typeof Works & typeof Course> {
+export interface SimulatedTab extends Readonly<typeof Programs & typeof Works & typeof Course & typeof Scores> {
   /** Its sessionStorage, which a reloaded or duplicated tab starts with. */
   readonly session: Values;
   /** A tab in the background may hear of other tabs' writes late. */
@@ -42,7 +43,7 @@ const STATELESS: Readonly<Record<string, object>> = {
   'src/scenario/click.ts': click,
   'web/browser/create-store.ts': createStore,
   'web/store/embed.ts': { EMBEDDED: null },
-  'web/text/course-order.ts': courseOrder,
+  'src/lab/course.ts': courseOrder,
 };
 const GLOBALS = ['localStorage', 'sessionStorage', 'addEventListener', 'removeEventListener', 'Date'] as const;
 const compiled = new Map<string, Function>();
@@ -68,7 +69,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
       removeEventListener: () => {},
       Date: clock,
     });
-    const names = ['saved-work', 'saved-draft', 'saved-program', 'released-programs', 'course'];
+    const names = ['saved-work', 'saved-draft', 'saved-program', 'released-programs', 'course', 'lab-scores'];
     const page = Object.assign({}, ...names.map((name) => load(`web/store/${name}.ts`)));
     page.followStorage(page.keepReplacedDraft);
     page.migrateReleasedPrograms();

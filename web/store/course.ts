@@ -1,5 +1,6 @@
 /** The reader's progress through the course, which the browser stores. */
-import { COURSE, type LessonId } from '../text/course-order.ts';
+import { COURSE_LESSONS, isLesson, stopsFrom, type CourseStop, type LessonId } from '../../src/lab/course.ts';
+import { isLabFinished } from './lab-scores.ts';
 import { fromStoredStep, releasedSteps, toStoredStep } from './released-steps.ts';
 import { readSetting, saveSetting } from './saved-settings.ts';
 
@@ -32,19 +33,13 @@ export interface CourseProgress {
   readonly finished: readonly LessonId[];
   /** The furthest step of each unfinished lesson that the reader has begun. */
   readonly bookmarks: readonly LessonBookmark[];
-  /** That of the lesson that the reader was in last; null for none. */
-  readonly bookmark: LessonBookmark | null;
-  /** The lesson to continue with; null once all are finished. */
-  readonly next: LessonId | null;
+  /** The lesson or lab to continue with; null at the end of the course. */
+  readonly next: CourseStop | null;
 }
 
 /** Returns the lesson's number in the course, or 0 if it isn't part of it. */
 export function lessonNumber(id: string | null): number {
-  return COURSE.findIndex((each) => each === id) + 1;
-}
-
-export function lessonAddress(id: string, step = 1): string {
-  return step === 1 ? `#s=${id}` : `#s=${id}&lesson=${toStoredStep(id, step)}`;
+  return COURSE_LESSONS.findIndex((each) => each === id) + 1;
 }
 
 const readList = (name: string): string[] => (readSetting(name) ?? '').split(' ').filter((each) => each !== '');
@@ -55,14 +50,38 @@ function addTo(name: string, item: string): void {
 
 export function readProgress(): CourseProgress {
   const saved = readList('lessons').map((id) => REPLACED_BY[id.replace(/^(lessons|earlier)\//, '')] ?? id);
-  const finished = COURSE.filter((id) => saved.includes(id));
-  const open = COURSE.filter((id) => !finished.includes(id));
+  const finished = COURSE_LESSONS.filter((id) => saved.includes(id));
+  const open = COURSE_LESSONS.filter((id) => !finished.includes(id));
   const last = readBookmark();
   const reached = [last, ...readList('steps').map(parseReachedStep)].filter(isValidStep).sort((a, b) => b.step - a.step);
   const bookmarks = open.flatMap((id) => reached.find((each) => each.id === id) ?? []);
-  const bookmark = bookmarks.find(({ id }) => id === last.id) ?? null;
-  return { finished, bookmarks, bookmark, next: open.find((id) => id === bookmark?.id) ?? open[0] ?? null };
+  return { finished, bookmarks, next: findNextStop(open, last.id) ?? open[0] ?? null };
 }
+
+/** Returns the stop that follows from where the reader was last, if any does. A lab that they've walked past isn't suggested again. */
+function findNextStop(open: readonly LessonId[], lastLesson: string): CourseStop | undefined {
+  const isOpen = (stop: CourseStop): boolean => (isLesson(stop) ? open.includes(stop) : !isLabFinished(stop.id));
+  const [labId = null, mark] = readList('course-lab');
+  const [lab, ...afterLab] = stopsFrom(labId);
+  if (lab !== undefined && mark !== SKIPPED_MARK && isOpen(lab)) return lab;
+
+  // A reader who went back for a lab returns to their lesson.
+  const isLessonFurther = lab === undefined || afterLab.some((stop) => stop === lastLesson);
+  return (isLessonFurther ? stopsFrom(lastLesson) : afterLab).find(isOpen);
+}
+
+const SKIPPED_MARK = 'skipped';
+
+/** Makes a lab of the course the reader's place, until they open a lesson. */
+export function saveLabVisit(name: string): void {
+  if (stopsFrom(name).length > 0) saveSetting('course-lab', name);
+}
+
+export function skipLab(name: string): void {
+  if (stopsFrom(name).length > 0) saveSetting('course-lab', `${name} ${SKIPPED_MARK}`);
+}
+
+export const isInLab = (name: string): boolean => readSetting('course-lab') === name;
 
 const isValidStep = ({ step, steps }: LessonBookmark): boolean => Number.isInteger(step) && step >= 1 && step <= steps;
 
@@ -101,6 +120,7 @@ export function saveStep(place: LessonBookmark, challenges: readonly number[]): 
     // The list only grows, so no tab can set another back. Earlier releases stored nothing but the bookmark.
     for (const each of [readBookmark(), place].filter(isValidStep)) addTo('steps', storedFields(each).join('#'));
     saveSetting('bookmark', [...storedFields(place), BOOKMARK_MARK].join(' '));
+    saveSetting('course-lab', '');
   }
   const solved = solvedChallenges(id);
   if (step === steps && challenges.every((each) => solved.includes(each))) addTo('lessons', id);

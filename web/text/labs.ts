@@ -26,10 +26,30 @@ export const LABS_TEXT = {
 export const nextHintText = (next: number, of: number): string => `Show hint ${next} of ${of}`;
 export const stepText = (step: number): string => (step === 0 ? 'All steps' : `Step ${step}`);
 
-export function gradeText(marks: readonly Record<'points' | 'of', number>[], isFinished: boolean): string {
-  const sum = (field: 'points' | 'of'): number => marks.reduce((total, mark) => total + mark[field], 0);
-  return `${sum('points')} of ${sum('of')} points${isFinished ? '' : ' so far'}`;
+type Points = Readonly<Record<'points' | 'of', number>>;
+
+export function sumMarks(marks: readonly Points[]): Points {
+  const sum = (field: keyof Points): number => marks.reduce((total, mark) => total + mark[field], 0);
+  return { points: sum('points'), of: sum('of') };
 }
+
+export function gradeText(marks: readonly Points[], isFinished: boolean): string {
+  const { points, of } = sumMarks(marks);
+  return `${points} of ${of} points${isFinished ? '' : ' so far'}`;
+}
+
+export const LAB_PROGRESS_TEXT = {
+  label: 'Your progress',
+  best: ({ points, of }: Points): string => `${points === of ? '✓ ' : ''}Best score: ${points} of ${of}`,
+  noScore: 'No points yet',
+  unstored: '(the browser couldn’t store it)',
+  restore: 'Restore that code',
+  onward: (target: string, isFinished: boolean): string => `${isFinished ? 'Continue' : 'Skip'} to ${target}`,
+  lesson: (number: number): string => `lesson ${number}`,
+  lab: (number: number): string => `lab ${number}`,
+  recap: 'the recap',
+  course: 'the course',
+} as const;
 
 export const practiceRunsText = (runs: number, of: number): string => `${runs} of ${of} runs`;
 

@@ -1,11 +1,16 @@
 /** Text of the Learn page. Lesson titles come from the lessons' files. */
-import type { LessonId } from './course-order.ts';
+import type { LessonId } from '../../src/lab/course.ts';
 
 export const LEARN_TEXT = {
   title: 'How ZooKeeper works',
   lede: 'From your first znode to the Zab paper. Predict what happens, watch the simulator run it, and then take on a challenge.',
-  complete: (count: number, all: number) => `${count} of ${all} complete`,
+  complete: (count: number, all: number) => `${count} of ${all} lessons`,
+  labsComplete: (count: number, all: number) => `${count} of ${all} labs`,
   resume: (number: number, isBegun: boolean) => `${isBegun ? 'Continue' : 'Start'} lesson ${number}`,
+  resumeLab: (number: number, isBegun: boolean) => `${isBegun ? 'Continue' : 'Start'} lab ${number}`,
+  lab: (number: number) => `Lab ${number}`,
+  hours: (hours: string) => `About ${hours} ${hours === '1' ? 'hour' : 'hours'}`,
+  score: ({ points, of }: Record<'points' | 'of', number>) => `${points === of ? '✓' : 'Best:'} ${points} of ${of}`,
   toRecap: 'Read the recap',
   part: (number: number) => `Part ${number}`,
   done: '✓ Done',

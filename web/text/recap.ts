@@ -1,5 +1,5 @@
 /** The course's recap. It also defines the terms of the two papers and the Programmer's Guide that no lesson needed. */
-import type { LessonId } from './course-order.ts';
+import type { LessonId } from '../../src/lab/course.ts';
 
 export const RECAP_TEXT = {
   title: 'ZooKeeper on one page',

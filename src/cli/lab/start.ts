@@ -24,6 +24,7 @@ import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts'
 import { LAB_COPY } from './lab-directory.ts';
 import type { LabStartFlags } from './lab.ts';
 import { studentPackageJson, packZablabInto } from './package.ts';
+import { LOCAL_WEB_UI_URL } from '../../library/errors.ts';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { buildInCheckout } from '../checkout.ts';
 import { assertNeedsWork } from '../../lab/application/check.ts';
@@ -72,7 +73,7 @@ export async function startLab(
   const usesNode = isProgramLab(lab) && ending === '.ts';
   const files = {
     [file]: drawn === null ? starter : withBugs(starter, drawn),
-    'README.md': adaptHandout(lab, file) + hintsSection(lab),
+    'README.md': handoutForFolder(lab, file) + hintsSection(lab),
     ...(isProgramLab(lab) ? { 'protocol.md': lab.files['protocol.md'] ?? '' } : {}),
     ...(isSandboxedLab(lab) ? { 'sandbox.d.ts': SANDBOX_TYPES } : {}),
     'package.json': `${JSON.stringify(studentPackageJson(lab, usesNode, isBuiltIn), null, 2)}\n`,
@@ -103,6 +104,12 @@ function toJavaScript(source: string): string {
 
 function inDirectory(directory: string, files: LabFiles): LabFiles {
   return Object.fromEntries(Object.entries(files).map(([name, text]) => [join(directory, name), text]));
+}
+
+function handoutForFolder(lab: LoadedLab, file: string): string {
+  const handout = adaptHandout(lab, file, LOCAL_WEB_UI_URL);
+  if (!handout.includes(`${LOCAL_WEB_UI_URL}#s=lessons/`)) return handout;
+  return `${handout}\nThe links to lessons work while \`npx zablab page\` is running.\n`;
 }
 
 /** Each hint has its own file, so that reading one doesn't reveal the next. */

@@ -1,7 +1,7 @@
 /** Left side of the home page: a headline, the main button with the next action, an explanation, and the visitor's attempts so far. */
 import type { ReactElement, ReactNode } from 'react';
 import { chooseVerdict, type DataLossAttempt } from '../../../src/view/home/verdict.ts';
-import { lessonAddress } from '../../store/course.ts';
+import { lessonAddress } from '../../store/lesson-address.ts';
 import { BUG_FILMSTRIP_TEXT, describeAttempt, ATTEMPT_RESULT_LABELS, HOME_TEXT, MAIN_BUTTON_TEXT, VERDICT_TEXTS } from '../../text/home.ts';
 import { NOTE_FORM_ID } from './Alice.tsx';
 import { BugFilmstrip } from './BugFilmstrip.tsx';

@@ -38,8 +38,15 @@ function Subheading({ children }: { readonly children: ReactNode }): ReactElemen
   return <h4>{children}</h4>;
 }
 
-/** The site doesn't include a lab's other files, so only links to the web work. */
+/** The site doesn't include a lab's other files, so only links to scenarios and to the web work. */
 function Link({ href = '', children }: { readonly href?: string; readonly children: ReactNode }): ReactNode {
+  if (href.startsWith('#s=')) {
+    return (
+      <a className="link" href={href}>
+        {children}
+      </a>
+    );
+  }
   if (!/^https?:/.test(href)) return children;
   return (
     <a className="link" href={href} target="_blank" rel="noreferrer">

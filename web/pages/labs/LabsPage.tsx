@@ -21,6 +21,7 @@ import { gradeProgram, runBugScript, runPublicScenario, chooseStep, runLive, sto
 import { GivenFiles } from './GivenFiles.tsx';
 import { GradeReport } from './GradeReport.tsx';
 import { Handout } from './Handout.tsx';
+import { LabProgress } from './LabProgress.tsx';
 import { useLab } from './selected-lab.ts';
 import { SITE_LABS } from './site-labs.ts';
 import { mountProgramEditor, programOf } from './program.ts';
@@ -57,6 +58,7 @@ export function LabsPage(): ReactElement | null {
           <Handout key={lab.name} text={handout} hints={lab.hints} />
         </div>
         <div className="lab-program">
+          <LabProgress lab={lab} />
           <Program key={lab.name} lab={lab} />
           <Scenarios lab={lab} />
         </div>

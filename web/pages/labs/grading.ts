@@ -20,7 +20,9 @@ import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { notify } from '../../run/notify.ts';
-import { LABS_TEXT } from '../../text/labs.ts';
+import { LABS_TEXT, sumMarks } from '../../text/labs.ts';
+import { saveLabVisit } from '../../store/course.ts';
+import { saveScore } from '../../store/lab-scores.ts';
 import { loadProgram } from '../../store/saved-program.ts';
 import { programOf } from './program.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
@@ -55,6 +57,7 @@ const failedSeeds = new Map<string, number>();
 
 export async function gradeProgram(lab: LoadedLab): Promise<void> {
   stopGrading();
+  saveLabVisit(lab.name);
   const mine = startJobClient();
   worker = mine;
   grading.set({ runs: 0, runsMax: maxGradingRuns(lab, practiceRunCount(lab)), grade: null });
@@ -70,11 +73,21 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { name: lab.name, source: task.source, marks } });
     if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
     else show((await mine.run('grade', task, ({ runs }) => grading.set({ runs }))).marks);
+    keepScore(lab);
     grading.set({ runs: null });
   } catch (error) {
     grading.set({ runs: null, problem: jobFailureMessage(error) });
   }
   mine.end();
+}
+
+/** A single step of lab 7 doesn't count as a score for the lab. */
+function keepScore(lab: LoadedLab): void {
+  const { grade } = grading.get();
+  if (grade?.name !== lab.name) return;
+
+  const score = sumMarks(grade.marks);
+  if (score.of === maxPoints(lab)) saveScore(lab.name, { ...score, source: grade.source });
 }
 
 /** Starts with the first run that failed last time, so that the student soon learns whether their fix works. */

@@ -1,8 +1,10 @@
 /** The student's program for each lab, and its editor with completions for the lab's interface. */
 import { javascript } from '@codemirror/lang-javascript';
 import { yaml } from '@codemirror/lang-yaml';
+import { EditorView } from '@codemirror/view';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { isApplicationLab, starterFileName, submissionFileName } from '../../../src/lab/lab.ts';
+import { saveLabVisit } from '../../store/course.ts';
 import { rememberOpenLab, type StoredProgram } from '../../store/saved-program.ts';
 import { completeDeclarations, mountStoredProgram } from '../../panes/editor/stored-program.ts';
 import { markSyntaxErrors } from '../../panes/editor/syntax-errors.ts';
@@ -24,6 +26,7 @@ export function mountProgramEditor(lab: LoadedLab, onRun: () => void): (root: Sh
       extensions: [
         starterFileName(lab).endsWith('.ts') ? javascript({ typescript: true }) : yaml(),
         markSyntaxErrors(submissionFileName(lab)),
+        EditorView.updateListener.of(({ docChanged }) => docChanged && saveLabVisit(lab.name)),
       ],
     });
   };

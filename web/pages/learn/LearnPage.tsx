@@ -4,14 +4,27 @@ import { Icon } from '../../browser/icons.tsx';
 import { DEFAULT_NOTE } from '../../protocol/home.ts';
 import { OPENING_STATES } from '../home/precomputed.ts';
 import { homeThumbnailData } from '../home/thumbnail.ts';
+import { describeLab } from './lab-summary.ts';
 import { CourseOpening } from './Opening.tsx';
 import { OwnLessons } from './OwnLessons.tsx';
 import { ProgressBar } from './lesson/ProgressBar.tsx';
 import { smartQuotes } from './lesson/step.ts';
 import type { ThumbnailData } from '../../robots/thumbnail-data.ts';
 import { Thumbnail } from '../../robots/Thumbnail.tsx';
-import { lessonAddress, lessonNumber, readProgress, solvedChallenges, type CourseProgress } from '../../store/course.ts';
-import { COURSE, type LessonId } from '../../text/course-order.ts';
+import { isInLab, lessonNumber, readProgress, solvedChallenges, type CourseProgress } from '../../store/course.ts';
+import { isLabFinished, readBestScore } from '../../store/lab-scores.ts';
+import { workStore } from '../../store/saved-work.ts';
+import { lessonAddress } from '../../store/lesson-address.ts';
+import {
+  COURSE_LABS,
+  COURSE_LESSONS,
+  COURSE_STOPS,
+  isLab,
+  isLesson,
+  type CourseLab,
+  type CourseStop,
+  type LessonId,
+} from '../../../src/lab/course.ts';
 import { addressOf, HOME_PAGE } from '../../store/route.ts';
 import { readSetting } from '../../store/saved-settings.ts';
 import { LEARN_TEXT, COURSE_PARTS, LESSON_SUMMARIES } from '../../text/learn.ts';
@@ -31,11 +44,16 @@ const CARDS: Readonly<Record<LessonId, LessonCardData>> = cards;
 /** The Zab page sums up the lessons on the protocol, so its card follows the last of them. */
 const BEFORE_ZAB_PAGE: LessonId = 'lessons/why-not-paxos';
 
-const partOf = (id: LessonId): number => COURSE_PARTS.findLastIndex(({ first }) => lessonNumber(first) <= lessonNumber(id));
+const partOf = (stop: CourseStop): number =>
+  COURSE_PARTS.findLastIndex(({ first }) => COURSE_STOPS.indexOf(first) <= COURSE_STOPS.indexOf(stop));
 
 export function LearnPage(): ReactElement {
+  // A grade may end while this page is open.
+  workStore.use();
   const progress = readProgress();
   const { finished, next } = progress;
+  const finishedLabs = COURSE_LABS.filter(({ id }) => isLabFinished(id));
+  const resume = resumeLink(progress);
   return (
     <div className="site-page">
       <div className="course-top">
@@ -44,10 +62,13 @@ export function LearnPage(): ReactElement {
           <p className="lede">{LEARN_TEXT.lede}</p>
         </div>
         <div className="course-progress">
-          <b className="small">{LEARN_TEXT.complete(finished.length, COURSE.length)}</b>
-          <ProgressBar filled={COURSE.map((id) => finished.includes(id))} />
-          <a className="btn big primary" href={next === null ? addressOf('recap') : resumeAddress(progress, next)}>
-            {next === null ? LEARN_TEXT.toRecap : LEARN_TEXT.resume(lessonNumber(next), progress.bookmark !== null)} <Icon name="arrow" />
+          <b className="small">
+            {LEARN_TEXT.complete(finished.length, COURSE_LESSONS.length)} ·{' '}
+            {LEARN_TEXT.labsComplete(finishedLabs.length, COURSE_LABS.length)}
+          </b>
+          <ProgressBar filled={COURSE_STOPS.map((stop) => (isLesson(stop) ? finished.includes(stop) : finishedLabs.includes(stop)))} />
+          <a className="btn big primary" href={resume.address}>
+            {resume.label} <Icon name="arrow" />
           </a>
         </div>
       </div>
@@ -59,10 +80,10 @@ export function LearnPage(): ReactElement {
           </h2>
           <ol>
             {part === 0 && <WarmUpCard />}
-            {COURSE.filter((id) => partOf(id) === part).map((id) => (
-              <Fragment key={id}>
-                <LessonCard id={id} progress={progress} />
-                {id === BEFORE_ZAB_PAGE && <ZabCard />}
+            {COURSE_STOPS.filter((stop) => partOf(stop) === part).map((stop) => (
+              <Fragment key={isLesson(stop) ? stop : stop.id}>
+                {isLesson(stop) ? <LessonCard id={stop} progress={progress} /> : <LabCard lab={stop} isNext={stop === next} />}
+                {stop === BEFORE_ZAB_PAGE && <ZabCard />}
               </Fragment>
             ))}
             {part === COURSE_PARTS.length - 1 && <FinishCard isDone={next === null} />}
@@ -72,6 +93,15 @@ export function LearnPage(): ReactElement {
       <OwnLessons />
     </div>
   );
+}
+
+function resumeLink(progress: CourseProgress): { readonly address: string; readonly label: string } {
+  const { next, bookmarks } = progress;
+  if (next === null) return { address: addressOf('recap'), label: LEARN_TEXT.toRecap };
+  if (isLab(next)) return { address: addressOf('labs', next.id), label: LEARN_TEXT.resumeLab(next.number, isInLab(next.id)) };
+
+  const isBegun = bookmarks.some(({ id }) => id === next);
+  return { address: resumeAddress(progress, next), label: LEARN_TEXT.resume(lessonNumber(next), isBegun) };
 }
 
 /** A lesson resumes at its bookmark, but never beyond a challenge that the reader has yet to solve. */
@@ -96,6 +126,21 @@ function LessonCard({ id, progress }: { readonly id: LessonId; readonly progress
   return (
     <CourseItem mark={lessonNumber(id)} status={isDone ? LEARN_TEXT.done : place} state={isDone ? 'done' : id === next ? 'next' : 'later'}>
       <Card href={resumeAddress(progress, id)} title={smartQuotes(title)} summary={LESSON_SUMMARIES[id]} sketch={sketch} />
+    </CourseItem>
+  );
+}
+
+function LabCard({ lab, isNext }: { readonly lab: CourseLab; readonly isNext: boolean }): ReactElement {
+  const { title, about } = describeLab(lab);
+  const best = readBestScore(lab.id);
+  const status = best === null ? LEARN_TEXT.hours(lab.hours) : LEARN_TEXT.score(best);
+
+  return (
+    <CourseItem mark={<Icon name="code" size={12} />} status={status} state={isLabFinished(lab.id) ? 'done' : isNext ? 'next' : 'later'}>
+      <a className="course-card course-lab" href={addressOf('labs', lab.id)}>
+        <div>{LEARN_TEXT.lab(lab.number)}</div>
+        <b>{title}</b> <span>{about}</span>
+      </a>
     </CourseItem>
   );
 }

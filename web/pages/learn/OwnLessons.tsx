@@ -2,17 +2,19 @@
 import type { ReactElement } from 'react';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { INCLUDED_FOLDER, readIncludedLabs, readIncludedScenarios } from '../../store/included.ts';
-import { lessonAddress } from '../../store/course.ts';
+import { lessonAddress } from '../../store/lesson-address.ts';
+import { readBestScore, type LabScore } from '../../store/lab-scores.ts';
 import { addressOf } from '../../store/route.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { smartQuotes } from './lesson/step.ts';
-import { APPLICATION_LINKS } from '../../text/learn.ts';
+import { APPLICATION_LINKS, LEARN_TEXT } from '../../text/learn.ts';
 import './own-lessons.css';
 
 interface Card {
   readonly address: string;
   readonly title: string;
   readonly about: string;
+  readonly best?: LabScore | null;
 }
 
 export function OwnLessons(): ReactElement {
@@ -21,7 +23,12 @@ export function OwnLessons(): ReactElement {
     const address = lessonAddress(`${INCLUDED_FOLDER}/${encodeURIComponent(name)}`);
     return { address, title: readHeaderField(text, 'name') || name, about: readHeaderField(text, 'about') };
   });
-  const labs = readIncludedLabs().map(({ name, title, about }): Card => ({ address: addressOf('labs', name), title, about }));
+  const labs = readIncludedLabs().map(({ name, title, about }): Card => ({
+    address: addressOf('labs', name),
+    title,
+    about,
+    best: readBestScore(name),
+  }));
   return (
     <>
       <Cards heading={APPLICATION_LINKS.heading} cards={APPLICATION_LINKS.cards} />
@@ -37,10 +44,11 @@ function Cards({ heading, cards }: { readonly heading: string; readonly cards: r
     <section className="own-lessons">
       <h2>{heading}</h2>
       <ul>
-        {cards.map(({ address, title, about }) => (
+        {cards.map(({ address, title, about, best = null }) => (
           <li key={address}>
             <a href={address}>
               <b>{smartQuotes(title)}</b> <span className="muted">{smartQuotes(about)}</span>
+              {best !== null && <span className="small">{LEARN_TEXT.score(best)}</span>}
             </a>
           </li>
         ))}

@@ -1,7 +1,8 @@
 /** The course on one page, in the vocabulary of the Zab paper and the ZooKeeper Programmer's Guide. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../browser/icons.tsx';
-import { lessonAddress, lessonNumber } from '../../store/course.ts';
+import { lessonNumber } from '../../store/course.ts';
+import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { LEARN_TEXT } from '../../text/learn.ts';

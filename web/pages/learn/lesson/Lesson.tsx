@@ -1,6 +1,5 @@
 /** The text of a lesson's step, its question or challenge, and the buttons to go back and forward. */
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
-import { Icon } from '../../../browser/icons.tsx';
 import type { RunInfo, ScriptLineInfo } from '../../../protocol/protocol.ts';
 import {
   beginBeat,
@@ -15,9 +14,7 @@ import {
 } from '../../../run/lesson.ts';
 import { finishTurn } from '../../../run/challenge.ts';
 import { isChallengeLost } from '../../../store/current-step.ts';
-import { findScenario } from '../../../run/scenarios.ts';
-import { lessonAddress, lessonNumber, saveChallenge, saveStep } from '../../../store/course.ts';
-import { COURSE } from '../../../text/course-order.ts';
+import { lessonNumber, saveChallenge, saveStep } from '../../../store/course.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
 import { addressOf } from '../../../store/route.ts';
 import { getState, useStore } from '../../../store/store.ts';
@@ -27,11 +24,12 @@ import { Checklist } from './Checklist.tsx';
 import { ChallengeClock } from './ChallengeClock.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
 import { LessonText } from './LessonText.tsx';
+import { findOnward } from './onward.ts';
+import { OnwardLinks } from './OnwardLinks.tsx';
 import { StepOutcome } from './Outcome.tsx';
 import { ProgressBar } from './ProgressBar.tsx';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 import { useLessonFocus } from './use-focus.ts';
-import { scenarioKind } from '../../../../src/scenario/header.ts';
 import './lesson.css';
 
 interface Props extends LessonStepProps {
@@ -50,7 +48,7 @@ export function Lesson({
   const isLast = guide.beat === run.beats.length - 1;
   const isAtEnd = isLast && (guide.phase === 'over' || beat.isStill);
   const box = useRef<HTMLElement>(null);
-  const onward = nextPageLink(run, number);
+  const onward = findOnward(id, run);
   // A link can open the lesson at a later step, whose text uses names from earlier ones.
   useEffect(() => void fetchBoundNames(guide.begun), [guide.begun]);
   useEffect(() => void (guide.phase === 'setup' && setUpBeat()), [guide.phase]);
@@ -80,7 +78,7 @@ export function Lesson({
         <ChallengeClock guide={guide} beat={beat} />
         <StepOutcome guide={guide} beat={beat} />
       </div>
-      {isAtEnd && <LessonEnd run={run} onward={onward?.id ?? null} />}
+      {isAtEnd && <LessonEnd run={run} number={number} onward={onward?.lesson ?? null} />}
       <div className="lesson-actions">
         {guide.beat > 0 && (
           <button type="button" className="btn big plain" onClick={() => void returnToBeat(guide.beat - 1)}>
@@ -96,13 +94,7 @@ export function Lesson({
               {guide.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
             </button>
           )}
-        {isAtEnd && onward !== null ? (
-          <a className="btn big primary" href={onward.address}>
-            {onward.label} <Icon name="arrow" />
-          </a>
-        ) : (
-          <MainButton guide={guide} beat={beat} isLast={isLast} />
-        )}
+        {isAtEnd && onward !== null ? <OnwardLinks onward={onward} /> : <MainButton guide={guide} beat={beat} isLast={isLast} />}
       </div>
     </section>
   );
@@ -140,15 +132,6 @@ function LessonHead({ guide, run, number, share }: HeadProps): ReactElement {
       )}
     </>
   );
-}
-
-function nextPageLink(
-  { next: [next] }: RunInfo,
-  number: number,
-): { readonly id: string | null; readonly address: string; readonly label: string } | null {
-  if (number === COURSE.length) return { id: null, address: addressOf('recap'), label: GUIDE_TEXT.toRecap };
-  if (next === undefined || scenarioKind(findScenario(next)?.text ?? '') !== 'lesson') return null;
-  return { id: next, address: lessonAddress(next), label: GUIDE_TEXT.nextLesson };
 }
 
 function Hint({ text }: { readonly text: string }): ReactElement {

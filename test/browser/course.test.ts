@@ -1,0 +1,131 @@
+// The path through lessons and labs, the lab editor's aids, and notices that stay with their run.
+
+import type { Locator, Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { lessonAddress } from '../../web/store/lesson-address.ts';
+import { GUIDE_TEXT } from '../../web/text/guide.ts';
+import { solutionOf } from '../lab/solutions.ts';
+import { suite } from '../support/suites.ts';
+import { accessibilityViolations } from './accessibility.ts';
+import { findChromium } from './chromium.ts';
+import { dropText, region, skipStills, workbench } from './workbench.ts';
+
+const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true }).first();
+const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
+
+async function write(page: Page, source: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+  await page.keyboard.insertText(source);
+}
+
+/** Presses the lesson's main button until a link takes its place. */
+async function playLesson(page: Page, number: number): Promise<void> {
+  await link(page, `Lesson ${number}`).waitFor();
+  await page.waitForFunction(() => {
+    document.querySelector<HTMLElement>('.lesson-actions > button:last-child')?.click();
+    return document.querySelector('.lesson-actions a') !== null;
+  });
+}
+
+/** Opens Learn with only what a closed browser keeps. */
+async function comeBack(page: Page): Promise<void> {
+  await link(page, 'Learn').click();
+  await page.evaluate(() => sessionStorage.clear());
+  await page.reload();
+}
+
+suite('browser', findChromium(), (chromium) => {
+  const bench = workbench(chromium);
+  const open = (fragment: string): Promise<Page> => bench.open(fragment, { reducedMotion: 'reduce' });
+
+  test('the suggestions lead from lesson 1 through labs 0 and 1, and the place and the best code are kept', async () => {
+    const page = await open('#learn');
+    await link(page, 'Start lesson 1').click();
+    for (const number of [1, 2, 3]) {
+      await playLesson(page, number);
+      await link(page, number === 3 ? 'Start lab 0' : 'Next lesson').click();
+    }
+    await write(page, solutionOf('happen'));
+    await comeBack(page);
+    await link(page, 'Continue lab 0').click();
+    await press(page, 'Grade');
+    await link(page, 'Continue to lesson 4').click();
+
+    await playLesson(page, 4);
+    await page.getByText('Lab 1: Who should lead').waitFor();
+    expect(await link(page, 'Skip the lab').getAttribute('href')).toBe('#s=lessons/05-two-crowns');
+    await link(page, 'Start lab 1').click();
+    expect(await link(page, 'lesson 4').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
+    await write(page, `// my best\n${solutionOf('vote')}`);
+    await press(page, 'Grade');
+    await link(page, 'Continue to lesson 5').waitFor();
+    await write(page, '// worse');
+
+    await comeBack(page);
+    await link(page, 'Start lesson 5').waitFor();
+    expect(await page.getByText('✓ 100 of 100').count()).toBe(2);
+    await page.getByRole('link', { name: /^Lab 1/ }).click();
+    await press(page, 'Restore that code');
+    await page.getByText('// my best').waitFor();
+    await press(page, 'Other versions');
+    await page.getByRole('menuitem', { name: /worse/ }).waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("a syntax error is marked before grading, and the report's place leads to its line", async () => {
+    const page = await open('#labs=sync');
+    await write(page, '// one\nconst x = ;\n// three');
+    await page.locator('.cm-mistake', { hasText: 'syntax error' }).waitFor();
+    await press(page, 'Grade');
+    await press(page, /^sync\.ts:2:/);
+    await page.keyboard.insertText('1');
+    await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
+    await page.locator('.cm-mistake').waitFor({ state: 'detached' });
+
+    await press(page, 'Make it happen');
+    await write(page, 'a: [');
+    await page.locator('.cm-mistake').waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("lab 5's other files can be read, but not edited", async () => {
+    const page = await open('#labs=repair');
+    await press(page, 'shop.ts');
+    await page.getByRole('textbox', { name: 'shop.ts' }).getByText("'./session.ts'").waitFor();
+    await press(page, 'session.ts');
+    expect(await page.getByRole('textbox', { name: 'session.ts' }).getAttribute('aria-readonly')).toBe('true');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("a failed reconfiguration's notice appears only with its run, until one succeeds", async () => {
+    const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
+    const notice = region(page, 'Notices').getByText('numeric IDs');
+    const enter = async (command: string): Promise<void> => {
+      await page.locator('.zk-input').fill(command);
+      await page.keyboard.press('Enter');
+    };
+    await page.locator('.lesson-say', { hasText: 'reconfig -remove 3' }).waitFor();
+    await enter('reconfig -remove paris3,paris4');
+    await notice.waitFor();
+
+    await link(page, 'Labs').click();
+    await notice.waitFor({ state: 'detached' });
+    await dropText(page, '\0\0\0\u0001', 'binary.yaml');
+    await region(page, 'Notices').getByText('binary.yaml').waitFor();
+    await page.goBack();
+    await notice.waitFor();
+
+    await enter('reconfig -remove 3,4');
+    await expect.poll(() => page.locator('.notice').count()).toBe(0);
+  });
+
+  test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
+    const page = await open(lessonAddress('lessons/on-two-disks', 3));
+    await skipStills(page);
+    await press(page, 'The history');
+    await page.getByText(GUIDE_TEXT.right).waitFor();
+    const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });
+    await expect.poll(() => phases.locator('dt').allTextContents()).toEqual(['Synchronization']);
+  });
+});

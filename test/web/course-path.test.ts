@@ -1,0 +1,103 @@
+// The order of lessons and labs, the reader's place in it, and the labs' best scores.
+
+import { readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { COURSE_LABS, COURSE_LESSONS, COURSE_STOPS, isLesson, stopsFrom } from '../../src/lab/course.ts';
+import { adaptHandout } from '../../src/lab/directory/handout.ts';
+import { LABS } from '../../src/lab/labs.ts';
+import { followLine, splitAtPlaces } from '../../web/pages/labs/places.ts';
+import { simulateBrowser } from './simulated-tabs.ts';
+
+const FULL = { points: 100, of: 100, source: 'right' };
+
+test('the course has every lab once, and no lesson has to offer two', () => {
+  expect(COURSE_LABS.toSorted((a, b) => a.number - b.number)).toMatchObject(LABS.map(({ id, number, title }) => ({ id, number, title })));
+  expect(new Set(COURSE_LABS.map(({ needs }) => needs.at(-1))).size).toBe(LABS.length);
+});
+
+test.for(COURSE_LABS)('lab $number comes after its lessons, and its handout links to them on the site', (lab) => {
+  const last = COURSE_LESSONS[Math.max(...lab.needs) - 1]!;
+  expect(stopsFrom(last)).toContain(lab);
+
+  const handout = adaptHandout(requireLab(lab.id, 'test'), 'a.ts', 'site/');
+  expect(handout).toContain(`](site/#s=${last})`);
+  expect(handout).not.toContain('../scenarios');
+});
+
+test('a new tab suggests each stop in turn, whichever labs are skipped', () => {
+  const property = fc.property(fc.subarray(COURSE_LABS), (skipped) => {
+    const browser = simulateBrowser();
+    const suggested = COURSE_STOPS.map((stop) => {
+      const tab = browser.openTab();
+      const { next } = tab.readProgress();
+      if (isLesson(stop)) tab.saveStep({ id: stop, step: 2, steps: 2 }, []);
+      else if (skipped.includes(stop)) tab.skipLab(stop.id);
+      else tab.saveScore(stop.id, FULL);
+      return next;
+    });
+    expect([...suggested, browser.openTab().readProgress().next]).toEqual([...COURSE_STOPS, null]);
+  });
+  fc.assert(property, { numRuns: 10 });
+});
+
+test('a reader who goes back for a lab stays there until it is finished, and then returns to their lesson', () => {
+  const tab = simulateBrowser().openTab();
+  tab.saveStep({ id: COURSE_LESSONS[11]!, step: 1, steps: 5 }, []);
+  tab.saveLabVisit('vote');
+  tab.saveLabVisit('an-instructors-lab');
+  tab.saveScore('vote', { ...FULL, points: 99 });
+  expect(tab.readProgress().next).toMatchObject({ id: 'vote' });
+
+  tab.saveScore('vote', FULL);
+  expect(tab.readProgress().next).toBe(COURSE_LESSONS[11]);
+});
+
+test('two tabs keep the best score with the latest code that earned it', () => {
+  const grades = fc.array(fc.record({ at: fc.constantFrom(0, 1), points: fc.integer({ min: 1, max: 5 }) }), { minLength: 1 });
+  const property = fc.property(grades, (all) => {
+    const browser = simulateBrowser();
+    const tabs = [browser.openTab(), browser.openTab()];
+    for (const [i, { at, points }] of all.entries()) tabs[at]!.saveScore('vote', { points, of: 5, source: `try ${i}` });
+
+    const points = Math.max(...all.map((each) => each.points));
+    const best = { points, of: 5, source: `try ${all.findLastIndex((each) => each.points === points)}` };
+    expect([...tabs, browser.openTab()].map((tab) => tab.readBestScore('vote'))).toEqual([best, best, best]);
+  });
+  fc.assert(property, { numRuns: 30 });
+});
+
+test.for(['', 'null', '{"points":7}', '{"points":9,"of":5,"source":""}'])('the damaged score %j counts as none', (stored) => {
+  expect(simulateBrowser({ 'zablab-best-score-vote': stored }).openTab().readBestScore('vote')).toBeNull();
+});
+
+test('a lab is finished even if storage is full, and its score counts as unstored', () => {
+  const browser = simulateBrowser();
+  const tab = browser.openTab();
+  browser.isFull = true;
+  tab.saveScore('vote', FULL);
+  expect([tab.isLabFinished('vote'), tab.isBestScoreUnstored('vote'), tab.isBestScoreUnstored('sync')]).toEqual([true, true, false]);
+});
+
+test('the scores and the place that 0.9.0 stored still open', () => {
+  const tab = simulateBrowser(JSON.parse(readFileSync('test/kept/course-storage-0.9.0.json', 'utf8'))).openTab();
+  expect(tab.readBestScore('vote')).toEqual({ points: 37, of: 100, source: '// My “best” try\n' });
+  expect(tab.readProgress().next).toBe('lessons/05-two-crowns');
+});
+
+test("only places in the lab's files become links, and no text is lost", () => {
+  const text = 'sync.ts:34:5: failed (shop.ts:7) at async.ts:1, s1:2181';
+  const parts = splitAtPlaces(text, ['sync.ts', 'shop.ts']);
+  expect(parts.map((part) => part.text).join('')).toBe(text);
+  expect(parts.flatMap(({ place }) => place ?? [])).toEqual([
+    { file: 'sync.ts', line: 34, column: 5 },
+    { file: 'shop.ts', line: 7, column: 1 },
+  ]);
+});
+
+test('a place follows its line through later edits', () => {
+  expect(followLine(3, 'a\nb\na', 'new\na\nb\nnew\na')).toBe(5);
+  expect(followLine(2, 'a\nb', 'a\nchanged')).toBe(2);
+  expect(followLine(9, 'a', 'b')).toBe(9);
+});
