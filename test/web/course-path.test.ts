@@ -54,6 +54,12 @@ test('a reader who goes back for a lab stays there until it is finished, and the
   expect(tab.readProgress().next).toBe(COURSE_LESSONS[11]);
 });
 
+test("rereading a lesson doesn't bring back the labs that the reader walked past", () => {
+  const tab = simulateBrowser({ 'zablab-lessons': COURSE_LESSONS.slice(0, 5).join(' ') }).openTab();
+  tab.saveStep({ id: COURSE_LESSONS[0]!, step: 1, steps: 5 }, []);
+  expect(tab.readProgress().next).toBe(COURSE_LESSONS[5]);
+});
+
 test('two tabs keep the best score with the latest code that earned it', () => {
   const grades = fc.array(fc.record({ at: fc.constantFrom(0, 1), points: fc.integer({ min: 1, max: 5 }) }), { minLength: 1 });
   const property = fc.property(grades, (all) => {

@@ -55,7 +55,7 @@ test.for([
   const bookmark = readProgress().bookmarks[0] ?? null;
   expect(bookmark).toEqual(place && { id: stored.split(' ')[0], ...place });
   if (bookmark !== null) saveStep(bookmark, [bookmark.steps]);
-  expect(readProgress().bookmarks).toEqual([bookmark]);
+  expect(readProgress().bookmarks[0] ?? null).toEqual(bookmark);
 });
 
 test('the progress that version 0.4.0 stored in the browser still counts', () => {

@@ -67,7 +67,12 @@ function findNextStop(open: readonly LessonId[], lastLesson: string): CourseStop
 
   // A reader who went back for a lab returns to their lesson.
   const isLessonFurther = lab === undefined || afterLab.some((stop) => stop === lastLesson);
-  return (isLessonFurther ? stopsFrom(lastLesson) : afterLab).find(isOpen);
+  const ahead = isLessonFurther ? stopsFrom(lastLesson) : afterLab;
+  const isBeforeFinishedLesson = (index: number): boolean => {
+    const following = ahead[index + 1];
+    return following !== undefined && isLesson(following) && !isOpen(following);
+  };
+  return ahead.find((stop, index) => isOpen(stop) && (isLesson(stop) || !isBeforeFinishedLesson(index)));
 }
 
 const SKIPPED_MARK = 'skipped';
