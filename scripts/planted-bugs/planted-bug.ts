@@ -7,7 +7,7 @@ import { z } from 'zod';
 
 const DIRECTORY = fileURLToPath(new URL('../../test/planted', import.meta.url));
 
-/** Hunts may be tuned on the first set. The second is a fair measure only for those who haven't read it. */
+/** The draws were tuned on the first set. Invariants were written with both in view, so neither is a blind test. */
 const SETS = ['tuning', 'unseen'] as const;
 
 const BUG_FILE = z.strictObject({
@@ -17,6 +17,8 @@ const BUG_FILE = z.strictObject({
   origin: z.enum(['zookeeper', 'other-system', 'slip']),
   /** The issue or commit that the edits approximate. */
   source: z.string().optional(),
+  /** Why no invariant can see the scenario's harm. Without it, one must. */
+  undetectable: z.string().min(1).optional(),
   edits: z.array(z.strictObject({ file: z.string(), old: z.string().min(1), new: z.string() })).min(1),
   scenario: z.record(z.string(), z.unknown()),
 });

@@ -10,7 +10,8 @@ import { change, EXCEPTIONS, script, type Alteration } from './exceptions.ts';
 function violation(id: PropertyId, text: string, { note: alter = (note) => note, reader, spec }: Alteration) {
   const run = openRun(parseScenario(text, id));
   const { ensemble } = run;
-  const checker = makeChecker(ensemble, { properties: [id] });
+  const { liveWithin: withinUs } = run.scenario.document;
+  const checker = makeChecker(ensemble, { properties: [id], ...(withinUs === undefined ? {} : { live: { withinUs } }) });
   const assumed = { ...ensemble.spec, ...spec?.(ensemble.spec) };
   checker.state.ghost.reader = {
     ...makeWorldReader(ensemble, checker.state.ghost),

@@ -44,6 +44,11 @@ const asFollower = change('state', () => ({ state: 'FOLLOWING' }));
 const WRITES = ['workload: { clients: [alice, bob], as: app, do: set /a $n, outstanding: 30, for: 300ms }', 'wait: 1s'];
 const STANDALONE = 'name: alone\nensemble: { servers: 1 }\nscript: [until: all serving, kill: s1, start: s1, until: all serving]';
 
+/** s1 times out between two of its leader's pings. */
+const IMPATIENT = ['kill: alice', 'restart: { server: s1, tickTime: 100ms }', 'calm: all', 'wait: 40s'];
+/** s1 can't take a transaction that the others have accepted. */
+const OUTGROWN = ['kill: alice', 'restart: { server: s1, jute.maxbuffer: 2000 }', 'wait: 3s', `bob: set /a ${'x'.repeat(5000)}`];
+
 export const EXCEPTIONS: readonly Exception[] = [
   ['I-LEAD', 'Leading epoch 0 again', 'The server is standalone', STANDALONE, { reader: { isStandalone: () => false } }],
   [
@@ -208,6 +213,20 @@ export const EXCEPTIONS: readonly Exception[] = [
     changeAction('tear-tail', { node: 1 }),
   ],
   [
+    'I-BOOT',
+    'A refusal to load a large record',
+    'Some server has had a higher `jute.maxbuffer`',
+    script([`alice: set /a ${'x'.repeat(5000)}`, 'restart: { server: s1, jute.maxbuffer: 2000 }']),
+    { reader: { hasSmallerBuffer: () => false } },
+  ],
+  [
+    'I-LIVE',
+    'No progress (also for I-STUCK)',
+    "Edited settings conflict: a timeout is too short for another server's tick or the network, or a transaction exceeds one server's `jute.maxbuffer`",
+    script([...OUTGROWN, 'calm: all', 'wait: 3s'], 'liveWithin: 1s'),
+    { reader: { haveSettingsConflict: () => false } },
+  ],
+  [
     'I-LIVE',
     'No progress',
     'No quorum of voters is running',
@@ -257,6 +276,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-REF',
+    "A standalone server's lost write",
+    'Its disk lost data, or `forceSync` is off',
+    'name: alone\nensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: ls /, disk: { server: s1, lying: true }, alice: create /a,\n  power-loss: { server: s1, keep: none }, start: s1, wait: 1s]',
+    noFaults,
+  ],
+  [
+    'I-REF',
     'An early expiry',
     '`expire` named that session',
     script(['expire: alice']),
@@ -279,7 +305,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   [
     'I-CAUSE',
     'The loss of a session that no server has ended',
-    "It's a local session, a read-only server doesn't know it, or a disk has just lost data",
+    "A local session reconnects, a read-only server doesn't know it, or a disk has just lost data",
     script([
       'kill: all',
       'wipe: all',
@@ -297,6 +323,21 @@ export const EXCEPTIONS: readonly Exception[] = [
     'It follows a reconfiguration',
     script(['bob: reconfig -remove 3'], 'ensemble: { reconfigEnabled: true, skipACL: true }'),
     { note: (note) => (note.type === 'broadcast' || note.type === 'config-activated' ? [] : note) },
+  ],
+  [
+    'I-CAUSE',
+    'A lost role or connection',
+    'Edited settings conflict, which counts as a lasting fault',
+    script(IMPATIENT),
+    { reader: { activeFaults: () => ({ network: -Infinity, nodes: [], delays: -Infinity, drainedAt: 0 }) } },
+  ],
+  [
+    'I-CAUSE',
+    'SESSIONEXPIRED for a live local session',
+    'A multi creates an ephemeral znode, and upgrading is off',
+    script(['alice: multi { create -e /e }'], 'ensemble: { localSessionsEnabled: true }'),
+    { spec: ({ server }) => ({ server: { ...server, localSessionsUpgradingEnabled: true } }) },
+    change('client-returned', ({ operation }) => (operation.op === 'multi' ? { operation: { op: 'multi', ops: [] } } : {})),
   ],
   [
     'I-CAUSE',

@@ -267,7 +267,7 @@ test('I-REF: a container that never had a child stays for its whole interval', (
     write(run, 0, { ...makeTxn(z(1, 2), { session: NO_SESSION, body: { type: 'deleteContainer', path: '/a' } }), timeMs }, []);
     return verdictOf(run, 'I-REF');
   };
-  expect([deleteAt(900), deleteAt(1100)]).toEqual(['transaction', 'not-exercised']);
+  expect([deleteAt(900), deleteAt(1100)]).toEqual(['deleted', 'not-exercised']);
 });
 
 const SESSION = 'S';

@@ -74,3 +74,14 @@ test.for([
 ])('an election may fail after "%s"', (fault) => {
   expect(report(`${fault}, kill: s3, wait: 20s`)?.violation).toBeNull();
 });
+
+test.for([
+  'isolate: s2',
+  'cut: s3 > s2',
+  'hold: { type: NOTIFICATION, to: s2, times: 1000 }',
+  'dns: { server: s3, resolves: false }, dns: { server: s1, resolves: false }',
+  'stall: { server: s3, thread: Listener }',
+  'link: { from: s2, to: s3, loss: 99% }',
+])('a restarted server may stay without a leader after "%s"', (fault) => {
+  expect(report(`kill: s2, ${fault}, start: s2, wait: 30s`)?.violation).toBeNull();
+});

@@ -299,6 +299,18 @@ describe('I-WORD and I-WLOST', () => {
       expect(violatedOperands(run, 'I-WLOST')).toMatchObject({ table: 'recursive', changed: z(1, 4) });
     });
 
+    test('events are required after the first reply on a new connection, even if the client never says that it has restored the watch', () => {
+      const run = persistent();
+      say(run, C1, { type: 'client-state', state: 'CONNECTING', session: 'S', server: 1, why: 'eof' });
+      change(run, 2, 'setData', '/a');
+      connect(run, C1, 2, 'reattached');
+      say(run, C1, returned(z(1, 2), { xid: 2 }));
+      change(run, 3, 'setData', '/a');
+      say(run, C1, returned(z(1, 3), { xid: 3 }));
+      endRun(run);
+      expect(violatedOperands(run, 'I-WLOST')).toMatchObject({ table: 'persistent', changed: z(1, 3) });
+    });
+
     test("no events are required once the client requests the watch's removal", () => {
       const run = persistent();
       const operation: Operation = { op: 'removeWatches', path: '/a', watcherType: 3 };

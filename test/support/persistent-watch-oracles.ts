@@ -12,6 +12,7 @@ interface Watch {
   readonly path: string;
   readonly since: number;
   readonly armed: boolean;
+  readonly isAway?: boolean;
 }
 
 export interface Due {
@@ -70,20 +71,14 @@ function learnOwn(book: Book, note: NotedAt['note'], at: number, step: Step): vo
   switch (note.type) {
     case 'client-state':
       book.dues = [];
-      book.watches = book.watches.map((watch) => ({ ...watch, armed: false }));
+      book.watches = book.watches.map((watch) => ({ ...watch, armed: false, isAway: true }));
       return;
     case 'client-watches-on':
-      book.watches = book.watches.map((watch) => {
-        if (watch.armed || !note[watch.table].includes(watch.path)) return watch;
-        const armed = { ...watch, armed: true, since: note.zxid };
-        catchUp(book, armed, step);
-        return armed;
-      });
-      return;
+      return restore(book, step, note.zxid, ({ table, path }) => note[table].includes(path));
     case 'client-invoked': {
       const { operation } = note;
       if (operation.op !== 'removeWatches') return;
-      book.watches = book.watches.map((watch) => (watch.path === operation.path ? { ...watch, armed: false } : watch));
+      book.watches = book.watches.map((watch) => (watch.path === operation.path ? { ...watch, armed: false, isAway: false } : watch));
       book.dues = book.dues.filter(({ path }) => !isAtOrBelow(path, operation.path));
       return;
     }
@@ -95,10 +90,20 @@ function learnOwn(book: Book, note: NotedAt['note'], at: number, step: Step): vo
     }
     case 'client-returned':
       book.dues = book.dues.map((due) => (due.zxid <= note.zxid && due.overdueAt === null ? { ...due, overdueAt: at } : due));
+      if (note.zxid > 0) restore(book, step, note.zxid, ({ isAway }) => isAway === true);
       register(book, note, step);
       break;
     default:
   }
+}
+
+function restore(book: Book, step: Step, since: number, isRestored: (watch: Watch) => boolean): void {
+  book.watches = book.watches.map((watch) => {
+    if (watch.armed || !isRestored(watch)) return watch;
+    const armed = { ...watch, armed: true, since };
+    catchUp(book, armed, step);
+    return armed;
+  });
 }
 
 function register(book: Book, { operation, error, zxid }: NoteOf<'client-returned'>, step: Step): void {

@@ -158,6 +158,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       exit: { headline: 'A server exited for no reason', node: 'exited' },
       disconnected: { headline: 'A client was disconnected for no reason', node: 'disconnected' },
       'turned-away': { headline: 'A healthy server turned a client away', node: "can't connect" },
+      'gave-up': { headline: 'A client gave up before its timeout', node: 'gave up' },
       'not-connected': { headline: 'A client never got a connection', node: 'not connected' },
       'auth-failed': { headline: 'Valid credentials were rejected', node: 'rejected' },
       expired: { headline: 'A client lost a session that was still alive', node: 'lost its session' },
@@ -184,6 +185,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   'I-STUCK': ({ kind }) =>
     ({
       unanswered: { headline: 'A request hangs although a quorum is intact', node: 'kept waiting' },
+      'locked-out': { headline: "A server can't join an intact quorum", node: 'locked out' },
       'no-leader': { headline: 'An intact quorum elects no leader', node: 'no leader' },
     })[kind],
   'I-TIME': ({ kind }) =>
@@ -289,6 +291,8 @@ function livenessLabels(found: ViolationFor<'I-LIVE'>): ViolationLabels {
 function referenceLabels(found: ViolationFor<'I-REF'>): ViolationLabels {
   const zxids = 'zxid' in found.operands ? [found.operands.zxid] : [];
   const harm = {
+    deleted: { headline: "A leader deleted a client's znode", znode: 'deleted' },
+    forgotten: { headline: 'A server restarted without a committed write', znode: 'lost' },
     transaction: { headline: 'A leader committed an invalid transaction', znode: 'invalid change' },
     tree: { headline: "A server's tree differs from the committed history", znode: 'differs' },
     'stale-after-sync': { headline: 'A read after sync was stale', node: 'stale read' },

@@ -9,6 +9,7 @@ import { isSameQuality, qualityOf, usualQuality } from '../../kernel/link-path.t
 import { isLinkIntact, openLinks } from '../../kernel/network-faults.ts';
 import type { LinkPart } from '../../kernel/network-state.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import type { World } from '../../kernel/world.ts';
 import { ELECTION_PORT, QUORUM_PORT } from '../../zookeeper/zab/packet.ts';
 import { currentConfig, nextConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { ClientGhost, GhostState, ServerGhost } from '../ghost/ghost.ts';
@@ -45,7 +46,7 @@ export function findWorkingServers(ghost: GhostState, ensemble: Ensemble, leader
 export function findUnhinderedServers(ghost: GhostState, ensemble: Ensemble): readonly ServerGhost[] | null {
   const running = runningServers(ghost);
   if (running.length === 0 || ghost.faults.network > ensemble.world.now) return null;
-  if (!isSoon(ensemble, ensemble.world.now + voteBackoffUs(ensemble))) return null;
+  if (areVotesBackedOff(ensemble)) return null;
   const isReady = (server: ServerGhost): boolean =>
     server.editedVoters === null && isUnhindered(ensemble, server.node) && isQuorumFor(ensemble, server, running);
   return running.every(isReady) ? running : null;
@@ -56,6 +57,14 @@ export function voteBackoffUs({ world }: Ensemble): number {
   return remainingSilenceUs(world, ELECTION_PORT);
 }
 
+export function areVotesBackedOff(ensemble: Ensemble): boolean {
+  return !isSoon(ensemble, ensemble.world.now + voteBackoffUs(ensemble));
+}
+
+export function hasUsualQuality(world: World, from: number, to: number): boolean {
+  return isSameQuality(qualityOf(world, from, to), usualQuality(world, from, to));
+}
+
 export function hasWorkingConnection(ensemble: Ensemble, { node }: ClientGhost): boolean {
   const { world } = ensemble;
   const { link: id } = peek(world.parts, clientRefAt(world, node));
@@ -63,18 +72,18 @@ export function hasWorkingConnection(ensemble: Ensemble, { node }: ClientGhost):
   return link !== null && isFlowing(ensemble, link) && isUnhindered(ensemble, node);
 }
 
-function runningServers({ servers }: GhostState): ServerGhost[] {
+export function runningServers({ servers }: GhostState): ServerGhost[] {
   return servers.filter((server): server is ServerGhost => server !== undefined && server.up && !server.refused);
 }
 
 /** A reconfiguration that has begun needs a quorum of its new voters too. */
-function isQuorumFor(ensemble: Ensemble, { node }: ServerGhost, servers: readonly ServerGhost[]): boolean {
+export function isQuorumFor(ensemble: Ensemble, { node }: ServerGhost, servers: readonly ServerGhost[]): boolean {
   const ctx = serverContextOf(ensemble, node);
   const sids = servers.map(({ sid }) => sid);
   return [currentConfig(ctx), nextConfig(ctx)].every((config) => config === null || formsQuorum(config.verifier, sids));
 }
 
-function isUnhindered(ensemble: Ensemble, node: number): boolean {
+export function isUnhindered(ensemble: Ensemble, node: number): boolean {
   const { world } = ensemble;
   const { part, disk } = nodeOf(world, node);
   const { power, paused, stalls, clock } = peek(world.parts, part);
@@ -84,13 +93,13 @@ function isUnhindered(ensemble: Ensemble, node: number): boolean {
 }
 
 /** Whether the connection is open at both ends, has its usual speed, and has no packet that's held back or late. */
-function isFlowing(ensemble: Ensemble, { id, state, ends: [a, b], flows }: Readonly<LinkPart>): boolean {
+export function isFlowing(ensemble: Ensemble, { id, state, ends: [a, b], flows }: Readonly<LinkPart>): boolean {
   const { world } = ensemble;
-  const isUsual = (from: number, to: number): boolean => isSameQuality(qualityOf(world, from, to), usualQuality(world, from, to));
-  if (state !== 'open' || !isLinkIntact(world, id) || !isUsual(a.node, b.node) || !isUsual(b.node, a.node)) return false;
+  if (state !== 'open' || !isLinkIntact(world, id) || !hasUsualQuality(world, a.node, b.node) || !hasUsualQuality(world, b.node, a.node))
+    return false;
   return flows.every(({ end, queue }) => end === null && queue.items.every(({ at }, i) => i < queue.head || isSoon(ensemble, at)));
 }
 
-function isSoon({ world, spec }: Ensemble, at: number): boolean {
+export function isSoon({ world, spec }: Ensemble, at: number): boolean {
   return at <= world.now + 2 * maxMessageAndFsyncUs(spec);
 }

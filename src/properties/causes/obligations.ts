@@ -2,7 +2,7 @@
 import { formsQuorum } from '../../spec/quorum.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
 import type { ClientGhost, ServerGhost } from '../ghost/ghost.ts';
-import { clientFaultHistory, hadRecentFault, serverFaultHistory } from './recent-faults.ts';
+import { canSettingsCauseTimeouts, clientFaultHistory, hadRecentFault, serverFaultHistory } from './recent-faults.ts';
 import type { ZooConfig } from '../../ensemble/spec.ts';
 import { specOfNode, type FailureContext } from './server-failures.ts';
 import { shortestTickUs } from './mixed-settings.ts';
@@ -44,27 +44,36 @@ function silenceDetectionUs(zoo: ZooConfig, ticks: number): number {
 
 /**
  * Whether a leader has been without a quorum of followers for too long (LIVE-03). A follower that left while synchronizing counts toward
- * the quorum for longer (initLimit).
+ * the quorum for longer (initLimit). A configuration that the leader has proposed needs a quorum too, because no write commits without one.
  */
 function hasLongLostQuorum(moment: FailureContext, leader: ServerGhost): boolean {
-  const { past, ghost, at } = moment;
+  const { past, ghost, spec, at } = moment;
   const { zoo } = specOfNode(moment, leader.node);
   const { syncLimit, initLimit } = zoo;
-  const { servingAt, activeConfig } = serverFaultHistory(past, leader.node);
+  const { servingAt, activeConfig, proposedConfig } = serverFaultHistory(past, leader.node);
   // A leader that missed a reconfiguration counts other voters.
   if (past.reconfigAt > -Infinity && activeConfig !== ghost.config.version) return false;
-  if (at <= Math.max(servingAt, ghost.faults.delays, past.reconfigAt) + silenceDetectionUs(zoo, syncLimit)) return false;
+
+  const mayHoldPackets = ghost.faults.network >= servingAt || canSettingsCauseTimeouts(spec);
+  const oneTimeoutUs = 1000 * zoo.tickTimeMs * (syncLimit + 2) + IMMEDIATE_WORK_LIMIT_US;
+  const noticeUs = Math.min(silenceDetectionUs(zoo, syncLimit), mayHoldPackets ? Infinity : oneTimeoutUs);
+  if (at <= Math.max(servingAt, ghost.faults.delays, past.reconfigAt) + noticeUs) return false;
+
   const supporters = ghost.servers.flatMap((server) => {
     if (server === undefined) return [];
     const { lostAt, gaveUpAt } = serverFaultHistory(past, server.node);
     const hasLaterLeader = server.zabState === 'BROADCAST' && server.currentEpoch > leader.currentEpoch;
     // A leader counts ticks, and it misses those during which it's held up.
-    const isRecent = (leftAt: number, ticks: number): boolean =>
-      leftAt > -Infinity && at <= Math.max(leftAt, ghost.faults.delays) + silenceDetectionUs(zoo, ticks);
-    const mayCount = (server.state !== 'LOOKING' && !hasLaterLeader) || isRecent(lostAt, syncLimit) || isRecent(gaveUpAt, initLimit);
+    const isRecent = (leftAt: number, limitUs: number): boolean =>
+      leftAt > -Infinity && at <= Math.max(leftAt, ghost.faults.delays) + limitUs;
+    const mayCount =
+      (server.state !== 'LOOKING' && !hasLaterLeader) ||
+      isRecent(lostAt, noticeUs) ||
+      isRecent(gaveUpAt, silenceDetectionUs(zoo, initLimit));
     return mayCount ? [server.sid] : [];
   });
-  return !formsQuorum(ghost.config.verifier, supporters) && ghost.servers.every((server) => (server?.editedVoters ?? null) === null);
+  const hasQuorums = [ghost.config, proposedConfig].every((config) => config === null || formsQuorum(config.verifier, supporters));
+  return !hasQuorums && ghost.servers.every((server) => (server?.editedVoters ?? null) === null);
 }
 
 /** Whether a learner still serves long after its leader is gone (LIVE-10). */

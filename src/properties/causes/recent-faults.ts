@@ -5,7 +5,7 @@ import { counterOf, type Zxid } from '../../base/zxid.ts';
 import { maxLatencyUs } from '../../ensemble/sites.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
-import { configIn } from '../../zookeeper/zab/quorum-config.ts';
+import { configIn, type QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { findServerGhost, type GhostState } from '../ghost/ghost.ts';
 import type { FailureContext } from './server-failures.ts';
@@ -33,6 +33,8 @@ export interface ServerFaultHistory {
   /** Version of the newest configuration that it has recorded. */
   readonly seenConfig: Zxid;
   readonly seenVoters: readonly number[];
+  /** The last configuration that it has proposed in its current role, or null. */
+  readonly proposedConfig: QuorumConfig | null;
   /** Version of the newest configuration that it has activated. */
   readonly activeConfig: Zxid;
   /** When its log reached snapCount transactions, or Infinity if no snapshot is due. */
@@ -48,6 +50,8 @@ export interface ServerFaultHistory {
 }
 
 export interface ClientFaultHistory {
+  /** When the client opened its ZooKeeper handle. */
+  readonly openedAt: number;
   /** When the client started its current or last attempt to connect. */
   readonly dialedAt: number;
   /** When it last lost a connection, opened a handle, or failed to connect. Infinity while it's connected or closed. */
@@ -105,6 +109,7 @@ const NEW_SERVER: ServerFaultHistory = {
   syncedTo: { epoch: -1, zxid: 0, cut: Infinity },
   seenConfig: 0,
   seenVoters: [],
+  proposedConfig: null,
   activeConfig: 0,
   snapshotDueAt: Infinity,
   isStopping: false,
@@ -113,6 +118,7 @@ const NEW_SERVER: ServerFaultHistory = {
   hasLossyDisk: false,
 };
 const NEW_CLIENT: ClientFaultHistory = {
+  openedAt: NEVER,
   dialedAt: NEVER,
   waitingAt: Infinity,
   hasRival: false,
@@ -216,14 +222,15 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
   const lost = { lostAt: at, servingAt: Infinity, gaveUpAt: servingAt === Infinity && roleAt >= lostAt ? at : gaveUpAt };
   switch (note.type) {
     case 'broadcast':
-      if (configIn(note.txn) !== null) past.reconfigAt = at;
-      return;
+      if (configIn(note.txn) === null) return;
+      past.reconfigAt = at;
+      return change({ proposedConfig: configIn(note.txn) });
     case 'config-activated':
       // The first leader gives the initial configuration a version, which changes nothing.
       if (counterOf(note.version) > 0) past.reconfigAt = at;
       return change({ activeConfig: note.version });
     case 'state':
-      return change(note.state === 'LOOKING' ? { lookingAt: at } : { roleAt: at, lookingAt: Infinity });
+      return change(note.state === 'LOOKING' ? { lookingAt: at } : { roleAt: at, lookingAt: Infinity, proposedConfig: null });
     case 'serving':
       past.logged[node] = 0;
       return change({ servingAt: note.serving ? at : Infinity, snapshotDueAt: Infinity });
@@ -311,7 +318,7 @@ function isAuthAccepted({ scheme, auth }: Extract<Operation, { op: 'auth' }>): b
 }
 
 function applyClientStateChange(client: ClientFaultHistory, { state, why }: NoteOf<'client-state'>, at: number): ClientFaultHistory {
-  if (why === 'opened') return { ...NEW_CLIENT, waitingAt: at, wasMoved: client.wasMoved };
+  if (why === 'opened') return { ...NEW_CLIENT, openedAt: at, waitingAt: at, wasMoved: client.wasMoved };
   if (state !== 'CONNECTED') return { ...client, waitingAt: state === 'CONNECTING' ? at : Infinity, isReadOnly: false };
   const isReadOnly = why === 'established-read-only';
   const provokedAt = client.pendingCheck === null ? client.provokedAt : at;

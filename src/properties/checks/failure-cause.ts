@@ -23,6 +23,7 @@ import {
   isFailedConnectJustified,
   isReconnectWaitJustified,
   isConnectionFailure,
+  isTooEarlyToGiveUp,
 } from '../causes/client-failures.ts';
 import { isExitJustified, isRoleLossJustified, type FailureContext } from '../causes/server-failures.ts';
 import type { CheckState } from '../check-state.ts';
@@ -41,7 +42,7 @@ type Finding =
   | Failure<'lost-role', { readonly sid: number; readonly role: string; readonly why: LeaveReason }>
   | Failure<'exit', { readonly sid: number }>
   | Failure<'disconnected' | 'turned-away', { readonly client: string; readonly sid: number; readonly why: LossReason }>
-  | Failure<'not-connected' | 'auth-failed', { readonly client: string }>
+  | Failure<'not-connected' | 'gave-up' | 'auth-failed', { readonly client: string }>
   | Failure<'expired' | 'session-changed', { readonly client: string; readonly session: string }>
   | Failure<'refused' | 'delayed', { readonly call: CallIdentity; readonly error: ErrorCode }>;
 
@@ -93,7 +94,9 @@ function checkClient(moment: FailureContext, client: ClientGhost, note: EventNot
       if (!isConnectionFailure(note.why) || isFailedConnectJustified(moment, client, note)) return null;
       return failure('turned-away', { client: name, sid: sidOfNode(moment.ghost, note.server), why: note.why });
     case 'client-expired':
-      if (isSessionExpiryJustified(moment, client, note)) return null;
+      if (isSessionExpiryJustified(moment, client, note)) {
+        return note.by === 'client' && isTooEarlyToGiveUp(moment, client) ? failure('gave-up', { client: name }) : null;
+      }
       return clientFaultHistory(moment.past, node).hasSession
         ? failure('expired', { client: name, session })
         : failure('not-connected', { client: name });
@@ -138,6 +141,8 @@ function sentence(f: Finding, w: NameLookup): string {
       return `${f.operands.client} couldn't connect to ${w.server(f.operands.sid)} (${DISCONNECT_REASONS[f.operands.why]}), but no fault explains it`;
     case 'not-connected':
       return `${f.operands.client} never got a connection even though every server was serving`;
+    case 'gave-up':
+      return `${f.operands.client} stopped trying to connect before its session timeout had passed`;
     case 'auth-failed':
       return `${f.operands.client}'s credentials were rejected even though they are valid`;
     case 'expired':

@@ -9,12 +9,14 @@
  * watched znode.
  */
 import type { EventNote } from '../../actions/note.ts';
+import { maxHealthyLatencyUs } from '../causes/client-failures.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { lastAppliedZxid } from '../ghost/applied-history.ts';
 import { clientFaultsEndAt } from '../ghost/fault-windows.ts';
 import type { ClientGhost } from '../ghost/ghost.ts';
+import { isPersistentWatch } from '../ghost/persistent-watches.ts';
 import { possibleTimeoutsMs } from '../reference/sessions.ts';
 import { defineInvariant } from '../property.ts';
 import { isWatchSatisfiedBy, type TrackedWatch, type WatchGhost } from '../ghost/watch-registry.ts';
@@ -70,11 +72,23 @@ function checkClient(check: CheckState, node: number, at: number, due: readonly 
     if (watch.overdueAt !== -1 && !watch.fired) return makeWatchViolation('I-WLOST', check, node, watch);
     if (client === undefined || server === undefined) continue;
     const since = Math.max(client.connectedAt, server.deliveredAt);
-    const isSettled = (!watch.fired && since + live.withinUs < at) || hasWorkingConnection(check, client, since, at);
+    const isSettled =
+      (!watch.fired && since + live.withinUs < at) ||
+      hasWorkingConnection(check, client, since, at) ||
+      (isPersistentWatch(watch) && hasUndisturbedConnection(check, client, since, at));
     if (isSettled && watch.armed && lastAppliedZxid(server.line, ghost.committed) >= watch.due)
       return makeWatchViolation('I-WLOST', check, node, watch);
   }
   return null;
+}
+
+/**
+ * Whether the connection is newer than every fault, so that it can't have broken unnoticed, and has had time to deliver what was sent by `since`.
+ * That isn't enough for a one-shot watch, whose event may depend on a setWatches that's still queued.
+ */
+function hasUndisturbedConnection({ ghost, live }: CheckState, { node, connectedAt }: ClientGhost, since: number, at: number): boolean {
+  if (ghost.reader === null || canSettingsCauseTimeouts(ghost.reader.spec)) return false;
+  return clientFaultsEndAt(ghost.faults, node) < connectedAt && since + maxHealthyLatencyUs(ghost.reader.spec) + live.graceUs < at;
 }
 
 /** Whether the connection has outlasted the client's timeout without a fault, so that everything sent by `since` must have arrived. */

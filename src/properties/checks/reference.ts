@@ -14,6 +14,7 @@
  *
  * Not checked if the run began with data, or while a server's tree holds uncommitted or fuzzy content. Exercised by a reply.
  */
+import { endangersDurability } from '../../actions/catalog.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
@@ -24,6 +25,7 @@ import type { Znode } from '../../zookeeper/server/tree/znode.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteType, Txn, NoteOrigin } from '../fact.ts';
 import { describeCall, toHistoryEntry } from '../history/history.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 import { lastAppliedZxid, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
@@ -71,9 +73,10 @@ import {
 } from '../reference/tree.ts';
 
 type Finding =
+  /** `deleted`: the transaction cleans up a znode that the servers must keep. */
   | {
       readonly property: 'I-REF';
-      readonly kind: 'transaction';
+      readonly kind: 'transaction' | 'deleted';
       readonly operands: InvalidTxn;
     }
   | {
@@ -81,6 +84,8 @@ type Finding =
       readonly kind: 'tree';
       readonly operands: { readonly sid: number; readonly path: string; readonly zxid: Zxid; readonly what: string };
     }
+  /** A standalone server came back without the committed `zxid`. */
+  | { readonly property: 'I-REF'; readonly kind: 'forgotten'; readonly operands: { readonly sid: number; readonly zxid: Zxid } }
   /** A session read an older state than its sync guaranteed. */
   | {
       readonly property: 'I-REF';
@@ -144,8 +149,9 @@ export const referenceModelInvariant = defineInvariant({
       watches: new Map(),
       commands: new Map(),
       withheld: [],
+      hasLossyDisk: false,
     }),
-    copy: ({ model, lives, clients, requests, watches, commands, withheld }) => ({
+    copy: ({ model, lives, clients, requests, watches, commands, withheld, hasLossyDisk }) => ({
       model: copyReferenceTree(model),
       lives: copySessionLifetimes(lives),
       clients: copyClientModel(clients),
@@ -153,6 +159,7 @@ export const referenceModelInvariant = defineInvariant({
       watches: new Map(watches),
       commands: new Map(commands),
       withheld,
+      hasLossyDisk,
     }),
     key: null,
   },
@@ -162,6 +169,7 @@ export const referenceModelInvariant = defineInvariant({
     'serving',
     'committed',
     'acted',
+    'disk-wiped',
     'calm',
     'session-opened',
     'session-attached',
@@ -194,6 +202,8 @@ interface ReferenceState {
   readonly commands: RunningCommands;
   /** Watches that a server has consumed without sending their event. */
   withheld: readonly { readonly session: string; readonly path: string }[];
+  /** Whether a fault may have cost any disk data that it had fsynced. */
+  hasLossyDisk: boolean;
 }
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory: ReferenceState): Finding | null {
@@ -203,13 +213,27 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
     checkContent(check, note, where, memory) ??
     lifetimeViolation(checkSessionLifetime(memory.lives, ghost, note, where)) ??
     staleReadViolation(findWriteMissedAfterSync(memory.clients, ghost, note, where), note) ??
+    checkStandaloneStart(memory, ghost, note, where) ??
     checkEvent(memory, ghost, note) ??
     checkRestored(memory, ghost, note) ??
     checkClient(memory, ghost, note, where);
   if (note.type === 'broadcast') recordProposal(memory.requests, ghost, note.txn, where);
   else if (note.type === 'watch-withheld') memory.withheld = [...memory.withheld, note];
+  else if (note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action)))
+    memory.hasLossyDisk = true;
   updateClientModel(memory.clients, note, where);
   return found;
+}
+
+/** I-LOSS compares the leaders of different epochs, but a server that was always standalone stays in epoch 0. */
+function checkStandaloneStart({ hasLossyDisk }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
+  if (note.type !== 'established' || note.epoch !== 0 || ghost.maxEstablished > 0 || hasLossyDisk) return null;
+  const server = ghost.servers[node];
+  if (server === undefined || ghost.epochs.get(0)?.leader !== node || ghost.reader?.spec.zoo.forceSync !== true) return null;
+
+  absorbCommittedTail(server.line, ghost.committed);
+  const lost = itemAt(ghost.committed, server.line.agree);
+  return lost === undefined ? null : { property: 'I-REF', kind: 'forgotten', operands: { sid: server.sid, zxid: lost.zxid } };
 }
 
 function checkClient(
@@ -283,7 +307,7 @@ function checkContent(
   const { ghost } = check;
   if (!COMPARED_NOTE_TYPES.has(note.type)) return null;
   catchUpReferenceTree(model, ghost);
-  if (model.flaw !== null) return { property: 'I-REF', kind: 'transaction', operands: model.flaw };
+  if (model.flaw !== null) return { property: 'I-REF', kind: model.flaw.why === 'kept' ? 'deleted' : 'transaction', operands: model.flaw };
   if (note.type === 'client-returned') {
     const client = ghost.clients[node];
     const entry = client === undefined ? null : toHistoryEntry(note, client.name);
@@ -367,7 +391,10 @@ export function describeZnodeDifference(expected: ReferenceZnode | null, node: Z
 function sentence(f: Finding, w: NameLookup): string {
   switch (f.kind) {
     case 'transaction':
+    case 'deleted':
       return `a leader committed ${w.zxid(f.operands.zxid)}, ${INVALID_TXN_DESCRIPTIONS[f.operands.why]} ${f.operands.path === '' ? '/' : f.operands.path}`;
+    case 'forgotten':
+      return `${w.server(f.operands.sid)} restarted without committed transaction ${w.zxid(f.operands.zxid)}`;
     case 'tree':
       return `${f.operands.path} ${f.operands.what} on ${w.server(f.operands.sid)} after ${w.zxid(f.operands.zxid)}`;
     case 'stale-after-sync':

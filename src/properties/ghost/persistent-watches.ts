@@ -1,6 +1,7 @@
 /**
  * Persistent and recursive watches. Each change committed after such a watch was set must reach the client as an event of its own. A lost
- * connection discards the outstanding events. On the new connection, events are due for changes after the reply to setWatches2 (WATCH-41).
+ * connection discards the outstanding events. On the new connection, events are due for changes after the reply to setWatches2 (WATCH-41),
+ * or at the latest after the first reply to anything else.
  * A change causes one event, however many watches concern it (WATCH-16), and however often one multi makes it.
  */
 import type { Zxid } from '../../base/zxid.ts';
@@ -60,7 +61,7 @@ export function catchUpPersistentWatch(client: ClientWatches, watch: TrackedWatc
 function addExpectedEvent(client: ClientWatches, { table, armed, since }: TrackedWatch, path: string, event: WatchEvent, zxid: Zxid): void {
   if (!armed || zxid <= since) return;
   if (client.due.some((other) => other.event === event && other.path === path && other.due === zxid)) return;
-  client.due.push({ path, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true });
+  client.due.push({ path, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true, needsRestoring: false });
 }
 
 function isAtOrBelow(path: string, ancestor: string): boolean {
@@ -86,7 +87,11 @@ export function onPersistentEventWithheld(client: ClientWatches, { event, path, 
 
 /** Disarms the persistent watches and discards their outstanding events, because the connection is lost. */
 export function disarmPersistentWatches(client: ClientWatches): void {
-  for (const watch of client.watches.values()) if (isPersistentWatch(watch)) watch.armed = false;
+  for (const watch of client.watches.values()) {
+    if (!isPersistentWatch(watch)) continue;
+    watch.armed = false;
+    watch.needsRestoring = true;
+  }
   client.due = client.due.filter((each) => each.event === null);
 }
 

@@ -95,6 +95,7 @@ function learnWatches(watches: WatchGhost, ghost: GhostState, note: EventNote, w
       return onHandled(watches, ghost, note);
     case 'replied':
       if (note.operation.op === 'setWatches' || note.operation.op === 'setWatches2') onRearmed(watches, ghost, note);
+      else if (note.operation.op === 'ping') onPingAnswered(watches, ghost, note, where.node);
       return;
     default:
       recordClientNote(watches, ghost, note, where);
@@ -113,6 +114,7 @@ function recordClientNote(watches: WatchGhost, ghost: GhostState, note: EventNot
       if (client !== undefined && note.operation.op === 'removeWatches' && note.error === 'OK')
         disarmWatchForRemoval(client, note.operation.path, note.operation.watcherType);
       if (client !== undefined) markOverdue(client, note.zxid, where.at);
+      expectRestoredWatches(watches, ghost, where.node, note.zxid);
       register(watches, ghost, note, where.node);
       return discardServerWatchEvents(watches, where.node, note.zxid);
     case 'client-event':
@@ -285,11 +287,29 @@ function onRearmed(watches: WatchGhost, ghost: GhostState, { session, zxid }: No
   const client = watches.clients.get(node);
   if (client === undefined) return;
   for (const watch of client.watches.values()) {
-    if (watch.armed || isPersistentWatch(watch)) continue;
-    watch.armed = true;
-    watch.since = zxid;
-    catchUp(watches, ghost, node, watch);
+    if (!watch.armed && !isPersistentWatch(watch)) rearm(watches, ghost, node, watch, zxid);
   }
+}
+
+function rearm(watches: WatchGhost, ghost: GhostState, node: number, watch: TrackedWatch, since: Zxid): void {
+  watch.armed = true;
+  watch.needsRestoring = false;
+  watch.since = since;
+  catchUp(watches, ghost, node, watch);
+}
+
+function onPingAnswered(watches: WatchGhost, ghost: GhostState, { session, zxid }: NoteOf<'replied'>, server: number): void {
+  const node = listenerOf(ghost, session);
+  if (ghost.clients[node]?.server === server) expectRestoredWatches(watches, ghost, node, zxid);
+}
+
+/** A client restores its watches ahead of every call and ping (CLI-06). So they must work from such a reply on, whatever the client has reported. */
+function expectRestoredWatches(watches: WatchGhost, ghost: GhostState, node: number, replyZxid: Zxid): void {
+  const client = watches.clients.get(node);
+  if (client === undefined || !client.hasNewConnection || replyZxid <= 0) return;
+
+  client.hasNewConnection = false;
+  for (const watch of client.watches.values()) if (watch.needsRestoring) rearm(watches, ghost, node, watch, replyZxid);
 }
 
 /** Re-arms the persistent watches once the client has the reply to setWatches2. */
@@ -299,10 +319,7 @@ function onPersistentRearmed(watches: WatchGhost, ghost: GhostState, node: numbe
   for (const table of ['persistent', 'recursive'] as const) {
     for (const path of note[table]) {
       const watch = findWatch(client, table, path);
-      if (watch === null || watch.armed) continue;
-      watch.armed = true;
-      watch.since = note.zxid;
-      catchUp(watches, ghost, node, watch);
+      if (watch !== null && !watch.armed) rearm(watches, ghost, node, watch, note.zxid);
     }
   }
 }
@@ -319,5 +336,6 @@ function markOverdue(client: ClientWatches, zxid: Zxid, at: number): void {
 function onState(watches: WatchGhost, client: ClientWatches, { state, why }: NoteOf<'client-state'>, node: number): void {
   if (state === 'CLOSED' || why === 'opened') return unregisterClientWatches(watches, node);
   for (const watch of client.watches.values()) watch.fired = false;
+  client.hasNewConnection = true;
   disarmPersistentWatches(client);
 }

@@ -38,12 +38,16 @@ export interface TrackedWatch {
    * - For a watch that is being removed.
    */
   armed: boolean;
+  /** Whether it's a persistent watch that the client has yet to set again on its new connection. */
+  needsRestoring: boolean;
 }
 
 export interface ClientWatches {
   readonly watches: Map<string, TrackedWatch>;
   /** Triggered watches, and the outstanding events of persistent ones. */
   due: TrackedWatch[];
+  /** Whether a watch may need restoring. It saves going through all the watches at every reply. */
+  hasNewConnection: boolean;
 }
 
 /** A server queued an event for a client or withheld it (WATCH-23). */
@@ -71,12 +75,12 @@ export function makeWatchGhost(): WatchGhost {
 
 export function copyWatchGhost(ghost: WatchGhost): WatchGhost {
   const clients = new Map<number, ClientWatches>();
-  for (const [node, { watches, due }] of ghost.clients) {
+  for (const [node, { watches, due, hasNewConnection }] of ghost.clients) {
     const copies = new Map<string, TrackedWatch>();
     for (const [key, watch] of watches) copies.set(key, { ...watch });
     const copyOf = (watch: TrackedWatch): TrackedWatch =>
       (watch.event === null ? copies.get(watchKey(watch.table, watch.path)) : null) ?? { ...watch };
-    clients.set(node, { watches: copies, due: due.map(copyOf) });
+    clients.set(node, { watches: copies, due: due.map(copyOf), hasNewConnection });
   }
   const handled = new Map<number, ServerWatchEvent[]>();
   for (const [node, events] of ghost.handled) handled.set(node, events.slice());
@@ -105,12 +109,23 @@ export function watchEventForChange(change: ZnodeChange): WatchEvent {
 export function registerWatch(watches: WatchGhost, node: number, table: WatchTable, path: string, since: Zxid): TrackedWatch {
   let client = watches.clients.get(node);
   if (client === undefined) {
-    client = { watches: new Map(), due: [] };
+    client = { watches: new Map(), due: [], hasNewConnection: false };
     watches.clients.set(node, client);
   }
   const key = watchKey(table, path);
   if (table === 'recursive' && !client.watches.has(key)) watches.recursive++;
-  const watch: TrackedWatch = { path, table, event: null, since, due: -1, fired: false, overdueAt: -1, seen: -1, armed: true };
+  const watch: TrackedWatch = {
+    path,
+    table,
+    event: null,
+    since,
+    due: -1,
+    fired: false,
+    overdueAt: -1,
+    seen: -1,
+    armed: true,
+    needsRestoring: false,
+  };
   client.watches.set(key, watch);
   const nodes = watches.interested.get(path) ?? [];
   if (!nodes.includes(node)) watches.interested.set(path, [...nodes, node]);
@@ -168,6 +183,7 @@ export function discardServerWatchEvents({ handled }: WatchGhost, node: number, 
 /** Suspends the watch: it is not checked until it is armed again. */
 export function disarmWatch(client: ClientWatches, watch: TrackedWatch): void {
   watch.armed = false;
+  watch.needsRestoring = false;
   watch.overdueAt = -1;
   if (watch.due === -1) return;
   watch.due = -1;

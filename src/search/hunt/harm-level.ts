@@ -28,12 +28,25 @@ const UNNOTICED_KINDS: Readonly<Record<string, readonly string[]>> = {
   'I-LOSS': ['stray'],
   // The other servers still serve clients.
   'I-LIVE': ['not-joined', 'several-leaders'],
+  'I-STUCK': ['locked-out'],
   'I-WORK': ['leftover', 'needless-ping', 'statistics'],
 } satisfies { readonly [Id in PropertyId]?: readonly ViolationFor<Id>['kind'][] };
 
 /** What a counterexample shows, worst first. */
 export const HARM_LEVELS = ['loss', 'client', 'outage', 'state', 'rule'] as const;
 export type HarmLevel = (typeof HARM_LEVELS)[number];
+
+/** The reference model checks both what clients get and what servers keep to themselves. */
+const REFERENCE_LEVELS: Readonly<Record<string, HarmLevel>> = {
+  deleted: 'loss',
+  forgotten: 'loss',
+  answer: 'client',
+  'stale-after-sync': 'client',
+  untold: 'client',
+  'event-exposed': 'client',
+  'event-withheld': 'client',
+  'expired-early': 'client',
+} satisfies Partial<Record<ViolationFor<'I-REF'>['kind'], HarmLevel>>;
 
 interface ViolationKind {
   readonly property: string;
@@ -46,6 +59,7 @@ export function isBrokenRule(property: string): boolean {
 
 export function harmLevelOf({ property, kind }: ViolationKind): HarmLevel {
   if (UNNOTICED_KINDS[property]?.includes(kind) === true) return 'state';
+  if (property === 'I-REF') return REFERENCE_LEVELS[kind] ?? 'state';
   if (property === 'I-LOSS') return 'loss';
   if (['I-LIVE', 'I-BOOT', 'I-WORK', 'I-CAUSE', 'I-STUCK'].includes(property)) return 'outage';
   if ([...HARM_PROPERTIES, 'I-SYNC', 'I-APP'].includes(property)) return 'client';

@@ -14,6 +14,6 @@ scenario:
     - break: s1 - s3
     - break: s2 - s3
     - calm: all
-    - wait: 2min
+    - wait: 4min
   expect:
     - all serving

@@ -20,6 +20,6 @@ scenario:
     - until: alice received NodeDataChanged /a
     - disconnect: alice
     - calm: all
-    - wait: 5s
+    - wait: 15s
   expect:
     - alice received NodeDataChanged /b

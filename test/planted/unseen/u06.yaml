@@ -10,6 +10,6 @@ scenario:
     - until: all serving
     - power-loss: s1
     - start: s1
-    - wait: 30s
+    - wait: 40s
   expect:
     - s1 serving

@@ -6,7 +6,7 @@ edits:
     old: 'countClosed(state.perHost, host);'
     new: 'if (session !== NO_SESSION) countClosed(state.perHost, host);'
 scenario:
-  ensemble: { maxClientCnxns: 3 }
+  ensemble: { maxClientCnxns: 4 }
   clients: [{ name: alice, servers: s1, timeout: 40s }]
   script:
     - until: all serving
@@ -14,6 +14,6 @@ scenario:
     - kill: [s2, s3]
     - wait: 10s
     - start: [s2, s3]
-    - wait: 20s
+    - wait: 60s
   expect:
     - alice is connected

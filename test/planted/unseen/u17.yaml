@@ -13,7 +13,7 @@ scenario:
     - kill: alice
     - pause: s3
     - wait: 7s
-    - resume: s3
+    - calm: all
     - wait: 30s
   expect:
     - /alice missing on all

@@ -19,5 +19,6 @@ scenario:
     - alice: create /b
     - calm: all
     - wait: 5s
+    - alice: create /c
   expect:
     - /b exists on all

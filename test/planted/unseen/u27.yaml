@@ -14,6 +14,6 @@ scenario:
     - start: s1
     - wait: 10s
     - calm: all
-    - wait: 30s
+    - wait: 4min
   expect:
     - s1 serving

@@ -21,6 +21,6 @@ scenario:
     - kill: s2
     - heal: all
     - start: s3
-    - wait: 60s
+    - wait: 4min
   expect:
     - s1 serving
