@@ -41,7 +41,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .optionsGroup('Output:')
     .addOption(outOption('<dir>', 'hunt.json and each counterexample to this directory as the hunt runs'))
     .addOption(sharedOption('--junit'))
-    .option('--coverage', 'list the settings, requests, and messages that no run tested (takes about twice as long)')
+    .option('--coverage', 'list the settings, requests, messages, and faults that no run tested (takes about twice as long)')
     .addOption(sharedOption('--level', 'detail adds statistics, such as the faults injected'))
     .addOption(detailAlias('--verbose'))
     .addOption(sharedOption('--json'))

@@ -76,19 +76,21 @@ function coverageLines(json: HuntJson, isVerbose: boolean): string[] {
     unreached.never.flatMap((fact) => (fact.startsWith(`${kind} `) ? fact.slice(kind.length + 1) : []));
   const boundaries = (side: string): string[] =>
     gaps?.boundaries.flatMap((each) => (each.startsWith(side) ? each.slice(side.length) : [])) ?? [];
-  const lines = [
+  return [
     ...formatLabeledList('Settings that never varied', gaps?.settings ?? []),
     ...formatLabeledList('Requests that were never sent', gaps?.unsent ?? []),
     ...formatLabeledList('Requests that never succeeded', gaps?.neverSucceeded ?? []),
     ...formatLabeledList('Messages that were never sent', gaps?.messages ?? []),
+    ...formatLabeledList('Faults that these runs never injected', gaps?.faults ?? []),
     ...formatLabeledList('No fault hit a server right after it sent', boundaries('sends ')),
     ...formatLabeledList('No fault hit a server right after it received', boundaries('receives ')),
     ...formatLabeledList('Threads that never ran', never('thread')),
     ...formatLabeledList('Invariants that were never exercised', listIdleInvariants(json).map(invariantLabel)),
     ...(isVerbose ? formatLabeledList('Rules that were never evaluated', never('rule')) : []),
+    ...formatLabeledList('Faults that no strategy draws, so they need a script', gaps?.neverDrawn?.faults ?? []),
+    ...formatLabeledList('Also never drawn', gaps?.neverDrawn?.conditions ?? []),
     ...(gaps === undefined ? ["This hunt didn't record its settings, requests, or messages."] : []),
   ];
-  return lines.length === 0 ? ['The hunt left no gaps that Zablab tracks.'] : lines;
 }
 
 function formatLabeledList(label: string, names: readonly string[]): string[] {

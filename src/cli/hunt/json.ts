@@ -142,7 +142,17 @@ export const huntJson = z.strictObject({
    */
   unreached: z.strictObject({ reached: count, never: names, pairs: names }).optional(),
   /** What no run tested, for --coverage. It's missing if the version that saved the hunt didn't record it. */
-  gaps: z.strictObject({ settings: names, unsent: names, neverSucceeded: names, messages: names, boundaries: names }).optional(),
+  gaps: z
+    .strictObject({
+      settings: names,
+      unsent: names,
+      neverSucceeded: names,
+      messages: names,
+      boundaries: names,
+      faults: names.optional(),
+      neverDrawn: z.strictObject({ faults: names, conditions: names }).optional(),
+    })
+    .optional(),
   /** Known bugs of the preset that no counterexample needs. Only in the output of --json, and not for `fixed`. */
   missed: names.optional(),
 });

@@ -1,10 +1,11 @@
-/** Records which settings, requests, and messages runs have tested, and lists the ones that no run has. */
+/** Records which settings, requests, messages, and faults runs have tested, and lists the ones that no run has. */
 import { notesOf } from '../../actions/note.ts';
 import { compareText } from '../../base/text.ts';
 import type { World } from '../../kernel/world.ts';
 import { SETTING_SCHEMAS } from '../../scenario/document.ts';
 import { PACKET_NAMES } from '../../scenario/packet-names.ts';
 import { isSequence } from '../../zookeeper/client/sequence.ts';
+import { DRAWN_FAULTS, UNDRAWN_CONDITIONS, UNDRAWN_FAULTS, verbOfAction } from '../strategies/drawn-faults.ts';
 import { describeMessageEvent } from '../strategies/episodes.ts';
 import { OPERATION_NAMES } from '../strategies/generated-operations.ts';
 import type { ScenarioHeader } from '../strategies/plan.ts';
@@ -20,6 +21,10 @@ export interface CoverageGaps {
   readonly messages: readonly string[];
   /** Message sends and receipts, such as `sends ACK`, that occurred but were never followed directly by a fault on that server. */
   readonly boundaries: readonly string[];
+  /** Faults that strategies draw, but that had no effect in any run. Missing if the hunt didn't record them. */
+  readonly faults?: readonly string[];
+  /** What no strategy draws, so that more seeds won't test it. */
+  readonly neverDrawn: { readonly faults: readonly string[]; readonly conditions: readonly string[] };
 }
 
 const SECTIONS = ['ensemble', 'network', 'client'] as const;
@@ -61,6 +66,11 @@ export function trackCoverage({ ensemble, network, clients }: ScenarioHeader) {
       if (note.type !== 'acted' || !note.applied) continue;
       const { action } = note;
       if (action.type === 'invoke' && isSequence(action.operation)) facts.add(`started ${action.operation.op}`);
+      const verb = verbOfAction(
+        action,
+        world.nodes.map(({ name }) => name),
+      );
+      if (verb !== null) facts.add(`verb ${verb}`);
       const hit = !FAULTS.has(action.type) ? null : latest[action.type === 'break' ? action.a : node];
       if (typeof hit === 'string') facts.add(`fault after ${hit}`);
     }
@@ -79,5 +89,8 @@ export function findCoverageGaps(facts: ReadonlySet<string>): CoverageGaps | nul
     neverSucceeded: OPERATION_NAMES.filter((op) => facts.has(`sent ${op}`) && !facts.has(`succeeded ${op}`) && !ALWAYS_REFUSED.has(op)),
     messages: PACKET_NAMES.filter((type) => !NOT_SIMULATED.has(type) && !boundaries.some((each) => each.endsWith(` ${type}`))),
     boundaries: boundaries.filter((each) => !facts.has(`fault after ${each}`)),
+    // Every run starts its servers, so it records at least that verb.
+    ...(facts.has('verb start') ? { faults: DRAWN_FAULTS.filter((verb) => !facts.has(`verb ${verb}`)) } : {}),
+    neverDrawn: { faults: UNDRAWN_FAULTS, conditions: UNDRAWN_CONDITIONS },
   };
 }

@@ -160,10 +160,11 @@ test('hunt prints its statistics only with --verbose, and is inconclusive if the
   expect(idle.out).not.toContain('No violations');
 });
 
-test('hunt --coverage names the settings, requests, and messages that its runs left out', async () => {
+test('hunt --coverage names the settings, requests, messages, and faults that its runs left out', async () => {
   const folder = newFolder();
   const { out } = await zablab(['hunt', '--coverage', '--strategy', 'dense', '--seeds', '1..3', '--out', folder, ...ALONE]);
   expect(out).toMatch(/Settings that never varied: servers, /);
+  expect(out).toMatch(/never injected: [^]*no strategy draws[^]*dns[^]*Also never drawn: server IDs/);
   expect(out).not.toMatch(/zab\.|rule |WatchEvents| \+ /);
   const { gaps, unreached } = huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', folder])).out));
   expect(gaps).toMatchObject({
@@ -171,7 +172,9 @@ test('hunt --coverage names the settings, requests, and messages that its runs l
     unsent: expect.arrayContaining(['setACL', 'deleteall']),
     messages: expect.arrayContaining(['INFORM']),
     boundaries: expect.arrayContaining(['sends NEWLEADER']),
+    faults: expect.arrayContaining(['tear-tail']),
   });
+  expect(gaps?.faults).not.toContain('stall');
   expect([...(gaps?.unsent ?? []), ...(gaps?.messages ?? [])].filter((name) => name === 'create' || name === 'ACK')).toEqual([]);
   expect(unreached?.reached).toBeGreaterThan(100);
 });

@@ -1,9 +1,10 @@
 // A bug that needs one setting and one kind of fault, say, is found only if some run has both.
 
 import { expect, test } from 'vitest';
-import { faultEffectOf } from '../../../src/actions/action-effect.ts';
+import { isFaultVerb } from '../../../src/actions/catalog.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
+import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn-faults.ts';
 import { OPERATION_NAMES } from '../../../src/search/strategies/generated-operations.ts';
 import type { HuntPlan } from '../../../src/search/strategies/plan.ts';
 import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strategy.ts';
@@ -11,13 +12,9 @@ import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const SEEDS = 2000;
 const REQUESTS = [...OPERATION_NAMES, 'recipe'];
-const FAULTS =
-  'kill stop pause power-loss partition cut break disk tear-tail stall message-rule network move-client disconnect-client expire'.split(
-    ' ',
-  );
 
 const pairsOf = (ones: readonly string[], others: readonly string[]) => ones.flatMap((one) => others.map((other) => `${one} + ${other}`));
-const allPairs = (settings: string[], requests: string[], faults: string[]) => [
+const allPairs = (settings: string[], requests: string[], faults: readonly string[]) => [
   ...pairsOf(settings, requests),
   ...pairsOf(settings, faults),
   ...pairsOf(requests, faults),
@@ -25,18 +22,18 @@ const allPairs = (settings: string[], requests: string[], faults: string[]) => [
 
 /** The requests that were sent and the faults that had an effect, up to the end of the faults. */
 function play(plan: HuntPlan) {
-  const { acts } = runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none', watchUs: 0 }, BUG_FREE_DECISIONS, { properties: [] });
+  const { acts, names } = runHuntPlan({ ...plan, isProbed: false, recoveryCheck: 'none', watchUs: 0 }, BUG_FREE_DECISIONS, {
+    properties: [],
+  });
   const requests = acts.flatMap(({ action }) => (action.type === 'invoke' ? [action.operation.op] : []));
   return {
     requests: [...new Set(requests.map((op) => (REQUESTS.includes(op) ? op : 'recipe')))],
-    faults: [
-      ...new Set(acts.flatMap(({ action }) => (faultEffectOf(action) === 'fault' || FAULTS.includes(action.type) ? [action.type] : []))),
-    ],
+    faults: [...new Set(acts.flatMap(({ action }) => verbOfAction(action, names) ?? []))].filter(isFaultVerb),
   };
 }
 
 test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, () => {
-  const missing = new Set(allPairs(VARIED_SETTINGS, REQUESTS, FAULTS));
+  const missing = new Set(allPairs(VARIED_SETTINGS, REQUESTS, DRAWN_FAULTS));
   const faultsBySource = new Map<string, Set<string>>();
   const unlisted = new Set<string>();
   for (let seed = PLAIN_SEEDS + 1; seed <= SEEDS && missing.size > 0; seed++) {
@@ -48,7 +45,7 @@ test(`every pair of a setting, a kind of request, and a kind of fault meets with
     const mayMeet = allPairs(settings, plan.load === undefined ? [] : REQUESTS, [...known]);
     if (seed > 200 && !mayMeet.some((pair) => missing.has(pair))) continue;
     const { requests, faults } = play(plan);
-    for (const fault of faults) (FAULTS.includes(fault) ? known : unlisted).add(fault);
+    for (const fault of faults) (DRAWN_FAULTS.includes(fault) ? known : unlisted).add(fault);
     for (const pair of allPairs(settings, requests, faults)) missing.delete(pair);
   }
   expect([...missing]).toEqual([]);
