@@ -1,8 +1,9 @@
 // `npm run hunt:release`: hunts the seeds that users reach first, where a false alarm costs the most. It keeps going after an alarm, and exits with 1
-// if there was any. Options: --fixed, --release, and --apps take a range such as 1..500, or `none`. --jobs is the number of threads.
+// if there was any. Options: --fixed, --release, and --apps take a range such as 1..500, or `none`. --jobs is the number of threads, and
+// --results saves what was hunted as JSON.
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,18 +18,26 @@ const { values } = parseArgs({
     release: { type: 'string', default: '1..500' },
     apps: { type: 'string', default: '1..300' },
     jobs: { type: 'string', default: String(availableParallelism()) },
+    results: { type: 'string' },
   },
 });
 const [fixedSeeds, releaseSeeds, appSeeds] = ['fixed', 'release', 'apps'].map(parseRange);
 const latest = zablab('list', 'presets').presets.find(({ id }) => /^\d/.test(id)).id;
 const apps = readdirSync(new URL('../scenarios/apps', import.meta.url)).filter((name) => name.endsWith('.yaml'));
 const alarms = new Set();
+const hunts = [];
 
 hunt(['--preset', latest], releaseSeeds);
 for (const app of apps) hunt([`apps/${app.replace('.yaml', '')}`], appSeeds);
 hunt(['--preset', 'fixed'], fixedSeeds);
 console.log(alarms.size === 0 ? 'No alarms.' : `Alarms:\n${[...alarms].join('\n')}`);
+if (values.results !== undefined) saveResults(values.results);
 process.exitCode = alarms.size === 0 ? 0 : 1;
+
+function saveResults(file) {
+  const { version } = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
+  writeFileSync(file, `${JSON.stringify({ version, hunts }, null, 2)}\n`);
+}
 
 function parseRange(option) {
   if (values[option] === 'none') return null;
@@ -51,6 +60,7 @@ function zablab(...words) {
 /** Resumes one hunt with more and more seeds, because a release's hunt turns off each bug that it has found. */
 function hunt(target, seeds) {
   if (seeds === null) return;
+  const earlierAlarms = alarms.size;
   const folder = mkdtempSync(join(tmpdir(), 'zablab-hunt-'));
   for (let next = seeds.first; next <= seeds.last; next += SEEDS_PER_REPORT) {
     const range = `${seeds.first}..${Math.min(seeds.last, next + SEEDS_PER_REPORT - 1)}`;
@@ -73,6 +83,7 @@ function hunt(target, seeds) {
     console.log(`${target.join(' ')}, seeds ${range}: ${json.runs} runs in ${Math.round(json.wallMs / 1000)} s, ${lines.length} alarms`);
   }
   rmSync(folder, { recursive: true });
+  hunts.push({ target: target.at(-1), ...seeds, alarms: alarms.size - earlierAlarms });
 }
 
 /** A violation that a known bug explains is a true one. */

@@ -3,6 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { parseDuration } from '../../src/base/duration.ts';
+import { VERSION } from '../../src/base/version.ts';
+import { currentMachine } from '../../src/cli/bench/machine.ts';
 import { parsePositiveInteger } from '../mutation-testing/arguments.ts';
 import { cacheSeeds } from './baseline.ts';
 import { openBuild, openCheckout, type Build, type Checkout } from './builds.ts';
@@ -73,7 +75,9 @@ async function huntBugs(measurement: Measurement): Promise<void> {
       outcome: 'unfinished',
       ...trials.get(id),
     }));
-    writeFileSync(options.results, `${JSON.stringify({ strategy, cpuLimitSeconds: options.cpuLimit, bugs: results }, null, 2)}\n`);
+    const version = options.checkout === undefined ? VERSION : null;
+    const json = { version, machine: currentMachine(), strategy, cpuLimitSeconds: options.cpuLimit, bugs: results };
+    writeFileSync(options.results, `${JSON.stringify(json, null, 2)}\n`);
   };
   mkdirSync(dirname(options.results), { recursive: true });
   save();

@@ -137,7 +137,7 @@ releases 3.8
 releases fixed
 bench hunts
 bench simulator --markdown
-bench --results kept.json
+bench --cpu-limit 1s
 serve --control 0 --port x
 serve --control 0 --preset newest
 serve --control 0 -Dzookeeper.sessionRequireClientSASLAuth=true

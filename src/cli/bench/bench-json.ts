@@ -63,6 +63,8 @@ export const benchJson = z.strictObject({
       target: z.string(),
       /** Figures of other tools; empty if unknown. */
       peers: z.string(),
+      /** The real ZooKeeper's value; absent if it wasn't measured in the same run. */
+      realValue: z.number().optional(),
     }),
   ),
   /** Time that hunts need to find each bug; empty when not measured. */

@@ -1,5 +1,4 @@
 /** `zablab bench`: measures this machine and prints each figure beside its target and the figures of other tools. */
-import { arch, availableParallelism, cpus, platform } from 'node:os';
 import { formatCount } from '../../base/english.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { isDetailed, printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
@@ -20,7 +19,8 @@ import { measureHistory } from './history.ts';
 import { formatHuntMarkdown, formatHuntSummary, formatHuntTable } from './hunt-table.ts';
 import { parseBudget } from '../hunt/options.ts';
 import { bugsToBenchmark, measureHunts, measureSecondsPerBug, type HuntBenchLimits } from './hunts.ts';
-import { readBenchResults, writeBenchResults } from './results-file.ts';
+import { currentMachine, describeMachine } from './machine.ts';
+import { assertSameConditions, mergeBenchResults, readBenchResults, writeBenchResults } from './results-file.ts';
 import { measureLock, measureSeeds, measureWrites } from './library.ts';
 import { measureLargeEnsemble, measureManyWrites, measureServers, measureZnodes } from './scale.ts';
 import { findZooKeeper, JVM_FLAGS, type ZooKeeperInstallation } from './server-process.ts';
@@ -117,6 +117,52 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
   checkFlags(part, flags);
   const isQuick = flags.quick === true;
   const real = isQuick ? null : findZooKeeper();
+  const steps = listSteps(part, isQuick, real, terminal);
+  const figures: BenchmarkResult[] = [];
+  const hunts: HuntBenchJson[] = [];
+  const rates: FindRateJson[] = [];
+  const benchOf = (complete: boolean): BenchJson => buildBenchJson({ figures, hunts, rates }, { quick: isQuick, complete }, real);
+
+  const { results } = flags;
+  const earlier = results === undefined ? null : readBenchResults(results);
+  // Hunts alone may continue on another machine, because a seed finds the same bug everywhere.
+  if (results !== undefined && earlier !== null && steps.length + earlier.figures.length > 0) {
+    assertSameConditions(results, earlier, benchOf(false));
+  }
+  const save = (complete: boolean): void => {
+    if (results !== undefined) writeBenchResults(results, mergeBenchResults(benchOf(complete), earlier));
+  };
+  const saveProgress = (): void => save(false);
+
+  let isComplete: boolean;
+  if (part === 'releases') {
+    isComplete = await measureEachBug(rates, findRateMeasurement(flags, earlier), saveProgress, terminal);
+  } else if (part === 'hunt' || part === 'all-bugs') {
+    isComplete = await measureEachBug(hunts, huntMeasurement(part, flags, earlier), saveProgress, terminal);
+  } else {
+    isComplete = await measureEachStep(figures, steps, saveProgress, terminal);
+  }
+  if (isComplete) save(true);
+
+  if (terminal.errIsTerminal) terminal.err('\r\u001B[2K');
+  const bench = benchOf(isComplete);
+  if (flags.markdown === true && flags.json !== true) terminal.data(formatHuntMarkdown(bench, `npx zablab bench ${part ?? ''} --markdown`));
+  else printResult(terminal, flags, formatBenchReport(bench, isDetailed(flags)));
+  return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
+}
+
+function checkFlags(part: BenchPart | undefined, { markdown, cpuLimit }: BenchFlags): void {
+  const refuse = (flag: string, parts: string): never => {
+    const message = `only works with the ${parts} benchmark${part === undefined ? '' : `, not with ${part}`}.`;
+    throw new InputError({ file: flag, line: 0, column: 0 }, message);
+  };
+  const isHunted = part === 'hunt' || part === 'all-bugs';
+  if (markdown === true && !isHunted) refuse('--markdown', 'hunt or all-bugs');
+  if (cpuLimit !== undefined && !isHunted && part !== 'releases') refuse('--cpu-limit', 'hunt, all-bugs, or releases');
+}
+
+/** Returns the steps of a part. Without a part, it leaves out the applications, which take much longer than the rest. */
+function listSteps(part: BenchPart | undefined, isQuick: boolean, real: ZooKeeperInstallation | null, terminal: Terminal): BenchStep[] {
   const all: BenchStep[] = [
     ...simulatorSteps(isQuick).map((step) => ({ part: 'simulator', ...step }) as const),
     ...scaleSteps(isQuick).map((step) => ({ part: 'scale', ...step }) as const),
@@ -125,57 +171,23 @@ export async function benchCommand(named: string | undefined, flags: BenchFlags,
     ...gatewaySteps(isQuick, real).map((step) => ({ part: 'gateway', ...step }) as const),
     ...(part === 'applications' ? applicationSteps(isQuick, terminal).map((step) => ({ part, ...step })) : []),
   ];
-  const steps = all.filter((step) => part === undefined || step.part === part);
-  const figures: BenchmarkResult[] = [];
-  const hunts: HuntBenchJson[] = [];
-  let isComplete = true;
+  return all.filter((step) => part === undefined || step.part === part);
+}
+
+/** Measures each step and appends its figures to `done`. Returns false when Ctrl-C ended it early. */
+async function measureEachStep(
+  done: BenchmarkResult[],
+  steps: readonly BenchStep[],
+  onMeasured: () => void,
+  terminal: Terminal,
+): Promise<boolean> {
   for (const [i, { what, measure }] of steps.entries()) {
     if (terminal.errIsTerminal) terminal.err(`\r\u001B[2K${i + 1} of ${steps.length}: ${what}`);
-    isComplete = !(await terminal.breathe());
-    if (!isComplete) break;
-    figures.push(...(await measure()));
+    if (await terminal.breathe()) return false;
+    done.push(...(await measure()));
+    onMeasured();
   }
-  const rates: FindRateJson[] = [];
-  const benchOf = (complete: boolean): BenchJson => buildBenchJson({ figures, hunts, rates }, { quick: isQuick, complete }, real);
-  // These parts take many minutes, so they run only when requested by name.
-  if (part === 'hunt' || part === 'all-bugs' || part === 'releases') {
-    const { results } = flags;
-    const earlier = results === undefined ? null : readBenchResults(results);
-    const save = (complete: boolean): void => {
-      if (results !== undefined) writeBenchResults(results, mergeEarlierResults(benchOf(complete), earlier));
-    };
-    isComplete =
-      part === 'releases'
-        ? await measureEachBug(rates, findRateMeasurement(flags, earlier), () => save(false), terminal)
-        : await measureEachBug(hunts, huntMeasurement(part, flags, earlier), () => save(false), terminal);
-    if (isComplete) save(true);
-  }
-  if (terminal.errIsTerminal) terminal.err('\r\u001B[2K');
-  const bench = benchOf(isComplete);
-  if (flags.markdown === true && flags.json !== true) terminal.data(formatHuntMarkdown(bench, `npx zablab bench ${part ?? ''} --markdown`));
-  else printResult(terminal, flags, formatBenchReport(bench, isDetailed(flags)));
-  return isComplete ? EXIT_CODE.ok : EXIT_CODE.interrupted;
-}
-
-function checkFlags(part: BenchPart | undefined, { markdown, results, cpuLimit }: BenchFlags): void {
-  const isHunted = part === 'hunt' || part === 'all-bugs';
-  const [flag, expected] =
-    markdown === true && !isHunted
-      ? ['--markdown', 'hunt or all-bugs']
-      : (results ?? cpuLimit) !== undefined && !isHunted && part !== 'releases'
-        ? [results === undefined ? '--cpu-limit' : '--results', 'hunt, all-bugs, or releases']
-        : [];
-  if (flag !== undefined)
-    throw new InputError(
-      { file: flag, line: 0, column: 0 },
-      `only works with the ${expected} benchmark${part === undefined ? '' : `, not with ${part}`}.`,
-    );
-}
-
-/** Adds the hunts of the results file that were not measured again. */
-function mergeEarlierResults(bench: BenchJson, earlier: BenchJson | null): BenchJson {
-  const left = (earlier?.hunts ?? []).filter(({ mutation }) => !bench.hunts.some((each) => each.mutation === mutation));
-  return { ...bench, hunts: [...bench.hunts, ...left] };
+  return true;
 }
 
 /** A measurement that is repeated for each bug. */
@@ -258,13 +270,7 @@ function buildBenchJson(
   { quick, complete }: BenchConditions,
   real: ZooKeeperInstallation | null,
 ): BenchJson {
-  const machine = {
-    node: process.version,
-    platform: `${platform()} ${arch()}`,
-    cores: availableParallelism(),
-    cpu: cpus()[0]?.model.trim() ?? 'unknown',
-  };
-  const listed = figures.map(({ id, what, mode, value, unit, runs, target, peers }) => ({
+  const listed = figures.map(({ id, what, mode, value, unit, runs, target, peers, realValue }) => ({
     id,
     what,
     mode,
@@ -273,11 +279,12 @@ function buildBenchJson(
     runs: runs.map(rounded),
     target,
     peers,
+    ...(realValue === undefined ? {} : { realValue: rounded(realValue) }),
   }));
   return {
     formatVersion: 1,
     version: VERSION,
-    machine,
+    machine: currentMachine(),
     // Hunts are not compared with the real ZooKeeper.
     zooKeeper: real === null || figures.length === 0 ? null : describeZooKeeperSetup(real),
     quick,
@@ -301,7 +308,7 @@ function rounded(value: number): number {
 function formatBenchReport(json: BenchJson, isFull: boolean): CommandResult {
   const { version, machine, zooKeeper, quick, complete, figures, hunts, findRates } = json;
   const notes = [
-    `Zablab ${version}, Node ${machine.node}, ${machine.platform}, ${machine.cores} cores, ${machine.cpu}`,
+    `Zablab ${version}, ${describeMachine(machine)}`,
     ...(zooKeeper === null ? [] : [`ZooKeeper ${zooKeeper}`]),
     ...(quick ? ['These were short runs, so the figures are rough.'] : []),
   ];

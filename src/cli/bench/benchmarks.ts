@@ -164,6 +164,8 @@ export type BenchmarkId = keyof typeof BENCHMARKS;
 
 export interface BenchmarkResult extends Measurement, BenchmarkDescription {
   readonly id: BenchmarkId;
+  /** The real ZooKeeper's value in the same run. */
+  readonly realValue?: number;
 }
 
 /** Builds a benchmark's result. `peers` replaces the default text in BENCHMARKS when other tools were measured in the same run. */

@@ -97,8 +97,8 @@ function valuesByBenchmark({
 
 /** Builds a figure with the real ZooKeeper's value in the `peers` column. */
 function resultWithComparison(id: BenchmarkId, sample: Measurement, other: number | null, real: OptionalZooKeeper): BenchmarkResult {
-  const peers = real === null || other === null ? 'ZooKeeper not measured' : `ZooKeeper ${real.release} ${formatAmount(other)}`;
-  return makeBenchmarkResult(id, sample, peers);
+  if (real === null || other === null) return makeBenchmarkResult(id, sample, 'ZooKeeper not measured');
+  return { ...makeBenchmarkResult(id, sample, `ZooKeeper ${real.release} ${formatAmount(other)}`), realValue: other };
 }
 
 function formatAmount(value: number): string {

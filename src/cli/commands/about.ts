@@ -72,7 +72,7 @@ export function addBench(program: ZablabCommand, terminal: Terminal, finish: Exi
       '--cpu-limit <time>',
       'for hunt, all-bugs, and releases: CPU time after which to give up on a bug (default: 3min, or 2min for releases)',
     )
-    .option('--results <file>', 'for hunt, all-bugs, and releases: save the results to this file, and resume from it if it exists')
+    .option('--results <file>', 'add the results to this file, from which hunt, all-bugs, and releases resume')
     .addOption(sharedOption('--quiet'))
     .examples(HELP_EXAMPLES.bench)
     .action(async (part: string | undefined, flags: BenchFlags) => {

@@ -1,7 +1,10 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { benchJson } from '../../../src/cli/bench/bench-json.ts';
 import { BENCHMARKS } from '../../../src/cli/bench/benchmarks.ts';
 import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
 
 test('bench --quick --json prints every figure in the documented shape', async () => {
   const { code, out, err } = await zablab(['bench', '--quick', '--json']);
@@ -26,4 +29,19 @@ test('Ctrl-C stops bench and prints the results so far', async () => {
   expect(code).toBe(130);
   expect(out).toContain('5 servers under write load');
   expect(out).toContain('The benchmark was interrupted');
+});
+
+test('--results collects the parts of one measurement, and refuses to mix in another', async () => {
+  const file = join(newFolder(), 'speed.json');
+  for (const part of ['library', 'scale', 'library']) await zablab(['bench', part, '--quick', '--results', file]);
+  const saved = benchJson.parse(JSON.parse(readFileSync(file, 'utf8')));
+  expect(saved.figures.map(({ id }) => id).filter((id) => ['znode-bytes', 'lock-test'].includes(id))).toEqual(['znode-bytes', 'lock-test']);
+
+  for (const other of [{ quick: false }, { version: '0.3.0' }, { machine: { ...saved.machine, cpu: 'Z80' } }]) {
+    const text = JSON.stringify({ ...saved, ...other });
+    writeFileSync(file, text);
+    const { code, err } = await zablab(['bench', 'library', '--quick', '--results', file]);
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining('these results are from') });
+    expect(readFileSync(file, 'utf8')).toBe(text);
+  }
 });
