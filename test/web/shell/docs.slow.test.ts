@@ -67,6 +67,12 @@ test('every release in the changelog has a date, and opens with one to three hig
   expect(releases.filter((text) => !opening.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
 });
 
+test('after its highlights, a release has its upgrade steps, and then a few groups of other changes', () => {
+  const upgrades = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1, -1);
+  const order = /^.+\n\n(\* .+\n)+\nWhen you upgrade:\n\n(\* .+\n)+\n((Corrected results|Also new):\n\n(\* \*\*.+\n){1,8}\n)*$/;
+  expect(upgrades.filter((text) => !order.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
+});
+
 test('every link between pages leads to a page and heading that exist', () => {
   const targets = [...HTML.values()].flatMap((html) =>
     [...html.matchAll(/href="(#docs=[^"]*)"/g)].map(([, href = '']) => routeOf(href)!.id),
