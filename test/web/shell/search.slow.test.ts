@@ -39,6 +39,11 @@ test.for([
   ['changelog', 'changelog'],
   ['how is the leader chosen', 'Who becomes the leader?'],
   ['how is Zab different from Raft', 'Why not Paxos?'],
+  ['how is this different from Raft', 'comparison#zab-and-raft'],
+  ['how do I make the network drop 10% of packets', 'scenario-format#packet-loss'],
+  ['lose 0.5 % of messages', 'scenario-format#packet-loss'],
+  ['what is the difference between kill and power-loss', 'scenarios#choose-a-fault'],
+  ['cut vs partition', 'scenarios#choose-a-fault'],
   ['why did my watch fire only once', 'Watching for changes'],
 ] as const)('"%s" has %s among its first three results', ([query, wanted]) => {
   const firstThree = searchSite(query).slice(0, 3);

@@ -26,6 +26,7 @@ const FILLER_WORDS = new Set(
 const ABOUT_THE_PROJECT =
   /\b(?:contribut|pull request|(?:the|this|your) (?:project|repo|codebase|source code)|add\b.* to zablab|built-in (?:scenario|lesson))/i;
 const QUESTION = /^\W*(?:how|what|which|where|when|who|why|can|could|should|is|are|do|does)\b/i;
+const COMPARISONS = [/\bdifferences? between (.+) and (.+)/i, /(.+) (?:vs\.?|versus) (.+)/i];
 
 let cache: { readonly of: readonly LibraryScenario[]; readonly index: WordIndex } | null = null;
 
@@ -33,9 +34,7 @@ let cache: { readonly of: readonly LibraryScenario[]; readonly index: WordIndex 
 export function searchSite(query: string): SearchEntry[] {
   if (cache?.of !== libraryScenarios()) cache = { of: libraryScenarios(), index: indexWords(listEntries()) };
   const { entries } = cache.index;
-  const allParts = splitQuery(splitIntoWords(query.replace(/\bhow (?:long|often)\b/i, '')));
-  const subjects = allParts.filter(({ said }) => !FILLER_WORDS.has(said));
-  const parts = subjects.length > 0 ? subjects : allParts;
+  const parts = readSubjects(query);
   const ranked = combinePassages(scoreEntries(cache.index, parts), makeIntentWeight(query, parts));
   const matching = ranked.map(({ entry }) => entry);
   const lowerCase = query.trim().toLowerCase();
@@ -45,6 +44,7 @@ export function searchSite(query: string): SearchEntry[] {
     ...[...matching, ...entries].filter(({ messages }) => messages.some((message) => lowerCase.includes(message.toLowerCase()))),
     ...findReleaseBugs(entries, matching, parts, query),
     ...(QUESTION.test(query) ? findIdentifier(entries, query) : []),
+    ...findComparison(cache.index, query),
   ];
   const hits = new Map<string, SearchEntry>();
   for (const { entry, term } of [...leading.map((entry) => ({ entry, term: '' })), ...ranked])
@@ -55,6 +55,14 @@ export function searchSite(query: string): SearchEntry[] {
 
 const resultKey = ({ key, title }: SearchEntry): string => `${key} ${title}`;
 const byScore = (a: RankedEntry, b: RankedEntry): number => b.score - a.score;
+
+/** Returns what a query is about. In "10%", only the unit says that, because the manual's example has another number. */
+function readSubjects(query: string): QueryPart[] {
+  const text = query.replace(/\bhow (?:long|often)\b/i, '').replaceAll(/[\d.]+ ?%/g, 'percent');
+  const parts = splitQuery(splitIntoWords(text));
+  const subjects = parts.filter(({ said }) => !FILLER_WORDS.has(said));
+  return subjects.length > 0 ? subjects : parts;
+}
 
 /** The form of a query says what kind of result it's after. */
 function makeIntentWeight(query: string, parts: readonly QueryPart[]): (each: RankedEntry) => number {
@@ -106,6 +114,22 @@ function findIdentifier(entries: readonly SearchEntry[], query: string): SearchE
   const isMentioned = (title: string): boolean =>
     title.length > SHORT_IDENTIFIER_MAX ? words.some((word) => word.toLowerCase().includes(title.toLowerCase())) : words.includes(title);
   return entries.filter(({ kind, title }) => kind === 'definition' && /^\S+[A-Z]/.test(title) && isMentioned(title)).slice(0, 1);
+}
+
+/** Finds the best passage about each of two compared things, and before those, the section that covers both best. */
+function findComparison(index: WordIndex, query: string): SearchEntry[] {
+  const sides = COMPARISONS.map((pattern) => pattern.exec(query)).find((match) => match !== null);
+  if (sides === undefined) return [];
+
+  const [left = [], right = []] = sides.slice(1).map((side) => {
+    const matches = scoreEntries(index, readSubjects(side)).filter(({ isWhole }) => isWhole);
+    return combinePassages(matches, () => 1);
+  });
+  const both = left.flatMap((one) => {
+    const other = right.find(({ entry }) => resultKey(entry) === resultKey(one.entry));
+    return other === undefined ? [] : { ...one, score: Math.min(one.score, other.score) };
+  });
+  return [both.toSorted(byScore), left, right].flatMap(([best]) => best?.entry ?? []);
 }
 
 /** A release's number asks for its bugs: all of them, or those that match the other words. */
