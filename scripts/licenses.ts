@@ -1,4 +1,7 @@
-/** Writes LICENSES.md for a build. Vite's own `build.license` leaves out workers, and notices that a package keeps in its README. */
+/**
+ * Gives a build Zablab's own license, and LICENSES.md for its packages. Vite's own `build.license` leaves out workers, and notices that a
+ * package keeps in its README.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
@@ -39,6 +42,7 @@ export function licensePlugins(): { readonly collect: Plugin; readonly emit: Plu
       const notices = [...packages].map(formatLicenseNotice).toSorted();
       const source = ['# Licenses', 'This build of Zablab contains the following packages.', ...notices].join('\n\n');
       this.emitFile({ type: 'asset', fileName: 'LICENSES.md', source: `${source}\n` });
+      for (const fileName of ['LICENSE', 'NOTICE']) this.emitFile({ type: 'asset', fileName, source: readFileSync(fileName) });
     },
   };
   return { collect, emit };

@@ -86,7 +86,7 @@ export interface RunningEnsemble {
   readonly partition: (groups: readonly (readonly string[])[]) => void;
   /** Heals all partitions. */
   readonly heal: () => void;
-  /** Runs one script line, such as `disk: { server: s1, slow: 20 }` or `expire: /lock/x-0000000000`. A name from `as` lasts until `stop`. */
+  /** Runs one script line, such as `disk: { server: s1, slow: 20 }`. After `{ kill: leader, as: old }`, later lines can name `old`. */
   readonly fault: (line: string) => Done;
   /**
    * Runs a script alongside the application, such as `[{ until: 'owner of /service/demo/leader changes' }, { kill: 'leader' }]`, or the same as

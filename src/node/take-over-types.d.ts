@@ -27,7 +27,7 @@ export interface TakeOverOptions extends SimulateOptions {
 
 /**
  * A simulation that hosts applications in this process. A program's name works wherever a simulated client's does, in methods,
- * faults, and conditions. A name from `as` lasts until `release`.
+ * faults, and conditions. If a script line names a server, as in `{ kill: leader, as: old }`, that name lasts until `release`.
  */
 export interface TakenOver extends Omit<Simulation, 'addClient' | 'fork'> {
   /** Connect string of the simulated ensemble, for the application's ZooKeeper client. */

@@ -95,9 +95,17 @@ export async function settingsPage(): Promise<string> {
       ['Setting', 'Default', 'Meaning'],
       (lists.settings ?? []).filter((each) => each.kind === kind).map(({ name, does, default: usual }) => [code(name), code(usual), does]),
     );
+  const isDescribedBelow = ([, meaning]: Row): boolean =>
+    (lists.settings ?? []).some(({ does }) => meaning === `As in ZooKeeper: ${does}.`);
+  const ownKeys = scenarioSettings().filter((row) => !isDescribedBelow(row));
+  const sharedKeys = scenarioSettings()
+    .filter(isDescribedBelow)
+    .map(([key]) => key);
+
   return [
     '# Settings and presets\n',
-    `## Scenario settings\n\nPut these keys under \`ensemble\` in a [scenario](../scenario-format.md).\n\n${table(['Key', 'Meaning'], scenarioSettings())}`,
+    `## Scenario settings\n\nPut these keys under \`ensemble\` in a [scenario](../scenario-format.md).\n\n${table(['Key', 'Meaning'], ownKeys)}`,
+    `\`ensemble\` also takes these settings, which the next two tables describe: ${sharedKeys.join(', ')}.\n`,
     `## zoo.cfg settings\n\n\`zablab serve zoo.cfg\` supports these settings, as well as \`server.N\`, \`clientPort\`, and \`dynamicConfigFile\`.\n\n${settings('zoo.cfg')}`,
     `## System properties\n\nSet these with \`zablab serve -Dname=value\`. You can also put a \`zookeeper.\` property in zoo.cfg, without that prefix.\n\n${settings('property')}`,
     `## Unsupported settings\n\nThese are the remaining settings in ZooKeeper's administrator's guide. \`serve\` refuses to start if ignoring a setting would mislead you, and ignores the others.\n\n${table(

@@ -1,39 +1,40 @@
-// Follows each page of the manual from top to bottom, as a reader would: in a project from `npm init -y` that has the packed package.
+// Follows the manual from its first page to its last, as a reader would: in one project from `npm init -y` that has the packed package.
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { newFolder } from '../support/folder.ts';
 import { deadLinks } from '../tidy/pages.ts';
-import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES } from './blocks.ts';
+import { blocksOf, commandsOf, isAsShown, listInstalledPackages, PAGES, type Block } from './blocks.ts';
 import { unpackPackage } from '../support/package.ts';
 
 let root = '';
-let manifest = '';
+let project = '';
 
 beforeAll(() => {
   root = unpackPackage(newFolder());
-  const empty = newFolder();
-  execFileSync('npm', ['init', '-y'], { cwd: empty });
-  manifest = readFileSync(join(empty, 'package.json'), 'utf8');
+  project = newFolder();
+  execFileSync('npm', ['init', '-y'], { cwd: project });
+  installZablab();
 });
 
-/** Makes a project with Zablab and the given packages, which are linked from this checkout so that the test needs no registry. */
-function createProject(packages: readonly string[]): string {
-  const project = newFolder();
+function installZablab(): void {
   const modules = join(project, 'node_modules');
   mkdirSync(join(modules, '.bin'), { recursive: true });
-  writeFileSync(join(project, 'package.json'), manifest);
   symlinkSync(root, join(modules, 'zablab'));
   symlinkSync(join(root, 'src/cli/zablab.mjs'), join(modules, '.bin/zablab'));
-  for (const name of packages) symlinkSync(resolve('node_modules', name), join(modules, name));
   // Beside the other test files, an example can exceed Vitest's default limit of 5 s.
   const vitest = `#!/bin/sh\nexec '${join(modules, 'vitest/vitest.mjs')}' "$@" --testTimeout=120000\n`;
   writeFileSync(join(modules, '.bin/vitest'), vitest, { mode: 0o755 });
   // The real npx would look for a missing command in the registry.
   writeFileSync(join(modules, '.bin/npx'), '#!/bin/sh\nexec "$(dirname "$0")/$@"\n', { mode: 0o755 });
-  return project;
+}
+
+/** Links a package from this checkout, so that the test needs no registry. */
+function install(name: string): void {
+  const link = join(project, 'node_modules', name);
+  if (!existsSync(link)) symlinkSync(resolve('node_modules', name), link);
 }
 
 test('every link in the package leads to a file and a heading in the package', () => {
@@ -42,16 +43,37 @@ test('every link in the package leads to a file and a heading in the package', (
   expect(pages.flatMap((path) => deadLinks(join(root, path), readFileSync(join(root, path), 'utf8')))).toEqual([]);
 });
 
-const WITH_COMMANDS = PAGES.filter((page) => blocksOf(page).some(({ language }) => language === 'console'));
+test("a site that an instructor publishes has Zablab's license and notice", () => {
+  const site = join(newFolder(), 'site');
+  execFileSync(process.execPath, [join(root, 'src/cli/zablab.mjs'), 'page', '--out', site]);
+  for (const name of ['LICENSE', 'NOTICE']) expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
+});
 
-test.for(WITH_COMMANDS)('the commands in %s print what the page shows', (page) => {
-  const cwd = createProject(listInstalledPackages(page));
+const CONTENTS = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;
+const IN_READING_ORDER = PAGES.toSorted((a, b) => CONTENTS.indexOf(`(${a})`) - CONTENTS.indexOf(`(${b})`));
+
+const hasCommands = (page: string): boolean => blocksOf(page).some(({ language }) => language === 'console');
+
+function saveFile({ code, file }: Block): void {
+  if (file === null) return;
+  mkdirSync(dirname(join(project, file)), { recursive: true });
+  writeFileSync(join(project, file), code);
+}
+
+test.for(IN_READING_ORDER.filter(hasCommands))('the commands in %s print what the page shows', (page) => {
+  // The pages since the previous test have no commands, but their files could get in this page's way.
+  const earlier = IN_READING_ORDER.slice(0, IN_READING_ORDER.indexOf(page));
+  earlier
+    .slice(earlier.findLastIndex(hasCommands) + 1)
+    .flatMap(blocksOf)
+    .forEach(saveFile);
+  [...earlier, page].flatMap(listInstalledPackages).forEach(install);
+
+  const cwd = project;
   const env = { PATH: join(cwd, 'node_modules', '.bin') + delimiter + process.env['PATH'], HOME: cwd, NO_COLOR: '1' };
-  for (const { language, code, file } of blocksOf(page)) {
-    if (file !== null) {
-      mkdirSync(dirname(join(cwd, file)), { recursive: true });
-      writeFileSync(join(cwd, file), code);
-    }
+  for (const block of blocksOf(page)) {
+    const { language, code } = block;
+    saveFile(block);
     for (const { command, shown } of language === 'console' ? commandsOf(code) : []) {
       const { stdout, status } = spawnSync('bash', ['-c', `exec 2>&1\n${command}`], { cwd, env, encoding: 'utf8', timeout: 240_000 });
       if (!shown.includes('Warning')) expect.soft(stdout, command).not.toMatch(/^Warning: /m);

@@ -192,7 +192,7 @@ function factsText(bug: BugJson, namesCategory: boolean): string {
 function huntText(measured: BugJson['measured']): string | null {
   if (measured === null) return null;
   const { runs, finds } = measured;
-  return finds === 0 ? RELEASE_TEXT.notFound(formatCount(runs)) : RELEASE_TEXT.found(formatCount(runs));
+  return finds === 0 ? RELEASE_TEXT.notFound(formatCount(runs)) : RELEASE_TEXT.found(runs);
 }
 
 function summarizeBugCount(ids: readonly string[]): string {

@@ -52,7 +52,7 @@ function findOppositeFact(fact: ZnodeFact): ZnodeFact | null {
   return hasTwoSides ? null : { about, range: oppositeRange(range) };
 }
 
-/** Returns the opposite for a count that only grows. Whoever denies its current value is waiting for more. */
+/** Returns the opposite for a count that only grows. A line that rules out its current value is waiting for a higher one. */
 function oppositeOfGrowing(range: CountRange): CountRange {
   return oppositeRange(range.max < Infinity ? { ...range, min: 0 } : range);
 }

@@ -39,7 +39,7 @@ export const RELEASE_TEXT = {
   frequency: "This doesn't tell you how often they happen in production.",
   changes: { repairs: 'Fixed by this upgrade', keeps: 'Still present', brings: 'New' },
   noTicket: 'no known ticket',
-  found: (runs: string): string => `A hunt for this bug found it in simulated run ${runs}.`,
+  found: (seed: number): string => `A hunt for this bug found it with seed ${seed}.`,
   notFound: (runs: string): string => `A hunt for this bug didn't find it in ${runs} simulated runs.`,
   noScenario: 'It has no scenario.',
   notInProduction: "Can't happen in production",
