@@ -1,5 +1,6 @@
 /** Checks the results of functions that a student wrote. */
 import { InputError } from '../scenario/input-error.ts';
+import { formatCallInline } from '../text/lab-calls.ts';
 import { placeOfExport, type ModuleExports } from './sandboxed-code.ts';
 import type { QuestionResult } from './lab.ts';
 
@@ -17,10 +18,9 @@ export function invalidAnswerError(
   answer: unknown,
   expected: string,
 ): InputError {
-  const question = requested.map((each) => JSON.stringify(each)).join(', ');
   return new InputError(
     placeOfExport(code, name),
-    `\`${name}(${question})\` must return ${expected}, but returned ${JSON.stringify(answer)}.`,
+    `\`${formatCallInline({ name, args: requested })}\` must return ${expected}, but returned ${JSON.stringify(answer)}.`,
   );
 }
 

@@ -9,10 +9,18 @@ import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import { makeNameLookup, type NameLookup } from '../ensemble/names.ts';
 import { embedStudentCode } from './embed-code.ts';
 import type { Submission } from './submission.ts';
+import type { PropertyReport } from '../properties/checker.ts';
+import { compareHarm } from '../search/hunt/harm-level.ts';
+import type { FunctionCall } from '../text/lab-calls.ts';
+import { harmOf } from './worst-failure.ts';
 
 export interface SubmissionFailure {
   /** The decision in which the student's code differs from the reference solution and that explains the failure; null if there is none. */
   readonly decision: string | null;
+  /** The call that went wrong; null if no single one did. */
+  readonly call: FunctionCall | null;
+  /** The sentences of `seen` that describe the worst result. */
+  readonly worst: readonly string[];
   /** Sentences about what went wrong: the violation, or the expectations that were not met. */
   readonly seen: readonly string[];
   /** Descriptions of the violated invariants. */
@@ -31,20 +39,23 @@ export function findSubmissionFailure(submission: Submission, text: string, file
   if (typeof lab.hidden === 'object') return lab.hidden.findFailure(submission, text, file);
   const scenario = parseScenario(text, file);
   const others: DecisionDifference[] = [];
+  const wasteful: DecisionDifference[] = [];
   const run = openRun(scenario, {
     mutations: [mutation],
     wrapDecisions: (table, eventNow) => {
-      const onOther = (report: DecisionDifference['tell']): void =>
-        void others.push({ event: eventNow(), tell: report, output: code.output() });
+      const onOther = (report: DecisionDifference['tell'], isWasteful = false): void =>
+        void (isWasteful ? wasteful : others).push({ event: eventNow(), tell: report, call: code.lastCall(), output: code.output() });
       return { ...table, zab: { ...table.zab, ...lab.compared(table.zab, BUG_FREE_DECISIONS.zab, onOther) } };
     },
   });
   const result = runToEnd(run);
   if (result.ok && result.violation === null) return null;
   const lastOutput = code.output();
-  const other = result.violation === null ? others[0] : findDecisiveDifference(others, scenario, mutation);
+  const other = result.violation === null ? (others[0] ?? wasteful.at(-1)) : findDecisiveDifference(others, scenario, mutation);
   return {
     decision: other?.tell(makeNameLookup(run.ensemble)) ?? null,
+    call: other?.call ?? null,
+    worst: describeSymptoms(run, { ...result, unexpected: result.unexpected.toSorted(compareViolations) }).slice(0, 1),
     seen: describeSymptoms(run, result),
     promises: result.properties.flatMap(({ id, status }) => (status === 'violated' ? [`${id}: ${PROPERTIES_BY_ID[id].statement}`] : [])),
     scenario: embedStudentCode(text, file, lab, source),
@@ -54,7 +65,15 @@ export function findSubmissionFailure(submission: Submission, text: string, file
   };
 }
 
+/** Sorts the worst first. As in the score, corrupted data is worse than an outage. */
+function compareViolations(a: PropertyReport, b: PropertyReport): number {
+  const isUnsafe = (report: PropertyReport): boolean => harmOf([report]) === 'unsafe';
+  const kindOf = ({ id, violation }: PropertyReport) => ({ property: id, kind: violation?.kind ?? '' });
+  return Number(isUnsafe(b)) - Number(isUnsafe(a)) || compareHarm(kindOf(a), kindOf(b));
+}
+
 interface DecisionDifference {
+  readonly call: FunctionCall | null;
   readonly event: number;
   readonly output: readonly string[];
   readonly tell: (names: NameLookup) => string;

@@ -36,7 +36,7 @@ function gradeGoal({ scenario, lines }: ScriptLab['goals'][number], { source, fi
     const own = readStudentLines(scenario, source, file);
     const whole = insertStudentLines(text, own);
     const why = describeUnmetGoals(whole, `${scenario}.yaml`);
-    if (why.length > 0) return { ...mark, points: 0, why, scenario: whole };
+    if (why.length > 0) return { ...mark, points: 0, why, summary: why.slice(0, 1), scenario: whole };
     if (own.length > lines) return { ...mark, points: POINTS.reached, why: [LAB_TEXT.longer(own.length, lines)] };
     return { ...mark, points: mark.of, why: [] };
   } catch (error) {

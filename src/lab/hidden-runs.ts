@@ -80,11 +80,31 @@ export function* runHiddenTests(
       failed.push({ seed, error: error.message });
     }
   }
-  const runs = last - first + 1;
+
+  const followUps = runFollowUp(submission, last + 1);
+  verdicts.push(...followUps);
+  failed.push(...followUps.map(({ seed, error }) => ({ seed, error })));
+
+  const runs = last - first + 1 + followUps.length;
   return {
     results: { runs, held: runs - failed.length, failed, messages: relativeMessageCount(submission, first, last, failed) },
     verdicts,
   };
+}
+
+/** Returns the verdict of the lab's follow-up run, if the submission needs one and fails it. */
+function runFollowUp(submission: Submission, seed: number): RunVerdict[] {
+  const { lab, code } = submission;
+  try {
+    const setting = lab.followUp?.(code) ?? null;
+    if (setting === null) return [];
+
+    const harm = findHarm(submission, setting, seed);
+    return harm === null ? [] : [{ seed, setting, harm, error: null }];
+  } catch (error) {
+    if (isStudentError(code, error)) return []; // the samples' own item reports it
+    throw error;
+  }
 }
 
 /** Like `runHiddenTests`, for a lab with a judge. Of equally bad failures, `worst` is the one that shows soonest. */
@@ -177,8 +197,7 @@ function isExcused(reports: readonly PropertyReport[]): boolean {
 const CANDIDATES_MAX = 600;
 
 /** Minimizes the failed run of a seed. Returns null if it cannot be written as a scenario file. */
-export function minimizeFailedRun(submission: Submission, seed: number): SubmissionFailure | null {
-  const ground = settingForSeed(submission.lab, seed);
+export function minimizeFailedRun(submission: Submission, ground: HiddenRunSetting, seed: number): SubmissionFailure | null {
   if (typeof ground === 'function') return findSubmissionFailure(submission, ground(seed), FAILING_RUN_FILE);
   const repro = findCounterexample(submission, ground, seed);
   const open = repro === null ? null : prepareShrinkJob(repro, 'hidden.yaml');

@@ -1,4 +1,5 @@
 import type { SourceLocation } from '../scenario/input-error.ts';
+import type { FunctionCall } from '../text/lab-calls.ts';
 
 /** The exports of a user's module. They exchange only plain data with Zablab. */
 export interface ModuleExports {
@@ -23,6 +24,8 @@ export function placeOfExport({ file, lineOf }: Pick<ModuleExports, 'file' | 'li
 export interface SandboxedCode extends ModuleExports {
   /** The lines that the latest call printed with `console`, or else those that loading the file printed. */
   readonly output: () => readonly string[];
+  /** What the latest `call` passed; null before the first. */
+  readonly lastCall: () => FunctionCall | null;
   /**
    * Runs an exported async function that uses a client, until it needs an answer that is not in `answers`. Each call starts the function from its
    * beginning.

@@ -1,8 +1,10 @@
 /** Lab 3: synchronization. The student decides what a leader sends to a server that was disconnected. */
-import { makeZxid } from '../base/zxid.ts';
+import { assert } from '../base/assert.ts';
+import { epochOf, makeZxid } from '../base/zxid.ts';
 import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import type { DecisionEdit } from '../mutations/mutation.ts';
 import { makeFixedEnsemble, type FixedEnsemble } from '../search/strategies/plan.ts';
+import { formatCall } from '../text/lab-calls.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import type { SyncPlan, SyncInput } from '../zookeeper/zab/sync-plan.ts';
 import type { Txn } from '../zookeeper/zab/txn.ts';
@@ -26,6 +28,7 @@ export const SYNC_LAB: CodeLab = {
       const answer = mine.planSync(question);
       const right = reference.planSync(question);
       if (isUnsafe(answer, right)) onOther(() => LAB_TEXT.otherSync(question.peerLastZxid, answer, right));
+      else if (answer.mode !== right.mode) onOther(() => LAB_TEXT.needlessSnapshot(question.peerLastZxid, right), true);
       return answer;
     },
   }),
@@ -49,7 +52,7 @@ function studentSyncPlan(code: ModuleExports, question: SyncInput): SyncPlan {
   const all = { row: 'lab', proposals: [], minCommittedLog, maxCommittedLog };
   const snap: SyncPlan = { ...all, mode: 'SNAP', zxid: lastProcessedZxid, currentZxid: lastProcessedZxid };
   if (forceSnapshotSync) return snap;
-  const requested = [{ peerLastZxid, lastProcessedZxid, committedLog: committedLog.map(({ zxid }) => ({ zxid })) }];
+  const requested = studentArguments(question);
   const answer = code.call('planSync', requested);
   const mode = fieldOf(answer, 'mode');
   const zxid = fieldOf(answer, 'zxid');
@@ -65,6 +68,10 @@ function studentSyncPlan(code: ModuleExports, question: SyncInput): SyncPlan {
     throw invalidAnswerError(code, 'planSync', requested, answer, 'DIFF with proposals from committedLog, TRUNC with a zxid, or SNAP');
   const last = proposals.at(-1)?.zxid;
   return { ...all, mode: 'DIFF', proposals, zxid: last === undefined ? peerLastZxid : maxCommittedLog, currentZxid: last ?? peerLastZxid };
+}
+
+function studentArguments({ peerLastZxid, lastProcessedZxid, committedLog }: SyncInput): unknown[] {
+  return [{ peerLastZxid, lastProcessedZxid, committedLog: committedLog.map(({ zxid }) => ({ zxid })) }];
 }
 
 function fieldOf(value: unknown, key: string): unknown {
@@ -92,51 +99,65 @@ function ensembleSetting(commitLogCount: number): FixedEnsemble {
 /** Assumed sizes in bytes. The snapshot is large, so that sending it is expensive, as in production. */
 const BYTES = { snapshot: 2_000_000, write: 200, cut: 20 } as const;
 
-/** Log of the leader, with the transactions 1.101 to 1.600. PEERS are the last zxids of servers that return. */
-const LOG: readonly Txn[] = Array.from({ length: 500 }, (_, i) => ({
-  type: 'txn',
-  zxid: makeZxid(1, 101 + i),
-  session: '0'.repeat(16),
-  cxid: 0,
-  timeMs: 0,
-  body: { type: 'none' },
-  digest: '',
-  bytes: BYTES.write,
-}));
-const PEERS = [600, 599, 590, 500, 300, 101, 601, 640, 100, 1].map((counter) => makeZxid(1, counter));
+/** Followers that return to a leader whose log has the transactions 101 to 600 of one epoch. */
+const makeSamples = (): SyncInput[] => [
+  ...[600, 599, 590, 500, 300, 101, 601, 640, 100, 1].map((counter) => sampleInput(makeZxid(1, counter), makeZxid(1, 600))),
+  // A deposed leader has one write too many, and its successor hasn't committed any yet.
+  sampleInput(makeZxid(1, 601), makeZxid(2, 0)),
+  sampleInput(makeZxid(9, 601), makeZxid(10, 0)),
+];
 
 /**
  * Grades the number of bytes sent. Up to 120 percent of the necessary bytes earn all points, 300 percent or more earn none. A wrong answer counts as
  * a snapshot.
  */
 function gradeBytesSent(code: ModuleExports): QuestionResult {
-  const why: string[] = [];
+  const mistakes: { isWrong: boolean; reason: string; question: SyncInput }[] = [];
   const sent = { mine: 0, needed: 0 };
-  for (const peerLastZxid of PEERS) {
-    const question = syncInputFor(peerLastZxid);
+  for (const question of makeSamples()) {
+    const { peerLastZxid } = question;
     const answer = studentSyncPlan(code, question);
     const right = BUG_FREE_DECISIONS.zab.planSync(question);
     const isWrong = isUnsafe(answer, right);
-    if (isWrong) why.push(LAB_TEXT.wrongSync(peerLastZxid, answer, right));
+    if (isWrong) mistakes.push({ isWrong, question, reason: LAB_TEXT.wrongSync(peerLastZxid, answer, right) });
+    else if (answer.mode !== right.mode) mistakes.push({ isWrong, question, reason: LAB_TEXT.needlessSnapshot(peerLastZxid, right) });
     sent.mine += isWrong ? BYTES.snapshot : bytesOf(answer);
     sent.needed += bytesOf(right);
   }
+
   const percent = Math.floor((100 * sent.mine) / sent.needed);
   const points = Math.max(0, Math.min(COST_POINTS, Math.floor((COST_POINTS * (300 - percent)) / 180)));
   if (points === COST_POINTS) return { points, why: [] };
-  return { points, why: [...why.slice(0, 1), LAB_TEXT.costlySync(percent)] };
+
+  const worst = mistakes.find(({ isWrong }) => isWrong) ?? mistakes[0];
+  assert(worst !== undefined, 'only a mistake costs extra bytes');
+  const call = formatCall({ name: 'planSync', args: studentArguments(worst.question) });
+  return { points, why: [worst.reason, LAB_TEXT.costlySync(percent)], call };
 }
 
 function bytesOf({ mode, proposals }: SyncPlan): number {
   return mode === 'SNAP' ? BYTES.snapshot : BYTES.cut + proposals.length * BYTES.write;
 }
 
-function syncInputFor(peerLastZxid: number): SyncInput {
+function sampleLog(epoch: number): Txn[] {
+  return Array.from({ length: 500 }, (_, i) => ({
+    type: 'txn',
+    zxid: makeZxid(epoch, 101 + i),
+    session: '0'.repeat(16),
+    cxid: 0,
+    timeMs: 0,
+    body: { type: 'none' },
+    digest: '',
+    bytes: BYTES.write,
+  }));
+}
+
+function sampleInput(peerLastZxid: number, lastProcessedZxid: number): SyncInput {
   const { looksForPeerZxid, detectsLogGap, truncatesIntoOtherHistory } = BUG_FREE_DECISIONS.zab;
   return {
     peerLastZxid,
-    lastProcessedZxid: LOG.at(-1)?.zxid ?? 0,
-    committedLog: LOG,
+    lastProcessedZxid,
+    committedLog: sampleLog(epochOf(peerLastZxid)),
     forceSnapshotSync: false,
     snapshotSizePermille: -1,
     newestSnapshotBytes: () => BYTES.snapshot,

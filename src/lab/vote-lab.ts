@@ -7,7 +7,7 @@ import { makeVote, type Vote } from '../zookeeper/zab/vote.ts';
 import { gradeAllOrNothing, callPredicate } from './check-answers.ts';
 import { randomFaultSetting, withRandomRuns } from './hidden-settings.ts';
 import type { CodeLab } from './lab.ts';
-import { VOTE_SITUATIONS } from './situations/vote.ts';
+import { TENTH_EPOCH, VOTE_SITUATIONS } from './situations/vote.ts';
 
 export const VOTE_LAB: CodeLab = {
   id: 'vote',
@@ -21,8 +21,12 @@ export const VOTE_LAB: CodeLab = {
   ],
   compared: (mine, reference, onOther) => ({
     voteBeats: (candidate, own) => {
+      // Any order of the IDs may break a tie, as long as exactly one vote wins.
+      const isOpen = isTie(candidate, own) && candidate.leader !== own.leader;
+      const opposite = isOpen ? mine.voteBeats(own, candidate) : null;
       const answer = mine.voteBeats(candidate, own);
-      if (answer !== reference.voteBeats(candidate, own)) onOther((names) => LAB_TEXT.otherVote(candidate, own, answer, names));
+      if (answer !== reference.voteBeats(candidate, own) && opposite !== !answer)
+        onOther((names) => LAB_TEXT.otherVote(candidate, own, answer, names));
       return answer;
     },
     containsQuorum: (sids, voters) => {
@@ -33,14 +37,19 @@ export const VOTE_LAB: CodeLab = {
   }),
   properties: ['I-LIVE', 'I-LEAD', 'I-LOSS'],
   grounds: withRandomRuns(VOTE_SITUATIONS, [3, 4, 5].map(randomFaultSetting)),
+  followUp: (code) => (flawInLateEpochs(code) === null ? null : TENTH_EPOCH),
   points: { public: 30, hidden: 50 },
   hidden: 'by worst failure',
   countsMessages: true,
   questions: [
-    { title: '`voteBeats` is a strict total order', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInOrder(code)) },
+    { title: '`voteBeats` is a strict total order', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInVotes(code)) },
     { title: '`containsQuorum` recognizes a majority', points: 10, mark: ({ code }) => gradeAllOrNothing(10, flawInQuorums(code)) },
   ],
 };
+
+function isTie(one: Vote, other: Vote): boolean {
+  return one.peerEpoch === other.peerEpoch && one.zxid === other.zxid;
+}
 
 function beats(code: SandboxedCode, candidate: Vote, mine: Vote): boolean {
   return callPredicate(code, 'voteBeats', [makeVote(candidate), makeVote(mine)]);
@@ -57,15 +66,38 @@ const VOTES: readonly Vote[] = EPOCHS.flatMap((peerEpoch) =>
   ),
 );
 
+/** Moves a vote from epochs 1 to 3 to epochs 9 to 11, where numbers no longer sort like text. */
+function inLateEpoch(vote: Vote): Vote {
+  return { ...vote, peerEpoch: vote.peerEpoch + 8, zxid: vote.zxid + makeZxid(8, 0) };
+}
+
+function flawInVotes(code: SandboxedCode): string | null {
+  return flawInOrder(code, VOTES) ?? flawInLateEpochs(code) ?? flawInOrder(code, VOTES.map(inLateEpoch));
+}
+
+/** Finds two histories that `voteBeats` ranks correctly only while their epochs have one digit; null if there are none. */
+function flawInLateEpochs(code: SandboxedCode): string | null {
+  for (const one of VOTES) {
+    for (const other of VOTES) {
+      const right = BUG_FREE_DECISIONS.zab.voteBeats(one, other);
+      if (isTie(one, other) || one.leader === other.leader || beats(code, one, other) !== right) continue;
+
+      const [candidate, mine] = [inLateEpoch(one), inLateEpoch(other)];
+      if (beats(code, candidate, mine) !== right) return LAB_TEXT.twoDigitEpoch(candidate, mine, !right);
+    }
+  }
+  return null;
+}
+
 /** Finds votes that `voteBeats` does not put into a strict total order; null if there are none. */
-function flawInOrder(code: SandboxedCode): string | null {
-  const beaten = VOTES.map((one) => VOTES.map((other) => beats(code, one, other)));
+function flawInOrder(code: SandboxedCode, votes: readonly Vote[]): string | null {
+  const beaten = votes.map((one) => votes.map((other) => beats(code, one, other)));
   const is = (a: number, b: number): boolean => beaten[a]?.[b] === true;
-  for (const [a, one] of VOTES.entries()) {
+  for (const [a, one] of votes.entries()) {
     if (is(a, a)) return LAB_TEXT.beatsItself(one);
-    for (const [b, other] of VOTES.entries()) {
+    for (const [b, other] of votes.entries()) {
       if (a < b && is(a, b) === is(b, a)) return LAB_TEXT.noOrder(one, other, is(a, b));
-      const third = is(a, b) ? VOTES.find((_, c) => is(b, c) && is(c, a)) : undefined;
+      const third = is(a, b) ? votes.find((_, c) => is(b, c) && is(c, a)) : undefined;
       if (third !== undefined) return LAB_TEXT.circle(one, other, third);
     }
   }

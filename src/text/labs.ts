@@ -5,6 +5,7 @@ import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
 import type { Vote } from '../zookeeper/zab/vote.ts';
 import type { NameLookup } from '../ensemble/names.ts';
 import { truncateText } from '../base/text.ts';
+import { formatCallInline } from './lab-calls.ts';
 
 function voteText({ leader, peerEpoch, zxid }: Vote, name = `s${leader}`): string {
   return `${name} (epoch ${peerEpoch}, zxid ${zxidText(zxid)})`;
@@ -15,6 +16,9 @@ const percentAsFactor = (percent: number): string => `${Math.floor(percent / 100
 
 export const LAB_TEXT = {
   messages: 'messages between servers',
+  fixFirst: 'Fix this first',
+  withheld: 'Your points count once your code does better than the starter on any test.',
+  allTests: (passed: number, tests: number): string => `All tests: ${passed} of ${tests} passed`,
   otherVote: (candidate: Vote, mine: Vote, answer: boolean, { server }: NameLookup): string => {
     const theirs = voteText(candidate, server(candidate.leader));
     const own = voteText(mine, server(mine.leader));
@@ -30,12 +34,16 @@ export const LAB_TEXT = {
     isBoth ? `${voteText(one)} and ${voteText(other)} beat each other` : `neither ${voteText(one)} nor ${voteText(other)} beats the other`,
   circle: (one: Vote, other: Vote, third: Vote): string =>
     `the order has a cycle: ${[one, other, third, one].map((vote) => voteText(vote)).join(' beats ')}`,
+  twoDigitEpoch: (candidate: Vote, mine: Vote, answer: boolean): string =>
+    `it said that ${voteText(candidate)} ${answer ? 'beats' : "doesn't beat"} ${voteText(mine)}, although it gets such votes right in epochs 1 to 3`,
   otherGroup: (sids: readonly number[], voters: readonly number[], answer: boolean): string =>
     `it returned ${answer} for sids [${sids.join(', ')}] and voters [${voters.join(', ')}]`,
   otherSync: (peerLastZxid: number, answer: SyncPlan, right: SyncPlan): string =>
     `your \`planSync\` returned ${syncPlanText(answer)} for a follower whose last zxid is ${zxidText(peerLastZxid)}, but it needed ${syncPlanText(right)}`,
   wrongSync: (peerLastZxid: number, answer: SyncPlan, right: SyncPlan): string =>
     `it returned ${syncPlanText(answer)} for a follower whose last zxid is ${zxidText(peerLastZxid)}, but it needed ${syncPlanText(right)}`,
+  needlessSnapshot: (peerLastZxid: number, right: SyncPlan): string =>
+    `your \`planSync\` returned SNAP for a follower whose last zxid is ${zxidText(peerLastZxid)}, but ${syncPlanText(right)} is enough`,
   costlySync: (percent: number): string => `it sends ${percentAsFactor(percent)} times as many bytes as necessary`,
   hidden: (held: number, runs: number, messages: number | null, isPractice: boolean): string =>
     `${held} of ${runs} ${isPractice ? 'practice' : 'hidden'} runs passed${messages === null ? '' : `, using ${percentAsFactor(messages)} times as many messages as ZooKeeper`}`,
@@ -56,7 +64,7 @@ export const LAB_TEXT = {
   longer: (lines: number, least: number): string => `your script has ${lines} lines, but it can be done in ${least}`,
   broken: (property: string): string => `${property} is violated, but your script must not violate any invariant`,
   otherAnswer: (name: string, args: readonly unknown[], answer: unknown, right: unknown): string =>
-    `your \`${name}(${args.map((each) => JSON.stringify(each)).join(', ')})\` returned ${JSON.stringify(answer)}, but ZooKeeper's returns ${JSON.stringify(right)}`,
+    `your \`${formatCallInline({ name, args })}\` returned ${JSON.stringify(answer)}, but ZooKeeper's returns ${JSON.stringify(right)}`,
   likeStarter: (points: number, of: number): string =>
     `The starter earns this much too. You'll get ${points} of ${of} here once your code does better than the starter on any item.`,
   otherBugs: "the bugs in this file aren't the ones assigned to this student",

@@ -168,6 +168,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Who should lead (exam)' }).waitFor();
     await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
     await page.getByRole('button', { name: 'Grade' }).click();
+    await page.getByText(/^All tests/).click();
     await page.getByText('0 of 60 practice runs passed').waitFor();
     await page
       .getByText(/Your code printed:\s+counting/)

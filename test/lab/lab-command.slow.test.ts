@@ -102,6 +102,7 @@ test.for(LABS.filter((lab) => !isProgramLab(lab)))(
     const { code, out, err } = await zablab(['lab', 'grade', folder, '--seeds', '1', '--jobs', '1', '--out', join(folder, 'runs')]);
     expect([code, err]).toEqual([1, '']);
     expect(out).toMatch(/ 0\/\d+ {2}(public-[12]|bug-1)/);
+    expect(out.split('\n')[1]).toMatch(/Fix this first \((public-[12]|bug-1)/);
     const [, run = ''] = /zablab (?:run|explain) (\S+)/.exec(out) ?? [];
     // A script that does not demonstrate the bug leads to a run without violations.
     expect(await zablab(['run', run])).toMatchObject({ code: isBugFindingLab(lab) ? 0 : 1 });
@@ -122,7 +123,7 @@ test("lab 6 draws the teacher's own bugs first and collects written answers for 
   const started = await zablab(['lab', 'start', 'find', join(folder, 'alice'), ...secret]);
   expect(started).toMatchObject({ code: 0, err: expect.stringContaining('skipped other.js and other.yaml, because') });
   const grade = ['lab', 'grade', folder, '--jobs', '1'];
-  const other = await zablab([...grade, '--secret', 'summer', '--bugs', own]);
+  const other = await zablab([...grade, '--secret', 'summer', '--bugs', own, '--level', 'detail']);
   expect(other.out.match(/the bugs in this file aren't the ones assigned to this student/g)).toHaveLength(1);
   expect(other.out.match(/same error/gi)).toHaveLength(3);
   const words = join(folder, 'words.md');

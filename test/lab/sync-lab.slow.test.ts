@@ -17,7 +17,7 @@ test('always sending a SNAP is safe but loses the points for bytes sent', async 
   ]);
   const { marks, hidden, points } = await gradeOf('sync', always, 40);
   expect([points, hidden?.held]).toEqual([72, 40]);
-  expect(marks.at(-1)).toMatchObject({ points: 0, why: [expect.stringMatching(/bytes/)] });
+  expect(marks.at(-1)).toMatchObject({ points: 0, why: [expect.stringMatching(/is enough/), expect.stringMatching(/bytes/)] });
 });
 
 test('a sync plan that no server can carry out fails every hidden run', async () => {
@@ -97,4 +97,13 @@ test('an answer that is stuck in one situation scores below the most wasteful on
 test("errors in many situations don't hide an unsafe answer in a later one", async () => {
   const source = unless('committedLog.length === 0', NEWER).replace(FIRST, `if (committedLog.length > 4) throw new Error();\n  ${FIRST}`);
   expect((await gradeOf('sync', source, 40)).marks[4]?.why[1]).toContain('is unsafe');
+});
+
+test.for([
+  ['every deposed leader', 'counterOf(lastProcessedZxid) === 0', 91, '1.601'],
+  ['a two-digit epoch', 'epochOf(lastProcessedZxid) > 9', 97, '9.601'],
+] as const)('a needless snapshot for %s costs points', async ([, condition, expected, peer]) => {
+  const { points, marks } = await gradeOf('sync', unless(`${condition} && peerLastZxid > 0`, "return { mode: 'SNAP' }"), 1);
+  expect(points).toBe(expected);
+  expect(marks.at(-1)?.call).toMatch(new RegExp(`peerLastZxid: ${peer}[^]*101 to .*600`));
 });

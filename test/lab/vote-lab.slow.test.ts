@@ -92,3 +92,11 @@ test('a missing return value is reported once', async () => {
   const { marks } = await gradeOf('vote', solutionOf('vote', [[NUMBER, '']]), 1);
   expect(withoutRepeatedErrors(marks).filter(({ why }) => why.join().includes('must return'))).toHaveLength(1);
 });
+
+test('comparing epochs as text fails the samples and a run, even if no random run reaches epoch 10', async () => {
+  const asText = EPOCH.replace('candidate.peerEpoch > mine.peerEpoch', '[candidate.peerEpoch] > [mine.peerEpoch]');
+  const { points, marks } = await gradeOf('vote', solutionOf('vote', [[EPOCH, asText]]), 2);
+  expect(points).toBeLessThan(70);
+  expect(marks[4]).toMatchObject({ scenario: expect.stringContaining('tenth epoch'), call: expect.stringContaining('peerEpoch: 10') });
+  expect(marks[5]).toMatchObject({ points: 0, why: [expect.stringMatching(/epoch 9.*epoch 10/)] });
+});

@@ -5,5 +5,5 @@ hints:
   - >
     A zxid that's smaller than the leader's isn't necessarily in the leader's history. Look for it in `committedLog`.
   - >
-    Use `DIFF` if the leader has the follower's last transaction. Use `TRUNC` if the follower is ahead of the leader, as ZooKeeper does.
+    Use `DIFF` if the leader has the follower's last transaction. Use `TRUNC` if the follower is past the leader's last transaction, in the same epoch.
     Otherwise, use `SNAP`.

@@ -43,7 +43,7 @@ export function addLab(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--secret', 'the hidden runs'))
     .option('--step <steps>', 'for the "log" lab: grade only these steps, such as 4 or 1,2,3')
     .addOption(sharedOption('--seed', 'for the "log" lab: repeats one run'))
-    .addOption(sharedOption('--level', 'for the "log" lab, detail prints every event'))
+    .addOption(sharedOption('--level', 'detail prints every failure, and in the "log" lab every event'))
     .addOption(sharedOption('--bugs', 'the one that you passed to `lab start`'))
     .addOption(sharedOption('--runs', 'hidden from students; under 60 can miss a mistake; default: 400', ['--seeds']))
     .addOption(sharedOption('--jobs'))

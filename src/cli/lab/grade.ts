@@ -23,16 +23,14 @@ import type { GradeJson, GradingReportJson } from './json.ts';
 import { describeRegrade, gradeKey, isReusable, readSavedGrade, type Regrade } from './saved-grades.ts';
 import {
   formatGradesCsv,
-  formatGrade,
   describeUnclearEntry,
-  formatUngradedSubmission,
   formatGradesJunit,
   formatGradingSummary,
-  formatPoints,
   formatPublishedCopies,
   formatRegrades,
   formatWrittenAnswers,
 } from './report.ts';
+import { formatGrade, formatPoints, formatUngradedSubmission } from './student-report.ts';
 import { EXPORT_FLAGS, selectSubmissions } from './select-submissions.ts';
 import { listGuessedEntries } from './guessed-entries.ts';
 import { fileStem, originalFileName } from './student-names.ts';
@@ -95,9 +93,6 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
   const { secret } = flags;
   const syntaxError = flags.with === undefined ? null : wrapperSyntaxError(flags.with);
   if (syntaxError !== null) throw new InputError(wholeFileLocation('--with'), syntaxError);
-  const rerun = parseRerun(flags);
-  const steps = flags.step === undefined ? null : parseSteps(flags.step);
-  const isRerun = flags.seed !== undefined || steps?.length === 1 || isDetailed(flags);
   for (const flag of ['jobs', 'with'] as const)
     if (flags.queue !== undefined && flags[flag] !== undefined)
       throw new InputError(
@@ -111,19 +106,23 @@ function parseGradeSettings(flags: LabGradeFlags, terminal: Terminal): Settings 
     limitMs: flags.limit === undefined ? null : parseTimeLimit(flags.limit),
     jobs: flags.jobs === undefined ? availableParallelism() : parseWholeNumber(flags.jobs, '--jobs', 256),
     queue: flags.queue ?? null,
-    // A rerun is not a grade, so it neither reads nor replaces a saved one.
-    out: isRerun ? null : (flags.out ?? null),
+    ...parseRerunSettings(flags, false),
     traces: flags.out ?? null,
-    isRerun,
-    steps,
-    rerun,
     around: flags.with ?? '',
     bugsOf: (student) => (secret === undefined ? null : assignBugs(student, secret, own)),
   };
 }
 
-function parseRerun(flags: LabGradeFlags): RerunFilter {
-  const isFull = isDetailed(flags) ? { isFull: true } : {};
+function parseRerunSettings(flags: LabGradeFlags, needsEveryEvent: boolean): Pick<Settings, 'out' | 'isRerun' | 'steps' | 'rerun'> {
+  const rerun = parseRerun(flags, needsEveryEvent);
+  const steps = flags.step === undefined ? null : parseSteps(flags.step);
+  const isRerun = flags.seed !== undefined || steps?.length === 1 || needsEveryEvent;
+  // A rerun is not a grade, so it neither reads nor replaces a saved one.
+  return { out: isRerun ? null : (flags.out ?? null), isRerun, steps, rerun };
+}
+
+function parseRerun(flags: LabGradeFlags, needsEveryEvent: boolean): RerunFilter {
+  const isFull = needsEveryEvent ? { isFull: true } : {};
   if (flags.seed === undefined) return isFull;
   for (const flag of ['junit', 'csv', 'gradescope', 'moodle', 'github'] as const)
     if (flags[flag] !== undefined)
@@ -156,9 +155,12 @@ function assertStepsExist(labs: readonly Lab[], steps: readonly number[]): void 
 export async function labGradeCommand(folder: string, flags: LabGradeFlags, terminal: Terminal): Promise<ExitCode> {
   if (flags.excel === true && flags.csv === undefined)
     throw new InputError(wholeFileLocation('--excel'), 'this option only applies to a CSV file. Add --csv grades.csv');
-  const settings = parseGradeSettings(flags, terminal);
+  const given = parseGradeSettings(flags, terminal);
   const studentDepth = flags.studentDepth === undefined ? undefined : parseWholeNumber(flags.studentDepth, '--student-depth', 9);
   const { labs, submitted, missing, skipped, unclear } = selectSubmissions(folder, flags, studentDepth);
+  // Only lab 7 has to run again for its details.
+  const needsEveryEvent = isDetailed(flags) && submitted.some(({ lab }) => isProgramLab(lab));
+  const settings = { ...given, ...parseRerunSettings(flags, needsEveryEvent) };
   assertStepsExist(labs, settings.steps ?? []);
   if (flags.out !== undefined) ensureWritableDirectory('--out', flags.out);
   for (const flag of EXPORT_FLAGS) if (flags[flag] !== undefined) assertWritableFile(`--${flag}`, flags[flag]);
@@ -189,7 +191,7 @@ export async function labGradeCommand(folder: string, flags: LabGradeFlags, term
   if (flags.moodle !== undefined) writeOutputFile('--moodle', flags.moodle, formatMoodleWorksheet(json, labs, new Date()));
   if (flags.words !== undefined) writeOutputFile('--words', flags.words, formatWrittenAnswers(json, settings.bugsOf));
   for (const { file, why } of skipped) terminal.err(`${escapeControlChars(`Skipping ${file}, because ${why}.`)}\n`);
-  printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags.quiet === true, terminal) + formatRegrades(json) });
+  printResult(terminal, flags, { json, answer: formatGrades(json, settings, flags, terminal) + formatRegrades(json) });
   for (const entry of unclear) terminal.err(`Warning: ${describeUnclearEntry(entry)}\n`);
   if (token !== null) terminal.data(`::${token}::\n${githubNotices(json, labs)}`);
   if (!isComplete) return EXIT_CODE.interrupted;
@@ -204,14 +206,16 @@ async function earnFullPoints(files: readonly StudentFile[], settings: Settings,
 }
 
 /** Opens with the summary of a class. One student's report opens with its points, which are all that `--quiet` keeps of it. */
-function formatGrades(report: GradingReportJson, settings: Settings, isQuiet: boolean, terminal: Terminal): string {
+function formatGrades(report: GradingReportJson, settings: Settings, flags: OutputFlags, terminal: Terminal): string {
+  const isQuiet = flags.quiet === true;
   const { submissions, notJudged, missing } = report;
   const isClass = new Set([...submissions, ...notJudged, ...missing].map(({ student }) => student)).size > 1 || !report.complete;
   const summary = formatGradingSummary(report);
   const grades = submissions.map((grade) =>
     isQuiet
       ? formatPoints(grade, isClass, terminal)
-      : formatGrade(grade, runFiles(settings, grade), isClass, terminal) + formatTraceInstructions(settings, grade),
+      : formatGrade(grade, runFiles(settings, grade), { isClass, isDetailed: isDetailed(flags) }, terminal) +
+        formatTraceInstructions(settings, grade),
   );
   // The summary already lists the submissions that weren't graded.
   if (summary === '')
@@ -356,6 +360,9 @@ async function markJson({
   points,
   of,
   why,
+  summary,
+  call,
+  withheld,
   scenario,
   output = [],
   story,
@@ -370,6 +377,9 @@ async function markJson({
     why: [...why],
     scenario,
     link,
+    ...(summary === undefined ? {} : { summary: [...summary] }),
+    ...(call === undefined ? {} : { call }),
+    ...(withheld === undefined ? {} : { withheld }),
     ...(output.length === 0 ? {} : { output: [...output] }),
     ...(story === undefined ? {} : { story }),
     ...(rerun === undefined ? {} : { rerun }),

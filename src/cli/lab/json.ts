@@ -7,6 +7,12 @@ const mark = z.strictObject({
   of: z.int().nonnegative(),
   /** Reasons for lost points, starting with the wrong decision. */
   why: z.array(z.string()),
+  /** The reasons to read first: the wrong decision and its worst result. */
+  summary: z.array(z.string()).optional(),
+  /** The wrong call, with a line for each argument. */
+  call: z.string().optional(),
+  /** Points that count only once the submission beats the starter. */
+  withheld: z.int().nonnegative().optional(),
   /** Scenario with the student's code in which the failure occurs; null if there is none. */
   scenario: z.string().nullable(),
   /** Link that opens this scenario in the web UI; null if there is none. */

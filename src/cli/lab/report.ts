@@ -1,66 +1,19 @@
-/** Formats grades as text, as CSV, and as JUnit test results. */
+/** Formats a class's grades as text, as CSV, and as JUnit test results. */
 import { pluralize } from '../../base/english.ts';
 import { compareText, escapeControlChars } from '../../base/text.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
-import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import type { AssignedBug } from './assign-bugs.ts';
 import type { GradeJson, GradingReportJson } from './json.ts';
 import { displayName } from './student-names.ts';
 import { shellQuote } from '../io/run-options.ts';
-import type { Terminal } from '../io/terminal.ts';
 import { formatCsvRows } from '../../base/csv.ts';
-import { withoutRepeatedErrors } from '../../lab/grade.ts';
 
 const NO_PROOF = "This doesn't prove copying.";
-const INDENT = ' '.repeat(11);
 
-/** Formats one student's grade. `files` has the file of the failed run for each graded item, or null. */
-export function formatGrade(grade: GradeJson, files: readonly (string | null)[], isClass: boolean, terminal: Terminal): string {
-  const { colors } = terminal;
-  const { lab, marks } = grade;
-  const line = ({ title, points: got, of: most, why, output = [], story = '', rerun }: GradeJson['marks'][number], i: number): string => {
-    const file = files[i] ?? null;
-    const more = [
-      // In lab 7, a traceback or compiler output follows the first two lines. It's shown whole.
-      ...(lab === LOG_LAB.id ? why : firstReasons(why)),
-      ...(output.length === 0 ? [] : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
-      ...(rerun === undefined ? [] : [`For every event, add --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
-      ...(file === null ? [] : [howToViewRun(lab, file)]),
-    ].map((text) => `${INDENT}${escapeControlChars(text)}\n`);
-    const score = `${got}/${most}`.padStart(7);
-    return `  ${got === most ? score : colors.red(score)}  ${escapeControlChars(title)}\n${more.join('')}${story === '' ? '' : `\n${escapeControlChars(story, '\n').replace(/^/gm, '  ')}\n\n`}`;
-  };
-  const advice = files.some((file) => file !== null)
-    ? 'To step through a failing run, start `npx zablab page`, open the address that it prints, and drop the file on the page.'
-    : 'To step through the failing runs, save them by adding --out runs';
-  const shown = linkOf(marks) === '' ? '' : `\n  ${advice}\n`;
-  return `${formatPoints(grade, isClass, terminal)}${withoutRepeatedErrors(marks).map(line).join('')}${shown}\n`;
-}
+export const quotePath = (path: string): string => shellQuote(path.startsWith('-') ? `./${path}` : path);
 
-export function formatPoints({ student, lab, points, of }: GradeJson, isClass: boolean, { colors }: Terminal): string {
-  return `${colors.bold(`${isClass ? `${escapeControlChars(student)}, ` : ''}${lab}: ${points} of ${of}`)}\n`;
-}
-
-function howToViewRun(lab: string, file: string): string {
-  if (file.endsWith('.svg')) return `Space-time diagram: ${file}`;
-  return `zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${quotePath(file)}`;
-}
-
-const quotePath = (path: string): string => shellQuote(path.startsWith('-') ? `./${path}` : path);
-
-export function formatUngradedSubmission(ungraded: GradingReportJson['notJudged'][number], { colors }: Terminal): string {
-  return `${colors.bold(`${ungraded.lab}: not graded`)}\n${INDENT}${escapeControlChars(ungraded.why)}\n\n`;
-}
-
-const REASONS_MAX = 4;
-
-/** Shows only the first reasons: later lines of a script usually fail as a consequence. */
-function firstReasons(why: readonly string[]): string[] {
-  return why.length <= REASONS_MAX + 1 ? [...why] : [...why.slice(0, REASONS_MAX), `and ${why.length - REASONS_MAX} more`];
-}
-
-function linkOf(marks: GradeJson['marks']): string {
+export function linkOf(marks: GradeJson['marks']): string {
   return marks.find(({ link, points, of }) => link !== null && points < of)?.link ?? '';
 }
 

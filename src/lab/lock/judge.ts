@@ -26,6 +26,8 @@ interface Flaw {
   readonly isUnsafe: boolean;
   readonly cause: string;
   readonly event: number;
+  /** The call that `cause` is about, if it didn't end at that event. */
+  readonly call?: LockCall;
 }
 
 interface JudgedRun extends PlayedRun {
@@ -45,10 +47,14 @@ export function findLockFailure(submission: Submission, text: string, file: stri
   );
   // A lock that never lets anybody in would otherwise earn points for being safe.
   const isUseless = run.scenario.lines.every(isFaultFree);
+  // A public scenario's item already has its name.
+  const seen = file.startsWith('public-') ? [flaw.cause] : [flaw.cause, LOCK_TEXT.circumstances(run.scenario.document.name, lost)];
+  const call = flaw.call ?? calls.find(({ end }) => end?.event === flaw.event);
   return {
     decision: null,
-    // A public scenario's item already has its name.
-    seen: file.startsWith('public-') ? [flaw.cause] : [flaw.cause, LOCK_TEXT.circumstances(run.scenario.document.name, lost)],
+    call: call === undefined ? null : { name: call.name, args: listArguments(call, calls) },
+    worst: seen,
+    seen,
     promises: [],
     scenario: embedStudentCode(text, file, lab, source),
     event: flaw.event,
@@ -56,6 +62,15 @@ export function findLockFailure(submission: Submission, text: string, file: stri
     share: flaw.isUnsafe || isUseless ? 0 : SHARE_IF_STUCK,
     error: error?.message ?? null,
   };
+}
+
+/** What the student's function was passed. Of its client, only `acquire`'s name matters. */
+function listArguments({ id, client, command }: LockCall, calls: readonly LockCall[]): unknown[] {
+  if (command.op === 'lock') return [tagOf(client, id), command.path];
+
+  const earlier = calls.filter((each) => each.client === client && each.id < id && each.command.path === command.path);
+  const own = earlier.findLast(({ name, end }) => name === 'acquire' && end?.error === 'OK')?.end?.path;
+  return command.op === 'guarded-set' ? [own, command.target, utf8OfBytes(command.data)] : [own];
 }
 
 export function passesWithRecipe(lab: CodeLab, text: string): boolean {
@@ -105,11 +120,12 @@ function findWriteFlaws({ client, command, replies, end }: LockCall, ensemble: E
 }
 
 /** I-MUTEX doesn't count a holder whose znode is gone, even if another client deleted it. */
-function findForeignDeletes({ client, name, replies }: LockCall, calls: readonly LockCall[]): Flaw[] {
+function findForeignDeletes(call: LockCall, calls: readonly LockCall[]): Flaw[] {
+  const { client, name, replies } = call;
   return replies.flatMap(({ operation, error, event }) =>
     (error === 'OK' ? changedPaths(operation, 'delete') : []).flatMap((path) => {
       const owner = findCreator(path, calls)?.client ?? client;
-      return owner === client ? [] : { isUnsafe: true, cause: LOCK_TEXT.deletedOther(client, name, path, owner), event };
+      return owner === client ? [] : { isUnsafe: true, cause: LOCK_TEXT.deletedOther(client, name, path, owner), event, call };
     }),
   );
 }
@@ -142,7 +158,7 @@ function explainFailedLine(
     return { isUnsafe: true, cause: LOCK_TEXT.succeededWithoutLock(client, name) };
   }
   const stuck = calls.find(({ client, end }) => end === null && client === awaitedClient(line));
-  return stuck === undefined ? null : { isUnsafe: false, cause: describeStuckCall(stuck, calls, ensemble) };
+  return stuck === undefined ? null : { isUnsafe: false, cause: describeStuckCall(stuck, calls, ensemble), call: stuck };
 }
 
 function awaitedClient(line: ScriptLine | undefined): string | null {

@@ -119,24 +119,39 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
     return run('look', name) as AsyncCallState;
   };
   const remembered = rememberAnswers(printed);
-  const calls: (readonly [name: string, args: string])[] = [];
-  const call = (name: string, args: string): unknown => {
-    if (calls.length < PROBED_CALLS_MAX) calls.push([name, args]);
-    return run('call', name, args);
-  };
   return {
     file,
     exports: exportedNames(context, code),
     read: (name) => run('read', name),
     output: () => printed.lines,
-    call: (name, args) => remembered(`${name}${JSON.stringify(args)}`, () => call(name, JSON.stringify(args))),
-    findUnknownFields: () => calls.flatMap(([name, args]) => run('probe', name, args) as UnknownField[]),
+    ...trackCalls(run, remembered),
     drive: (name, args, received) => remembered(`${name}${JSON.stringify([args, received])}`, () => drive(name, args, received)),
     close: () => {
       for (const handle of [own, code]) handle.dispose();
       context.dispose();
       runtime.dispose();
     },
+  };
+}
+
+/** Calls exported functions, and keeps the arguments as JSON, because servers later modify the lists that they passed. */
+function trackCalls(
+  run: (how: string, name: string, args: string) => unknown,
+  remembered: ReturnType<typeof rememberAnswers>,
+): Pick<SandboxedCode, 'call' | 'lastCall' | 'findUnknownFields'> {
+  const probed: { name: string; json: string }[] = [];
+  let last: (typeof probed)[number] | null = null;
+  return {
+    call: (name, args) => {
+      const json = JSON.stringify(args);
+      last = { name, json };
+      return remembered(`${name}${json}`, () => {
+        if (probed.length < PROBED_CALLS_MAX) probed.push({ name, json });
+        return run('call', name, json);
+      });
+    },
+    lastCall: () => last && { name: last.name, args: JSON.parse(last.json) as unknown[] },
+    findUnknownFields: () => probed.flatMap(({ name, json }) => run('probe', name, json) as UnknownField[]),
   };
 }
 

@@ -7,11 +7,12 @@ const START: Lines = [{ until: 'all serving' }, ...write(8), { pick: 'leader', a
 /** `behind` and `ahead` have to elect `ahead` by themselves. Then the third server returns. */
 const ELECT: Lines = [{ kill: 'all' }, ...startAndServe('behind, ahead'), ...write(1), { start: 'all' }];
 const NEXT_EPOCH: Lines = [{ kill: 'all' }, ...startAndServe('all')];
+const MISSED_EPOCH: Lines = [{ kill: 'all' }, ...startAndServe('old, ahead'), ...write(1), ...ELECT];
 
 const HISTORIES: Readonly<Record<string, Lines>> = {
   'has missed a write': [{ kill: 'behind' }, ...write(1), ...ELECT],
   'has missed an election': [{ kill: 'all' }, ...startAndServe('old, ahead'), ...ELECT],
-  'has missed an election and its writes': [{ kill: 'all' }, ...startAndServe('old, ahead'), ...write(1), ...ELECT],
+  'has missed an election and its writes': MISSED_EPOCH,
 };
 
 function pickFollowers(lower: string, higher: string): Lines {
@@ -96,3 +97,11 @@ export const VOTE_SITUATIONS: readonly HiddenRunSetting[] = [
     return [bareMajority(servers, names.slice(0, majority)), bareMajority(servers, names.slice(-majority)), leaderInMinority(servers)];
   }),
 ];
+
+export const TENTH_EPOCH: HiddenRunSetting = situation('A server has missed the tenth epoch', [
+  { until: 'all serving' },
+  { repeat: 8, do: NEXT_EPOCH },
+  ...START,
+  ...pickFollowers('behind', 'ahead'),
+  ...MISSED_EPOCH,
+]);

@@ -1,0 +1,93 @@
+/** Formats one student's grade for the terminal: the points, the one thing to fix, and a list of all tests. */
+import { escapeControlChars } from '../../base/text.ts';
+import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
+import { indexOfFirstMistake, isPassed, mainReasons } from '../../lab/first-mistake.ts';
+import { withoutRepeatedErrors } from '../../lab/grade.ts';
+import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
+import { LAB_TEXT } from '../../text/labs.ts';
+import type { Terminal } from '../io/terminal.ts';
+import type { GradeJson, GradingReportJson } from './json.ts';
+import { linkOf, quotePath } from './report.ts';
+
+type Item = GradeJson['marks'][number];
+
+interface ReportStyle {
+  readonly isClass: boolean;
+  readonly isDetailed: boolean;
+}
+
+const INDENT = ' '.repeat(11);
+
+/** `files` has the file of the failed run for each graded item, or null. */
+export function formatGrade(grade: GradeJson, files: readonly (string | null)[], style: ReportStyle, terminal: Terminal): string {
+  const { lab, marks } = grade;
+  const first = indexOfFirstMistake(marks);
+  const items = withoutRepeatedErrors(marks);
+  const views = files.map((file) => (file === null ? [] : [howToViewRun(lab, file)]));
+  // Lab 7's details are whole runs, so its few reasons are never folded.
+  const isFolded = !style.isDetailed && lab !== LOG_LAB.id;
+
+  const list = items.map((item, i) => {
+    const score = formatScore(item, terminal);
+    if (i === first) return score;
+    if (!isFolded) return score + formatFeedback(item, item.why, views[i], INDENT);
+    // An instructor needs a reason for each deduction.
+    return style.isClass && !isPassed(item) ? score + indentLines(item.why.slice(0, 1), INDENT) : score;
+  });
+
+  const mistake = items[first];
+  const points = formatPoints(grade, style.isClass, terminal);
+  if (mistake === undefined) return `${points}${list.join('')}\n`;
+
+  const heading = `  ${terminal.colors.bold(LAB_TEXT.fixFirst)} (${escapeControlChars(mistake.title)}):\n`;
+  const feedback = formatFeedback(mistake, isFolded ? mainReasons(mistake) : mistake.why, views[first], '    ');
+  const isMore = isFolded && marks.flatMap(({ why }) => why).length > mainReasons(mistake).length;
+  const sections = [points + heading + feedback, list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];
+  return sections.flatMap((section) => (section === '' ? [] : `${section.trimEnd()}\n\n`)).join('');
+}
+
+function formatScore(item: Item, { colors }: Terminal): string {
+  const score = `${item.points}/${item.of}`.padStart(7);
+  const note = isPassed(item) && item.points < item.of ? ' ✓' : '';
+  return `  ${isPassed(item) ? score : colors.red(score)}  ${escapeControlChars(item.title)}${note}\n`;
+}
+
+function formatFeedback(item: Item, reasons: readonly string[], view: readonly string[] | undefined, indent: string): string {
+  const { call, output = [], story = '', rerun } = item;
+  const lines = [
+    ...reasons,
+    ...(call?.split('\n') ?? []),
+    ...(output.length === 0 ? [] : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
+    ...(rerun === undefined ? [] : [`For every event, add --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
+    ...(view ?? []),
+  ];
+  return indentLines(lines, indent) + (story === '' ? '' : `\n${indentLines(story.split('\n'), '  ')}\n`);
+}
+
+function listAdvice(marks: GradeJson['marks'], files: readonly (string | null)[], isMore: boolean): string[] {
+  const howToStep = files.some((file) => file !== null)
+    ? 'To step through a failing run, start `npx zablab page`, open the address that it prints, and drop the file on the page.'
+    : 'To step through the failing runs, save them by adding --out runs';
+  return [
+    ...(marks.some(({ withheld }) => withheld !== undefined) ? [LAB_TEXT.withheld] : []),
+    ...(isMore ? ['For every failure in full, add --level detail'] : []),
+    ...(linkOf(marks) === '' ? [] : [howToStep]),
+  ];
+}
+
+function indentLines(lines: readonly string[], indent: string): string {
+  return lines.map((line) => `${indent}${escapeControlChars(line)}\n`).join('');
+}
+
+export function formatPoints({ student, lab, points, of }: GradeJson, isClass: boolean, { colors }: Terminal): string {
+  return `${colors.bold(`${isClass ? `${escapeControlChars(student)}, ` : ''}${lab}: ${points} of ${of}`)}\n`;
+}
+
+function howToViewRun(lab: string, file: string): string {
+  if (file.endsWith('.svg')) return `Space-time diagram: ${file}`;
+  return `zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${quotePath(file)}`;
+}
+
+export function formatUngradedSubmission(ungraded: GradingReportJson['notJudged'][number], { colors }: Terminal): string {
+  return `${colors.bold(`${ungraded.lab}: not graded`)}\n${INDENT}${escapeControlChars(ungraded.why)}\n\n`;
+}
