@@ -5,7 +5,7 @@ import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
 import { DEFAULT_STRATEGY, makeHuntPlan } from '../../src/search/strategies/strategy.ts';
-import { CLIENT_RESULTS } from './client-results.ts';
+import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import { mutantSwitch } from './switch.ts';
 import type { MutantRunResult, MutantTask } from './trial.ts';
 

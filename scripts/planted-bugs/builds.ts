@@ -83,7 +83,8 @@ function editing({ root, sources }: Checkout, edits: readonly Edit[]): Plugin {
     name: 'zablab-planted-bug',
     enforce: 'pre',
     resolveId: {
-      filter: { id: /^\.\.\/\.\.\/src\// },
+      // An older checkout has no run hash.
+      filter: { id: { include: /^\.\.\/\.\.\/src\//, exclude: /\/run-hash\.ts$/ } },
       handler: (id, importer = '') => normalizePath(join(root, relative(ROOT, resolve(dirname(importer), id)))),
     },
     transform: {

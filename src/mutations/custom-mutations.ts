@@ -5,6 +5,7 @@
 import { hashString } from '../base/hash.ts';
 import { closestMatch } from '../base/text.ts';
 import type { DecisionTable, DecisionEdit, Mutation } from './mutation.ts';
+import type { DecisionPoint } from './observe-decisions.ts';
 
 /** A mutation as its author defines it. */
 export interface CustomMutation {
@@ -98,7 +99,16 @@ export function customMutationRules(name: string): string[] {
 }
 
 export function editedRules(edits: readonly DecisionEdit[]): string[] {
-  return [...new Set(edits.map((edit) => ('set' in edit ? edit.set : edit.plan)))];
+  return editedPoints(edits).map(({ name }) => name);
+}
+
+/** Returns each point once. */
+export function editedPoints(edits: readonly DecisionEdit[]): DecisionPoint[] {
+  return edits.map(pointOf).filter(({ name }, i, all) => all.findIndex((each) => each.name === name) === i);
+}
+
+function pointOf(edit: DecisionEdit): DecisionPoint {
+  return 'set' in edit ? { layer: edit.layer, name: edit.set } : { layer: 'zab', name: edit.plan };
 }
 
 /** Whether a name refers to a user's own mutation. */
@@ -107,7 +117,7 @@ export function isCustomMutation(name: string): boolean {
 }
 
 function describeInvalidEdit(edit: DecisionEdit, table: DecisionTable): string | null {
-  const [layer, name] = 'set' in edit ? [edit.layer, edit.set] : (['zab', edit.plan] as const);
+  const { layer, name } = pointOf(edit);
   const points = new Map<string, unknown>(Object.entries(table[layer]));
   const point = points.get(name);
   if (point === undefined) {

@@ -25,7 +25,7 @@ const MODEL_THROUGH_0_6 = { spec: { client: { replacesLostSession: false } } } s
 const MODEL_THROUGH_0_4: RunOptions = {
   skipsShutdownWait: true,
   spec: { client: { ...MODEL_THROUGH_0_6.spec.client, packetBytesMax: Infinity, keepsRateAfterFailure: false } },
-  restoreDecisions: (table) => ({
+  adaptDecisions: (table) => ({
     ...table,
     zab: { ...table.zab, leaderResolvesOwnName: true },
     server: { ...table.server, readOnlyHidesUncommitted: false },

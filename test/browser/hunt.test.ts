@@ -49,6 +49,20 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
   });
 
+  test('a change that no run consults is inconclusive, and one click hunts it from a scenario that does', async () => {
+    const page = await open('#hunt');
+    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const exitsWhenNotTruncated = false;');
+    await page.getByText('Advanced', { exact: true }).click();
+    await page.getByLabel('Last seed').fill('2');
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByRole('heading', { name: /^Inconclusive/ }).waitFor();
+    await page.getByText('The rule exitsWhenNotTruncated was consulted in none of 2 runs.').waitFor();
+    await page.getByRole('button', { name: 'Hunt from bugs/zookeeper-3701' }).click();
+    await page.getByText(/in the scenario bugs\/zookeeper-3701/).waitFor();
+    await page.locator('.hunt-results > li').waitFor();
+  });
+
   test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {
     const page = await open('#zab');
     await page.getByRole('link', { name: 'Change a rule yourself' }).click();

@@ -14,6 +14,7 @@ import { historicBugFilm, homeOpening, parsedScenario } from './home.ts';
 import { lessonCards } from './lesson-cards.ts';
 import { outagePlot, sequenceDiagram } from './pictures.ts';
 import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
+import { scenariosByRule } from './rule-scenarios.ts';
 import { rulesJson, rulesPage } from './rules.ts';
 import { verbsText } from './verb-reference.ts';
 import { bugsByCondition } from './zab-bugs.ts';
@@ -49,6 +50,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
 /** These take many runs, so the slow tier checks them. */
 export const SLOW_FILES: Readonly<Record<string, Generator>> = {
   'web/pages/learn/cards.generated.json': lessonCards,
+  'src/search/effect/rule-scenarios.generated.json': json(scenariosByRule),
   'web/pages/zab/bugs.generated.json': json(bugsByCondition),
   ...Object.fromEntries(EXPERIMENT_NAMES.map((name) => [resultsPath(name), () => experimentResults(name)])),
   'docs/images/outage.svg': marked(outagePlot),

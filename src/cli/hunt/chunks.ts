@@ -1,6 +1,5 @@
 /** Distributes a hunt's chunks (ranges of seeds) to worker threads or a queue, and collects their reports. */
 import { setTimeout as pause } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
 import { formatCount } from '../../base/english.ts';
 import type { ChunkReport, ChunkTask } from '../../search/hunt/chunk.ts';
 import {
@@ -19,17 +18,11 @@ import { isHeapFullError } from '../../simulation/run-guard.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import { runHuntChunk, type HuntTask } from '../workers/hunt-chunk.ts';
-import { customMutationFiles } from '../workers/custom-mutations.ts';
 import { openThreadPool, openWorkerPool } from '../workers/pool.ts';
+import { HAS_WORKER_SCRIPT, startHuntWorker } from '../workers/start-hunt-worker.ts';
+import type { OtherCheckout } from './against.ts';
 
 export type HuntRunner = TaskRunner<HuntTask, ChunkReport>;
-
-/** Only the bundle has the threads' script. */
-export const HAS_WORKER_SCRIPT = import.meta.url.endsWith('.js');
-
-export function startHuntWorker(): Worker {
-  return new Worker(new URL('./hunt-worker.js', import.meta.url), { workerData: customMutationFiles() });
-}
 
 /** Opens the workers of a hunt. Throws InputError if the queue's Redis server does not answer. */
 export async function openHuntRunner({ queue, jobs }: HuntOptions, terminal: Terminal): Promise<HuntRunner> {
@@ -69,6 +62,7 @@ export interface HuntContext {
   /** Text of the scenario that contains the code of its mutations; null if there is none. */
   readonly code: string | null;
   readonly runner: HuntRunner;
+  readonly otherCheckout: OtherCheckout | null;
   readonly save: () => void;
 }
 
@@ -76,7 +70,7 @@ export interface HuntContext {
  * Runs chunks on all workers until the seeds or the time budget are used up, the hunt has found its counterexample, or Ctrl-C is pressed.
  * Returns true for Ctrl-C.
  */
-export async function runChunks({ hunt, options, code, runner, save }: HuntContext, terminal: Terminal): Promise<boolean> {
+export async function runChunks({ hunt, options, code, runner, otherCheckout, save }: HuntContext, terminal: Terminal): Promise<boolean> {
   const start = performance.now();
   const before = hunt.wallMs;
   const wallMs = (): number => before + performance.now() - start;
@@ -89,6 +83,7 @@ export async function runChunks({ hunt, options, code, runner, save }: HuntConte
     let report: ChunkReport | null;
     try {
       report = await runner.run(sent);
+      if (report !== null && otherCheckout !== null) report = await otherCheckout.compare(sent, report);
     } catch (error) {
       // With results to report, the seeds are listed as not run instead.
       if (isHeapFullError(error) && countResults(hunt) === 0) {
@@ -111,7 +106,7 @@ export async function runChunks({ hunt, options, code, runner, save }: HuntConte
     while (busy.size < runner.places()) {
       const task = nextChunkTask(hunt);
       if (task === null) break;
-      const sent = { ...task, code };
+      const sent = { ...task, code, wantsHashes: otherCheckout !== null };
       busy.set(task, { sent, running: runOne(task, sent).finally(() => busy.delete(task)) });
     }
     if (busy.size === 0) break;

@@ -23,6 +23,7 @@ import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { HuntRequest } from './request.ts';
 import { sweepCommand } from './sweep.ts';
+import { openOtherCheckout, type OtherCheckout } from './against.ts';
 
 /** Through 0.7.0, a printed command named no strategy, and meant this one. */
 const FORMER_DEFAULT_STRATEGY = 'full';
@@ -130,16 +131,23 @@ async function runWholeHunt(
       { file: '--shard', line: 0, column: 0 },
       `this shard gets no seeds, because they are handed out in batches of ${SEEDS_PER_CHUNK}. Widen --seeds or use fewer shards.`,
     );
+  const openedAt = performance.now();
+  const earlierMs = folder?.earlier?.wallMsTotal ?? folder?.earlier?.wallMs ?? 0;
   const runner = await openHuntRunner(options, terminal);
   const save = (json: HuntJson): InputError | null => {
     const unwritten = writeHunt(folder, json);
     if (unwritten === null) runner.forget();
     return unwritten;
   };
+  let otherCheckout: OtherCheckout | null = null;
   try {
-    const work = { hunt, options, code, runner, save: () => void save(jsonOf(false)) };
+    if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options, code);
+    const work = { hunt, options, code, runner, otherCheckout, save: () => void save(jsonOf(false)) };
     const canary = await runCanary(work, terminal);
-    const jsonOf = (isOver: boolean): HuntJson => buildHuntJson(hunt, canary, options.seeds, isOver);
+    const jsonOf = (isOver: boolean): HuntJson => ({
+      ...buildHuntJson(hunt, canary, options.seeds, isOver),
+      wallMsTotal: Math.round(earlierMs + performance.now() - openedAt),
+    });
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
     const startMs = Date.now();
     let isInterrupted = await runChunks(work, terminal);
@@ -153,7 +161,7 @@ async function runWholeHunt(
     const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
     return { json, isInterrupted, unwritten: save(json) };
   } finally {
-    await runner.close();
+    await Promise.all([runner.close(), otherCheckout?.close()]);
   }
 }
 

@@ -56,6 +56,13 @@ const found = z.strictObject({
   includesCode: z.boolean().optional(),
 });
 
+const traceComparison = z.strictObject({ runs: count, differed: count, firstSeed: count.nullable() });
+const ruleCount = z.strictObject({ rule: z.string(), consulted: count, answeredDifferently: count.nullable() });
+const bugEffect = z.strictObject({ bug: z.string(), runs: count, rules: z.array(ruleCount).readonly(), reruns: traceComparison });
+
+/** How many runs the user's bugs or edit affected (search/effect/effect.ts). */
+const effectCounts = { effects: z.array(bugEffect).readonly().optional(), against: traceComparison.optional() };
+
 /** A finished range of seeds, with the mutations that were switched off. Reports are merged chunk by chunk. */
 const chunk = z.strictObject({
   first: count,
@@ -71,6 +78,7 @@ const chunk = z.strictObject({
   exercised: tally,
   unknown: tally,
   rareStates: tally.default({}),
+  ...effectCounts,
   /** In a hunt of programs, the assertions that no run of this chunk reached, and the warnings. */
   programs: z
     .strictObject({
@@ -103,7 +111,11 @@ export const huntJson = z.strictObject({
   found: z.array(found),
   runs: count,
   events: count,
+  /** Time of the search alone. */
   wallMs: z.number().nonnegative(),
+  /** The whole time, including the search for harm and minimizing. */
+  wallMsTotal: z.number().nonnegative().optional(),
+  ...effectCounts,
   /** Number of runs that were stopped because they grew too long. */
   undecided: count,
   /** Number of distinct abstract states reached. */
@@ -155,6 +167,10 @@ export const huntJson = z.strictObject({
     .optional(),
   /** Known bugs of the preset that no counterexample needs. Only in the output of --json, and not for `fixed`. */
   missed: names.optional(),
+  /** Bugs that showed no effect, each with a built-in scenario to hunt from, if one is known. Only in the output of --json. */
+  untested: z
+    .array(z.strictObject({ bug: z.string(), suggestion: z.strictObject({ scenario: z.string(), rule: z.string() }).nullable() }))
+    .optional(),
 });
 
 export type HuntJson = z.output<typeof huntJson>;

@@ -13,6 +13,7 @@ import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts'
 import { flagName } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { hashString } from '../../base/hash.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
 
 /** Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError if the hunts do not match. */
 export function mergeHunts(folders: readonly string[], flags: HuntFlags, terminal: Terminal): ExitCode {
@@ -80,7 +81,7 @@ export function describeHuntSettings({ version, preset, mutations, strategy, pro
   return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }
 
-function mergeReports(head: HuntJson, hunts: readonly HuntJson[]): HuntJson {
+function mergeReports({ effects: _effects, against: _against, ...head }: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const chunks = sortChunksBySeed(selectDisjointChunks(hunts.flatMap((hunt) => hunt.chunks)));
   const found = new Map<string, HuntJson['found'][number]>();
   for (const each of hunts.flatMap((hunt) => hunt.found))
@@ -89,6 +90,7 @@ function mergeReports(head: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const situations = new Set(hunts.flatMap((hunt) => hunt.situations ?? []));
   const sum = (what: 'runs' | 'events' | 'wallMs' | 'undecided'): number => chunks.reduce((total, chunk) => total + chunk[what], 0);
   const seeds = combinedSeedRange(hunts);
+  const besidesSearchMs = hunts.reduce((total, { wallMs, wallMsTotal = wallMs }) => total + Math.max(0, wallMsTotal - wallMs), 0);
   return {
     ...head,
     checksSpecification: hunts.every(({ checksSpecification }) => checksSpecification),
@@ -99,9 +101,11 @@ function mergeReports(head: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     runs: sum('runs'),
     events: sum('events'),
     wallMs: sum('wallMs'),
+    wallMsTotal: sum('wallMs') + besidesSearchMs,
     undecided: sum('undecided'),
     coverage: states.size,
     ...sumOfTallies(chunks),
+    ...sumEffectCounts(chunks),
     canary: hunts.find(({ canary }) => !canary.found)?.canary ?? head.canary,
     complete: hunts.every(({ complete }) => complete) && (seeds === null || found.size > 0 || sum('runs') === seeds.last - seeds.first + 1),
     notRun: hunts.flatMap(({ notRun }) => notRun),

@@ -13,12 +13,13 @@ import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { openThreadPool } from '../workers/pool.ts';
 import { attempt, refineUntil, type RefineOrder, type RefineTask } from '../workers/refine-task.ts';
-import { HAS_WORKER_SCRIPT, INTERRUPT_POLL_MS, startHuntWorker, type HuntContext } from './chunks.ts';
+import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
 import { violationLabels } from '../../explain/steps/headlines.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { shortTimeText } from '../../text/time.ts';
+import { HAS_WORKER_SCRIPT, startHuntWorker } from '../workers/start-hunt-worker.ts';
 
 /** Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change which bugs it needs. */
 export function planRefinements({ hunt, options }: HuntContext, startMs: number): RefineOrder[] {

@@ -26,6 +26,9 @@ import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } 
 import { nextSeedLines, testedLines } from './scope.ts';
 import { describeFindings, mergeFindings } from '../../search/hunt/program-findings.ts';
 import { tenthsText } from '../../text/time.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
+import { describeEffects, describeMissingEffect } from '../../search/effect/effect-text.ts';
+import { untestedChangeLines, withUntestedBugs } from './untested.ts';
 
 /**
  * Returns the report. `isOver` is false if Ctrl-C or the time budget ended the hunt before its last requested seed. `seeds` is null if none were
@@ -55,6 +58,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     undecided,
     coverage: coverage.size,
     ...talliesJsonOf(hunt.totals),
+    ...sumEffectCounts([hunt.totals]),
     firstSync: firstSync === null ? null : { ...firstSync, wallMs: Math.round(hunt.firstSyncMs ?? 0) },
     canary,
     complete: isOver,
@@ -81,6 +85,7 @@ function chunkJsonOf({ settings, first, last, wallMs, totals }: FinishedChunk): 
     wallMs: Math.round(wallMs),
     undecided,
     ...talliesJsonOf(totals),
+    ...sumEffectCounts([totals]),
     ...(totals.programs && { programs: totals.programs }),
   };
 }
@@ -107,7 +112,7 @@ function talliesJsonOf(totals: Record<keyof HuntTalliesJson, ReadonlyMap<string,
 /** Prints the counterexamples. If the hunt may have missed some, it says why on stderr. */
 export function reportHunt(json: HuntJson, flags: HuntRequest, terminal: Terminal): ExitCode {
   const doubts = reliabilityWarnings(json);
-  const { states: _, ...shown } = withCoverageSummary(json);
+  const { states: _, ...shown } = withUntestedBugs(withCoverageSummary(json));
   const notice = singleSeedNotice(flags);
   if (notice !== null) (flags.json === true ? terminal.err : terminal.out)(`${notice}\n`);
   printResult(terminal, flags, {
@@ -199,6 +204,8 @@ function emptyResultText(json: HuntJson, { colors }: Terminal): string {
   if (json.runs === 0) return colors.yellow('Inconclusive: no run finished.');
   if (!hasServed(json))
     return colors.yellow('Inconclusive: the ensemble never served clients in any run. Check that its servers can start and form a quorum.');
+  const missingEffect = describeMissingEffect(json);
+  if (missingEffect !== null) return colors.yellow(`${escapeControlChars(missingEffect)}.`);
   return reliabilityWarnings(json).length > 0
     ? colors.yellow('Inconclusive: no violations were found, but see the warnings below.')
     : colors.green('No violations found.');
@@ -211,6 +218,10 @@ function programLines({ chunks, found, aborted }: HuntJson): string[] {
   return describeFindings(mergeFindings(findings), isClean).map((line) => escapeControlChars(line));
 }
 
+function effectLines(json: HuntJson, { columns }: Terminal): string[] {
+  return describeEffects(json, json.runs).map((text) => hangingIndent(escapeControlChars(text), columns));
+}
+
 function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal): string {
   const { found, aborted } = json;
   const lines = [
@@ -219,13 +230,15 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
     ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),
+    ...(found.length === 0 ? effectLines(json, terminal) : []),
     ...programLines(json),
     ...(json.complete ? [] : [terminal.colors.yellow(partialResultsText(json))]),
   ];
   return `${lines.join('\n')}\n`;
 }
 
-function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, columns }: Terminal): string {
+function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Terminal): string {
+  const { colors, columns } = terminal;
   const { preset, mutations, strategy, found } = json;
   const violated = PROPERTY_IDS.filter((id) => found.some(({ property }) => property === id));
   const details = [
@@ -236,13 +249,16 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, { colors, column
   const starts = json.rareStates[DISTURBED_START];
   const extra = starts === undefined ? '' : ` (and ${formatCount(starts)} more with faults during the first start)`;
   const lines = [
-    ...(found.length === 0 ? [] : ['']),
-    colors.dim(`${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${tenthsText(json.wallMs * 1000)}`),
+    ...(found.length === 0 ? [] : ['', ...effectLines(json, terminal)]),
+    colors.dim(
+      `${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
+    ),
     ...[...nextSeedLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
     ...missedBugLines(json, request),
+    ...(hasServed(json) ? untestedChangeLines(json, request) : []),
     ...nextHuntLines(json, request),
   ];
   return `${lines.join('\n')}\n`;
@@ -259,11 +275,13 @@ function scriptGapLines({ strategy, script }: HuntJson, { suggestsSweep }: HuntR
 }
 
 /** Names a hunt that can find what this one can't. */
-function nextHuntLines({ preset, mutations, strategy, found, aborted }: HuntJson, request: HuntRequest): string[] {
+function nextHuntLines({ preset, mutations, strategy, found, aborted, against }: HuntJson, request: HuntRequest): string[] {
   if (request.merge !== undefined || (strategy === APPLICATION_STRATEGY && found.length > 0)) return [];
   if (request.suggestsSweep === true) return ['To test the script and its expectations:', `  ${huntCommandText(request)} --sweep`];
   if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) return [];
+  if (against !== undefined) return [];
   return [
+    'If you edited the source, add `--against` with an unedited checkout to count the runs that your edit changed.',
     'The simulated servers have no known bugs by default. To find a real one:',
     `  zablab hunt --bug ZOOKEEPER-4643 ${unusedOutFlag()}`,
   ];

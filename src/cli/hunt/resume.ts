@@ -5,6 +5,7 @@ import { SEEDS_PER_CHUNK, excludeFoundBug, type HuntCounterexample, type Hunt } 
 import { InputError } from '../../scenario/input-error.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import { describeHuntSettings, haveSameSettings } from './merge.ts';
+import { sumEffectCounts } from '../../search/effect/effect.ts';
 
 /** Restores `earlier` into `hunt`. `requested` is the report of the new hunt before its first run. Throws InputError if the settings differ. */
 export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): void {
@@ -39,6 +40,7 @@ function restoreChunk(hunt: Hunt, { first, last, without, wallMs, runs, events, 
     exercised: new Map(Object.entries(tallies.exercised)),
     unknown: new Map(Object.entries(tallies.unknown)),
     programs: tallies.programs,
+    ...sumEffectCounts([tallies]),
     rareStates: new Map(Object.entries(tallies.rareStates)),
   };
   addTotals(hunt.totals, totals);

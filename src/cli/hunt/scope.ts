@@ -7,13 +7,19 @@ import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import type { HuntJson } from './json.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
+import { describeMissingEffect } from '../../search/effect/effect-text.ts';
 
 const NEXT_SEEDS_MIN = 1000;
 
 /** Names what was tested, unless the counterexamples already do. */
-export function testedLines({ preset, mutations, found, aborted, runs, given, script }: HuntJson): string[] {
+export function testedLines(json: HuntJson): string[] {
+  const { preset, mutations, found, aborted, runs, given, script, untested = [] } = json;
   const isClean = found.length + aborted.length === 0;
-  const unnamed = mutations.filter((id) => (isClean || isCustomMutation(id)) && !found.some((each) => each.mutations.includes(id)));
+  if (isClean && describeMissingEffect(json) !== null) return [];
+
+  const unnamed = mutations
+    .filter((id) => !untested.some(({ bug }) => bug === id))
+    .filter((id) => (isClean || isCustomMutation(id)) && !found.some((each) => each.mutations.includes(id)));
   // Without a bug or a scenario, a hunt tests the source, which the user may have edited.
   const isBare = mutations.length === 0 && given === null && script === undefined;
   const servers = preset === 'fixed' ? (isBare ? ["this build's servers"] : []) : [`ZooKeeper ${preset}`];

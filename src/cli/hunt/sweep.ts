@@ -26,7 +26,7 @@ import type { HuntRequest } from './request.ts';
 import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
-const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'strategy', 'shard', 'queue', 'resume', 'coverage'] as const;
+const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'strategy', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
 const SEEDS_MAX = 100_000;
 
 export async function sweepCommand(request: HuntRequest, terminal: Terminal): Promise<ExitCode> {

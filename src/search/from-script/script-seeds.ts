@@ -5,7 +5,7 @@ import { embeddedMutationCode } from '../../mutations/custom-mutations.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { parseScenario, type Scenario } from '../../scenario/parse-scenario.ts';
-import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
+import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { Counterexample, HuntSettings, SeedRunner } from '../hunt/campaign.ts';
 import { counterexampleEndUs } from '../hunt/counterexample.ts';
 import { selectedMutations } from '../hunt/required-mutations.ts';
@@ -14,13 +14,14 @@ import { clicksOf, countSteps, isRecoveryLine, readRunKeys, withKey, type PlainM
 import { withMutations } from '../shrink/mutations.ts';
 import { strategyForScript } from '../strategies/strategy.ts';
 import { continueAtRandom, type ContinuedRun } from './random-continuation.ts';
-import { playScript, scriptHuntProperties, shareStartingPoint } from './starting-point.ts';
+import { playScript, scriptHuntProperties, shareStartingPoint, type StartingPoint } from './starting-point.ts';
 import { runsPrograms } from '../../scenario/programs/client-programs.ts';
 import { DISTURBED_START } from '../hunt/rare-states.ts';
 import { makeFirstStartRunner } from './first-start.ts';
 import { mergeFindings } from '../hunt/program-findings.ts';
+import { makeRunRecord, makeRunRecorder, recordEvent, withRecordedRules } from '../effect/run-recorder.ts';
 
-export function makeScriptSeedRunner(text: string, settings: HuntSettings): SeedRunner {
+export function makeScriptSeedRunner(text: string, settings: HuntSettings, recorder = makeRunRecorder()): SeedRunner {
   const { properties } = settings;
   const strategy = strategyForScript(settings.strategy);
   const scenario = parseScenario(text, 'scenario');
@@ -31,11 +32,20 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings): Seed
   const withStart = shareStartingPoint();
   const disturbStart =
     settings.skipsFirstStart !== true && runsPrograms(scenario.document) ? makeFirstStartRunner(scenario, options) : null;
+
+  // The script is part of every run, although it's played only once.
+  let scriptRecord = makeRunRecord();
+  const play = (): StartingPoint => {
+    recorder.record = scriptRecord = makeRunRecord();
+    const recorded: RunOptions = { ...options, adaptDecisions: (table) => withRecordedRules(recorder, table) };
+    return playScript(scenario, recorded, ({ world }) => recordEvent(recorder, world));
+  };
+
   return (seed) => {
-    const usual = withStart(
-      () => playScript(scenario, options),
-      (start) => continueAtRandom(start, seed, { strategy, properties }),
-    );
+    const usual = withStart(play, (start) => {
+      recorder.record = makeRunRecord(scriptRecord);
+      return continueAtRandom(start, seed, { strategy, properties, onEvent: (world) => recordEvent(recorder, world) });
+    });
     const extra = usual.violation === null ? (disturbStart?.(seed, { properties }) ?? null) : null;
     const result =
       extra === null

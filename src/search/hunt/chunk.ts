@@ -2,6 +2,7 @@
 import { InputError } from '../../scenario/input-error.ts';
 import { minimizeBlame } from './blame.ts';
 import {
+  addEffectCounts,
   addRunToTotals,
   makeHuntTotals,
   makeSeedRunner,
@@ -11,11 +12,15 @@ import {
   type HuntTotals,
 } from './campaign.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
+import { makeEffectCounter } from '../effect/effect-counter.ts';
+import { runHashText } from '../effect/run-hash.ts';
 
 export interface ChunkTask {
   readonly settings: HuntSettings;
   readonly first: number;
   readonly last: number;
+  /** Asks for `hashes`. `hunt --against` sends such tasks to other checkouts, so both fields must keep their names. */
+  readonly wantsHashes?: boolean;
 }
 
 /** A run that didn't finish, because the simulated code threw an exception or never returned from a step. */
@@ -40,6 +45,8 @@ export interface ChunkReport {
   readonly totals: HuntTotals;
   readonly find: Counterexample | null;
   readonly aborted: readonly AbortedRun[];
+  /** Each run's hash, or how it was aborted. */
+  readonly hashes?: readonly string[];
 }
 
 /** What a chunk needs from the platform that runs it. */
@@ -51,10 +58,15 @@ export interface ChunkHost {
   readonly onRun?: (ran: FinishedRun) => void;
 }
 
-export function runChunk({ settings, first, last }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
+export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
   const start = now();
-  const runSeed = makeSeedRunner(settings);
   const expectedMs = settings.script === undefined ? undefined : SCRIPT_RUN_MS;
+  const attempt = (run: () => FinishedRun, seed: number): FinishedRun | AbortedRun =>
+    runCatchingCrash(seed, () => supervise(run, seed, expectedMs));
+  const { recorder, count } = makeEffectCounter(settings, wantsHashes, (run, seed) => 'result' in attempt(run, seed));
+  const runSeed = makeSeedRunner(settings, recorder);
+
+  const hashes: string[] = [];
   const totals = makeHuntTotals();
   const aborted: AbortedRun[] = [];
   let done = first - 1;
@@ -62,17 +74,19 @@ export function runChunk({ settings, first, last }: ChunkTask, { now, supervise,
   // A hang takes seconds to detect, so the caller gets to check its budget after each one.
   while (done < last && find === null && aborted.at(-1)?.kind !== 'hang') {
     const seed = ++done;
-    const ran = runCatchingCrash(seed, () => supervise(() => runSeed(seed), seed, expectedMs));
+    const ran = attempt(() => runSeed(seed), seed);
+    hashes.push('kind' in ran ? ran.kind : runHashText(recorder.record.hash));
     if ('kind' in ran) {
       totals.runs += 1;
       aborted.push(ran);
       continue;
     }
     addRunToTotals(totals, ran);
+    addEffectCounts(totals, { effects: count(ran) });
     onRun?.(ran);
     find = ran.find && withMinimalBlame(ran.find, supervise);
   }
-  return { settings, first, last: done, wallMs: now() - start, totals, find, aborted };
+  return { settings, first, last: done, wallMs: now() - start, totals, find, aborted, ...(wantsHashes && { hashes }) };
 }
 
 const SCRIPT_RUN_MS = 15_000;

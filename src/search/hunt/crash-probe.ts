@@ -42,7 +42,7 @@ export function shouldProbeCrash({ record, key }: World): boolean {
 }
 
 /** Forks the run, then crashes and restarts the server of the last event. Returns null if no invariant is violated. */
-export function runCrashProbe(ensemble: Ensemble, checked: Checker): ProbeViolation | null {
+export function runCrashProbe(ensemble: Ensemble, checked: Checker, onEvent?: (world: World) => void): ProbeViolation | null {
   const { node, id } = ensemble.world.record;
   const fork = forkEnsemble(ensemble);
   const checker = copyChecker(checked);
@@ -57,6 +57,7 @@ export function runCrashProbe(ensemble: Ensemble, checked: Checker): ProbeViolat
   const last = world.events + EVENTS_MAX;
   while (world.events < last && runNext(world)) {
     observeEvent(checker, fork);
+    onEvent?.(world);
     let isRead = false;
     for (const note of notesOf(world.record)) {
       if (note.type === 'acted' && affectsRun(note)) acts.push({ event: world.events, at: world.now, action: note.action });

@@ -121,7 +121,7 @@ test("a search for harm whose runs all failed isn't reported as skipped", async 
 
 test('a hunt that finds nothing names the change, warns of other exports, and says how to search longer', async () => {
   const { code, out, err } = await hunt('same.mjs', 'export const epochNeedsQuorum = true, comits = 1;', '--runs', '1');
-  expect(out).toMatch(/Tested same@\w+ \(your epochNeedsQuorum\)\. 1 run found nothing[^]*--seeds 2\.\.1001/);
+  expect(out).toMatch(/^Inconclusive[^]*epochNeedsQuorum was consulted in 1 of 1 run[^]*no\s+trace\s+differed[^]*--seeds 2\.\.1001/);
   expect(err).toMatch(/"comits" is ignored.*Did you mean commits\?/);
   expect(code).toBe(0);
 });

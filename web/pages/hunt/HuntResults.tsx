@@ -1,6 +1,7 @@
 /** A hunt's verdict, its counterexamples, and how much it has searched. */
 import type { ReactElement } from 'react';
 import { formatCount } from '../../../src/base/english.ts';
+import { describeEffects } from '../../../src/search/effect/effect-text.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { workStore } from '../../store/saved-work.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
@@ -9,8 +10,8 @@ import { readChange } from './change-texts.ts';
 import { Counterexample } from './Counterexample.tsx';
 import { rankCards, type HuntViewState } from './hunt-store.ts';
 import { RunGrid } from './RunGrid.tsx';
-import { searchLonger } from './submit-hunt.ts';
-import { verdictOf } from './verdict.ts';
+import { huntFromScenario, searchLonger } from './submit-hunt.ts';
+import { untestedBugsOf, verdictOf } from './verdict.ts';
 
 export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
   const { phase, order, cards, aborted, codeNotes, problem } = hunt;
@@ -25,6 +26,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
   // Once the search is over, its figures would push the counterexample out of view.
   const isFolded = phase === 'over' && cards.length > 0;
   const hasFigures = order !== null && (phase === 'running' || hunt.runs > 0);
+  const scenarios = new Set(untestedBugsOf(hunt).flatMap(({ suggestion }) => suggestion?.scenario ?? []));
   return (
     <>
       <section className="hunt-card" aria-label={HUNT_TEXT.progress}>
@@ -40,6 +42,11 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
         ))}
         {isOpen && (
           <div className="actions">
+            {[...scenarios].map((id) => (
+              <Button key={id} variant="primary" onPress={() => void huntFromScenario(id)}>
+                {HUNT_TEXT.huntFrom(id)}
+              </Button>
+            ))}
             <Button onPress={searchLonger}>{HUNT_TEXT.searchLonger}</Button>
           </div>
         )}
@@ -83,6 +90,7 @@ function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
           </div>
         ))}
       </dl>
+      {(hunt.phase === 'running' || cards.length > 0) && describeEffects(hunt, runs).map((text) => <p key={text}>{text}</p>)}
       <RunGrid boxes={boxes} />
       <p className="muted small">{HUNT_TEXT.legend(boxes.each)}</p>
       {canary !== null && cards.length === 0 && (

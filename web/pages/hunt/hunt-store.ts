@@ -1,5 +1,6 @@
 /** The progress and results of the page's hunt or sweep. They persist while the Hunt page is closed. */
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
+import type { BugEffect } from '../../../src/search/effect/effect.ts';
 import type { AbortedRunGroup } from '../../../src/search/hunt/aborted-runs.ts';
 import { compareHarm } from '../../../src/search/hunt/harm-level.ts';
 import type { CanaryResult, HuntCounterexample, HuntParameters } from '../../../src/search/hunt/hunt-state.ts';
@@ -52,6 +53,7 @@ export interface HuntViewState {
   readonly coverage: number;
   /** Number of times that each fault had an effect, the most frequent first. */
   readonly faults: readonly (readonly [name: string, times: number])[];
+  readonly effects: readonly BugEffect[];
   readonly programs: ProgramFindings | undefined;
   /** Result of the canary, a search for a known bug that shows the hunt works. Null if it hasn't run or wasn't needed. */
   readonly canary: CanaryResult | null;
@@ -79,6 +81,7 @@ export const IDLE_HUNT: HuntViewState = {
   boxes: EMPTY_RUN_GRID,
   coverage: 0,
   faults: [],
+  effects: [],
   programs: undefined,
   canary: null,
   cards: [],

@@ -158,6 +158,7 @@ function publishProgress(): void {
     boxes,
     coverage: new Set([...totals.coverage, ...states]).size,
     nextSeed: Math.min(hunt.nextSeed, hunt.order.last + 1),
+    effects: totals.effects ?? [],
     programs: totals.programs,
     aborted: hunt.aborted,
     faults: [...totals.faults].toSorted((a, b) => b[1] - a[1]),

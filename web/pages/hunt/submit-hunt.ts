@@ -1,5 +1,6 @@
 /** Turns the form into a hunt or a sweep. */
 import { joinWithAnd } from '../../../src/base/english.ts';
+import { withEnablingBugs } from '../../../src/search/effect/suggest-scenario.ts';
 import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import { presetMutations } from '../../../src/mutations/presets.ts';
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
@@ -7,6 +8,8 @@ import { OWN_CHANGE_SEEDS } from '../../../src/search/hunt/own-change.ts';
 import { showedNoHarm } from '../../../src/search/hunt/refinement-text.ts';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { runJobInput } from '../../run/job-input.ts';
+import { loadLibrary } from '../../run/load-library.ts';
+import { findScenario } from '../../run/scenarios.ts';
 import { getState } from '../../store/store.ts';
 import { changeName, HUNT_TEXT, presetName, scenarioName } from '../../text/hunt.ts';
 import type { JobClient } from '../../worker/jobs/job-client.ts';
@@ -87,6 +90,26 @@ export function searchLonger(): void {
   const first = cards.length > 0 && !order.goesOn ? Math.max(...untried) : Math.max(nextSeed, ...untried);
   restart({ target, subject, codeNotes: { ...codeNotes, notes: codeNotes.notes.filter(({ isError }) => !isError) } });
   startHunt({ ...order, first, last: first + order.last - order.first });
+}
+
+/** Repeats the last hunt from the script of a built-in scenario, whose own bugs are replaced. */
+export async function huntFromScenario(id: string): Promise<void> {
+  const { target, subject, order, codeNotes } = huntStore.get();
+  if (order === null || subject === null) return;
+
+  restart({ target, codeNotes });
+  const setup = await prepareHunt(async (helper) => {
+    await loadLibrary();
+    const text = findScenario(id)?.text;
+    // loadLibrary has told the user if it failed.
+    return text === undefined ? null : helper.run('huntSetup', { text, seed: null, overrides: {}, clicks: [], fromScript: true });
+  });
+  if (setup === null) return;
+
+  const mutations = withEnablingBugs(order.settings.mutations);
+  const name = target === 'change' ? changeName(subject.rules, '') : joinWithAnd(mutations);
+  huntStore.set({ subject: { ...subject, name: HUNT_TEXT.afterScript(name, id) } });
+  startHunt({ ...order, settings: { ...order.settings, ...setup, mutations } });
 }
 
 function restart(state: Partial<HuntViewState>): void {

@@ -1,4 +1,6 @@
 /** Sums up a hunt. A hunt can show harm, but never that there's none. */
+import { describeEffects, describeMissingEffect } from '../../../src/search/effect/effect-text.ts';
+import { listUntestedBugs, type UntestedBug } from '../../../src/search/effect/suggest-scenario.ts';
 import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { getsLongSearch, majorityNotes } from '../../../src/search/hunt/own-change.ts';
 import { describeFindings } from '../../../src/search/hunt/program-findings.ts';
@@ -17,6 +19,14 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
   const { subject, programs, cards, aborted } = hunt;
   const { title, isOpen } = outcomeOf(hunt);
   if (subject === null || (hunt.phase === 'over' && hunt.runs === 0)) return { title, sentences: [], isOpen };
+
+  const counts = hunt.phase === 'over' && cards.length === 0 ? describeEffects(hunt, hunt.runs) : [];
+  const findings = describeFindings(programs, isOpen && cards.length + aborted.length === 0);
+  const advice = untestedBugsOf(hunt).map(({ suggestion }) =>
+    suggestion === null ? VERDICT_TEXT.writeScenario : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
+  );
+  if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...findings], isOpen };
+
   const tested = isSearching(hunt)
     ? VERDICT_TEXT.testing(subject.name, hunt.order?.first)
     : VERDICT_TEXT.tested(subject.name, hunt.order?.first);
@@ -25,9 +35,15 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
     isOpen ? `${tested} ${hunt.target === 'change' && isHarmless ? VERDICT_TEXT.notSafe : VERDICT_TEXT.otherSeeds}` : tested,
     ...(hunt.isStopped && !isOpen && hunt.order?.goesOn === true ? [VERDICT_TEXT.stopped] : []),
     ...(isOpen && isHarmless && cards.length > 0 ? majorityNotes(subject.rules) : []),
-    ...describeFindings(programs, isOpen && cards.length + aborted.length === 0),
+    ...counts,
+    ...findings,
   ];
   return { title, sentences, isOpen };
+}
+
+/** Returns the bugs that leave a finished hunt inconclusive. */
+export function untestedBugsOf(hunt: HuntViewState): UntestedBug[] {
+  return hunt.cards.length === 0 && outcomeOf(hunt).isOpen ? listUntestedBugs(hunt.effects, hunt.order?.settings.script) : [];
 }
 
 function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
@@ -40,7 +56,7 @@ function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {
     if (codeNotes.notes.some(({ isError }) => isError)) return closed(VERDICT_TEXT.codeFailed);
     if (problem !== '') return closed(VERDICT_TEXT.failed);
     if (aborted.length > 0) return closed(VERDICT_TEXT.aborted);
-    return runs === 0 ? closed(VERDICT_TEXT.noRun) : { title: VERDICT_TEXT.nothing(runs), isOpen: true };
+    return runs === 0 ? closed(VERDICT_TEXT.noRun) : { title: describeMissingEffect(hunt) ?? VERDICT_TEXT.nothing(runs), isOpen: true };
   }
   const { refined, progress } = worst;
   if (cards.length > 1 || !getsLongSearch(refined, order.settings)) return closed(VERDICT_TEXT.found(cards.length, phase === 'running'));

@@ -43,10 +43,7 @@ export async function runInOtherBuild(
   terminal: Terminal,
 ): Promise<OtherBuildRun | null> {
   const { seed, preset, mutate = [] } = choices;
-  const launcher = join(resolve(folder), 'src', 'cli', 'zablab.mjs');
-  const wrong = (message: string): InputError => new InputError({ file: '--against', line: 0, column: 0 }, message);
-  if (!existsSync(launcher))
-    throw wrong(`"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`);
+  const launcher = findLauncher(folder);
   const home = mkdtempSync(join(tmpdir(), 'zablab-'));
   try {
     const trace = join(home, 'trace.ndjson');
@@ -68,11 +65,24 @@ export async function runInOtherBuild(
     const events = existsSync(trace) ? readFileSync(trace, 'utf8').trimEnd().split('\n').slice(1) : [];
     if (status === EXIT_CODE.bug && events.length > 0) return { folder, events, violated: [], crashed: true };
     if ((status !== 0 && status !== 1) || stdout === '')
-      throw wrong(`The build in "${folder}" can't run this scenario: ${escapeControlChars(stderr.trim().replace(/\s*\n\s*/g, ' '))}`);
+      throw againstError(
+        `The build in "${folder}" can't run this scenario: ${escapeControlChars(stderr.trim().replace(/\s*\n\s*/g, ' '))}`,
+      );
     const { properties } = verdict.parse(JSON.parse(stdout));
     const violated = Object.entries(properties).flatMap(([id, how]) => (how === 'violated' ? [id] : []));
     return { folder, events, violated, crashed: false };
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
+}
+
+/** Returns the path of another build's command. Throws InputError if the folder has none. */
+export function findLauncher(folder: string): string {
+  const launcher = join(resolve(folder), 'src', 'cli', 'zablab.mjs');
+  if (existsSync(launcher)) return launcher;
+  throw againstError(`"${folder}" isn't a Zablab checkout or an installed Zablab package, because it has no src/cli/zablab.mjs.`);
+}
+
+export function againstError(message: string): InputError {
+  return new InputError({ file: '--against', line: 0, column: 0 }, message);
 }

@@ -1,0 +1,65 @@
+/** `zablab hunt --against`: repeats each chunk on the hunt threads of another checkout, and counts the runs that differ. */
+import { execFile } from 'node:child_process';
+import { resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { z } from 'zod';
+import { assert } from '../../base/assert.ts';
+import { escapeControlChars } from '../../base/text.ts';
+import type { InputError } from '../../scenario/input-error.ts';
+import { compareTrace, sumComparisons } from '../../search/effect/effect.ts';
+import type { ChunkReport } from '../../search/hunt/chunk.ts';
+import { againstError, findLauncher } from '../explain/against/other-build.ts';
+import type { HuntTask } from '../workers/hunt-chunk.ts';
+import { openThreadPool } from '../workers/pool.ts';
+import { startHuntWorker } from '../workers/start-hunt-worker.ts';
+import type { HuntOptions } from './options.ts';
+
+export interface OtherCheckout {
+  /** Returns the report of a task that asked for hashes, with the comparison in their place. */
+  readonly compare: (task: HuntTask, report: ChunkReport) => Promise<ChunkReport>;
+  readonly close: () => Promise<void>;
+}
+
+const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
+
+/** Throws InputError if that checkout can't run this hunt. */
+export async function openOtherCheckout(
+  folder: string,
+  { settings, first, jobs }: HuntOptions,
+  code: string | null,
+): Promise<OtherCheckout> {
+  const refusal = (why: string): InputError => againstError(`The build in "${folder}" can't repeat this hunt's runs. ${why}`);
+  const refuse = (error: unknown): never => {
+    throw refusal(escapeControlChars((error instanceof Error ? error.message : String(error)).trim().replace(/\s*\n\s*/g, ' ')));
+  };
+
+  // Any command brings a checkout's bundle up to date.
+  await promisify(execFile)(process.execPath, [findLauncher(folder), '--version']).catch(refuse);
+  const pool = openThreadPool<HuntTask, object>(jobs, () => startHuntWorker(resolve(folder, 'dist', 'cli', 'hunt-worker.js')));
+
+  const hashRuns = async (task: HuntTask): Promise<string[]> => {
+    const hashes: string[] = [];
+    // A chunk ends early at a counterexample.
+    while (task.first + hashes.length <= task.last) {
+      const { data } = hashedReport.safeParse(await pool.run({ ...task, first: task.first + hashes.length }).catch(refuse));
+      if (data === undefined) throw refusal('Its version is too old. Use the commit that you edited: git worktree add ../before HEAD');
+      hashes.push(...data.hashes);
+    }
+    return hashes;
+  };
+
+  try {
+    await hashRuns({ settings, code, first, last: first, wantsHashes: true });
+  } catch (error) {
+    await pool.close();
+    throw error;
+  }
+
+  const compare: OtherCheckout['compare'] = async (task, { hashes, ...report }) => {
+    assert(hashes !== undefined, 'a chunk reports the hashes that its task asks for');
+    const theirs = await hashRuns({ ...task, last: report.last });
+    const against = sumComparisons(hashes.map((hash, i) => compareTrace(report.first + i, hash !== theirs[i])));
+    return { ...report, totals: { ...report.totals, against } };
+  };
+  return { compare, close: pool.close };
+}

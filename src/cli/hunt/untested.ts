@@ -1,0 +1,43 @@
+/** Says how to test a change that affected none of a hunt's runs. */
+import { escapeControlChars } from '../../base/text.ts';
+import { findMutation } from '../../mutations/catalog.ts';
+import { isCustomMutation } from '../../mutations/custom-mutations.ts';
+import { listUntestedBugs, withEnablingBugs, type UntestedBug } from '../../search/effect/suggest-scenario.ts';
+import { shellQuote } from '../io/run-options.ts';
+import type { HuntJson } from './json.ts';
+import { huntCommandText, type HuntRequest } from './request.ts';
+
+export function withUntestedBugs(json: HuntJson): HuntJson {
+  const { effects, found, aborted, script } = json;
+  // A run that crashed isn't counted, although the bug may have caused that.
+  if (effects === undefined || aborted.length > 0) return json;
+  const unblamed = effects.filter(({ bug }) => !found.some(({ mutations }) => mutations.includes(bug)));
+  return { ...json, untested: listUntestedBugs(unblamed, script) };
+}
+
+export function untestedChangeLines(json: HuntJson, request: HuntRequest): string[] {
+  const { found, untested = [], against } = json;
+  if (found.length > 0) return [];
+
+  const lines = untested.flatMap((each) => adviceForBug(each, json));
+  if (against?.differed === 0) {
+    lines.push(
+      'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
+      `${commandLine('SCENARIO', json.preset, json.mutations)} --against ${shellQuote(request.against ?? 'CHECKOUT')}`,
+    );
+  }
+  return lines.map((line) => escapeControlChars(line));
+}
+
+function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: HuntJson): string[] {
+  const bugs = withEnablingBugs(mutations);
+  if (suggestion === null)
+    return [`Write a scenario in which ${bug} makes a difference, and hunt from it:`, commandLine('SCENARIO', preset, bugs)];
+  return [`To test it, hunt from a scenario that consults ${suggestion.rule}:`, commandLine(suggestion.scenario, preset, bugs)];
+}
+
+function commandLine(named: string, preset: string, bugs: readonly string[]): string {
+  // Neither a merged hunt nor a scenario's own code says which file a bug came from.
+  const mutate = bugs.map((id) => (isCustomMutation(id) && typeof findMutation(id)?.file !== 'string' ? 'YOUR_FILE' : id));
+  return `  ${huntCommandText({ named, mutate, ...(preset !== 'fixed' && { preset }) })} --from-script`;
+}

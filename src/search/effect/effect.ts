@@ -1,0 +1,82 @@
+/** How many of a hunt's runs a change affected. A hunt that finds nothing has tested the change only in those. */
+
+/** Runs that were repeated without the change. */
+export interface TraceComparison {
+  readonly runs: number;
+  readonly differed: number;
+  /** The lowest seed whose traces differed. */
+  readonly firstSeed: number | null;
+}
+
+/** Both numbers count runs. */
+export interface RuleCount {
+  readonly rule: string;
+  readonly consulted: number;
+  /** Null for a rule whose answers say nothing, such as a plain value, which always differs. */
+  readonly answeredDifferently: number | null;
+}
+
+export interface BugEffect {
+  readonly bug: string;
+  /** Number of runs that were counted. */
+  readonly runs: number;
+  readonly rules: readonly RuleCount[];
+  /** A sample of the runs that consulted one of its plain values. */
+  readonly reruns: TraceComparison;
+}
+
+export interface EffectCounts {
+  /** One for each bug that the user chose or wrote. */
+  readonly effects?: readonly BugEffect[] | undefined;
+  /** The comparison with another checkout. */
+  readonly against?: TraceComparison | undefined;
+}
+
+export function compareTrace(seed: number, differs: boolean): TraceComparison {
+  return { runs: 1, differed: Number(differs), firstSeed: differs ? seed : null };
+}
+
+export function sumComparisons(parts: readonly TraceComparison[]): TraceComparison {
+  const firstSeed = parts.reduce((lowest, part) => Math.min(lowest, part.firstSeed ?? Infinity), Infinity);
+  return {
+    runs: sum(parts.map(({ runs }) => runs)),
+    differed: sum(parts.map(({ differed }) => differed)),
+    firstSeed: firstSeed === Infinity ? null : firstSeed,
+  };
+}
+
+/** Returns only the fields that some part has, because a count that's missing isn't zero. */
+export function sumEffectCounts(parts: readonly EffectCounts[]): EffectCounts {
+  const effects = parts.flatMap((part) => part.effects ?? []);
+  const comparisons = parts.flatMap((part) => part.against ?? []);
+  const bugs = [...new Set(effects.map(({ bug }) => bug))];
+  return {
+    ...(bugs.length === 0 ? {} : { effects: bugs.map((bug) => sumForBug(bug, effects)) }),
+    ...(comparisons.length === 0 ? {} : { against: sumComparisons(comparisons) }),
+  };
+}
+
+export function showsEffect({ rules, reruns }: BugEffect): boolean {
+  return reruns.differed > 0 || rules.some(({ answeredDifferently }) => answeredDifferently !== null && answeredDifferently > 0);
+}
+
+function sumForBug(bug: string, all: readonly BugEffect[]): BugEffect {
+  const parts = all.filter((each) => each.bug === bug);
+  const counts = parts.flatMap(({ rules }) => rules);
+  return {
+    bug,
+    runs: sum(parts.map(({ runs }) => runs)),
+    rules: [...new Set(counts.map(({ rule }) => rule))].map((rule) => sumForRule(rule, counts)),
+    reruns: sumComparisons(parts.map(({ reruns }) => reruns)),
+  };
+}
+
+function sumForRule(rule: string, all: readonly RuleCount[]): RuleCount {
+  const parts = all.filter((each) => each.rule === rule);
+  const answers = parts.flatMap(({ answeredDifferently }) => answeredDifferently ?? []);
+  return { rule, consulted: sum(parts.map(({ consulted }) => consulted)), answeredDifferently: answers.length === 0 ? null : sum(answers) };
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, n) => total + n, 0);
+}

@@ -1,0 +1,88 @@
+// What a hunt says about the runs that a change affected.
+
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { huntJson, type HuntJson } from '../../../src/cli/hunt/json.ts';
+import { tenthsText } from '../../../src/text/time.ts';
+import { zablab } from '../../support/command-line.ts';
+import { buildWith } from '../../support/edited-build.ts';
+import { newFolder } from '../../support/folder.ts';
+
+const hunt = (...flags: string[]) => zablab(['hunt', ...flags, ...(flags.includes('--merge') ? [] : ['--jobs', '1'])]);
+const jsonOf = async (...flags: string[]): Promise<HuntJson> => huntJson.parse(JSON.parse((await hunt(...flags, '--json')).out));
+
+function bugFile(code: string): string {
+  const file = join(newFolder(), 'mine.mjs');
+  writeFileSync(file, code);
+  return file;
+}
+
+test('a rule that no run consults is inconclusive, and the suggested command finds its bug', async () => {
+  const { code, out } = await hunt('--bug', bugFile('export const exitsWhenNotTruncated = false;'), '--runs', '2');
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Inconclusive: .* your change .*\nThe rule exitsWhenNotTruncated was consulted in none of 2 runs\./);
+  expect(out).not.toContain('Tested');
+
+  const suggested = await jsonOf(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--no-shrink');
+  expect(suggested).toMatchObject({ found: [{ seed: 1 }], effects: [{ rules: [{ consulted: 1 }] }], untested: [] });
+});
+
+test('a change that affects runs and survives them is tested, and its counts survive resuming and merging', async () => {
+  const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;')];
+  const [early, late] = [newFolder(), newFolder()];
+  const { effects } = await jsonOf(...bug, '--runs', '3');
+  await hunt(...bug, '--runs', '2', '--out', early);
+  await hunt(...bug, '--seeds', '3..3', '--out', late);
+
+  expect((await jsonOf('--merge', late, early, late)).effects).toEqual(effects);
+  expect((await jsonOf(...bug, '--runs', '3', '--out', early, '--resume')).effects).toEqual(effects);
+  expect((await hunt('--merge', early)).out).toMatch(
+    /^No violations found\.\nTested mine@[^]* 3 of 3 runs, and gave a different answer in 3\./,
+  );
+});
+
+test("runs that were saved without counts don't pass for runs without an effect", async () => {
+  const folder = newFolder();
+  cpSync('test/kept/hunt-effects-0.9.0', folder, { recursive: true });
+  expect(await jsonOf('--merge', folder)).toMatchObject({
+    against: { runs: 2 },
+    untested: [{ suggestion: { scenario: 'bugs/zookeeper-3701' } }],
+  });
+
+  const file = join(folder, 'hunt.json');
+  const added = ['effects', 'against', 'wallMsTotal'];
+  writeFileSync(
+    file,
+    JSON.stringify(JSON.parse(readFileSync(file, 'utf8')), (key, value) => (added.includes(key) ? undefined : value)),
+  );
+  expect((await hunt('--merge', folder)).out).not.toMatch(/consulted|Inconclusive/);
+  expect((await hunt('--bug', 'ZOOKEEPER-3701', '--runs', '3', '--out', folder, '--resume')).out).toContain('none of the 1 counted run.');
+});
+
+test('the closing line gives the whole time', async () => {
+  const folder = newFolder();
+  const { out } = await hunt('--bug', 'commit-with-minority', '--runs', '9', '--out', folder);
+  const { wallMs, wallMsTotal } = huntJson.parse(JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8')));
+  expect(wallMsTotal).toBeGreaterThan(wallMs);
+  expect(out).toContain(`events in ${tenthsText(wallMsTotal! * 1000)}\n`);
+});
+
+test('--against is inconclusive for an edit that no run reaches', async () => {
+  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+  const { code, out } = await hunt('--runs', '2', '--against', folder);
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Inconclusive: .*\nYour edit changed none of 2 runs\.[^]*SCENARIO --from-script --against /);
+
+  // Each of these runs ends its chunk in the other build, because it violates an invariant there.
+  const reached = await hunt('bugs/zookeeper-3701', '--bug', 'none', '--from-script', '--seeds', '5..6', '--against', folder);
+  expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
+});
+
+test("--against refuses a folder that can't repeat the runs", async () => {
+  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+  const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
+  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutHashes);
+  expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/too\s+old/) });
+  expect(await hunt('--against', newFolder())).toMatchObject({ code: 2, err: expect.stringContaining('zablab.mjs') });
+});
