@@ -25,10 +25,11 @@ export function writeCounterexample(hunted: HuntRunResult, selection: BugSelecti
     script: actionsToScriptLines(hunted),
     expect: [{ violates: id }],
   };
-  const dropped = runDocument(head).expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
+  const whole = runDocument(head);
+  const dropped = whole.expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
   // Drops calls of ended sessions. They had no effect in the hunt, but a script reports them as failures.
   const script = head.script.filter((_, i) => !dropped.includes(i));
-  const { properties, traceHash } = runDocument({ ...head, script });
+  const { properties, traceHash } = dropped.length === 0 ? whole : runDocument({ ...head, script });
   const violated = properties.flatMap((property) => (property.status === 'violated' ? [property.id] : []));
   if (!violated.includes(id)) return null;
   const others = violated.filter((other) => other !== id);

@@ -4,10 +4,12 @@
  */
 import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
-import { findStrategy, type StrategyName } from '../strategies/strategy.ts';
+import { findStrategy, makeHuntPlan, type StrategyName } from '../strategies/strategy.ts';
 import { countSteps } from '../shrink/document.ts';
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
+import { runHuntPlan } from './hunt-run.ts';
+import { decisionsForBugs } from './required-mutations.ts';
 
 interface ShrinkableFind {
   find: Counterexample;
@@ -65,36 +67,26 @@ const OTHER_COUNTEREXAMPLES = 4;
 /** Number of other runs to try for a lost write, if the counterexample loses only a session or a reconfiguration. */
 const RUNS_FOR_A_WRITE = 150;
 
+/** Number of seeds to try before minimizing a long script, and how many times shorter one has to be to replace it. */
+const SEEDS_FOR_A_SHORT_START = 12;
+const SHORT_START_FACTOR = 3;
+
 function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, few: number): Generator<void> {
   const { mutations, property, seed, strategy: foundBy } = smallest.find;
-  const runnerFor = (strategy: StrategyName): ((seed: number) => ShrinkableFind | null) => {
-    const runSeed = makeSeedRunner({
-      ...settings,
-      preset: 'fixed',
-      mutations,
-      without: [],
-      strategy,
-      properties: [property],
-      situations: false,
-    });
-    return (each) => {
-      const ran = runCatchingCrash(each, runSeed);
-      const find = 'find' in ran ? ran.find : null;
-      const open = find === null || find.mutations.length < mutations.length ? null : prepareOne(find);
-      return find === null || open === null ? null : { find, open };
-    };
-  };
-  // `full` has the same faults without the load and the settings. It chooses their targets again, which removing script lines can't do.
-  const plain = settings.strategy === 'varied' && mutations.length > 0 ? runnerFor('full')(seed) : null;
-  const isPlainEnough = plain?.find.kind === smallest.find.kind && (losesWrite(plain.open) || !losesWrite(smallest.open));
-  if (isPlainEnough) Object.assign(smallest, plain);
-  yield* smallest.open.passes;
   // If no injected bug caused the violation, don't try other seeds, because they might find a different bug.
-  if (mutations.length === 0) return;
+  if (mutations.length === 0) {
+    yield* smallest.open.passes;
+    return;
+  }
+
   // The strategy that found the bug is the only one known to reach it. Its part of `full` has no acceptance phase.
   const part = (property === 'I-WORK' ? null : findStrategy(foundBy)) ?? 'full';
-  const runOther = runnerFor(settings.strategy === 'varied' && !isPlainEnough ? 'varied' : part);
-  const runForWrite = runnerFor(settings.strategy);
+  const isVaried = settings.strategy === 'varied' && settings.script === undefined;
+  const needsVaried = isVaried && !(yield* switchToPlainRun(smallest, settings, part));
+  yield* smallest.open.passes;
+
+  const runOther = makeFinder(smallest.find, settings, needsVaried ? 'varied' : part);
+  const runForWrite = makeFinder(smallest.find, settings, settings.strategy);
   const lacksWrite = (): boolean => property === 'I-LOSS' && smallest.find.kind !== 'stray' && !losesWrite(smallest.open);
   const isWorthMore = (runs: number): boolean =>
     runs < OTHER_RUNS.many && sizeOf(smallest.open) > (runs < OTHER_RUNS.few ? few : MEDIUM_LINES_MAX);
@@ -110,6 +102,58 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
     counterexamples += 1;
     yield* keepIfBetter(smallest, other);
   }
+}
+
+/** Returns a function that runs a seed, and returns its counterexample if the same bugs violate the same invariant. */
+function makeFinder(
+  { mutations, property }: Counterexample,
+  settings: HuntSettings,
+  strategy: StrategyName,
+): (seed: number) => ShrinkableFind | null {
+  const runSeed = makeSeedRunner({
+    ...settings,
+    preset: 'fixed',
+    mutations,
+    without: [],
+    strategy,
+    properties: [property],
+    situations: false,
+  });
+  return (seed) => {
+    const ran = runCatchingCrash(seed, runSeed);
+    const find = 'find' in ran ? ran.find : null;
+    const open = find === null || find.mutations.length < mutations.length ? null : prepareOne(find);
+    return find === null || open === null ? null : { find, open };
+  };
+}
+
+/**
+ * Looks for the same violation in a run without `varied`'s load and settings, and makes that the one to minimize. Returns whether any such plain
+ * run shows it. Minimizing takes dozens of runs per line, so a long script is worth trying a few other seeds first.
+ */
+function* switchToPlainRun(smallest: SmallestCounterexample, settings: HuntSettings, part: StrategyName): Generator<void, boolean> {
+  const { find } = smallest;
+  const switchTo = (strategy: StrategyName, seed: number): boolean => {
+    const plain = makeFinder(find, settings, strategy)(seed);
+    const isAsGood = plain?.find.kind === find.kind && (losesWrite(plain.open) || !losesWrite(smallest.open));
+    if (isAsGood) Object.assign(smallest, plain);
+    return isAsGood;
+  };
+  // `full` gives the same seed the same faults. It chooses their targets again, which removing script lines can't do.
+  let isPlainEnough = switchTo('full', find.seed);
+
+  const decisions = decisionsForBugs({ preset: 'fixed', mutations: find.mutations, without: [] });
+  for (let seed = find.seed; seed < find.seed + SEEDS_FOR_A_SHORT_START && sizeOf(smallest.open) > MEDIUM_LINES_MAX; seed++) {
+    yield;
+    const plan = makeHuntPlan(part, String(seed), settings.ensemble);
+    // Writing a counterexample takes several more runs, so only a much shorter run gets one.
+    const ran = runCatchingCrash(seed, () => runHuntPlan(plan, decisions, { stops: true, properties: [find.property] }));
+    if (!('acts' in ran) || ran.violations[0]?.violation?.kind !== find.kind) continue;
+
+    isPlainEnough = true;
+    if (ran.acts.length * SHORT_START_FACTOR <= sizeOf(smallest.open)) switchTo(part, seed);
+  }
+  return isPlainEnough;
 }
 
 function* keepIfBetter(smallest: SmallestCounterexample, { find, open }: ShrinkableFind): Generator<void> {
