@@ -8,7 +8,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, region, skipStills, workbench } from './workbench.ts';
+import { dropText, region, runCommand, skipStills, workbench } from './workbench.ts';
 
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true }).first();
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
@@ -117,6 +117,18 @@ suite('browser', findChromium(), (chromium) => {
     await notice.waitFor();
 
     await enter('reconfig -remove 3,4');
+    await expect.poll(() => page.locator('.notice').count()).toBe(0);
+  });
+
+  test('"This attempt is over" goes away with the attempt', async () => {
+    const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
+    await page.locator('.zk-input').waitFor();
+    await runCommand(page, 'kill: paris3, paris4, paris5');
+    await page.getByText(GUIDE_TEXT.lost).waitFor();
+    await runCommand(page, 'start: paris3');
+    await region(page, 'Notices').getByText('This attempt is over').waitFor();
+
+    await press(page, GUIDE_TEXT.reset);
     await expect.poll(() => page.locator('.notice').count()).toBe(0);
   });
 

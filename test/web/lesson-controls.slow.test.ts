@@ -6,7 +6,7 @@ import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { advancePlayback, shouldHoldPlayback } from '../../web/run/playback/pace.ts';
 import { LESSON_SPEED } from '../../web/store/speeds.ts';
-import { describeStepLimits } from '../../web/text/guide.ts';
+import { describeStepLimits } from '../../web/text/lesson-objections.ts';
 import { CLIENT_TEXT } from '../../web/text/robots.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { bindingsAt, moveInBeat } from '../../web/worker/lesson.ts';

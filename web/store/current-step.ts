@@ -1,7 +1,7 @@
 /** The step of the lesson that's on the screen. */
 import { isActionAllowed } from '../../src/scenario/lesson/beats.ts';
 import type { BeatInfo } from '../protocol/protocol.ts';
-import { describeStepLimits, GUIDE_TEXT } from '../text/guide.ts';
+import { describeStepLimits, OBJECTION_TEXT } from '../text/lesson-objections.ts';
 import type { PaneName } from './panes.ts';
 import type { State } from './state.ts';
 
@@ -33,10 +33,10 @@ export function isChallengeLost({ guide }: Pick<State, 'guide'>): boolean {
 export function findLessonObjection(state: State, verb: string, value: unknown): string | null {
   if (!mayPerform(state, verb, value)) return describeStepLimits(currentStep(state)?.allow ?? [], clientNames(state));
   if (!isInChallenge(state)) return null;
-  if (isChallengeLost(state)) return GUIDE_TEXT.undoFirst;
+  if (isChallengeLost(state)) return OBJECTION_TEXT.undoFirst;
   // Spoiling the solution and undoing that would pass it off as the reader's own.
-  if (state.guide?.phase === 'running' && state.guide.answer === -1) return GUIDE_TEXT.solutionIsPlaying;
-  return state.cursor.event < (state.guide?.begun.at(-1)?.event ?? 0) ? GUIDE_TEXT.beforeChallenge : null;
+  if (state.guide?.phase === 'running' && state.guide.answer === -1) return OBJECTION_TEXT.solutionIsPlaying;
+  return state.cursor.event < (state.guide?.begun.at(-1)?.event ?? 0) ? OBJECTION_TEXT.beforeChallenge : null;
 }
 
 export function mayChangeLinks(state: LessonState): boolean {

@@ -1,6 +1,4 @@
 /** Labels and messages around a lesson's steps. The steps themselves are the `beats` in the lesson's scenario file. */
-import { joinWithAnd } from '../../src/base/english.ts';
-import { personName } from './robots.ts';
 
 export const GUIDE_TEXT = {
   title: 'Lesson',
@@ -55,23 +53,8 @@ export const GUIDE_TEXT = {
   broken: 'A fault breaks your answer.',
   showFailure: 'Show that run',
   stepBack: 'Undo',
-  undoFirst: 'This attempt is over. Choose Undo or Reset to try again.',
-  solutionIsPlaying: 'The solution is playing. Choose Reset to try it yourself.',
-  beforeChallenge: 'This moment is before the challenge. Move forward on the timeline first.',
   lab: 'You’re ready for a lab',
   application: 'See it in a live application',
   tries: 'Now break it yourself',
   related: 'Related',
 } as const;
-
-/** Says what a step's `allow` lets the reader do. An entry is a verb, a client, or a client and a command. */
-export function describeStepLimits(allow: readonly string[], clients: readonly string[]): string {
-  const quote = (words: readonly string[]): string => joinWithAnd(words.map((word) => `“${word}”`));
-  const ofClients = clients.flatMap((client) => {
-    if (allow.includes(client)) return [`run any command as ${personName(client)}`];
-    const commands = allow.flatMap((entry) => (entry.startsWith(`${client} `) ? [entry.slice(client.length + 1)] : []));
-    return commands.length === 0 ? [] : [`run ${quote(commands)} as ${personName(client)}`];
-  });
-  const verbs = allow.filter((entry) => !clients.some((client) => `${entry} `.startsWith(`${client} `)));
-  return `This step only lets you ${joinWithAnd(['read', ...ofClients, ...(verbs.length === 0 ? [] : [`use ${quote(verbs)}`])])}.`;
-}

@@ -87,7 +87,7 @@ function keepScore(lab: LoadedLab): void {
   if (grade?.name !== lab.name) return;
 
   const score = sumMarks(grade.marks);
-  if (score.of === maxPoints(lab)) saveScore(lab.name, { ...score, source: grade.source });
+  if (!isProgramLab(lab) || score.of === maxPoints(lab)) saveScore(lab.name, { ...score, source: grade.source });
 }
 
 /** Starts with the first run that failed last time, so that the student soon learns whether their fix works. */
