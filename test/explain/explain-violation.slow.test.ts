@@ -38,7 +38,8 @@ const CLAIMS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null)
 /** Returns everything that's wrong with an explanation. */
 function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation): string[] {
   const flaws: string[] = [];
-  if (steps.length < 3 || steps.length > 6) flaws.push(`${steps.length} steps`);
+  const addedRequests = steps.filter(({ title }) => / calls .* → /.test(title)).length;
+  if (steps.length < 3 || steps.length - addedRequests > 6 || steps.length > 9) flaws.push(`${steps.length} steps`);
   if (steps.at(-1)?.event !== end || steps.at(-1)?.kind !== 'violation') flaws.push("doesn't end at the violation");
   if (marks.length === 0) flaws.push('marks nothing');
   const simulation = openSimulation(openRun(scenario, { traced: true }));
@@ -77,7 +78,7 @@ test("ZOOKEEPER-4643's steps say why the write is lost, and mark where it's miss
   await expect(explanationText(explanation, String)).toMatchFileSnapshot('../golden/cli/steps.txt');
 });
 
-test('every violation of every bug has three to five true steps, and together they cover all but two invariants', () => {
+test('every violation of every bug has a few true steps, and together they cover all but two invariants', () => {
   const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
   const covered = new Set<string>();
   const flaws = [...names, 'failures/stale-sync'].flatMap((name) => {

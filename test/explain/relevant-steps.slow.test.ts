@@ -29,6 +29,22 @@ export async function reaper(zk) { await zk.sleep(3500); await zk.delete('/shard
   expect(await explain(`name: t\n${clients}\nscript: [wait: 12s]\n${program(source)}`)).toContain('reaper deletes /shards');
 });
 
+test.each([
+  ['the last write', 2],
+  ['an earlier write', 3],
+])('an update lost by %s shows the read, the other write, and the overwrite', async (_, count) => {
+  const source = `export async function worker(zk) {
+  await zk.sleep({ worker1: 2000, worker2: 3000, worker3: 6000 }[zk.name]);
+  const { text } = await zk.get('/n');
+  if (zk.name === 'worker1') await zk.sleep(3000);
+  await zk.set('/n', String(Number(text) + 1));
+}
+export async function audit(zk) { await zk.sleep(1000); await zk.create('/n', '0'); await zk.sleep(8000); zk.assert((await zk.get('/n')).text === '${count}', 'lost'); }`;
+  const clients = `clients: [{ name: worker, count: ${count}, run: worker }, { name: audit, run: audit }]`;
+  const out = await explain(`name: t\n${clients}\nscript: [wait: 15s]\n${program(source)}`);
+  expect(out).toMatch(/worker1: get \/n → "0"[^]*worker2 sets \/n.*\n.*commits as (\S+)\.\n.*worker1 sets \/n.*\n.*overwrites \1,/);
+});
+
 test('a wrong report leads to its read, and not to an error that the program got past', async () => {
   const source = `export async function worker(zk) {
   await zk.create('/room').catch(ignore('NODEEXISTS'));

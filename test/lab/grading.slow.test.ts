@@ -164,7 +164,7 @@ test('a TypeScript file can import the main file, and stack traces use the names
 test('a traceback is shown whole, and only once', async () => {
   const { out } = await grade(folderWith({ 'log.py': STARTER.replace('refuse(r)  #', 'r["nothing"]  #') }));
   expect(out).toMatch(
-    /Traceback .*\n {13}File "log\.py", line \d+, in <module>[\s\S]*in on_request\n.*r\["nothing"\][\s\S]*KeyError: 'nothing'/,
+    /Traceback .*\n {6}File "log\.py", line \d+, in <module>[\s\S]*in on_request\n.*r\["nothing"\][\s\S]*KeyError: 'nothing'/,
   );
   expect(out.match(/Traceback/g)).toHaveLength(1);
   expect(out).toContain('Not run. Fix step 1 first.');

@@ -32,6 +32,8 @@ export interface StepCandidate
   readonly sentences: readonly string[];
   /** The event at which the leader proposed the request. Set only if the step's first sentence describes a client's request. */
   readonly requestEvent?: number;
+  /** The number of the client's call that the step quotes. */
+  readonly call?: number;
   /** The events that injected its faults, or submitted its request. */
   readonly actionEvents?: readonly number[];
 }

@@ -80,7 +80,7 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed. A very short run may have fewer. */
+  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed and the harmed znode's other requests. A very short run may have fewer. */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }

@@ -18,6 +18,7 @@ import { crashSentences, describeFaults, faultSteps, type FaultDescription } fro
 import { storageSteps } from './storage-steps.ts';
 import { violationStep } from './violation-step.ts';
 import { transactionSteps } from './write-steps.ts';
+import { withZnodeRequests } from './znode-requests.ts';
 
 /** Minimum and maximum number of steps before the violation itself. Faults that precede them all add one more. */
 const STEP_COUNT = { min: 2, max: 4 } as const;
@@ -59,12 +60,12 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
   ].filter(({ event }) => event < last.event);
   const selected = [...selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]), last];
   const faults = [...needed, ...listMissedFaults(all, needed, selected)].sort((a, b) => a.event - b.event);
-  const chosen = withEarlierFaults(evidence, selected, faults, concerned);
+  const chosen = withZnodeRequests(evidence, withEarlierFaults(evidence, selected, faults, concerned), faults);
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
     // A fault can violate an invariant in its own event.
-    const end = chosen[i + 1] === last ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
-    const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate !== last);
+    const end = chosen[i + 1]?.kind === 'violation' ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
+    const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation');
     const step = candidateToStep(candidate, i + 1, evidence);
     const sequel = [
       ...thenSentence(notableFaults(evidence, after, concerned), step.at),

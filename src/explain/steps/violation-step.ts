@@ -6,6 +6,7 @@ import type { Zxid } from '../../base/zxid.ts';
 import { forEachZnodeChange } from '../../ensemble/txn-view.ts';
 import { logView, processStatus, serverAt, currentServers } from '../../ensemble/views.ts';
 import { describeViolation } from '../../properties/catalog.ts';
+import { describeResult } from '../../text/narration/operations.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { subjectAndVerb, quoteZnodeData, type StepCandidate } from './candidate.ts';
@@ -40,7 +41,15 @@ export function violationStep(evidence: ViolationEvidence): { readonly step: Ste
     zxids,
     paths,
   } as const;
-  return { step: { ...step, title: violationTitle(evidence), sentences, callouts: node < 0 ? [] : [{ node, text }] }, marks };
+  return {
+    step: {
+      ...step,
+      title: violationTitle(evidence),
+      sentences: [...sentences, ...contradictionSentences(evidence)],
+      callouts: node < 0 ? [] : [{ node, text }],
+    },
+    marks,
+  };
 }
 
 /** Returns the violation's title. If a gap in a server's log keeps it from starting, the title names that symptom instead. */
@@ -50,6 +59,21 @@ function violationTitle({ violation, names, ensemble }: ViolationEvidence): stri
   if (violation.property !== 'I-CODE' || gap?.type !== 'bad' || !notes.some(({ type }) => type === 'refused-to-start'))
     return describeViolation(violation, names);
   return `${names.node(node)} can't start because its log has a gap: ${names.zxid(gap.zxid)} is where ${names.zxid(gap.expected)} should be`;
+}
+
+/** Says what two replies that disagree returned. */
+function contradictionSentences({ violation, history, calls, names }: ViolationEvidence): string[] {
+  if (violation.kind !== 'contradiction') return [];
+  const [earlier, later] = notesOfType(history, 'client-returned')
+    .filter(({ node, note }) => calls.some(({ client, call }) => call === note.call && client === names.node(node)))
+    .map(({ note }) => note);
+  if (earlier === undefined || later === undefined) return [];
+
+  const [version, otherVersion] = [earlier, later].map(({ result }) => (result?.op === 'setData' ? result.stat.version : null));
+  if (version !== null && version === otherVersion) return [`Both writes returned version ${version}.`];
+
+  const [first, second] = [earlier, later].map(({ error, result }) => truncateText(describeResult(error, result)));
+  return first === second ? [`Both replies were: ${first}.`] : [`The earlier reply was: ${first}.`, `The later one was: ${second}.`];
 }
 
 function describeOtherDamage({

@@ -1,0 +1,73 @@
+// The story of a minimized run mentions every request on the harmed znode, even for bugs that the catalog doesn't have.
+
+import { expect, test } from 'vitest';
+import { readPlantedBugs } from '../../scripts/planted-bugs/planted-bug.ts';
+import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-build.ts';
+import { repeats } from '../support/sample.ts';
+import type * as Stories from './minimized-story.ts';
+
+const { tellMinimized, withPlantedBug } = await importWithPlantedBugs<typeof Stories>(new URL('minimized-story.ts', import.meta.url));
+
+/** The scenarios are short already, so CI minimizes them only briefly. */
+const CANDIDATES = repeats(200, 8);
+
+function tell(id: string): Stories.MinimizedStory | null {
+  return withPlantedBug(id, () => tellMinimized(readPlantedBugs([id])[0]!.scenario, CANDIDATES));
+}
+
+function textOf({ explanation }: Stories.MinimizedStory): string {
+  return explanation.steps.map(({ title, text }) => `${title}. ${text}`).join('\n');
+}
+
+const pathsIn = (text: string): string[] => text.match(/\/[\w/-]+/g) ?? [];
+
+/** Counts the places that quote the request, or tell its transaction. */
+function countMentions(story: string, request: string): number {
+  const [verb = '', ...words] = request.split(' ');
+  const [path] = pathsIn(request);
+  const kind = words.includes('-c') ? 'the container ' : words.includes('-e') ? 'the ephemeral znode ' : '';
+  const asTransaction: Record<string, string> = {
+    create: `creates ${kind}${path} (`,
+    set: `sets ${path} to "${words.at(-1)}"`,
+    delete: `deletes ${path} (`,
+    multi: `multi (${words[1]} ${path}`,
+  };
+  const phrases = [`calls ${request} →`, `calls ${request}.`, asTransaction[verb] ?? []].flat();
+  return phrases.reduce((sum, phrase) => sum + story.split(phrase).length - 1, 0);
+}
+
+test('each request on a znode that the last step names is mentioned', () => {
+  const missing: string[] = [];
+  let checked = 0;
+  for (const { id, scenario } of readPlantedBugs()) {
+    const story = pathsIn(scenario).length === 0 ? null : tell(id);
+    if (story === null) continue;
+
+    const { title, text, paths } = story.explanation.steps.at(-1)!;
+    const harmed = [...paths, ...pathsIn(`${title} ${text}`)];
+    const requests = story.requests.filter((request) => pathsIn(request).some((path) => harmed.includes(path)));
+    checked += requests.length;
+    for (const request of new Set(requests)) {
+      if (countMentions(textOf(story), request) < requests.filter((each) => each === request).length) missing.push(`${id}: ${request}`);
+    }
+  }
+  expect(missing).toEqual([]);
+  expect(checked).toBeGreaterThan(25);
+});
+
+test.for([
+  ['stale-container', /create -c \/a[^]*delete \/a [^]*creates \/a [^]*delete \/a\/b[^]*cleanup/],
+  ['failed-multi', /"first"[^]*delete \/missing \} → rejected by the leader[^]*"second"/],
+  ['u03', /calls create2 \/a/],
+  ['u08', /stat \/q → exists/],
+  ['u22', /"new"[^]*calls sync \/a[^]*calls get \/a/],
+  ['u28', /calls set \/a x/],
+] as const)('%s has the request that mattered, in its place', ([id, expected]) => {
+  expect(textOf(tell(id)!)).toMatch(expected);
+});
+
+test('two replies that disagree are spelled out', () => {
+  const [bug] = readPlantedBugs(['failed-multi']);
+  const story = withPlantedBug('failed-multi', () => tellMinimized(bug!.scenario.replaceAll('-v 0 ', ''), CANDIDATES, ['I-LIN']));
+  expect(story?.explanation.steps.at(-1)?.text).toBe('Both writes returned version 1.');
+});
