@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
 import { gradingReportJson, gradeJson } from '../../src/cli/lab/json.ts';
-import { readSavedGrade } from '../../src/cli/lab/saved-grades.ts';
+import { describeRegrade, gradeKey, readSavedGrade } from '../../src/cli/lab/saved-grades.ts';
 import { prepareStudentProgram } from '../../src/cli/workers/student-command.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
@@ -122,7 +122,7 @@ test('`--out` says once that the grader changed, and whose points moved', async 
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
   const argv = ['lab', 'grade', 'test/kept/lab/sync-class', '--runs', '40', '--secret', 'winter', '--jobs', '1', '--out', saved, '--quiet'];
   expect((await zablab(argv)).out).toMatch(
-    /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 59\n$/,
+    /Regraded 2 saved submissions because the grader changed. These points moved:\n {2}eve, sync: 100 → 50 .*\n {2}fay, sync: 91 → 81 .*\n$/,
   );
   expect((await zablab(argv)).out).not.toContain('Regraded');
   cpSync('test/kept/lab/grades-0.7.0', saved, { recursive: true });
@@ -140,7 +140,16 @@ test('a saved grade that records its version opens, and only another version say
     return gradingReportJson.parse(JSON.parse(out)).regraded;
   };
   expect(await regrade(VERSION)).toEqual([]);
-  expect(await regrade('0.7.9')).toMatchObject([{ student: 'fay', before: 91, after: 91 }]);
+  expect(await regrade('0.7.9')).toMatchObject([{ student: 'fay', before: 91, after: 81 }]);
+});
+
+test('a saved grade keeps its wrong call, and a regrade recognizes the same input', () => {
+  const kept = readSavedGrade('test/kept/lab/grades-0.9.0/fay-sync.json')!;
+  expect(kept.marks.at(-1)?.call).toContain('peerLastZxid: 1.601');
+
+  const task = { lab: 'sync', source: '', file: 'sync.ts', scenarios: [], seed: 0, seeds: 1 };
+  const old = { ...kept, version: undefined, key: gradeKey(task, '0.7.0') };
+  expect(describeRegrade(old, kept, task)?.isSameInput).toBe(true);
 });
 
 test('a lab 7 grade that was saved before the scripted runs existed is not reused', async () => {
