@@ -1,7 +1,8 @@
 /** How an experiment's runs ended: which expectations they met, and the state that they were left in. */
 import { joinFirstFew, pluralize } from '../base/english.ts';
 import { parseThreshold } from '../scenario/workloads/measurement-names.ts';
-import { describeOutsiders, type Outsider } from '../view/end-state.ts';
+import type { Outsider } from '../view/end-state.ts';
+import { describeOutsiders } from '../view/end-state-text.ts';
 import { describeRuns, type Sentence } from './describe-runs.ts';
 import { settingAt } from './experiment.ts';
 import { describeDetail } from './line-answer.ts';

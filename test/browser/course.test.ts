@@ -123,9 +123,9 @@ suite('browser', findChromium(), (chromium) => {
   test('"This attempt is over" goes away with the attempt', async () => {
     const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
     await page.locator('.zk-input').waitFor();
-    await runCommand(page, 'kill: paris3, paris4, paris5');
+    await runCommand(page, 'kill: paris3, paris4, paris5', /^kill:/);
     await page.getByText(GUIDE_TEXT.lost).waitFor();
-    await runCommand(page, 'start: paris3');
+    await runCommand(page, 'start: paris3', /^start:/);
     await region(page, 'Notices').getByText('This attempt is over').waitFor();
 
     await press(page, GUIDE_TEXT.reset);

@@ -1,7 +1,7 @@
 // A card measures the outage as `run` does, and says how the run ended.
 
 import { expect, test } from 'vitest';
-import { describeEndState } from '../../src/view/end-state.ts';
+import { describeEndState } from '../../src/view/end-state-text.ts';
 import { headlineText, listRemarks } from '../../web/text/fault-result.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';

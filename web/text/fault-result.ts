@@ -9,7 +9,7 @@ import { costText, handoverText, type Emphasized } from './application.ts';
 import type { RequestTotals } from '../../src/view/live/request-totals.ts';
 import { clauseText, repairText, situationText } from './injected-faults.ts';
 import type { Condition } from '../../src/view/live/status.ts';
-import { describeBrokenRule, describeOutsiders } from '../../src/view/end-state.ts';
+import { describeBrokenRule, describeOutsiders } from '../../src/view/end-state-text.ts';
 import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { zxidsText } from './sync.ts';

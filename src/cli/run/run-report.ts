@@ -1,5 +1,6 @@
 /** Text output of `zablab run`: the settings before the narration, and the result after it. */
-import { describeEndState, findEndState } from '../../view/end-state.ts';
+import { findEndState } from '../../view/end-state.ts';
+import { describeEndState } from '../../view/end-state-text.ts';
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';

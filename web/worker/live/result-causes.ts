@@ -21,7 +21,7 @@ import { clauseText } from '../../text/injected-faults.ts';
 import { mechanismText } from '../../text/verb-wordings.ts';
 import { unneededEvents, type ReplayReport } from '../../../src/explain/replay/report.ts';
 import { listSuspectedFaults } from '../../../src/view/live/circumstances.ts';
-import { describeOutsiders } from '../../../src/view/end-state.ts';
+import { describeOutsiders } from '../../../src/view/end-state-text.ts';
 
 export interface ResultCause extends CausalStep {
   /** Why the event matters; '' if it speaks for itself. */
