@@ -30,7 +30,7 @@ export function formatRegrades({ regraded }: GradingReportJson): string {
   const moved = regraded
     .filter(({ before, after }) => before !== after)
     .map(({ student, lab, before, after, isSameInput }) => {
-      const caveat = isSameInput ? '' : ' (the lab's files, the submission, or the options may have changed too)';
+      const caveat = isSameInput ? '' : ' (the lab, the submission, or the options may have changed too)';
       return `  ${escapeControlChars(student)}, ${lab}: ${before} → ${after}${caveat}\n`;
     });
   const outcome = moved.length === 0 ? 'No points moved.' : 'These points moved:';
