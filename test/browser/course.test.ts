@@ -8,7 +8,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, region, runCommand, skipStills, workbench } from './workbench.ts';
+import { dropText, region, skipStills, workbench } from './workbench.ts';
 
 const link = (page: Page, name: string): Locator => page.getByRole('link', { name, exact: true }).first();
 const press = (page: Page, name: string | RegExp): Promise<void> => page.getByRole('button', { name }).first().click();
@@ -121,11 +121,16 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('"This attempt is over" goes away with the attempt', async () => {
-    const page = await open(lessonAddress('lessons/a-cafe-in-every-city', 7));
-    await page.locator('.zk-input').waitFor();
-    await runCommand(page, 'kill: paris3, paris4, paris5', /^kill:/);
+    const page = await open(lessonAddress('lessons/on-two-disks', 9));
+    const choose = async (server: string, item: RegExp): Promise<void> => {
+      await page.locator(`.lesson-stage [data-name="${server}"]`).getByRole('button').press('Enter');
+      await page.getByRole('menuitem', { name: item }).first().press('Enter');
+      await page.getByRole('menu').waitFor({ state: 'detached' });
+    };
+    await page.locator('.lesson-clock').waitFor();
+    for (const server of ['s1', 's2', 's3']) await choose(server, /^Start/);
     await page.getByText(GUIDE_TEXT.lost).waitFor();
-    await runCommand(page, 'start: paris3', /^start:/);
+    await choose('s1', /^Kill/);
     await region(page, 'Notices').getByText('This attempt is over').waitFor();
 
     await press(page, GUIDE_TEXT.reset);
