@@ -31,7 +31,9 @@ function describeReruns(bug: string, reruns: TraceComparison): string[] {
   if (reruns.runs === 0) return [];
   const change = isCustomMutation(bug) ? 'your change' : 'the bug';
   const traces = reruns.differed === 0 ? 'no trace' : pluralize(reruns.differed, 'trace');
-  return [`The hunt reran ${formatCount(reruns.runs)} of those without ${change}, and ${traces} differed${firstSeedText(reruns)}.`];
+  return [
+    `The hunt repeated ${formatCount(reruns.runs)} of the consulting runs without ${change}, and ${traces} differed${firstSeedText(reruns)}.`,
+  ];
 }
 
 function firstSeedText({ differed, firstSeed }: TraceComparison): string {

@@ -14,6 +14,7 @@ import {
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { makeEffectCounter } from '../effect/effect-counter.ts';
 import { runHashText } from '../effect/run-hash.ts';
+import type { BugEffect } from '../effect/effect.ts';
 
 export interface ChunkTask {
   readonly settings: HuntSettings;
@@ -55,7 +56,7 @@ export interface ChunkHost {
   readonly now: () => number;
   /** Calls `run`, and throws a HangError if it hangs. `expectedMs` announces long work. */
   readonly supervise: <T>(run: () => T, seed: number, expectedMs?: number) => T;
-  readonly onRun?: (ran: FinishedRun) => void;
+  readonly onRun?: (ran: FinishedRun, effects: readonly BugEffect[]) => void;
 }
 
 export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
@@ -82,8 +83,9 @@ export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTa
       continue;
     }
     addRunToTotals(totals, ran);
-    addEffectCounts(totals, { effects: count(ran) });
-    onRun?.(ran);
+    const effects = count(ran);
+    addEffectCounts(totals, { effects });
+    onRun?.(ran, effects);
     find = ran.find && withMinimalBlame(ran.find, supervise);
   }
   return { settings, first, last: done, wallMs: now() - start, totals, find, aborted, ...(wantsHashes && { hashes }) };

@@ -12,7 +12,7 @@ import { addChunkReport, makeHunt, nextChunkTask } from '../../../src/search/hun
 import { startRefinement } from '../../../src/search/hunt/refine.ts';
 import { startCounterexampleShrinker } from '../../../src/search/hunt/shrink-counterexample.ts';
 import { currentShrinkResult, prepareShrinkJob } from '../../../src/search/shrink/shrink.ts';
-import { makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
+import { findStrategy, makeHuntPlan } from '../../../src/search/strategies/strategy.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -59,7 +59,7 @@ test('"Minimized from" counts the run that was minimized, if that replaced the o
   const { refinement, steps } = startRefinement(found, settings, { minimizes: true });
   while (steps.next().done !== true);
   const { reproSeed, deviationsBefore } = refinement.result();
-  const [plain] = runSeedRange({ ...settings, strategy: 'full' }, reproSeed, reproSeed);
+  const [plain] = runSeedRange({ ...settings, strategy: findStrategy(found.strategy)! }, reproSeed, reproSeed);
   expect(deviationsBefore).not.toBe(found.deviations);
   expect(deviationsBefore).toBe(prepareShrinkJob(plain!.find!.repro!, 'plain.yaml')?.from);
 });

@@ -1,6 +1,7 @@
 /**
  * Runs a hunt in the browser on all but one core, using the same chunks of seeds as the CLI (src/search/hunt/hunt-state.ts).
  */
+import { sumEffectCounts, type EffectCounts } from '../../../src/search/effect/effect.ts';
 import type { ChunkReport, ChunkTask } from '../../../src/search/hunt/chunk.ts';
 import {
   addChunkReport,
@@ -34,7 +35,7 @@ interface ActiveHunt {
   /** The states reached so far, including those of chunks that are still running. */
   readonly states: Set<number>;
   /** Progress of the chunks that are still running. */
-  readonly live: Map<ChunkTask, { runs: number; events: number }>;
+  readonly live: Map<ChunkTask, { runs: number; events: number } & EffectCounts>;
 }
 
 let activeHunt: ActiveHunt | null = null;
@@ -126,12 +127,13 @@ async function runChunkOn(
 
 async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Promise<void> {
   const { hunt, live, start } = mine;
-  const soFar = { runs: 0, events: 0 };
+  const soFar = { runs: 0, events: 0, effects: [] };
   live.set(task, soFar);
-  const report = await runChunkOn(hunter, task, ({ events, box, newStates }) => {
+  const report = await runChunkOn(hunter, task, ({ events, box, newStates, effects }) => {
     for (const state of newStates) mine.states.add(state);
     soFar.runs += 1;
     soFar.events += events;
+    Object.assign(soFar, sumEffectCounts([soFar, { effects }]));
     mine.boxes = addRunOutcome(mine.boxes, box);
   });
   live.delete(task);
@@ -158,7 +160,7 @@ function publishProgress(): void {
     boxes,
     coverage: new Set([...totals.coverage, ...states]).size,
     nextSeed: Math.min(hunt.nextSeed, hunt.order.last + 1),
-    effects: totals.effects ?? [],
+    effects: sumEffectCounts([totals, ...going]).effects ?? [],
     programs: totals.programs,
     aborted: hunt.aborted,
     faults: [...totals.faults].toSorted((a, b) => b[1] - a[1]),

@@ -60,10 +60,10 @@ const JOB_HANDLERS: JobHandlers = {
         sign(seed);
         return run();
       },
-      onRun: ({ result, find }) => {
+      onRun: ({ result, find }, effects) => {
         const newStates = [...result.coverage].filter((state) => !seen.has(state));
         const isNew = mergeCoverage(seen, result.coverage) > 0;
-        sign({ events: result.events, newStates, box: find !== null ? 'found' : isNew ? 'new' : 'old' });
+        sign({ events: result.events, newStates, effects, box: find !== null ? 'found' : isNew ? 'new' : 'old' });
       },
     }),
   checkChange: async (requested) => (await import('./check-change.ts')).checkChange(requested),

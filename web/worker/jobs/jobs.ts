@@ -20,6 +20,7 @@ import type { RunOutcome } from '../../protocol/run-grid.ts';
 import type { Overrides } from '../../protocol/protocol.ts';
 import type { DroppedFile, LogExcerpt, DroppedFilesResult } from './read-files.ts';
 import type { LiveLogResult, LiveLogSetup } from './live-log.ts';
+import type { BugEffect } from '../../../src/search/effect/effect.ts';
 
 interface Job<Requested, Sign, Result> {
   readonly requested: Requested;
@@ -74,7 +75,8 @@ export interface Jobs {
    */
   readonly chunk: Job<
     ChunkTask & OwnCode & { readonly hangsAt?: number },
-    { readonly events: number; readonly box: RunOutcome; readonly newStates: readonly number[] } | number,
+    | { readonly events: number; readonly box: RunOutcome; readonly newStates: readonly number[]; readonly effects: readonly BugEffect[] }
+    | number,
     ChunkReport
   >;
   /** Extends a hunt's counterexample into harm and minimizes it. If the job is canceled, the result is the best one so far. */
