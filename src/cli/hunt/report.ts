@@ -257,8 +257,8 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
       (text) => hangingIndent(escapeControlChars(text), columns),
     ),
     ...(request.out === undefined ? [] : [`Saved to ${request.out}`]),
-    ...missedBugLines(json, request),
     ...(hasServed(json) ? untestedChangeLines(json, request) : []),
+    ...missedBugLines(json, request),
     ...nextHuntLines(json, request),
   ];
   return `${lines.join('\n')}\n`;
