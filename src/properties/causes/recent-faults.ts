@@ -22,6 +22,8 @@ export interface ServerFaultHistory {
   readonly servingAt: number;
   /** When it last lost a role, left read-only mode, or went down. */
   readonly lostAt: number;
+  /** When it last stopped serving after it had lost its role. Until then, it may still accept a connection. */
+  readonly shutDownAt: number;
   /** When the server last gave up a role (leader, follower, or observer) before it had started serving clients. */
   readonly gaveUpAt: number;
   /** When it started its current or last election. */
@@ -103,6 +105,7 @@ const NEW_SERVER: ServerFaultHistory = {
   roleAt: NEVER,
   servingAt: Infinity,
   lostAt: NEVER,
+  shutDownAt: NEVER,
   gaveUpAt: NEVER,
   lookingAt: Infinity,
   readOnlyAt: Infinity,
@@ -233,6 +236,7 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
       return change(note.state === 'LOOKING' ? { lookingAt: at } : { roleAt: at, lookingAt: Infinity, proposedConfig: null });
     case 'serving':
       past.logged[node] = 0;
+      if (!note.serving && lostAt >= roleAt) change({ shutDownAt: at });
       return change({ servingAt: note.serving ? at : Infinity, snapshotDueAt: Infinity });
     case 'read-only':
       return change(note.serving ? { readOnlyAt: at } : { readOnlyAt: Infinity, lostAt: at });

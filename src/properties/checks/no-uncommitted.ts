@@ -12,7 +12,7 @@ import type { EventNote } from '../../actions/note.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOrigin } from '../fact.ts';
 import type { ServerGhost } from '../ghost/ghost.ts';
-import { findExposedTxns, isReadOnly } from '../ghost/exposed-txns.ts';
+import { findExposedTxns, showsTree } from '../ghost/exposed-txns.ts';
 import { defineInvariant } from '../property.ts';
 
 /** A server sent a reply or a watch event while its tree contained `uncommitted`. */
@@ -36,8 +36,8 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Findi
   const server = check.ghost.servers[where.node];
   if (server === undefined) return null;
   if (note.type === 'watch-fired') return checkExposedHistory(check, server, 'fired', note.session);
-  if (note.type === 'replied' && note.operation.op === 'closeSession' && isReadOnly(check.ghost, server)) return null;
-  return note.type === 'replied' && note.operation.op !== 'ping' ? checkExposedHistory(check, server, 'replied', note.session) : null;
+  if (note.type !== 'replied' || !showsTree(check.ghost, server, note)) return null;
+  return checkExposedHistory(check, server, 'replied', note.session);
 }
 
 function checkExposedHistory(
