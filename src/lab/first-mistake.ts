@@ -4,6 +4,8 @@ interface Item {
   readonly points: number;
   readonly of: number;
   readonly why: readonly string[];
+  readonly scenario: string | null;
+  readonly story?: string | undefined;
   readonly summary?: readonly string[] | undefined;
   readonly withheld?: number | undefined;
 }
@@ -16,6 +18,12 @@ export function isPassed({ points, withheld = 0, of }: Item): boolean {
 /** Returns the index of the item to fix first, or -1 if all passed. Labs list their simplest tests first. */
 export function indexOfFirstMistake(items: readonly Item[]): number {
   return items.findIndex((item) => !isPassed(item));
+}
+
+/** Whether one error kept every item from running, so that it belongs to none of them. */
+export function isFileRejected(items: readonly Item[]): boolean {
+  const error = items[0]?.why[0];
+  return error !== undefined && items.every(({ why, scenario, story }) => why[0] === error && scenario === null && story === undefined);
 }
 
 /** Returns the mistake and its worst result, without the other consequences. */

@@ -60,10 +60,14 @@ suite('browser', findChromium(), (chromium) => {
     await press(page, 'Grade');
     await link(page, 'Continue to lesson 5').waitFor();
     await write(page, '// worse');
+    await page.getByText('100 of 100 points before your latest changes').waitFor();
+    await page.getByRole('button', { name: 'Who should lead ✓' }).waitFor();
+    await press(page, 'Fix a work queue');
 
     await comeBack(page);
     await link(page, 'Start lesson 5').waitFor();
     expect(await page.getByText('✓ 100 of 100').count()).toBe(2);
+    expect(await page.getByText('Challenge to solve').count()).toBe(4);
     await page.getByRole('link', { name: /^Lab 1/ }).click();
     await press(page, 'Restore that code');
     await page.getByText('// my best').waitFor();
@@ -85,6 +89,25 @@ suite('browser', findChromium(), (chromium) => {
     await press(page, 'Make it happen');
     await write(page, 'a: [');
     await page.locator('.cm-mistake').waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
+  test("lab 0's scenarios can be read, and both its runs and the home page lead back to it", async () => {
+    const page = await open('#labs=happen');
+    await press(page, 'Scenarios');
+    await page.getByRole('menuitem', { name: /^public-4/ }).click();
+    await page
+      .getByRole('textbox', { name: /^public-4/ })
+      .getByText('Your lines begin here')
+      .waitFor();
+
+    await press(page, 'public-2-two-leaders');
+    await link(page, 'Back to the lab').click();
+    await region(page, 'Handout').waitFor();
+
+    await page.goto(page.url().replace(/#.*/, ''));
+    await link(page, 'Continue the course').click();
+    await link(page, 'Continue lab 0').waitFor();
     expect(bench.problems).toEqual([]);
   });
 

@@ -39,6 +39,10 @@ test('an error comes with the call that threw it, in public runs, hidden runs, a
   expect(marks.map(({ call }) => /committedLog: (.*)/.exec(call ?? '')?.[1])).toEqual([...Array(5).fill('[]'), '[1.101 to 1.600]']);
 });
 
+test("a syntax error isn't blamed on a test", async () => {
+  expect(await report('vote', 'const x = ;')).toMatch(/Fix this first:\n.*syntax error/);
+});
+
 test('a misspelled field comes before its symptoms', async () => {
   const out = await report('vote', solutionOf('vote').replaceAll('.peerEpoch', '.epoch'));
   expect(out).toMatch(/Fix this first.*\n.*no such field[^]*candidate: \{ leader: \d, zxid: \d\.\d, electionEpoch: \d+, peerEpoch: \d \}/);

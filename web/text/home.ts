@@ -212,6 +212,7 @@ export const HOME_TEXT = {
   pick: 'Two of the three have it on disk, so it counts as **saved**. s1’s copy is still on its way. Kill the leader, or pick any server and cut it off, unplug it, or wipe its disk.',
   below:
     '**This is a simulation of ZooKeeper,** down to its elections, logs, and real bugs. Open it in the workbench to see inside, or drop a server log here to analyze it.',
+  toCourse: 'Continue the course',
   toApplication: 'See what ZooKeeper is for',
   write: { headline: 'What should they remember?', why: 'Type it on the yellow note, then try to make them forget it.' },
   way: {

@@ -5,7 +5,8 @@ export const LABS_TEXT = {
   which: 'Choose a lab',
   handout: 'Handout',
   scenarios: 'Run in the workbench:',
-  givenFiles: 'Read the lab’s other files:',
+  givenFiles: 'Read the lab’s files:',
+  givenScenarios: 'Scenarios',
   editor: 'Your program',
   grade: 'Grade',
   stop: 'Stop',
@@ -19,6 +20,7 @@ export const LABS_TEXT = {
   run: 'Run',
   steps: 'Steps to grade',
   damaged: "This site's own labs couldn't be read. Ask your instructor to export the site again.",
+  outdated: 'before your latest changes',
   verdict: 'Results',
   show: 'Open the failing run',
 } as const;

@@ -14,7 +14,8 @@ export const LEARN_TEXT = {
   toRecap: 'Read the recap',
   part: (number: number) => `Part ${number}`,
   done: '✓ Done',
-  step: (step: number, steps: number) => `Step ${step} of ${steps}`,
+  /** Only its challenge keeps a lesson unfinished at its last step. */
+  step: (step: number, steps: number) => (step === steps ? 'Challenge to solve' : `Step ${step} of ${steps}`),
   solved: (count: number, all: number) => `${count} of ${all} solved`,
   warmUp: 'Warm-up',
   warmUpTitle: 'Try to lose a write',

@@ -1,7 +1,7 @@
 /** Formats one student's grade for the terminal: the points, the one thing to fix, and a list of all tests. */
 import { escapeControlChars } from '../../base/text.ts';
 import { BUG_FINDING_LAB } from '../../lab/find-lab.ts';
-import { indexOfFirstMistake, isPassed, mainReasons } from '../../lab/first-mistake.ts';
+import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../lab/first-mistake.ts';
 import { withoutRepeatedErrors } from '../../lab/grade.ts';
 import { LOG_LAB } from '../../lab/replicated-log/log-lab.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
@@ -39,7 +39,8 @@ export function formatGrade(grade: GradeJson, files: readonly (string | null)[],
   const points = formatPoints(grade, style.isClass, terminal);
   if (mistake === undefined) return `${points}${list.join('')}\n`;
 
-  const heading = `  ${terminal.colors.bold(LAB_TEXT.fixFirst)} (${escapeControlChars(mistake.title)}):\n`;
+  const where = isFileRejected(marks) ? '' : ` (${escapeControlChars(mistake.title)})`;
+  const heading = `  ${terminal.colors.bold(LAB_TEXT.fixFirst)}${where}:\n`;
   const feedback = formatFeedback(mistake, isFolded ? mainReasons(mistake) : mistake.why, views[first], '    ');
   const isMore = isFolded && marks.flatMap(({ why }) => why).length > mainReasons(mistake).length;
   const sections = [points + heading + feedback, list.join(''), indentLines(listAdvice(marks, files, isMore), '  ')];

@@ -1,7 +1,8 @@
 /** Left side of the home page: a headline, the main button with the next action, an explanation, and the visitor's attempts so far. */
 import type { ReactElement, ReactNode } from 'react';
 import { chooseVerdict, type DataLossAttempt } from '../../../src/view/home/verdict.ts';
-import { lessonAddress } from '../../store/lesson-address.ts';
+import { hasBegunCourse, lessonAddress } from '../../store/lesson-address.ts';
+import { addressOf } from '../../store/route.ts';
 import { BUG_FILMSTRIP_TEXT, describeAttempt, ATTEMPT_RESULT_LABELS, HOME_TEXT, MAIN_BUTTON_TEXT, VERDICT_TEXTS } from '../../text/home.ts';
 import { NOTE_FORM_ID } from './Alice.tsx';
 import { BugFilmstrip } from './BugFilmstrip.tsx';
@@ -47,14 +48,17 @@ function KillLeaderButton(): ReactElement {
 }
 
 function IntroText({ friend }: { readonly friend: readonly DataLossAttempt[] }): ReactElement {
+  const [address, label] = hasBegunCourse()
+    ? [addressOf('learn'), HOME_TEXT.toCourse]
+    : ['#s=apps/master-failover', HOME_TEXT.toApplication];
   return (
     <>
       <p className="front-dare front-kind">{HOME_TEXT.kind}</p>
       <Headline text={HOME_TEXT.before.headline} mark={HOME_TEXT.before.mark} />
       <div className="front-acts">
         <KillLeaderButton />
-        <a className="front-application" href="#s=apps/master-failover">
-          {HOME_TEXT.toApplication}
+        <a className="front-application" href={address}>
+          {label}
         </a>
       </div>
       <p className="front-why">

@@ -1,19 +1,23 @@
 /** The grade of a lab's program: the points, the one thing to fix, and every test behind a fold. */
 import type { ReactElement, ReactNode } from 'react';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { indexOfFirstMistake, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
+import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
 import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
 import { LAB_TEXT } from '../../../src/text/labs.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { isSameText, loadProgram } from '../../store/saved-program.ts';
+import { workStore } from '../../store/saved-work.ts';
 import { gradeText, LABS_TEXT } from '../../text/labs.ts';
 import './grade-report.css';
 import { runLive, showFailure, useGrading } from './grading.ts';
 import { LinkedPlaces } from './LinkedPlaces.tsx';
+import { programOf } from './program.ts';
 
 /** In a short window, the results would otherwise appear off screen. */
 const scrollToHeading = (heading: HTMLElement | null): void => heading?.scrollIntoView({ block: 'nearest' });
 
 export function GradeReport({ lab }: { readonly lab: LoadedLab }): ReactElement {
+  workStore.use();
   const { runs, grade, problem } = useGrading();
   return (
     <section className="lab-marks" aria-label={LABS_TEXT.verdict}>
@@ -24,7 +28,10 @@ export function GradeReport({ lab }: { readonly lab: LoadedLab }): ReactElement 
       )}
       {grade !== null && grade.name === lab.name && (
         <>
-          <h3 ref={scrollToHeading}>{gradeText(grade.marks, runs === null)}</h3>
+          <h3 ref={scrollToHeading}>
+            {gradeText(grade.marks, runs === null)}
+            {!isSameText(grade.source, loadProgram(programOf(lab))) && <span className="muted"> {LABS_TEXT.outdated}</span>}
+          </h3>
           <Items marks={grade.marks} onOpen={(mark) => openFailingRun(lab, mark, grade.source)} />
         </>
       )}
@@ -34,7 +41,7 @@ export function GradeReport({ lab }: { readonly lab: LoadedLab }): ReactElement 
 
 function openFailingRun(lab: LoadedLab, mark: GradedItem, source: string): void {
   if (mark.plan !== undefined) void runLive(lab, mark.plan, source);
-  else if (mark.scenario !== null) void showFailure(mark.scenario, mark);
+  else if (mark.scenario !== null) void showFailure(lab, mark.scenario, mark);
 }
 
 interface ItemsProps {
@@ -51,7 +58,7 @@ function Items({ marks, onOpen }: ItemsProps): ReactElement {
       {first !== undefined && (
         <div className="first-mistake">
           <p>
-            <b>{LAB_TEXT.fixFirst}</b> <span className="muted">({renderInlineCode(first.title)})</span>
+            <b>{LAB_TEXT.fixFirst}</b> {!isFileRejected(marks) && <span className="muted">({renderInlineCode(first.title)})</span>}
           </p>
           <Feedback mark={first} why={mainReasons(first)} onOpen={() => onOpen(first)} />
         </div>

@@ -10,7 +10,7 @@ import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { isSameText, loadProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
-import { useStore } from '../../store/store.ts';
+import { getState } from '../../store/store.ts';
 import { LAB_PROGRESS_TEXT as TEXT } from '../../text/labs.ts';
 import { stopGrading } from './grading.ts';
 import { programOf } from './program.ts';
@@ -22,11 +22,8 @@ export function LabProgress({ lab }: { readonly lab: LoadedLab }): ReactElement 
   const isFinished = isLabFinished(name);
   const { address, target } = linkAfter(name);
 
-  // A look at the Labs page, without choosing a lab, doesn't move the reader's place.
-  const isChosen = useStore(({ route }) => route.id === name);
-  useEffect(() => {
-    if (isChosen) saveLabVisit(name);
-  }, [isChosen, name]);
+  // Following a link to a lab moves the reader's place, but leafing through this page's labs doesn't.
+  useEffect(() => saveLabVisit(getState().route.id), []);
 
   const leave = (): void => {
     stopGrading();

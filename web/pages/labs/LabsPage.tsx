@@ -4,11 +4,13 @@ import { MenuTrigger } from 'react-aria-components';
 import { scenarioFiles } from '../../../src/lab/directory/define.ts';
 import { adaptHandout } from '../../../src/lab/directory/handout.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
-import { submissionFileName, isApplicationLab, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
+import { submissionFileName, isBugFindingLab, isProgramLab, type ProgramLab } from '../../../src/lab/lab.ts';
 import { makeManualPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { LOG_LAB_STEPS } from '../../../src/lab/replicated-log/steps.ts';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
 import { loadProgram } from '../../store/saved-program.ts';
+import { isLabFinished } from '../../store/lab-scores.ts';
+import { workStore } from '../../store/saved-work.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { showPage } from '../../run/navigate.ts';
 import { EditorContainer } from '../../panes/editor/Editor.tsx';
@@ -38,13 +40,7 @@ export function LabsPage(): ReactElement | null {
         <h1 className="display">{LABS_TEXT.title}</h1>
         <p className="lede">{LABS_TEXT.lede}</p>
       </header>
-      <nav className="labs-list" aria-label={LABS_TEXT.which}>
-        {SITE_LABS.labs.map(({ name, number, title }) => (
-          <Button key={name} isOn={name === lab.name} onPress={() => (stopGrading(), showPage('labs', name))}>
-            <span className="muted num">{number}</span> {title}
-          </Button>
-        ))}
-      </nav>
+      <LabList lab={lab} />
       {SITE_LABS.problems.map((problem) => (
         <p key={problem} className="error">
           {problem}
@@ -54,7 +50,7 @@ export function LabsPage(): ReactElement | null {
         <div>
           <h2>{lab.title}</h2>
           <p className="muted">{lab.about || labTaskText(lab.id)}</p>
-          {isApplicationLab(lab) && <GivenFiles lab={lab} />}
+          <GivenFiles lab={lab} />
           <Handout key={lab.name} text={handout} hints={lab.hints} />
         </div>
         <div className="lab-program">
@@ -65,6 +61,20 @@ export function LabsPage(): ReactElement | null {
         <GradeReport lab={lab} />
       </div>
     </div>
+  );
+}
+
+function LabList({ lab }: { readonly lab: LoadedLab }): ReactElement {
+  workStore.use();
+  return (
+    <nav className="labs-list" aria-label={LABS_TEXT.which}>
+      {SITE_LABS.labs.map(({ name, number, title }) => (
+        <Button key={name} isOn={name === lab.name} onPress={() => (stopGrading(), showPage('labs', name))}>
+          <span className="muted num">{number}</span> {title}
+          {isLabFinished(name) && ' ✓'}
+        </Button>
+      ))}
+    </nav>
   );
 }
 

@@ -18,7 +18,8 @@ import { isManualPlan, PRACTICE_SEEDS, type LogRunPlan } from '../../../src/lab/
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
-import { replaceOpenRun } from '../../run/open-run.ts';
+import { replaceOpenRun, type OpenRunOutcome } from '../../run/open-run.ts';
+import { labRunStore } from '../../run/lab-run.ts';
 import { notify } from '../../run/notify.ts';
 import { LABS_TEXT, sumMarks } from '../../text/labs.ts';
 import { saveLabVisit } from '../../store/course.ts';
@@ -125,14 +126,15 @@ export function stopGrading(): void {
   grading.set({ runs: null, problem: '' });
 }
 
-/** Opens a run and plays it from its beginning. */
-function showRun(text: string): void {
-  void replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: true });
+/** Opens a run paused at an event, or else plays it from its beginning. */
+function showRun(lab: LoadedLab, text: string, event: number | null = null): Promise<OpenRunOutcome> {
+  labRunStore.set({ lab: lab.name, text });
+  return replaceOpenRun({ id: null, text, seed: null, event, clicks: [], plays: event === null });
 }
 
 /** Opens a failing run, paused where it goes wrong. */
-export async function showFailure(text: string, { event, why }: GradedItem): Promise<void> {
-  const opened = await replaceOpenRun({ id: null, text, seed: null, event: event ?? null, clicks: [], plays: event === undefined });
+export async function showFailure(lab: LoadedLab, text: string, { event, why }: GradedItem): Promise<void> {
+  const opened = await showRun(lab, text, event);
   const reason = (why[0] ?? '').replaceAll('`', '').replace(/\.?$/, '.');
   if (opened === 'open' && event !== undefined)
     notify({
@@ -160,7 +162,7 @@ export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadPro
 
 /** Plays a public scenario of the lab with the student's program. */
 export function runPublicScenario(lab: LoadedLab, { file, text }: PublicScenario): void {
-  play(() => {
+  play(lab, () => {
     if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, loadProgram(programOf(lab)));
     if (isCodeLab(lab)) return embedStudentCode(text, file, lab, loadProgram(programOf(lab)));
     return isScriptLab(lab)
@@ -171,12 +173,12 @@ export function runPublicScenario(lab: LoadedLab, { file, text }: PublicScenario
 
 /** Plays the student's script for a bug, with that bug applied. */
 export function runBugScript(lab: LoadedLab, bug: string): void {
-  play(() => scenarioForBugAnswer(bug, loadProgram(programOf(lab)), submissionFileName(lab)));
+  play(lab, () => scenarioForBugAnswer(bug, loadProgram(programOf(lab)), submissionFileName(lab)));
 }
 
-function play(textNow: () => string): void {
+function play(lab: LoadedLab, textNow: () => string): void {
   try {
-    showRun(textNow());
+    void showRun(lab, textNow());
     grading.set({ problem: '' });
   } catch (error) {
     grading.set({ problem: jobFailureMessage(error) });

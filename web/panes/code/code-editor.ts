@@ -1,7 +1,8 @@
 /** An editor for several source files, with labeled lines. Each file keeps its selection and its undo history while it's out of view. */
 import { autocompletion, type CompletionSource } from '@codemirror/autocomplete';
 import { javascript, localCompletionSource } from '@codemirror/lang-javascript';
-import { Compartment, EditorState } from '@codemirror/state';
+import { yaml } from '@codemirror/lang-yaml';
+import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { CODE_TEXT } from '../../text/code.ts';
 import { baseExtensions } from '../editor/editor-base.ts';
@@ -72,7 +73,7 @@ export class CodeEditor {
   #createState({ name, source }: ShownFile): EditorState {
     const extensions = [
       baseExtensions(this.#label, this.replay),
-      name.endsWith('.py') ? [] : javascript({ typescript: true }),
+      languageOf(name),
       this.#readOnly.of([]),
       autocompletion({ icons: false, positionInfo: () => ({}), override: [this.#complete, localCompletionSource] }),
       EditorView.editorAttributes.of({ class: 'cm-program' }),
@@ -84,6 +85,11 @@ export class CodeEditor {
     ];
     return EditorState.create({ doc: source, extensions });
   }
+}
+
+function languageOf(file: string): Extension {
+  if (file.endsWith('.py')) return [];
+  return file.endsWith('.yaml') ? yaml() : javascript({ typescript: true });
 }
 
 function decorate({ label, title, isBad }: LineMark): Decoration {

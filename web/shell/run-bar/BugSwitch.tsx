@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { huntRequestStore } from '../../run/hunt-request.ts';
+import { useLabOfRun } from '../../run/lab-run.ts';
 import { showPage } from '../../run/navigate.ts';
 import { hasBugsEnabled, setBugsEnabled } from '../../run/bug-toggle.ts';
 import { addressOf } from '../../store/route.ts';
@@ -47,7 +48,15 @@ function useBugSwitch(): ReturnType<typeof describeBugSwitch> {
 export function BugSwitch(): ReactElement | null {
   const { withBug, withFix, about, page, id: bug } = useBugSwitch();
   const hasBug = useStore(hasBugsEnabled);
-  if (bug === undefined) return null;
+  const lab = useLabOfRun();
+  if (bug === undefined) {
+    return lab === null ? null : (
+      <a className="link" href={addressOf('labs', lab)}>
+        {LAB_RUN_TEXT.back}
+      </a>
+    );
+  }
+
   const options = [
     { id: 'bug', label: withBug },
     { id: 'fix', label: withFix },
@@ -71,7 +80,11 @@ export function BugSwitch(): ReactElement | null {
 export function BugMenuItems(): ReactElement | null {
   const { withBug, withFix, about, id: bug } = useBugSwitch();
   const hasBug = useStore(hasBugsEnabled);
-  if (bug === undefined) return null;
+  const lab = useLabOfRun();
+  if (bug === undefined) {
+    return lab === null ? null : <MenuItem icon="out" label={LAB_RUN_TEXT.back} onAction={() => showPage('labs', lab)} />;
+  }
+
   return (
     <>
       <MenuSeparator />
