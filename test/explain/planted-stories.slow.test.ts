@@ -66,6 +66,16 @@ test.for([
   expect(textOf(tell(id)!)).toMatch(expected);
 });
 
+test('a znode that is created twice is cleaned up in between', () => {
+  const scenario = `name: twice
+ensemble: { containerCheckInterval: 1s }
+clients: [alice]
+script: [until: alice is connected, alice: create -c /a, alice: create /a/b, alice: delete /a/b, wait: 3s,
+  alice: create /a, alice: create /a/b, alice: delete /a/b, wait: 3s]`;
+  const story = withPlantedBug('stale-container', () => tellMinimized(scenario, 0));
+  expect(textOf(story!)).toMatch(/create -c \/a[^]*cleanup of \/a[^]*creates \/a [^]*cleanup of \/a/);
+});
+
 test('two replies that disagree are spelled out', () => {
   const [bug] = readPlantedBugs(['failed-multi']);
   const story = withPlantedBug('failed-multi', () => tellMinimized(bug!.scenario.replaceAll('-v 0 ', ''), CANDIDATES, ['I-LIN']));

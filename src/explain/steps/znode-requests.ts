@@ -7,11 +7,11 @@ import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isListing, type Reply } from './data-flow.ts';
-import { unique, type ViolationEvidence } from './evidence.ts';
+import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { MISSING_TXN_LABEL } from './headlines.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { findProposal } from './program-steps.ts';
-import { findCommitNote } from './write-steps.ts';
+import { findCommitNote, writeStep } from './write-steps.ts';
 
 interface Request {
   readonly sent: RecordedNoteOf<'client-invoked'>;
@@ -54,17 +54,29 @@ export function withZnodeRequests(
     );
   }
 
+  const told = [...cleanupSteps(evidence, steps, paths), ...steps];
+
   // Requests share a step if nothing else is told between them.
   const groups = new Map<number, { position: Position; members: TracedRequest[] }>();
   for (const request of untold.toSorted((a, b) => positionOf(evidence, a).event - positionOf(evidence, b).event)) {
     const position = positionOf(evidence, request);
-    const slot = [...steps, ...faults].filter(({ event }) => event < position.event).length;
+    const slot = [...told, ...faults].filter(({ event }) => event < position.event).length;
     const group = groups.get(slot) ?? { position, members: [] };
     group.members.push(request);
     groups.set(slot, group);
   }
   const added = [...groups.values()].map(({ position, members }) => requestStep(evidence, position, members, paths));
-  return [...added, ...steps].sort((a, b) => a.event - b.event);
+  return [...added, ...told].sort((a, b) => a.event - b.event);
+}
+
+/** Returns the untold cleanups of containers and TTL znodes. Without them, the requests would create a znode that still seems to exist. */
+function cleanupSteps(evidence: ViolationEvidence, steps: readonly StepCandidate[], paths: readonly string[]): StepCandidate[] {
+  const cleanups = notesOfType(evidence.history, 'broadcast').filter(({ note: { txn, zxid } }) => {
+    const body = bodyOf(txn);
+    const isCleanup = body.type === 'deleteContainer' && clientOfSession(evidence.history, txn.session) === null;
+    return isCleanup && paths.includes(body.path) && !steps.some(({ zxids = [] }) => zxids.includes(zxid));
+  });
+  return cleanups.map((proposal) => writeStep(evidence, proposal, STEP_WEIGHTS.related));
 }
 
 function listRequests({ history }: ViolationEvidence): Request[] {
