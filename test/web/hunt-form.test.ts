@@ -48,12 +48,15 @@ function cardOf(property: string, more: object = {}, progress: CounterexampleCar
   return { found, refined: found, progress, explanation: null };
 }
 
-function effectsOf(answeredDifferently: number): HuntViewState['effects'] {
+function effectsOf(answeredDifferently: number, ...unconsulted: string[]): HuntViewState['effects'] {
   return [
     {
       bug: MINE,
       runs: 7,
-      rules: [{ rule: 'commits', consulted: 6, answeredDifferently }],
+      rules: [
+        { rule: 'commits', consulted: 6, answeredDifferently },
+        ...unconsulted.map((rule) => ({ rule, consulted: 0, answeredDifferently: null })),
+      ],
       reruns: { runs: 0, differed: 0, firstSeed: null },
     },
   ];
@@ -84,12 +87,13 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],
   [{ cards: [cardOf('I-SYNC', { mutations: [] })] }, /^Found 1 counterexample/, false],
   [{ cards: [cardOf('I-REF', { harmlessRuns: 5 })] }, /^Your change can make .* wrong Tested your change. Other seeds/, true],
+  [{ effects: effectsOf(0) }, /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. .* Try bugs\/commit-with-minority/, true],
+  [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\.$/, true],
   [
-    { effects: effectsOf(0) },
-    /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. To test it, hunt from bugs\/commit-with-minority/,
+    { effects: effectsOf(2, 'sequenceWraps') },
+    /^Inconclusive: .* your change to sequenceWraps affected .* Try bugs\/sequence-number-sticks/,
     true,
   ],
-  [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\.$/, true],
   [{ runs: 0 }, /^Stopped before/, false],
   [{ programs: { unreached: [], warnings: [], isProgressUnchecked: true } }, /Progress wasn't checked/, true],
 ])('the verdict on %j matches %s', ([state, text, isOpen]) => {

@@ -92,7 +92,8 @@ export const VERDICT_TEXT = {
   sweepFailed: "The sweep couldn't start",
   testing: (name: string, first = 1): string => `Testing ${name}${fromSeed(first)}.`,
   tested: (name: string, first = 1): string => `Tested ${name}${fromSeed(first)}.`,
-  tryScenario: (scenario: string, rule: string): string => `To test it, hunt from ${scenario}, whose script consults ${rule}.`,
+  tryScenario: (scenario: string, rule: string): string =>
+    `A script can reach cases that random runs miss. Try ${scenario}, which consults ${rule}.`,
   writeScenario: 'To test it, write a scenario in which it makes a difference, and hunt from its script.',
   notSafe: "That doesn't show that it's safe, because other seeds might find harm.",
   stopped: 'The hunt was stopped, and later seeds might find more.',

@@ -151,7 +151,7 @@ function reliabilityWarnings({ canary, properties, exercised, runs, notRun, scri
   ];
 }
 
-/** Returns a failed test case for each counterexample and each reliability warning, or a single passed one if there are neither. */
+/** Returns a failed test case for each counterexample and each reliability warning, or else a passed one, and a skipped one for an untested change. */
 function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[] {
   const { found, aborted, preset, mutations, strategy, seeds, runs } = json;
   const name = `${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}`;
@@ -162,7 +162,10 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     seconds: json.wallMs / 1000,
     repro: '',
   };
-  if (found.length + aborted.length + doubts.length === 0) return [whole];
+  if (found.length + aborted.length + doubts.length === 0) {
+    const skipped = describeMissingEffect(json);
+    return skipped === null ? [whole] : [whole, { ...whole, name: `${name}: the change's effect`, seconds: 0, skipped }];
+  }
   return [
     ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence }) => ({
       name: `${name}, seed ${seed}`,

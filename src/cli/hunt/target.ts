@@ -61,6 +61,9 @@ function checkScript(scenario: Scenario, overrides: RunOptions, terminal: Termin
   const warn = (text: string): void => terminal.err(`zablab: warning: ${escapeControlChars(text)}\n`);
   const failed = playScript(scenario, overrides).simulation.monitor.outcome.decided.find(({ ok }) => !ok);
   if (failed !== undefined) warn(`the script fails before the hunt begins, at line ${failed.place.line}: ${failed.text} (${failed.found})`);
-  if (scenario.document.expect !== undefined || scenario.lines.some(({ expect }) => expect !== undefined))
+
+  // A counterexample's expectations only describe its bug, and a sweep needs a scenario that passes.
+  const hasExpectations = scenario.document.expect !== undefined || scenario.lines.some(({ expect }) => expect !== undefined);
+  if (hasExpectations && expectedViolations(scenario).length === 0)
     warn('this hunt ignores "expect". To find a fault that breaks an expectation, use --sweep.');
 }

@@ -31,9 +31,14 @@ export function untestedChangeLines(json: HuntJson, request: HuntRequest): strin
 
 function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: HuntJson): string[] {
   const bugs = withEnablingBugs(mutations);
-  if (suggestion === null)
-    return [`Write a scenario in which ${bug} makes a difference, and hunt from it:`, commandLine('SCENARIO', preset, bugs)];
-  return [`To test it, hunt from a scenario that consults ${suggestion.rule}:`, commandLine(suggestion.scenario, preset, bugs)];
+  if (suggestion === null) {
+    const name = isCustomMutation(bug) && mutations.length === 1 ? 'your change' : bug;
+    return [`Write a scenario in which ${name} makes a difference, and hunt from it:`, commandLine('SCENARIO', preset, bugs)];
+  }
+  return [
+    `A script can reach cases that random runs miss. Try one that consults ${suggestion.rule}:`,
+    commandLine(suggestion.scenario, preset, bugs),
+  ];
 }
 
 function commandLine(named: string, preset: string, bugs: readonly string[]): string {

@@ -1,7 +1,7 @@
 /** Words the counts of affected runs, for the command and the Hunt page. */
-import { formatCount, pluralize } from '../../base/english.ts';
+import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { showsEffect, type BugEffect, type EffectCounts, type RuleCount, type TraceComparison } from './effect.ts';
+import { listUntestedRules, type BugEffect, type EffectCounts, type RuleCount, type TraceComparison } from './effect.ts';
 
 /** Returns a paragraph for each change. `allRuns` includes the runs that weren't counted, such as those that an earlier version saved. */
 export function describeEffects({ effects = [], against }: EffectCounts, allRuns: number): string[] {
@@ -16,8 +16,13 @@ export function describeEffects({ effects = [], against }: EffectCounts, allRuns
 
 /** Returns the verdict of a hunt that found nothing, without a final period. Null if each change affected some run. */
 export function describeMissingEffect({ effects = [], against }: EffectCounts): string | null {
-  const nameOf = ({ bug }: BugEffect): string => (effects.length === 1 && isCustomMutation(bug) ? 'your change' : bug);
-  const names = [...effects.filter((each) => !showsEffect(each)).map(nameOf), ...(against?.differed === 0 ? ['your edit'] : [])];
+  const nameUntestedPart = (effect: BugEffect): string[] => {
+    const rules = listUntestedRules(effect).map(({ rule }) => rule);
+    if (rules.length === 0) return [];
+    if (rules.length < effect.rules.length) return [`your change to ${joinWithAnd(rules)}`];
+    return [effects.length === 1 && isCustomMutation(effect.bug) ? 'your change' : effect.bug];
+  };
+  const names = [...effects.flatMap(nameUntestedPart), ...(against?.differed === 0 ? ['your edit'] : [])];
   return names.length === 0 ? null : `Inconclusive: there's no sign that ${names.join(' or ')} affected any run`;
 }
 

@@ -1,4 +1,5 @@
 /** How many of a hunt's runs a change affected. A hunt that finds nothing has tested the change only in those. */
+import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 
 /** Runs that were repeated without the change. */
 export interface TraceComparison {
@@ -56,8 +57,10 @@ export function sumEffectCounts(parts: readonly EffectCounts[]): EffectCounts {
   };
 }
 
-export function showsEffect({ rules, reruns }: BugEffect): boolean {
-  return reruns.differed > 0 || rules.some(({ answeredDifferently }) => answeredDifferently !== null && answeredDifferently > 0);
+/** Returns the rules that leave a hunt inconclusive. A known bug's rules make one mistake together, but each of the user's may be its own. */
+export function listUntestedRules({ bug, rules, reruns }: BugEffect): RuleCount[] {
+  const untested = rules.filter(({ consulted, answeredDifferently }) => consulted === 0 || (answeredDifferently ?? reruns.differed) === 0);
+  return isCustomMutation(bug) || untested.length === rules.length ? untested : [];
 }
 
 function sumForBug(bug: string, all: readonly BugEffect[]): BugEffect {

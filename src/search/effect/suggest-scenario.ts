@@ -1,7 +1,7 @@
 /** Chooses a built-in scenario from which a hunt reaches a change that random runs didn't. */
 import { findMutation } from '../../mutations/catalog.ts';
 import { bugScenarioId } from '../../text/bugs/entry.ts';
-import { showsEffect, type BugEffect } from './effect.ts';
+import { listUntestedRules, type BugEffect } from './effect.ts';
 import RULE_SCENARIOS from './rule-scenarios.generated.json' with { type: 'json' };
 
 interface ScenarioSuggestion {
@@ -17,10 +17,11 @@ export interface UntestedBug {
 
 const SCENARIOS_BY_RULE: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(RULE_SCENARIOS));
 
-/** Returns the bugs that showed no effect. `script` is the hunt's, which isn't suggested again. */
+/** Returns the bugs that have untested rules. `script` is the hunt's, which isn't suggested again. */
 export function listUntestedBugs(effects: readonly BugEffect[], script: string | undefined): UntestedBug[] {
   return effects
-    .filter((effect) => !showsEffect(effect))
+    .map((effect) => ({ bug: effect.bug, rules: listUntestedRules(effect) }))
+    .filter(({ rules }) => rules.length > 0)
     .map(({ bug, rules }) => {
       // If the script already consults a rule, only the user knows what else it takes.
       const unreached = rules.filter(({ consulted }) => script === undefined || consulted === 0);

@@ -28,6 +28,17 @@ test('a rule that no run consults is inconclusive, and the suggested command fin
   expect(suggested).toMatchObject({ found: [{ seed: 1 }], effects: [{ rules: [{ consulted: 1 }] }], untested: [] });
 });
 
+test("a rule that has an effect doesn't hide one that was never tested", async () => {
+  const junit = join(newFolder(), 'junit.xml');
+  const bug = bugFile('export const needsSnapshotAfter = () => true, sequenceWraps = false;');
+  const { code, out } = await hunt('--bug', bug, '--runs', '1', '--junit', junit);
+  expect(code).toBe(0);
+  expect(out).toMatch(/^Inconclusive: .* your change to sequenceWraps affected/);
+  expect(readFileSync(junit, 'utf8')).toMatch(/<skipped .*sequenceWraps/);
+
+  expect(await hunt(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink')).toMatchObject({ code: 1, err: '' });
+});
+
 test('a change that affects runs and survives them is tested, and its counts survive resuming and merging', async () => {
   const bug = ['--bug', bugFile('export const needsSnapshotAfter = () => true, epochNeedsQuorum = true;')];
   const [early, late] = [newFolder(), newFolder()];

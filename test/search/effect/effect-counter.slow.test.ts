@@ -5,7 +5,7 @@ import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { addCustomMutation } from '../../../src/mutations/custom-mutations.ts';
 import type { DecisionEdit } from '../../../src/mutations/mutation.ts';
-import { showsEffect } from '../../../src/search/effect/effect.ts';
+import { listUntestedRules } from '../../../src/search/effect/effect.ts';
 import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { runChunk, type ChunkReport } from '../../../src/search/hunt/chunk.ts';
 
@@ -46,7 +46,7 @@ test.for<[string, DecisionEdit]>([
   const mutations = change(kind, [edit]);
   const seeds = [1, 2, 3, 4, 5, 6];
   const differs = seeds.map((seed) => chunk({ mutations }, seed, seed, true).hashes![0] !== chunk({}, seed, seed, true).hashes![0]);
-  expect(seeds.map((seed) => showsEffect(chunk({ mutations }, seed).totals.effects![0]!))).toEqual(differs);
+  expect(seeds.map((seed) => listUntestedRules(chunk({ mutations }, seed).totals.effects![0]!).length === 0)).toEqual(differs);
   expect(new Set(differs).size).toBe(2);
 });
 
