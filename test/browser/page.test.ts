@@ -278,8 +278,8 @@ suite('browser', findChromium(), (chromium) => {
     await worker!.evaluate(() => self.close());
     await page.clock.install();
     await page.locator('.page').press('ArrowRight');
-    // The browser does not report a closed worker. The page detects it by a timeout.
-    await page.clock.fastForward(121_000);
+    // The browser does not report a closed worker. The page counts the seconds of silence, so every tick has to fire.
+    await page.clock.runFor(121_000);
     await page.getByText(restartedNotice('', 0).title).waitFor();
     await page.locator('.page[data-event="600"]').waitFor();
     await page.locator('.page').press('ArrowRight');
