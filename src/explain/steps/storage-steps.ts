@@ -92,7 +92,9 @@ function purgeSteps(evidence: ViolationEvidence, server: number): StepCandidate[
 
 function purgeStep({ history, names }: ViolationEvidence, purge: RecordedNoteOf<'purged'>): StepCandidate {
   const { node, event, note } = purge;
-  const deleted = history.purged.filter((each) => each.node === node && each.event >= event).slice(0, note.files);
+  // A crash can cut a purge short, so its count of files doesn't say where its deletions end.
+  const end = notesOfType(history, 'purged').find((each) => each.node === node && each.event > event)?.event ?? Infinity;
+  const deleted = history.purged.filter((each) => each.node === node && each.event >= event && each.event < end).slice(0, note.files);
   const kept = names.zxid(note.zxid);
   const needed = deleted.flatMap(({ file, zxids }) => {
     const newer = zxids.filter((zxid) => zxid > note.zxid);
