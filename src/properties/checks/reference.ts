@@ -215,7 +215,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
     staleReadViolation(findWriteMissedAfterSync(memory.clients, ghost, note, where), note) ??
     checkStandaloneStart(memory, ghost, note, where) ??
     checkEvent(memory, ghost, note) ??
-    checkRestored(memory, ghost, note) ??
+    checkRestored(memory, ghost, note, where) ??
     checkClient(memory, ghost, note, where);
   if (note.type === 'broadcast') recordProposal(memory.requests, ghost, note.txn, where);
   else if (note.type === 'watch-withheld') memory.withheld = [...memory.withheld, note];
@@ -269,10 +269,10 @@ function checkEvent({ model, clients }: ReferenceState, ghost: GhostState, note:
   return isWrongEventPermission(model, clients, ghost, note) ? { property: 'I-REF', kind, operands: { event, path, zxid } } : null;
 }
 
-function checkRestored({ model, clients }: ReferenceState, ghost: GhostState, note: EventNote): Finding | null {
+function checkRestored({ model, clients }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
   if (note.type !== 'replied' || (note.operation.op !== 'setWatches' && note.operation.op !== 'setWatches2')) return null;
   catchUpReferenceTree(model, ghost);
-  const path = findMissedWatchPath(model, clients, ghost, note);
+  const path = findMissedWatchPath(model, clients, ghost, note, node);
   return path === null ? null : { property: 'I-REF', kind: 'untold', operands: { session: note.session, path } };
 }
 

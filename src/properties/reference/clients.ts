@@ -28,7 +28,7 @@ export interface ClientModel {
   /** Writes that each session's last sync guarantees to show. */
   readonly synced: Map<string, Zxid>;
   lastWrite: Zxid;
-  /** By session: the paths for which the current connection got a watch event without a zxid while its watches were being restored. */
+  /** By server and session: the paths for which that connection got a watch event without a zxid while its watches were being restored. */
   readonly reported: Map<string, Set<string>>;
   /** Server of each session's present connection. */
   readonly at: Map<string, number>;
@@ -39,12 +39,15 @@ export function makeClientModel(): ClientModel {
 }
 
 export function copyClientModel({ ids, open, synced, lastWrite, reported, at }: ClientModel): ClientModel {
-  const copies = new Map([...reported].map(([session, paths]) => [session, new Set(paths)]));
+  const copies = new Map([...reported].map(([key, paths]) => [key, new Set(paths)]));
   return { ids: new Map(ids), open: new Map(open), synced: new Map(synced), lastWrite, reported: copies, at: new Map(at) };
 }
 
 const NO_IDENTITIES: readonly string[] = [];
 const NO_CALL = -1;
+
+/** A server may still be restoring watches for a client that has moved on to another. */
+const connectionKey = (server: number, session: string): string => `${server}/${session}`;
 
 export function aclCallerFor({ ids, open }: ClientModel, { reader, clients }: GhostState, node: number, call: number): AclCaller {
   const { skipACL = false, superDigest = null } = reader?.spec.server ?? {};
@@ -57,14 +60,15 @@ export function updateClientModel(memory: ClientModel, note: EventNote, { node }
   const { ids, open, synced, reported } = memory;
   switch (note.type) {
     case 'session-attached':
-      reported.delete(note.session);
+      reported.delete(connectionKey(node, note.session));
       memory.at.set(note.session, node);
       return;
     case 'watch-fired':
     case 'watch-withheld': {
       if (note.zxid > 0) return;
-      const paths = reported.get(note.session);
-      if (paths === undefined) reported.set(note.session, new Set([note.path]));
+      const key = connectionKey(node, note.session);
+      const paths = reported.get(key);
+      if (paths === undefined) reported.set(key, new Set([note.path]));
       else paths.add(note.path);
       return;
     }
@@ -164,12 +168,13 @@ export function findMissedWatchPath(
   { reported }: ClientModel,
   { committed }: GhostState,
   note: EventNote,
+  server: number,
 ): string | null {
   if (note.type !== 'replied' || (note.operation.op !== 'setWatches' && note.operation.op !== 'setWatches2')) return null;
   const { zxid, session, operation } = note;
   if (counterOf(zxid) !== 0 && itemAt(committed, countCommittedUpTo(committed, zxid) - 1)?.zxid !== zxid) return null;
   const { relativeZxid, data, exist, child } = operation;
-  const paths = reported.get(session);
+  const paths = reported.get(connectionKey(server, session));
   const changed = [
     ...data.filter((path) => (znodeAtZxid(model, path, zxid)?.mzxid ?? Infinity) > relativeZxid),
     ...exist.filter((path) => znodeAtZxid(model, path, zxid) !== null),
