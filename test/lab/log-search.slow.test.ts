@@ -1,5 +1,6 @@
 // The first round of the search around leader changes, which every secret shares, catches wrong solutions and spares correct ones.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { generateRunPlan, PRACTICE_SEEDS, seedsForStep } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
@@ -74,6 +75,13 @@ test('the first round misses only these mistakes', () => {
     'Zab clears its log in one write, and stores the new history in the next',
     'Paxos adopts the first reported value instead of the latest',
   ]);
+});
+
+test('the manual says how many mistakes the search catches', () => {
+  for (const mistakes of [ZAB_RULE_MISTAKES, HELD_OUT_MISTAKES]) {
+    const caught = mistakes.filter(({ name }) => name in CASES);
+    expect(readFileSync('docs/reference/course.md', 'utf8')).toContain(`| ${caught.length} of ${mistakes.length} |`);
+  }
 });
 
 test("lab 2's mistake costs step 6", () => {

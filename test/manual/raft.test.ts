@@ -12,12 +12,12 @@ const SHOWN = {
   TRUNC: /with a TRUNC/,
   SNAP: /SNAP/,
   NEWLEADER: /with a DIFF[^]*leader of epoch 2[^]*CONNECTIONLOSS[^]*get .a → "new"/,
-  '`sync`': /commits 2\.[^]* sync /,
+  '`sync`': /commits 2\.[^]* sync .a → ok\n.*get .a → "old"/,
   Observer: /observ/,
 };
 
 test("each of Zab's terms links to a run that shows it", () => {
-  const [, section = ''] = /## Zab and Raft([^]*?)\n## /.exec(readFileSync('docs/comparison.md', 'utf8')) ?? [];
+  const [, section = ''] = /## Zab and Raft([^#]*)/.exec(readFileSync('docs/comparison.md', 'utf8')) ?? [];
   const links = [...section.matchAll(/\[([^\]]+)\]\(\.\.\/scenarios\/(.+?)\.yaml\)/g)];
   expect(links.map(([, term]) => term)).toEqual(Object.keys(SHOWN));
   for (const [term, pattern] of Object.entries(SHOWN)) {
