@@ -74,8 +74,8 @@ export interface ClientFaultHistory {
   /** The zxid of the handle's last reply that had one. */
   readonly seenZxid: Zxid;
   readonly timeoutMs: number;
-  /** Servers that the client has tried to connect to since it last had a connection, each with its epoch at that time. */
-  readonly tried: readonly { readonly server: number; readonly at: number; readonly epoch: number }[];
+  /** Servers that the client has tried to connect to since it last had a connection, each with its epoch and the number of commits at that time. */
+  readonly tried: readonly { readonly server: number; readonly at: number; readonly epoch: number; readonly commits: number }[];
   /** Whether the handle has sent credentials that a server may reject. */
   readonly hasBadAuth: boolean;
   /** Whether a `move-client` action ever sent the client to a specific server, which interrupts its rotation through the server list. */
@@ -294,10 +294,10 @@ function recordSessionNote(past: RecentFaults, { clients }: GhostState, note: Ev
 
 const TRIED_SERVERS_MAX = 16;
 
-function recordClientNote(past: RecentFaults, { servers }: GhostState, note: EventNote, { at, node }: NoteOrigin): void {
+function recordClientNote(past: RecentFaults, { servers, committed }: GhostState, note: EventNote, { at, node }: NoteOrigin): void {
   const client = clientFaultHistory(past, node);
   if (note.type === 'client-dials') {
-    const attempt = { server: note.server, at, epoch: servers[note.server]?.currentEpoch ?? Infinity };
+    const attempt = { server: note.server, at, epoch: servers[note.server]?.currentEpoch ?? Infinity, commits: committed.length };
     past.clients[node] = { ...client, dialedAt: at, tried: [...client.tried, attempt].slice(-TRIED_SERVERS_MAX) };
   } else if (note.type === 'client-attempt-failed') past.clients[node] = { ...client, hasRival: true, waitingAt: at };
   else if (note.type === 'client-state') past.clients[node] = applyClientStateChange(client, note, at);
