@@ -93,7 +93,6 @@ async function huntBugs(measurement: Measurement): Promise<void> {
   console.log(`\nFound ${count('found')} of ${bugs.length}. Of the rest, ${misses}. The results are in ${options.results}.`);
 }
 
-/** Says nothing about a bug whose scenario works, so that checking the unseen set doesn't reveal it. */
 async function checkScenarios(measurement: Measurement): Promise<void> {
   await forEachBug(measurement, async ({ scenario }, edited) => {
     const without = await measurement.unedited.call('runScenario', scenario);

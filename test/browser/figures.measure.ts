@@ -1,10 +1,13 @@
 // Measures the page for docs/benchmarks.md with `npm run bench:page`. The machine must be idle.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { VERSION } from '../../src/base/version.ts';
+import { currentMachine } from '../../src/cli/bench/machine.ts';
 import { SPACE_TIME_TEXT } from '../../web/text/messages.ts';
 import { RUN_UNTIL_TEXT } from '../../web/text/timeline.ts';
+import { MEASUREMENT_FILES } from '../generated/measurements.ts';
 import { suite } from '../support/suites.ts';
 import { largeTree } from '../view/large-tree.ts';
 import { findChromium } from './chromium.ts';
@@ -247,9 +250,13 @@ function percentiles(times: readonly number[]): object {
   return { p50: times[49], p99: times[98], max: times[99] };
 }
 
+/** Adds the figures to the saved measurement. One from another version or machine is replaced. */
 function keepFigures(name: string, figures: object): void {
-  mkdirSync('test-results', { recursive: true });
-  writeFileSync(`test-results/${name}-figures.json`, `${JSON.stringify(figures, null, 2)}\n`);
+  const file = MEASUREMENT_FILES.page;
+  const conditions = { version: VERSION, machine: currentMachine() };
+  const { figures: saved, ...savedConditions } = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : { figures: {} };
+  const others = JSON.stringify(savedConditions) === JSON.stringify(conditions) ? saved : {};
+  writeFileSync(file, `${JSON.stringify({ ...conditions, figures: { ...others, [name]: figures } }, null, 2)}\n`);
 }
 
 interface Frames {

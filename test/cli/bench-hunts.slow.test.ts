@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { formatHuntSummary, formatHuntTable } from '../../src/cli/bench/hunt-table.ts';
-import { bugsToBenchmark, measureHunts } from '../../src/cli/bench/hunts.ts';
+import { bugsToBenchmark, measureHunts, singleBugSettings } from '../../src/cli/bench/hunts.ts';
 import { readHuntResults } from '../../src/cli/operate/hunt-results.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
+import { makeSeedRunner } from '../../src/search/hunt/campaign.ts';
 import { zablab } from '../support/command-line.ts';
 
 function measure(id: string, budgetMs: number) {
@@ -20,11 +21,18 @@ test('the benchmark finds what the default hunt finds, tells a broken rule from 
   expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
 });
 
-/** These are newer than the stored results, so `releases` says that they weren't measured. */
-const UNMEASURED = ['upgraded-session-ignored', 'write-waits-for-old-voters'];
+test('each seed that `releases` names still finds its bug', () => {
+  const found = readHuntResults().hunts.filter(({ hunts }) => hunts[0]!.property !== null);
+  const stale = found.filter(({ mutation, hunts }) => {
+    const { find } = makeSeedRunner(singleBugSettings(findMutation(mutation)!))(hunts[0]!.runs);
+    return find?.mutations.includes(mutation) !== true;
+  });
+  expect(found.length).toBeGreaterThan(0);
+  expect(stale.map(({ mutation }) => mutation)).toEqual([]);
+});
 
-test('the stored results cover every other bug that violates an invariant', () => {
-  const stored = [...readHuntResults().hunts.map(({ mutation }) => mutation), ...UNMEASURED];
+test('the stored results cover every bug that violates an invariant', () => {
+  const stored = readHuntResults().hunts.map(({ mutation }) => mutation);
   expect(stored.toSorted()).toEqual(
     bugsToBenchmark(true)
       .map(({ id }) => id)

@@ -37,6 +37,7 @@ test.for(RELEASES)('the manual says how many scripts agree with %s', (release) =
   );
   const figure = `${differences.filter((each) => each === null).length} of ${differences.length}`;
   expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(new RegExp(`^\\| ${release} .* ${figure}`, 'm'));
+  if (release === '3.8.0') expect(readFileSync('README.md', 'utf8')).toContain(`replies to ${figure}`);
 });
 
 test('the manual counts the bugs by their evidence', () => {
@@ -47,4 +48,5 @@ test('the manual counts the bugs by their evidence', () => {
   expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(
     new RegExp(`shown ${real} of the .${all} bugs.* ${known} more.*\\b${modeled} were seen`),
   );
+  expect(readFileSync('README.md', 'utf8')).toContain(`shown ${real} of the ${all} bugs`);
 });

@@ -1,8 +1,10 @@
 // Every file that `npm run generate` writes, with the function that makes its text. The scenarios' golden files are in transcripts.ts.
 
+import { readFileSync } from 'node:fs';
 import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { HOME_SCENARIO_ID } from '../../web/worker/home/scenario.ts';
 import { apiPage } from './api.ts';
+import { benchmarksPage, readmeWithFigures } from './benchmarks.ts';
 import { bugEvidencePage } from './bug-evidence.ts';
 import { COURSE_FILES } from './course.ts';
 import { editableRules } from './editable-rules.ts';
@@ -12,6 +14,7 @@ import { publishedFingerprints } from './fingerprints.ts';
 import { glossaryPage } from './glossary.ts';
 import { historicBugFilm, homeOpening, parsedScenario } from './home.ts';
 import { lessonCards } from './lesson-cards.ts';
+import { readMeasurements } from './measurements.ts';
 import { outagePlot, sequenceDiagram } from './pictures.ts';
 import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
 import { scenariosByRule } from './rule-scenarios.ts';
@@ -36,7 +39,9 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'web/pages/hunt/rules.generated.json': json(editableRules),
   'web/worker/home/alices-note.generated.json': json(() => parsedScenario(HOME_SCENARIO_ID)),
   'web/worker/live-ensemble.generated.json': json(() => parsedScenario('basics/live-ensemble')),
+  'README.md': () => readmeWithFigures(readFileSync('README.md', 'utf8'), readMeasurements()),
   'docs/api.md': marked(apiPage),
+  'docs/benchmarks.md': marked(() => benchmarksPage(readMeasurements())),
   'docs/bug-evidence.md': marked(bugEvidencePage),
   'docs/glossary.md': marked(glossaryPage),
   'docs/reference.md': marked(commandsPage),

@@ -56,6 +56,7 @@ test.for([
   ['reference/hunts#a-failed-line', 'why#a-failed-line'],
   ['real-servers#verdicts', 'reference/confirm#verdicts'],
   ['architecture#searching', 'architecture#where-things-are'],
+  ['benchmarks#whole-commands', 'benchmarks#simulator'],
   ['changelog#070', 'changelog#070-2026-12-29'],
 ])('%s now leads to %s', ([old = '', now]) => {
   expect(currentAddress(old)).toBe(now);

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { produce } from 'immer';
+import { expect, test } from 'vitest';
+import { benchmarksPage, readmeWithFigures } from './benchmarks.ts';
+import { listOutdatedMeasurements, MEASUREMENT_FILES, readMeasurements } from './measurements.ts';
+
+const SAVED = readMeasurements();
+const README = readFileSync('README.md', 'utf8');
+
+test('the page and the README both follow the saved measurements', () => {
+  const changed = produce(SAVED, ({ speed, catalog, planted }) => {
+    speed.figures.find(({ id }) => id === 'judged-runs')!.value = 1234;
+    for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, ms: 60_000 });
+    planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome }));
+  });
+  expect(benchmarksPage(changed)).toMatch(/74,000 default runs[^]*It finds 3:[^]*finds 1 of 4 [^]*1 changed a run unnoticed, and 2 never/);
+  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of \d+ cataloged bugs, and 1 of 4 .* 74,000 runs/);
+});
+
+test.for([
+  [{ version: '0.3.0' }, 'mix versions'],
+  [{ machine: { ...SAVED.speed.machine, cpu: 'Z80' } }, 'mix machines'],
+  [{ quick: true }, '--quick'],
+  [{ complete: false }, 'unfinished'],
+  [{ figures: [] }, 'lack'],
+] as const)('speeds with %j are refused', ([change, message]) => {
+  const speed = Object.assign({ ...SAVED.speed }, change);
+  expect(() => benchmarksPage({ ...SAVED, speed })).toThrow(message);
+});
+
+test('a release notices every measurement of another version', () => {
+  expect(listOutdatedMeasurements(SAVED.speed.version)).toEqual([]);
+  expect(listOutdatedMeasurements('99.0.0')).toEqual(Object.values(MEASUREMENT_FILES));
+});
+
+test('hunts with another limit than the manual states are refused', () => {
+  expect(() => benchmarksPage({ ...SAVED, planted: { ...SAVED.planted, cpuLimitSeconds: 10 } })).toThrow('one CPU minute');
+});

@@ -1,0 +1,163 @@
+// The benchmarks' page and the README's figures. Every number in them comes from the saved measurements.
+
+import { formatCount, joinWithAnd } from '../../src/base/english.ts';
+import type { BenchJson } from '../../src/cli/bench/bench-json.ts';
+import type { BenchmarkId } from '../../src/cli/bench/benchmarks.ts';
+import { describeMachine } from '../../src/cli/bench/machine.ts';
+import { quantile } from '../../src/cli/bench/measure.ts';
+import { code, table, type Row } from './markdown.ts';
+import { assertOneMeasurement, type Measurements } from './measurements.ts';
+
+type Labels = readonly (readonly [BenchmarkId, string])[];
+
+const SIMULATOR: Labels = [
+  ['events-coarse', 'Events per second'],
+  ['events-traced', 'The same, keeping a trace and checkpoints'],
+  ['writes-coarse', 'Committed writes per second'],
+  ['seek-p99', 'Seeking to any of a million events, p99'],
+];
+
+const TASKS: Labels = [
+  ['process-60s', '`zablab run` of a one-minute scenario, including startup'],
+  ['failover-cpu', 'CPU time for the 120 runs of `experiments/failover`'],
+  ['lock-test', 'CPU time for a lock test with three clients and 15 rounds'],
+  ['large-start', 'CPU time until 99 servers serve'],
+  ['large-staggered', 'The same with `stagger: 3ms`'],
+  ['states-fine', 'States per CPU second in `explore`'],
+  ['znode-bytes', 'Memory per znode, with 100,000 on three servers'],
+];
+
+const REAL_CLIENTS: Labels = [
+  ['ready-call', 'From `startEnsemble` to serving'],
+  ['ready-process', 'From process start to serving'],
+  ['reads', '`getData` per second, 10 clients with 100 requests in flight'],
+  ['writes', '`setData` per second, under the same load'],
+  ['write-p50', 'Median latency of sequential `setData`'],
+  ['opened-10000', 'Sessions opened per second, up to 10,000'],
+  ['memory-10000', 'Memory with 10,000 sessions'],
+];
+
+const README_MARK = '<!-- npm run generate writes this line -->';
+
+export function benchmarksPage(measured: Measurements): string {
+  assertOneMeasurement(measured);
+  const { version, machine } = measured.speed;
+  const opening = `# Benchmarks
+
+These figures are from [one measurement](contributing.md#release-checklist) of Zablab ${version} on one machine (${describeMachine(machine)}). Speeds are rounded, because
+they can vary by a quarter on a shared machine.
+`;
+  return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join('\n');
+}
+
+/** Rewrites the README's marked line. */
+export function readmeWithFigures(readme: string, measured: Measurements): string {
+  const { speed, catalog, planted } = measured;
+  const line =
+    `* In a CPU minute per bug, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of ${catalog.hunts.length} cataloged bugs, ` +
+    `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. ` +
+    `One core makes about ${runsPerMinute(speed)} runs a minute. ${README_MARK}`;
+  if (!readme.includes(README_MARK)) throw new Error(`README.md has no line with ${README_MARK}`);
+  return readme.replace(new RegExp(`^.*${README_MARK}$`, 'm'), line);
+}
+
+function simulator({ speed }: Measurements): string {
+  const rows = (labels: Labels): Row[] => labels.map(([id, label]) => [label, resultCells(speed, id)[0]]);
+  return `## Simulator
+
+\`npx zablab bench\` measures these. The first table is for coarse mode, warmed up, with five servers under constant writes and the default invariants.
+
+${table(['Measurement', 'Result'], rows(SIMULATOR))}
+${table(['Task', 'Result'], rows(TASKS))}`;
+}
+
+function workbench({ page: { figures } }: Measurements): string {
+  const { events, memoryMB } = figures.hour;
+  const rows = [
+    ['Download before the first frame, with gzip', `${roughly(figures['first-frame'].gzipBytes / 1e6)} MB`],
+    ['Frames per second, at 100 writes per second', roughly(figures.traffic.traffic.perSecond)],
+    [`Memory after an hour of the default traffic (${roughly(events)} events)`, `${roughly(memoryMB.page + memoryMB.worker)} MB`],
+  ];
+  return `## Workbench
+
+\`npm run bench:page\` measures the page and its worker in Chromium. Memory grows with a run's events, and starting over frees it.
+
+${table(['Measurement', 'Result'], rows)}`;
+}
+
+function realClients({ speed }: Measurements): string {
+  if (speed.zooKeeper === null) throw new Error("The speeds were measured without Debian's ZooKeeper");
+  const rows = REAL_CLIENTS.map(([id, label]) => [label, ...resultCells(speed, id)]);
+  return `## Real clients
+
+\`npx zablab bench gateway\` drives three simulated servers and three real ones over TCP, with the same client in one run. Neither side waits for a disk.
+The real side is ZooKeeper ${speed.zooKeeper}.
+
+${table(['Measurement', 'Zablab', 'ZooKeeper'], rows)}`;
+}
+
+function hunts(measured: Measurements): string {
+  const { speed, catalog, planted, alarms } = measured;
+  const seeds = findingSeeds(catalog);
+  const missed = catalog.hunts.filter((bug) => bug.hunts[0]!.property === null).map(({ mutation }) => mutation);
+  const alarmRows = alarms.hunts.map((hunt) => [
+    code(hunt.target),
+    `${formatCount(hunt.first)} to ${formatCount(hunt.last)}`,
+    `${hunt.alarms}`,
+  ]);
+  return `## Hunts
+
+One warm core makes about ${runsPerMinute(speed)} default runs per minute (\`npx zablab bench simulator\`).
+
+\`npx zablab bench all-bugs --cpu-limit 60s\` hunts each of the ${catalog.hunts.length} cataloged bugs that violate an invariant, from seed 1. It finds ${seeds.length}: half of those
+by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}. It misses ${missed.length === 0 ? 'none' : joinWithAnd(missed)}.
+
+\`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the rest,
+${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlanted(measured, 'unchanged')} never changed one. The invariants were written with both sets in view, so expect a lower rate for new bugs.
+
+\`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
+
+${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
+Other seeds can raise more, through a flaw in a check or an extreme setting. For example, with \`leaderConnectDelayDuringRetryMs: 0\`, a follower can keep giving up
+before its leader listens. So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper.
+To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
+`;
+}
+
+const GRADING = `## Grading
+
+\`npx vitest run changed-answers\` makes small random changes to the correct answers of labs 1 to 5, and hunts each with runs that the grader doesn't use.
+No hunt finds a failure that the grade missed. That sample is small, especially for lab 5, so a rare mistake can still earn 100 points.
+[Mutation testing](contributing.md#mutation-testing) tries a larger one.
+`;
+
+function figureOf({ figures }: BenchJson, id: BenchmarkId): BenchJson['figures'][number] {
+  const figure = figures.find((each) => each.id === id);
+  if (figure === undefined) throw new Error(`The saved speeds lack "${id}"`);
+  return figure;
+}
+
+/** Returns Zablab's result and the real server's. A rate's unit is in its label. */
+function resultCells(speed: BenchJson, id: BenchmarkId): [string, string] {
+  const { value, realValue, unit } = figureOf(speed, id);
+  const cell = (amount: number): string => (unit === '/s' ? roughly(amount) : `${roughly(amount)} ${unit}`);
+  return [cell(value), realValue === undefined ? '' : cell(realValue)];
+}
+
+function roughly(value: number): string {
+  const rounded = Number(value.toPrecision(2));
+  return rounded >= 1000 ? formatCount(rounded) : String(rounded);
+}
+
+function runsPerMinute(speed: BenchJson): string {
+  return roughly(60 * figureOf(speed, 'judged-runs').value);
+}
+
+/** Each hunt starts at seed 1, so its number of runs is the seed that found the bug. */
+function findingSeeds(catalog: BenchJson): number[] {
+  return catalog.hunts.map((bug) => bug.hunts[0]!).flatMap(({ property, runs }) => (property === null ? [] : runs));
+}
+
+function countPlanted({ planted }: Measurements, outcome: string): number {
+  return planted.bugs.filter((bug) => bug.outcome === outcome).length;
+}
