@@ -28,7 +28,9 @@ export async function importWithPlantedBugs<Module>(entry: URL): Promise<Module 
   try {
     writeFileSync(join(folder, 'entry.mjs'), `export * from ${JSON.stringify(fileURLToPath(entry))}; export * from ${SWITCH};`);
     await buildAlteredWorker(join(folder, 'entry.mjs'), planting, join(folder, 'out'));
-    return await import(pathToFileURL(join(folder, 'out', 'entry.mjs')).href);
+    return (await import(pathToFileURL(join(folder, 'out', 'entry.mjs')).href)) as Module & {
+      readonly withPlantedBug: typeof withPlantedBug;
+    };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
