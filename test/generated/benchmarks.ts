@@ -118,7 +118,7 @@ ${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlant
 \`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
 ${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
-Other seeds can raise more, through a flaw in a check or an extreme setting. For example, with \`leaderConnectDelayDuringRetryMs: 0\`, a follower can keep giving up
+An alarm can be a new bug, a flawed check, or an extreme setting. For example, with \`leaderConnectDelayDuringRetryMs: 0\`, a follower can keep giving up
 before its leader listens. So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper.
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 `;
