@@ -274,13 +274,17 @@ suite('browser', findChromium(), (chromium) => {
   test('a killed worker is replaced with a notice, and the page resumes where it was', async () => {
     const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=600');
     await atEvent(page, 600);
+    // A request from before the fake clock would be timed by the real one, so the page starts anew.
+    await page.clock.install();
+    await page.reload();
+    await atEvent(page, 600);
     const [worker] = page.workers();
     await worker!.evaluate(() => self.close());
-    await page.clock.install();
     await page.locator('.page').press('ArrowRight');
     // The browser does not report a closed worker. The page counts the seconds of silence, so every tick has to fire.
-    await page.clock.runFor(121_000);
-    await page.getByText(restartedNotice('', 0).title).waitFor();
+    const notice = page.getByText(restartedNotice('', 0).title);
+    await expect.poll(() => page.clock.runFor(30_000).then(() => notice.isVisible())).toBe(true);
+    await page.getByText('Starting the simulation…').waitFor({ state: 'hidden' });
     await page.locator('.page[data-event="600"]').waitFor();
     await page.locator('.page').press('ArrowRight');
     await page.locator('.page[data-event="601"]').waitFor();
