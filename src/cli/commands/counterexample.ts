@@ -53,7 +53,7 @@ export function addExplain(program: ZablabCommand, terminal: Terminal, finish: E
     .addOption(sharedOption('--program'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
-    .option('--against <dir>', 'compare with another Zablab checkout, and name the first field that differs and the line that wrote it')
+    .addOption(sharedOption('--against', 'names the first field that differs, and the line that wrote it'))
     .addOption(sharedOption('--json'))
     .addOption(sharedOption('--level', "detail adds every replay, the rules that differ, and each server's state at the deciding event"))
     .addOption(sharedOption('--quiet'))

@@ -20,7 +20,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
-    .option('--against <dir>', 'count the runs that your edit of the source changed, given an unedited checkout')
+    .addOption(sharedOption('--against', 'counts the runs that your edit changed'))
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))
     .option(
       '--strategy <name>',

@@ -42,6 +42,7 @@ const SHARED_FLAGS = {
     aliases: ['--mutate', '--bug'],
     parse: collectBugFiles,
   },
+  '--against': { value: '<dir>', meaning: 'compare with another Zablab checkout' },
   '--bugs': { value: '<dir>', meaning: 'for the "find" lab: a directory of your own bugs' },
   '--invariant': {
     value: '<name>',
