@@ -2,10 +2,11 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Packs the current build, unpacks it into the project's node_modules, and returns its folder. */
+/** Builds and packs Zablab, unpacks it into the project's node_modules, and returns its folder. */
 export function unpackPackage(project: string): string {
   const root = join(project, 'node_modules', 'zablab');
   mkdirSync(root, { recursive: true });
+  execFileSync(process.execPath, ['scripts/build.mjs']);
   const tarball = execFileSync('npm', ['pack', '--ignore-scripts', '--silent', '--pack-destination', project], { encoding: 'utf8' });
   execFileSync('tar', ['-xzf', join(project, tarball.trim()), '-C', root, '--strip-components=1']);
   return root;
