@@ -166,7 +166,7 @@ export interface Context {
   nodeWithId(id: number): number;
   /** Whether a lookup of the node's name succeeds. With `mayUseCache`, an address that this process found earlier counts too. */
   canResolve(node: number, mayUseCache: boolean): boolean;
-  /** Records what happened and why, for the trace and the invariant checks. Never changes behavior. */
+  /** Records what happened and why, for the trace and the invariant checks. Never changes behavior. Notes are read later, so copy what can change. */
   note(note: Item): void;
 }
 
