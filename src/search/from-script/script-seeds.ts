@@ -26,9 +26,8 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
   const strategy = strategyForScript(settings.strategy);
   const scenario = parseScenario(text, 'scenario');
   const bugs = selectedMutations(settings).map(({ id }) => id);
-  // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
-  const { preset, mutations: added } = settings.without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
-  const options = { preset, mutations: added, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
+  const options = scriptRunOptions(scenario, settings);
+  const { preset, mutations: added } = options;
   const withStart = shareStartingPoint();
   const disturbStart =
     settings.skipsFirstStart !== true && runsPrograms(scenario.document) ? makeFirstStartRunner(scenario, options) : null;
@@ -76,6 +75,14 @@ export function makeScriptSeedRunner(text: string, settings: HuntSettings, recor
     };
     return { seed, result, find };
   };
+}
+
+export function scriptRunOptions(scenario: Scenario, settings: HuntSettings) {
+  const { properties, without } = settings;
+  const bugs = selectedMutations(settings).map(({ id }) => id);
+  // A preset is kept while it's whole, because listed bugs also apply to servers that have their own release.
+  const { preset, mutations } = without.length === 0 ? settings : { preset: 'fixed', mutations: bugs };
+  return { preset, mutations, check: properties.length > 0 ? properties : scriptHuntProperties(scenario) };
 }
 
 function counterexampleDocument(scenario: Scenario, { clicks }: ContinuedRun, { property, at }: Violation): PlainMapping {

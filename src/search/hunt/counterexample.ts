@@ -25,11 +25,7 @@ export function writeCounterexample(hunted: HuntRunResult, selection: BugSelecti
     script: actionsToScriptLines(hunted),
     expect: [{ violates: id }],
   };
-  const whole = runDocument(head);
-  const dropped = whole.expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
-  // Drops calls of ended sessions. They had no effect in the hunt, but a script reports them as failures.
-  const script = head.script.filter((_, i) => !dropped.includes(i));
-  const { properties, traceHash } = dropped.length === 0 ? whole : runDocument({ ...head, script });
+  const { script, properties, traceHash } = runWithoutFailedLines(head);
   const violated = properties.flatMap((property) => (property.status === 'violated' ? [property.id] : []));
   if (!violated.includes(id)) return null;
   const others = violated.filter((other) => other !== id);
@@ -40,6 +36,14 @@ export function writeCounterexample(hunted: HuntRunResult, selection: BugSelecti
     traceHash,
     traceVersion: VERSION,
   });
+}
+
+/** Drops calls of ended sessions. They had no effect in the hunt, but a script reports them as failures. */
+export function runWithoutFailedLines(head: { readonly script: readonly RawScriptLine[] }) {
+  const whole = runDocument(head);
+  const dropped = whole.expectations.flatMap(({ ok, line }) => (ok || line === null ? [] : [line]));
+  const script = head.script.filter((_, i) => !dropped.includes(i));
+  return { ...(dropped.length === 0 ? whole : runDocument({ ...head, script })), script };
 }
 
 function runDocument(document: Readonly<Record<string, unknown>>) {
@@ -60,7 +64,7 @@ export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number
 }
 
 /** Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead of the preset. */
-function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {
+export function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutations: readonly string[]) {
   const { mode, timing, ensemble, network, clients } = head;
   const listed = selection.without.length > 0 ? mutations : selection.mutations;
   return {
@@ -78,7 +82,7 @@ function scenarioHeader({ head, seed }: HuntPlan, selection: BugSelection, mutat
 }
 
 /** Returns one script line with its time for each action. The initial server starts are not among `acts`. */
-function actionsToScriptLines({ acts, names }: HuntRunResult): RawScriptLine[] {
+export function actionsToScriptLines({ acts, names }: Pick<HuntRunResult, 'acts' | 'names'>): RawScriptLine[] {
   return acts.flatMap(({ at, action }) => {
     const line = actionToScriptLine(action, names);
     return line === null ? [] : [{ ...line, at: formatDuration(at) }];

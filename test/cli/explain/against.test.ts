@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { formatBuildComparison } from '../../../src/cli/explain/against/output.ts';
 import { findExecutedEdits } from '../../../src/cli/explain/against/changed-code.ts';
-import { findDifferingField } from '../../../src/cli/explain/against/differing-field.ts';
+import { findDifferingField } from '../../../src/base/differing-field.ts';
 import { withWatchpoint } from '../../../src/cli/explain/against/watchpoint.ts';
 import { newFolder } from '../../support/folder.ts';
 

@@ -13,7 +13,7 @@ import type { BuildComparisonJson, DifferingFieldJson } from '../explain-json.ts
 import { findExecutedEdits, readSourceLines, type SourceEdit } from './changed-code.ts';
 import { nullOnInternalError } from './crash.ts';
 import { describeEvent, findDifferingEvent } from './differing-event.ts';
-import { findDifferingField, type DifferingField } from './differing-field.ts';
+import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import type { OtherBuildRun, OtherBuildInput } from './other-build.ts';
 import type { Probe, probesOf, Target, Watched } from './probe.ts';
 

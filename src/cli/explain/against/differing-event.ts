@@ -7,7 +7,7 @@ import { advanceSimulation, openSimulation } from '../../../simulation/simulatio
 import { formatTraceLine } from '../../../simulation/trace-text.ts';
 import { BUILD_COMPARISON_TEXT } from '../../../text/explain.ts';
 import { nullOnInternalError } from './crash.ts';
-import { findDifferingField, type DifferingField } from './differing-field.ts';
+import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 
 const item = z.looseObject({ type: z.string() });
 

@@ -14,7 +14,7 @@ import { readRunInput } from '../../io/run-input.ts';
 import type { RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
 import { nullOnInternalError } from './crash.ts';
-import { valueAtPath, type FieldKey } from './differing-field.ts';
+import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 import { callStack, functionsRunBy, type SourceLine, type SourceRange } from './source-lines.ts';
 import { withWatchpoint } from './watchpoint.ts';
 

@@ -1,5 +1,5 @@
 /** A debugger's watchpoint for plain data: reports the writes to the value at one path. */
-import { stringifyValue, valueAtPath, type FieldKey } from './differing-field.ts';
+import { stringifyValue, valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 
 /**
  * Returns a proxy for `root`. `written` is called inside each write through it that assigns the field at `keys` or changes its value in
