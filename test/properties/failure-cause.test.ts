@@ -127,6 +127,25 @@ const slowReply = [calls, wait(1_000_000), fails('OK')];
 const answered = [calls, fails('OK')];
 const SECONDS = 1_000_000;
 
+/** s2 has a snapshot of 1.2, the leader's last transaction. It joins with a log that ends at `counter`, and gets a TRUNC to 1.1. */
+const truncates = (counter: number): Step[] => [
+  (run) => [1, 2].forEach((each) => write(run, 0, makeTxn(z(1, each)), [1])),
+  by(1, { type: 'snapshot-done', zxid: z(1, 2) }, { type: 'zab-state', zabState: 'SYNCHRONIZATION' }),
+  by(0, {
+    type: 'sync-plan',
+    sid: 2,
+    mode: 'TRUNC',
+    row: 'SYNC-03',
+    zxid: z(1, 1),
+    peerLastZxid: z(1, counter),
+    minCommittedLog: z(1, 1),
+    maxCommittedLog: z(1, 2),
+    lastProcessedZxid: z(1, 2),
+    proposals: 0,
+    withData: false,
+  }),
+];
+
 test.for<[what: string, kind: string, outside: readonly Step[], inside: readonly Step[]]>([
   ["another follower's fault for leaving the leader", 'lost-role', [act('pause', 2), leaves(1)], [act('pause', 1), leaves(1)]],
   ["a client's fault for stepping down", 'lost-role', [act('pause', CLIENT), stepsDown], [act('pause', 0), stepsDown]],
@@ -149,6 +168,7 @@ test.for<[what: string, kind: string, outside: readonly Step[], inside: readonly
     [fault, wait(15 * SECONDS), ...slowReply],
   ],
   ["another client's fault for a delay", 'delayed', [act('pause', CLIENT + 1), ...slowReply], [act('pause', CLIENT), ...slowReply]],
+  ['a TRUNC with nothing to discard for an exit', 'needless-truncation', [...truncates(2), exits], [...truncates(3), exits]],
   ['a slow disk for an exit', 'exit', [disk({ slow: 3 }), exits], [disk({ full: true }), exits]],
   [
     'an old reconfiguration for RECONFIGINPROGRESS',

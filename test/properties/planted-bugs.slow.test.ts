@@ -26,9 +26,22 @@ test.for([
   ['u20', 'I-CAUSE', 'refused', 'outage'],
   ['u22', 'I-REF', 'stale-after-sync', 'client'],
   ['u30', 'I-CAUSE', 'gave-up', 'outage'],
+  ['deposed-leader-expires', 'I-REF', 'unasked-close', 'client'],
+  ['failed-multi-fires-watch', 'I-REF', 'event', 'client'],
   ['stale-container', 'I-REF', 'deleted', 'loss'],
 ] as const)('%s violates %s (%s), and its harm is "%s"', ([id, property, kind, harm]) => {
   const violations = readPlantedBugs([id]).flatMap(({ scenario }) => violationsWith(id, scenario));
   expect(violations).toMatchObject([{ property, kind }]);
   expect(violations.map(harmLevelOf)).toEqual([harm]);
+});
+
+/** s1 is down until the leader has purged the log file with its last transaction. */
+const LAGGING_FOLLOWER = `name: lagging follower
+ensemble: { snapCount: 4, commitLogCount: 2, purgeInterval: 1s, snapshotSizePermille: 0 }
+clients: [{ name: alice, servers: s3 }]
+script: [until: all serving, alice: create /old, wait: 100ms, kill: s1, { repeat: 25, do: [alice: create /n$it] }, wait: 2s, start: s1, wait: 5s]`;
+
+test('a server with an intact disk must not exit over a TRUNC that has nothing to discard', () => {
+  expect(runWithHuntedInvariants(LAGGING_FOLLOWER)).toMatchObject({ ok: true, unexpected: [] });
+  expect(violationsWith('u25', LAGGING_FOLLOWER)).toMatchObject([{ kind: 'needless-truncation', operands: { sid: 1, leader: 3 } }]);
 });

@@ -2,6 +2,7 @@
 // server.
 
 import { expect, test } from 'vitest';
+import type { EventNote } from '../../src/actions/note.ts';
 import { bytesOfUtf8 } from '../../src/base/bytes.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import { digestId } from '../../src/zookeeper/server/tree/auth-provider.ts';
@@ -15,7 +16,7 @@ import {
   type Operation,
   type Result,
 } from '../../src/zookeeper/server/protocol.ts';
-import type { CreateTxn, TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
+import type { CreateTxn, SubTxn, TxnBody } from '../../src/zookeeper/server/tree/txn-body.ts';
 import {
   broadcast,
   committed,
@@ -302,6 +303,29 @@ test('I-REF: a forced expiry excuses only its own session', () => {
   expect([expireAfterForcing('other'), expireAfterForcing(SESSION)]).toEqual(['expired-early', 'not-exercised']);
 });
 
+const expires: EventNote = { type: 'session-expired', session: SESSION };
+const closes: EventNote = { type: 'client-invoked', call: 1, operation: { op: 'closeSession' } };
+const reopens: EventNote = { type: 'client-state', state: 'CONNECTING', session: '', server: null, why: 'opened' };
+const getsSession = (run: NotedRun) => connect(run, CLIENT, 1, 'created', 'T');
+
+test.for<[what: string, isAsked: boolean, before: (run: NotedRun) => unknown, session?: string, epoch?: number]>([
+  ['nothing', false, () => null],
+  ["its client's close", true, (run) => say(run, CLIENT, closes)],
+  ["another client's close", false, (run) => say(run, CLIENT + 1, closes)],
+  ['a close that waited for the session', true, (run) => [say(run, CLIENT, reopens, closes), getsSession(run)], 'T'],
+  ['the close of an earlier handle', false, (run) => [say(run, CLIENT, closes, reopens), getsSession(run)], 'T'],
+  ["its leader's expiry", true, (run) => say(run, 0, expires)],
+  ["another server's expiry", false, (run) => say(run, 1, expires)],
+  ["its leader's expiry in an earlier epoch", false, (run) => [say(run, 0, expires), establish(run, 0, 2)], SESSION, 2],
+])('I-REF: %s explains the end of a session: %s', ([, isAsked, before, session = SESSION, epoch = 1]) => {
+  const run = startSession();
+  say(run, 0, { type: 'accepted-epoch', epoch: 1 });
+  run.at += 5_000_000;
+  before(run);
+  say(run, 0, broadcast(makeTxn(z(epoch, 2), { session, cxid: 0, body: { type: 'closeSession', paths2Delete: [] } })));
+  expect(verdictOf(run, 'I-REF')).toBe(isAsked ? 'not-exercised' : 'unasked-close');
+});
+
 test('I-REF: the session of a client that is gone must end', () => {
   const watchFor = (us: number) => {
     const run = startSession();
@@ -351,6 +375,54 @@ test('I-REF: a watch event must name a change that its transaction made', () => 
     return verdictOf(run, 'I-REF');
   };
   expect([tell('NodeCreated'), tell('NodeDeleted')]).toEqual(['not-exercised', 'event']);
+});
+
+test("I-REF: a multi's watch events are those of its operations, and a failed one has none", () => {
+  const listAccepted = (...txns: readonly SubTxn[]) =>
+    ['/', '/a', '/a/b'].flatMap((path) =>
+      (['NodeCreated', 'NodeDataChanged', 'NodeDeleted', 'NodeChildrenChanged'] as const).flatMap((event) => {
+        const run = startRun('I-REF');
+        commitAll(run, createTxnBody('/a'), { type: 'multi', txns });
+        say(run, 1, { type: 'watch-fired', session: SESSION, event, path, zxid: z(1, 2) });
+        return verdictOf(run, 'I-REF') === 'event' ? [] : `${event} ${path}`;
+      }),
+    );
+  const set = { type: 'setData', path: '/a', data: null, version: 1 } as const;
+  expect(listAccepted(set)).toEqual(['NodeDataChanged /a']);
+  expect(listAccepted(set, { type: 'error', error: 'NONODE' })).toEqual([]);
+  expect(listAccepted({ type: 'check', path: '/a', version: 1 })).toEqual([]);
+  expect(listAccepted(createTxnBody('/a/b'), { type: 'delete', path: '/a/b' })).toEqual([
+    'NodeChildrenChanged /a',
+    'NodeCreated /a/b',
+    'NodeDeleted /a/b',
+  ]);
+});
+
+test("I-REF: a multi's watch events follow the ACL, unless the multi replaces it", () => {
+  const secret = { ...createTxnBody('/a'), acl: [{ perms: 31, scheme: 'digest', id: digestId('alice:secret') }] };
+  const tell = (type: 'watch-fired' | 'watch-withheld', ...txns: readonly SubTxn[]) => {
+    const run = startRun('I-REF');
+    commitAll(run, { type: 'multi', txns });
+    say(run, 1, { type, session: SESSION, event: 'NodeCreated', path: '/a', zxid: z(1, 1) });
+    return verdictOf(run, 'I-REF');
+  };
+  const replaced = [secret, { type: 'delete', path: '/a' }, { ...createTxnBody('/a'), parentCVersion: 2 }] as const;
+  expect([tell('watch-fired', secret), tell('watch-withheld', secret)]).toEqual(['event-exposed', 'not-exercised']);
+  expect(tell('watch-withheld', createTxnBody('/a'))).toBe('event-withheld');
+  expect([tell('watch-fired', ...replaced), tell('watch-withheld', ...replaced)]).toEqual(['not-exercised', 'not-exercised']);
+});
+
+test.for([
+  ['SESSIONEXPIRED', true, 'not-exercised'],
+  ['SESSIONEXPIRED', false, 'untold'],
+  ['THROTTLEDOP', true, 'untold'],
+] as const)('I-REF: setWatches fails with %s, the session has expired: %s, and the verdict is %s', ([error, hasExpired, verdict]) => {
+  const run = startRun('I-REF');
+  commitAll(run, createTxnBody('/a'), setData('/a', 1));
+  if (hasExpired) say(run, 0, expires);
+  const operation = { op: 'setWatches', relativeZxid: z(1, 1), data: ['/a'], exist: [], child: [] } as const;
+  say(run, 0, replied(z(1, 2), { session: SESSION, operation, error }));
+  expect(verdictOf(run, 'I-REF')).toBe(verdict);
 });
 
 test('I-REF: a reconnecting client must get the watch events it missed', () => {

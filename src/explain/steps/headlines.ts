@@ -156,6 +156,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
     ({
       'lost-role': { headline: 'A server gave up its role for no reason', node: 'left its role' },
       exit: { headline: 'A server exited for no reason', node: 'exited' },
+      'needless-truncation': { headline: 'A needless TRUNC made a healthy server exit', node: 'exited' },
       disconnected: { headline: 'A client was disconnected for no reason', node: 'disconnected' },
       'turned-away': { headline: 'A healthy server turned a client away', node: "can't connect" },
       'gave-up': { headline: 'A client gave up before its timeout', node: 'gave up' },
@@ -303,6 +304,7 @@ function referenceLabels(found: ViolationFor<'I-REF'>): ViolationLabels {
     'never-deleted': { headline: 'An expired znode was never deleted', znode: 'should be deleted' },
     quota: { headline: 'A quota is counted incorrectly', znode: 'wrong count' },
     'expired-early': { headline: 'A session expired too early', node: 'expired' },
+    'unasked-close': { headline: "A leader ended a session that it hadn't expired", node: 'ended a session' },
     'never-expired': { headline: 'A session never expired', node: 'never expired' },
     timeout: { headline: 'A session got the wrong timeout', node: 'wrong timeout' },
     watches: { headline: "A client's watches are wrong", znode: 'wrong watches', node: 'wrong watches' },

@@ -7,13 +7,25 @@ import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { configIn, type QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
-import { findServerGhost, type GhostState } from '../ghost/ghost.ts';
+import { countCommittedUpTo } from '../ghost/applied-history.ts';
+import { itemAt } from '../ghost/chunked-list.ts';
+import { findServerGhost, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import type { FailureContext } from './server-failures.ts';
 import { changesRoles, findServingLeader, settlingUs } from './settling.ts';
 import type { PropertyMemory } from '../memory.ts';
 
 /** All times are in virtual microseconds. */
 const NEVER = -Infinity;
+
+export interface Truncation {
+  /** The leader's server ID. */
+  readonly leader: number;
+  /** The learner has to discard everything after this zxid. */
+  readonly cut: Zxid;
+  readonly peerLastZxid: Zxid;
+  /** Whether the leader itself had applied the learner's last transaction, so that there was nothing to discard. */
+  readonly isNeedless: boolean;
+}
 
 export interface ServerFaultHistory {
   /** When the server took its current or last role. */
@@ -30,8 +42,10 @@ export interface ServerFaultHistory {
   readonly lookingAt: number;
   /** When it started read-only mode, or Infinity if it isn't in that mode. */
   readonly readOnlyAt: number;
-  /** The leader's epoch and last zxid when it last decided how to synchronize this server. `cut` is the zxid of a TRUNC, or Infinity. */
-  readonly syncedTo: { readonly epoch: number; readonly zxid: Zxid; readonly cut: Zxid };
+  /** The leader's epoch and last zxid when it last decided how to synchronize this server. */
+  readonly syncedTo: { readonly epoch: number; readonly zxid: Zxid };
+  /** The TRUNC that the leader chose then, or null. */
+  readonly truncation: Truncation | null;
   /** Version of the newest configuration that it has recorded. */
   readonly seenConfig: Zxid;
   readonly seenVoters: readonly number[];
@@ -109,7 +123,8 @@ const NEW_SERVER: ServerFaultHistory = {
   gaveUpAt: NEVER,
   lookingAt: Infinity,
   readOnlyAt: Infinity,
-  syncedTo: { epoch: -1, zxid: 0, cut: Infinity },
+  syncedTo: { epoch: -1, zxid: 0 },
+  truncation: null,
   seenConfig: 0,
   seenVoters: [],
   proposedConfig: null,
@@ -257,17 +272,23 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
       return change({ snapshotDueAt: Infinity });
     case 'sync-plan': {
       const learner = findServerGhost(ghost, note.sid)?.node;
-      const syncedTo = {
-        epoch: ghost.servers[node]?.acceptedEpoch ?? -1,
-        zxid: note.lastProcessedZxid,
-        cut: note.mode === 'TRUNC' ? note.zxid : Infinity,
-      };
-      if (learner !== undefined) past.servers[learner] = { ...serverFaultHistory(past, learner), syncedTo };
+      const leader = ghost.servers[node];
+      if (learner === undefined || leader === undefined) return;
+
+      const syncedTo = { epoch: leader.acceptedEpoch, zxid: note.lastProcessedZxid };
+      const truncation = note.mode === 'TRUNC' ? assessTruncation(ghost, leader, note) : null;
+      past.servers[learner] = { ...serverFaultHistory(past, learner), syncedTo, truncation };
       return;
     }
     default:
       recordSessionNote(past, ghost, note, at);
   }
+}
+
+function assessTruncation({ committed }: GhostState, { sid, line }: ServerGhost, { zxid, peerLastZxid }: NoteOf<'sync-plan'>): Truncation {
+  const position = countCommittedUpTo(committed, peerLastZxid) - 1;
+  const isApplied = position < line.agree && itemAt(committed, position)?.zxid === peerLastZxid;
+  return { leader: sid, cut: zxid, peerLastZxid, isNeedless: isApplied || line.tail.some((txn) => txn.zxid === peerLastZxid) };
 }
 
 /** Tracks when a snapshot is due. It allows extra transactions, which may be logged while the previous one is being written. */

@@ -5,7 +5,7 @@ import { formsQuorum } from '../../spec/quorum.ts';
 import type { NoteOf } from '../fact.ts';
 import { serverFaultsEndAt } from '../ghost/fault-windows.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
-import { hadRecentFault, settledAt, serverFaultHistory, type RecentFaults } from './recent-faults.ts';
+import { hadRecentFault, settledAt, serverFaultHistory, type RecentFaults, type Truncation } from './recent-faults.ts';
 
 /** What is known about the run at the time of a failure. */
 export interface FailureContext {
@@ -75,8 +75,14 @@ function hasUndisturbedQuorum(moment: FailureContext, leader: ServerGhost): bool
   return formsQuorum(ghost.config.verifier, supporters);
 }
 
-/** Whether a server had a reason to exit, such as a TRUNC to a zxid before its snapshot (SYNC-34). I-BOOT checks refusals to start. */
-export function isExitJustified({ past }: FailureContext, { node, refused, zabState, snapshot }: ServerGhost): boolean {
-  const { isStopping, hasBadDisk, syncedTo } = serverFaultHistory(past, node);
-  return isStopping || hasBadDisk || refused || (zabState === 'SYNCHRONIZATION' && snapshot > syncedTo.cut);
+/** Whether a server was asked to stop, or its disk has failed it. I-BOOT checks refusals to start. */
+export function isExitJustified({ past }: FailureContext, { node, refused }: ServerGhost): boolean {
+  const { isStopping, hasBadDisk } = serverFaultHistory(past, node);
+  return isStopping || hasBadDisk || refused;
+}
+
+/** Returns the TRUNC that a synchronizing learner may be unable to carry out, because it goes back before its snapshot (SYNC-34), or null. */
+export function findTruncationBeforeSnapshot({ past }: FailureContext, { node, zabState, snapshot }: ServerGhost): Truncation | null {
+  const { truncation } = serverFaultHistory(past, node);
+  return zabState === 'SYNCHRONIZATION' && truncation !== null && snapshot > truncation.cut ? truncation : null;
 }

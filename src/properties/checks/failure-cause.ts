@@ -7,6 +7,7 @@
  */
 import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
+import type { Zxid } from '../../base/zxid.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
 import { describeLeaveReason } from '../../text/narration/zab.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
@@ -25,7 +26,7 @@ import {
   isConnectionFailure,
   isTooEarlyToGiveUp,
 } from '../causes/client-failures.ts';
-import { isExitJustified, isRoleLossJustified, type FailureContext } from '../causes/server-failures.ts';
+import { findTruncationBeforeSnapshot, isExitJustified, isRoleLossJustified, type FailureContext } from '../causes/server-failures.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { sidOfNode, type ClientGhost, type ServerGhost } from '../ghost/ghost.ts';
@@ -41,6 +42,8 @@ interface Failure<Kind, Operands> {
 type Finding =
   | Failure<'lost-role', { readonly sid: number; readonly role: string; readonly why: LeaveReason }>
   | Failure<'exit', { readonly sid: number }>
+  /** The learner `sid`, whose history ends at `last`, exited after a TRUNC that had nothing to discard. */
+  | Failure<'needless-truncation', { readonly sid: number; readonly leader: number; readonly last: Zxid }>
   | Failure<'disconnected' | 'turned-away', { readonly client: string; readonly sid: number; readonly why: LossReason }>
   | Failure<'not-connected' | 'gave-up' | 'auth-failed', { readonly client: string }>
   | Failure<'expired' | 'session-changed', { readonly client: string; readonly session: string }>
@@ -79,7 +82,17 @@ function checkServer(moment: FailureContext, server: ServerGhost, note: EventNot
   const { sid } = server;
   if (note.type === 'left-role')
     return isRoleLossJustified(moment, server, note) ? null : failure('lost-role', { sid, role: note.role, why: note.why });
-  return note.type === 'node-down' && note.how === 'exit' && !isExitJustified(moment, server) ? failure('exit', { sid }) : null;
+  return note.type === 'node-down' && note.how === 'exit' ? checkExit(moment, server) : null;
+}
+
+/** A TRUNC excuses an exit only if the learner has something to discard. Otherwise the next synchronization would end the same way. */
+function checkExit(moment: FailureContext, server: ServerGhost): Finding | null {
+  if (isExitJustified(moment, server)) return null;
+
+  const { sid } = server;
+  const truncation = findTruncationBeforeSnapshot(moment, server);
+  if (truncation === null) return failure('exit', { sid });
+  return truncation.isNeedless ? failure('needless-truncation', { sid, leader: truncation.leader, last: truncation.peerLastZxid }) : null;
 }
 
 function checkClient(moment: FailureContext, client: ClientGhost, note: EventNote): Finding | null {
@@ -135,6 +148,8 @@ function sentence(f: Finding, w: NameLookup): string {
     }
     case 'exit':
       return `${w.server(f.operands.sid)} exited even though nothing stopped it and its disk is healthy`;
+    case 'needless-truncation':
+      return `${w.server(f.operands.sid)} exited after a TRUNC that it didn't need: its history ends at ${w.zxid(f.operands.last)}, which ${w.server(f.operands.leader)} has too`;
     case 'disconnected':
       return `${f.operands.client} lost its connection to ${w.server(f.operands.sid)} (${DISCONNECT_REASONS[f.operands.why]}), but no fault explains it`;
     case 'turned-away':

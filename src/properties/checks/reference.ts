@@ -5,7 +5,7 @@
  * - Each committed transaction must be possible in the model: versions increase by one, parents exist, and only childless znodes are
  * deleted.
  * - Each znode that a transaction has changed must be equal in the server's tree. When a server starts to serve, its whole tree must be.
- * - Each session must live as long as its timeout demands (sessions.ts).
+ * - Each session must live as long as its timeout demands (sessions.ts), and end only by its client's close or its leader's expiry (session-ends.ts).
  * - Each watch event must name a change that happened to a znode that its client may read.
  * - A client that reconnects must be notified of what its watches missed.
  * - Each transaction must be the one that the model derives from the client's request (writes.ts).
@@ -50,6 +50,14 @@ import {
   findMissedWatchPath,
   type ClientModel,
 } from '../reference/clients.ts';
+import {
+  copySessionEnds,
+  isUnaskedClose,
+  makeSessionEnds,
+  maySessionBeEnding,
+  updateSessionEnds,
+  type SessionEnds,
+} from '../reference/session-ends.ts';
 import {
   copySessionLifetimes,
   checkSessionLifetime,
@@ -119,6 +127,12 @@ type Finding =
       readonly kind: 'expired-early' | 'never-expired';
       readonly operands: { readonly session: string };
     }
+  /** The leader `sid` proposed the end of a session that its client hadn't closed, and that it hadn't expired. */
+  | {
+      readonly property: 'I-REF';
+      readonly kind: 'unasked-close';
+      readonly operands: { readonly sid: number; readonly session: string; readonly zxid: Zxid };
+    }
   /** The server granted a session timeout that doesn't follow from the client's request and the server's limits. */
   | {
       readonly property: 'I-REF';
@@ -144,6 +158,7 @@ export const referenceModelInvariant = defineInvariant({
     make: (): ReferenceState => ({
       model: makeReferenceTree(),
       lives: makeSessionLifetimes(),
+      ends: makeSessionEnds(),
       clients: makeClientModel(),
       requests: { unanswered: [], proposals: null },
       watches: new Map(),
@@ -151,9 +166,10 @@ export const referenceModelInvariant = defineInvariant({
       withheld: [],
       hasLossyDisk: false,
     }),
-    copy: ({ model, lives, clients, requests, watches, commands, withheld, hasLossyDisk }) => ({
+    copy: ({ model, lives, ends, clients, requests, watches, commands, withheld, hasLossyDisk }) => ({
       model: copyReferenceTree(model),
       lives: copySessionLifetimes(lives),
+      ends: copySessionEnds(ends),
       clients: copyClientModel(clients),
       requests: { ...requests },
       watches: new Map(watches),
@@ -174,6 +190,7 @@ export const referenceModelInvariant = defineInvariant({
     'session-opened',
     'session-attached',
     'session-expired',
+    'local-session',
     'client-session',
     'established',
     'node-up',
@@ -196,6 +213,7 @@ export const referenceModelInvariant = defineInvariant({
 interface ReferenceState {
   readonly model: ReferenceTree;
   readonly lives: SessionLifetimes;
+  readonly ends: SessionEnds;
   readonly clients: ClientModel;
   readonly requests: RequestTracker;
   readonly watches: WatchesByClient;
@@ -212,6 +230,7 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
   const found =
     checkContent(check, note, where, memory) ??
     lifetimeViolation(checkSessionLifetime(memory.lives, ghost, note, where)) ??
+    checkSessionEnd(memory, ghost, note, where) ??
     staleReadViolation(findWriteMissedAfterSync(memory.clients, ghost, note, where), note) ??
     checkStandaloneStart(memory, ghost, note, where) ??
     checkEvent(memory, ghost, note) ??
@@ -222,7 +241,14 @@ function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, memory
   else if (note.type === 'disk-wiped' || (note.type === 'acted' && note.applied && endangersDurability(note.action)))
     memory.hasLossyDisk = true;
   updateClientModel(memory.clients, note, where);
+  updateSessionEnds(memory.ends, ghost, note, where);
   return found;
+}
+
+function checkSessionEnd({ ends }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
+  const leader = ghost.servers[node];
+  if (note.type !== 'broadcast' || leader === undefined || !isUnaskedClose(ends, ghost, leader, note.txn)) return null;
+  return { property: 'I-REF', kind: 'unasked-close', operands: { sid: leader.sid, session: note.txn.session, zxid: note.zxid } };
 }
 
 /** I-LOSS compares the leaders of different epochs, but a server that was always standalone stays in epoch 0. */
@@ -269,8 +295,11 @@ function checkEvent({ model, clients }: ReferenceState, ghost: GhostState, note:
   return isWrongEventPermission(model, clients, ghost, note) ? { property: 'I-REF', kind, operands: { event, path, zxid } } : null;
 }
 
-function checkRestored({ model, clients }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
+function checkRestored({ model, clients, ends }: ReferenceState, ghost: GhostState, note: EventNote, { node }: NoteOrigin): Finding | null {
   if (note.type !== 'replied' || (note.operation.op !== 'setWatches' && note.operation.op !== 'setWatches2')) return null;
+  // A session that is ending has no watches to restore. Any other refusal loses them, because the client ignores this reply's error.
+  if (note.error === 'SESSIONEXPIRED' && maySessionBeEnding(ends, ghost, note.session)) return null;
+
   catchUpReferenceTree(model, ghost);
   const path = findMissedWatchPath(model, clients, ghost, note, node);
   return path === null ? null : { property: 'I-REF', kind: 'untold', operands: { session: note.session, path } };
@@ -413,6 +442,8 @@ function sentence(f: Finding, w: NameLookup): string {
       return `${f.operands.path} still exists long after the servers should have deleted it`;
     case 'expired-early':
       return `session ${w.session(f.operands.session)} expired before its timeout`;
+    case 'unasked-close':
+      return `${w.server(f.operands.sid)} proposed the end of session ${w.session(f.operands.session)} as ${w.zxid(f.operands.zxid)}, but its client hadn't closed it, and ${w.server(f.operands.sid)} hadn't expired it in that epoch`;
     case 'never-expired':
       return `session ${w.session(f.operands.session)} is still open long after its client left and its timeout passed`;
     case 'timeout':

@@ -43,9 +43,11 @@ const REFERENCE_LEVELS: Readonly<Record<string, HarmLevel>> = {
   answer: 'client',
   'stale-after-sync': 'client',
   untold: 'client',
+  event: 'client',
   'event-exposed': 'client',
   'event-withheld': 'client',
   'expired-early': 'client',
+  'unasked-close': 'client',
 } satisfies Partial<Record<ViolationFor<'I-REF'>['kind'], HarmLevel>>;
 
 interface ViolationKind {
