@@ -85,6 +85,16 @@ export function withScriptLine(document: PlainMapping, index: number, line: Plai
   return withScriptLines(document, scriptLinesOf(document).with(index, line));
 }
 
+export function ensembleOf(document: PlainMapping): PlainMapping {
+  const { ensemble } = document;
+  return isPlainMapping(ensemble) ? ensemble : {};
+}
+
+export function withEnsemble(document: PlainMapping, key: string, value: string | null): PlainMapping {
+  const ensemble = withKey(ensembleOf(document), key, value);
+  return withKey(document, 'ensemble', Object.keys(ensemble).length === 0 ? null : ensemble);
+}
+
 /** Returns the verb of a line, or the name of the client that acts. Empty if there is neither. */
 export function lineVerb(line: PlainMapping): string {
   return actorKey(Object.keys(line)) ?? '';
@@ -93,6 +103,12 @@ export function lineVerb(line: PlainMapping): string {
 /** Whether the line acts on a server, on a connection or through a client. */
 export function isActionLine(line: PlainMapping): boolean {
   return !isControlVerb(lineVerb(line));
+}
+
+/** Whether the line is a client's request. Its key is then the client's name, which is never a verb. */
+export function isRequestLine(line: PlainMapping): boolean {
+  const verb = lineVerb(line);
+  return !isVerb(verb) && verb !== 'repeat';
 }
 
 /** A client may be named `recover`, but none of its commands is `all`. */

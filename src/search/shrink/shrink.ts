@@ -15,6 +15,7 @@ import type { RunResult } from '../../simulation/result.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { formatScenarioYaml } from '../../scenario/format.ts';
 import { shrinkClicks } from './clicks.ts';
+import { lowerCounts } from './counts.ts';
 import { convertClicksToScript } from './inline-clicks.ts';
 import { countedStepsText, countSteps, scriptLinesOf, parseNameList, asText, withKey, type PlainMapping, readRunKeys } from './document.ts';
 import { shrinkClients, shrinkObservers, shrinkServers, shrinkSettings } from './ensemble.ts';
@@ -62,6 +63,7 @@ const SIMPLIFYING_PASSES: readonly ShrinkPass[] = [
   removeLineTimes,
   removeScriptLines,
   shrinkSettings,
+  lowerCounts,
   tryConstantLatency,
   simplifyOperations,
   mergeAdjacentLines,

@@ -180,13 +180,13 @@ test('a counterexample that stays long is replaced by a shorter one for the same
   const counterexamples = [...runSeedRange({ ...settings, properties: ['I-INT'] }, 230, 230)].flatMap(({ find }) => find ?? []);
   expect(counterexamples).toHaveLength(1);
   for (const find of counterexamples) {
-    const open = startCounterexampleShrinker(find, settings, 5);
+    const open = startCounterexampleShrinker(find, settings, 1);
     if (open === null) throw new Error('the find violates nothing');
     const { smallest, passes } = open;
     const first = smallest.open;
     while (passes.next().done !== true);
-    expect(countSteps(first.shrinking.best)).toBeGreaterThan(5);
-    expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(5);
+    expect(countSteps(first.shrinking.best)).toBeGreaterThan(1);
+    expect(currentShrinkResult(smallest.open).deviations).toBeLessThanOrEqual(1);
     expect(smallest.find).toMatchObject({ property: 'I-INT', mutations: ['log-before-propose'] });
     expect(smallest.find.seed).not.toBe(230);
   }
