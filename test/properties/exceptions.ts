@@ -297,6 +297,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-REF',
+    "Watches that `setWatches` doesn't restore",
+    'It fails with SESSIONEXPIRED, after an expiry or a close of that session',
+    falseAlarm('watches-of-an-expired-session'),
+    change('replied', ({ error }) => (error === 'SESSIONEXPIRED' ? { error: 'THROTTLEDOP' } : {})),
+  ],
+  [
+    'I-REF',
     'An early or late expiry',
     "The leader's clock has changed speed",
     script(['kill: alice', 'clock: { server: s3, speed: 200% }', 'wait: 8s']),

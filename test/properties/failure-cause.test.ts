@@ -310,3 +310,14 @@ test('I-RULE reports a leak once the ensemble has settled', () => {
   const soonAfter = (readOnlyModeEnabled: boolean) => outcome('I-RULE', [wait(4_000_000)], { leak }, { readOnlyModeEnabled });
   expect([soonAfter(false), soonAfter(true)]).toEqual(['leak', null]);
 });
+
+test("I-CAUSE checks the errors of a multiRead's operations", () => {
+  const reads = (error: ErrorCode) => by(CLIENT, returned(z(1, 0), { result: { op: 'multiRead', results: [{ error, result: null }] } }));
+  expect([outcome('I-CAUSE', [reads('SESSIONEXPIRED')]), outcome('I-CAUSE', [reads('NONODE')])]).toEqual(['refused', null]);
+});
+
+test('I-EXP reports the expiry of a local session while its client is connected to that server', () => {
+  const expiresOn = (node: number) => [wait(MINUTE), by(node, { type: 'local-session', session: 'S', what: 'expired' })];
+  expect([outcome('I-EXP', expiresOn(1)), outcome('I-EXP', expiresOn(2))]).toEqual(['expired-alive', null]);
+  expect(outcome('I-EXP', [drops('eof'), ...expiresOn(1)])).toBeNull();
+});

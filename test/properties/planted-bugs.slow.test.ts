@@ -45,3 +45,8 @@ test('a server with an intact disk must not exit over a TRUNC that has nothing t
   expect(runWithHuntedInvariants(LAGGING_FOLLOWER)).toMatchObject({ ok: true, unexpected: [] });
   expect(violationsWith('u25', LAGGING_FOLLOWER)).toMatchObject([{ kind: 'needless-truncation', operands: { sid: 1, leader: 3 } }]);
 });
+
+test('a leader must not drop a follower that acks in time', () => {
+  const violations = readPlantedBugs(['u23']).flatMap(({ scenario }) => violationsWith('u23', scenario));
+  expect(violations[0]).toMatchObject({ property: 'I-TIME', kind: 'early-ack-timeout' });
+});

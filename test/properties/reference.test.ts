@@ -22,6 +22,7 @@ import {
   committed,
   connect,
   createTxnBody,
+  delivered,
   makeNotedRun,
   makeTxn,
   readerOf,
@@ -229,6 +230,7 @@ test('I-REF: a client gets events only for its watches, and only once', () => {
   const receive = (times: number) => {
     const run = startRun('I-REF');
     say(run, CLIENT, returned(z(1, 0), { operation: { op: 'exists', path: '/a', watch: true }, error: 'NONODE' }));
+    commitAll(run, createTxnBody('/a'));
     const event = { type: 'client-event', event: 'NodeCreated', path: '/a', zxid: z(1, 1), session: 'S' } as const;
     for (let i = 0; i < times; i++) say(run, CLIENT, { ...event, consumed: i === 0 ? ['exist'] : [] });
     return verdictOf(run, 'I-REF');
@@ -293,14 +295,15 @@ test('I-REF: a new leader restarts the timeouts of all sessions', () => {
   expect([expireAfter(500_000), expireAfter(1_100_000)]).toEqual(['expired-early', 'not-exercised']);
 });
 
-test('I-REF: a forced expiry excuses only its own session', () => {
-  const expireAfterForcing = (session: string) => {
+test('I-REF: a forced expiry excuses only its own session, and only if it took effect', () => {
+  const expireAfterForcing = (session: string, applied = true) => {
     const run = startSession();
-    say(run, 0, { type: 'acted', action: { type: 'expire', client: { session } }, applied: true, upshot: 'done' });
+    say(run, 0, { type: 'acted', action: { type: 'expire', client: { session } }, applied, upshot: 'done' });
     say(run, 0, { type: 'session-expired', session: SESSION });
     return verdictOf(run, 'I-REF');
   };
   expect([expireAfterForcing('other'), expireAfterForcing(SESSION)]).toEqual(['expired-early', 'not-exercised']);
+  expect(expireAfterForcing(SESSION, false)).toBe('expired-early');
 });
 
 const expires: EventNote = { type: 'session-expired', session: SESSION };
@@ -410,6 +413,42 @@ test("I-REF: a multi's watch events follow the ACL, unless the multi replaces it
   expect([tell('watch-fired', secret), tell('watch-withheld', secret)]).toEqual(['event-exposed', 'not-exercised']);
   expect(tell('watch-withheld', createTxnBody('/a'))).toBe('event-withheld');
   expect([tell('watch-fired', ...replaced), tell('watch-withheld', ...replaced)]).toEqual(['not-exercised', 'not-exercised']);
+});
+
+test('I-REF: an event without a zxid needs a matching change since its watch was set', () => {
+  const listAccepted = (...later: readonly TxnBody[]) =>
+    (
+      [
+        ['getData', 'NodeDataChanged'],
+        ['getData', 'NodeDeleted'],
+        ['getChildren', 'NodeChildrenChanged'],
+      ] as const
+    ).flatMap(([op, event]) => {
+      const run = startRun('I-REF');
+      commitAll(run, createTxnBody('/a'), setData('/a', 1), ...later);
+      const result = op === 'getData' ? { ...WRITTEN, op, data: bytesOfUtf8('x') } : { op, children: [] };
+      say(run, CLIENT, returned(z(1, 2), { xid: 9, operation: { op, path: '/a', watch: true }, result: result as Result }));
+      const consumed = [op === 'getData' ? 'data' : 'child'] as const;
+      say(run, CLIENT, { type: 'client-event', event, path: '/a', zxid: -1, consumed } as EventNote);
+      expect(['held', 'event-unexplained']).toContain(verdictOf(run, 'I-REF'));
+      return verdictOf(run, 'I-REF') === 'held' ? event : [];
+    });
+  expect(listAccepted()).toEqual([]);
+  expect(listAccepted(setData('/a', 2))).toEqual(['NodeDataChanged']);
+  expect(listAccepted(createTxnBody('/a/b'))).toEqual(['NodeChildrenChanged']);
+  expect(listAccepted({ type: 'delete', path: '/a' })).toContain('NodeDeleted');
+});
+
+test("I-REF: a server's tree is compared after the end of a session too", () => {
+  const run = makeNotedRun({ properties: ['I-REF'], reader: readerOf({ treeDigest: () => '', nodeAt: () => null }) });
+  const txns = [createTxnBody('/a', true), { type: 'closeSession', paths2Delete: ['/a'] } as const].map((body, i) =>
+    makeTxn(z(1, i + 1), { body }),
+  );
+  connect(run, CLIENT, 1);
+  say(run, CLIENT, closes);
+  for (const txn of txns) say(run, 0, broadcast(txn), committed(txn));
+  say(run, 1, { type: 'delivered', zxid: txns[0]!.zxid, txn: txns[0]!, via: 'sync' }, delivered(txns[1]!));
+  expect(violatedOperands(run, 'I-REF')).toMatchObject({ sid: 2, path: '/', zxid: z(1, 2) });
 });
 
 test.for([

@@ -63,7 +63,7 @@ function lastCallSteps(evidence: ViolationEvidence, client: number): StepCandida
 
 function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[] {
   const { history, violation, names, paths } = evidence;
-  if (violation.kind !== 'watch' && violation.kind !== 'untold') return [];
+  if (!['watch', 'untold', 'event-unexplained'].includes(violation.kind)) return [];
   const [path = ''] = paths;
   const changed = violation.kind === 'watch' ? violation.operands.changed : Infinity;
   const isPersistent = violation.kind === 'watch' && ['persistent', 'recursive'].includes(violation.operands.table);

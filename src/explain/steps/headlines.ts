@@ -192,6 +192,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   'I-TIME': ({ kind }) =>
     ({
       'early-drop': { headline: 'A leader gave up on a learner too early', node: 'timed out early' },
+      'early-ack-timeout': { headline: 'A leader dropped a follower that was acking in time', node: 'timed out early' },
       'early-step-down': { headline: 'A leader stepped down although it had a quorum', node: 'stepped down early' },
       'late-drop': { headline: 'A leader kept a follower that had stopped acking', node: 'missed a timeout' },
     })[kind],
@@ -299,6 +300,7 @@ function referenceLabels(found: ViolationFor<'I-REF'>): ViolationLabels {
     'stale-after-sync': { headline: 'A read after sync was stale', node: 'stale read' },
     untold: { headline: 'A watch event was lost', znode: 'event lost' },
     event: { headline: 'A client got the wrong watch event', znode: 'wrong event' },
+    'event-unexplained': { headline: 'A client got a watch event without a change', znode: 'wrong event', node: 'wrong event' },
     'event-exposed': { headline: 'A watch event ignored an ACL', znode: 'not readable' },
     'event-withheld': { headline: 'A watch event was withheld for no reason', znode: 'event lost' },
     'never-deleted': { headline: 'An expired znode was never deleted', znode: 'should be deleted' },

@@ -364,9 +364,13 @@ const messageAndFsyncTimes = new WeakMap<EnsembleSpec, number>();
 
 /** Whether the settings alone can cause timeouts, so that the whole run counts as one long fault. */
 export function canSettingsCauseTimeouts(spec: EnsembleSpec): boolean {
-  const { network, servers, hardware } = spec;
+  const { network, hardware } = spec;
   if (hardware !== null) return true; // with simulated hardware, load can cause any delay
-  return network.lossPerMillion > 0 || servers.some(({ isReal }) => isReal === true) || isTickTooShort(spec);
+  return network.lossPerMillion > 0 || hasRealServer(spec) || isTickTooShort(spec);
+}
+
+export function hasRealServer({ servers }: EnsembleSpec): boolean {
+  return servers.some(({ isReal }) => isReal === true);
 }
 
 export function isTickTooShort(spec: EnsembleSpec): boolean {

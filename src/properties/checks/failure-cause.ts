@@ -124,7 +124,8 @@ function checkClient(moment: FailureContext, client: ClientGhost, note: EventNot
 
 function checkReply(moment: FailureContext, client: ClientGhost, note: NoteOf<'client-returned'>): Finding | null {
   if (note.zxid === -1) return null;
-  const errors = note.result?.op === 'multi' ? note.result.results.map(({ error }) => error) : [note.error];
+  const { result } = note;
+  const errors = result?.op === 'multi' || result?.op === 'multiRead' ? result.results.map(({ error }) => error) : [note.error];
   const error = errors.find((each) => !isErrorJustified(moment, client, note.operation, each));
   if (error === undefined && isReplyDelayJustified(moment, client, note.call)) return null;
   const entry = toHistoryEntry(note, client.name);

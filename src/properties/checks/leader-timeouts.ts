@@ -25,7 +25,7 @@ type Limit = 'initLimit' | 'syncLimit';
 
 interface Finding {
   readonly property: 'I-TIME';
-  readonly kind: 'early-drop' | 'early-step-down' | 'late-drop';
+  readonly kind: 'early-drop' | 'early-ack-timeout' | 'early-step-down' | 'late-drop';
   readonly operands: { readonly sid: number; readonly learner: number; readonly limit: Limit };
 }
 
@@ -41,6 +41,8 @@ interface Connection {
   stage: 'synchronizing' | 'acked' | 'following';
   /** The last proposal that has no ack yet, and since when the learner has owed an ack without sending any. */
   owed: { readonly zxid: Zxid; readonly since: number } | null;
+  /** The proposals since its ack of NEWLEADER that have no ack of their own, oldest first. */
+  readonly unacked: { readonly zxid: Zxid; readonly sentAt: number }[];
 }
 
 interface Memory {
@@ -49,11 +51,13 @@ interface Memory {
   skewed: readonly number[];
   /** Whether a reconfiguration was ever proposed. */
   hasReconfig: boolean;
+  /** Whether a leader has dropped one of a learner's several connections. Its note doesn't say which, so the others are forgotten too. */
+  hasLostTrack: boolean;
 }
 
 const MEMORY: PropertyMemory<Memory> = {
-  make: () => ({ connections: [], skewed: [], hasReconfig: false }),
-  copy: (memory) => ({ ...memory, connections: memory.connections.map((each) => ({ ...each })) }),
+  make: () => ({ connections: [], skewed: [], hasReconfig: false, hasLostTrack: false }),
+  copy: (memory) => ({ ...memory, connections: memory.connections.map((each) => ({ ...each, unacked: each.unacked.slice() })) }),
   key: null,
 };
 
@@ -117,7 +121,7 @@ function checkEvent(check: CheckState, ensemble: Ensemble, memory: Memory): Find
       recordSent(record, record.input, memory);
       return null;
     case QUORUM_PEER:
-      return checkOwedAcks(check, ensemble, memory);
+      return checkAckTimeouts(check, ensemble, memory) ?? checkOwedAcks(check, ensemble, memory);
     default:
       return null;
   }
@@ -128,7 +132,7 @@ function checkReader(check: CheckState, { world }: Ensemble, input: Item, memory
   const { record } = world;
   const { node, thread, at } = record;
   if (input.type === 'run')
-    memory.connections.push({ node, thread, openedAt: at, sid: null, heardAt: at, stage: 'synchronizing', owed: null });
+    memory.connections.push({ node, thread, openedAt: at, sid: null, heardAt: at, stage: 'synchronizing', owed: null, unacked: [] });
   const connection = memory.connections.find((each) => each.node === node && each.thread === thread);
   if (connection === undefined) return null;
   if (isPacketInput(input)) recordReceived(check, connection, input.packet, at);
@@ -155,7 +159,9 @@ function recordReceived({ counts }: CheckState, connection: Connection, packet: 
     connection.stage = 'acked';
     counts['I-TIME'] += 1;
   }
-  const { owed } = connection;
+  const { owed, unacked } = connection;
+  const acked = unacked.findIndex(({ zxid }) => zxid === packet.zxid);
+  if (acked !== -1) unacked.splice(acked, 1);
   connection.owed = owed === null || packet.zxid >= owed.zxid ? null : { zxid: owed.zxid, since: at };
 }
 
@@ -163,15 +169,34 @@ function recordSent({ node, thread, at }: EventRecord, packet: Item, { connectio
   if (!isQuorumPacket(packet) || packet.type !== 'PROPOSAL') return;
   const reader = threadId(LEARNER_HANDLER, incarnationOf(thread), keyOf(thread));
   const connection = connections.find((each) => each.node === node && each.thread === reader);
-  if (connection?.stage === 'following') connection.owed = { zxid: packet.zxid, since: connection.owed?.since ?? at };
+  if (connection === undefined || connection.stage === 'synchronizing') return;
+
+  connection.unacked.push({ zxid: packet.zxid, sentAt: at });
+  if (connection.stage === 'following') connection.owed = { zxid: packet.zxid, since: connection.owed?.since ?? at };
+}
+
+/** A leader may drop a follower for its slow acks only if some proposal has waited for syncLimit (BCAST-20). */
+function checkAckTimeouts(check: CheckState, { world }: Ensemble, memory: Memory): Finding | null {
+  const { record } = world;
+  let found: Finding | null = null;
+  for (const note of notesOf(record)) {
+    if (note.type !== 'handler-closed') continue;
+    const dropped = memory.connections.filter(({ node, sid }) => node === record.node && sid === note.sid);
+    memory.connections = memory.connections.filter((each) => !dropped.includes(each));
+    memory.hasLostTrack ||= dropped.length > 1;
+
+    const [connection] = dropped;
+    if (connection === undefined || memory.hasLostTrack) continue;
+    const { zoo } = specOfServer(world, record.node);
+    const dueAt = (connection.unacked[0]?.sentAt ?? Infinity) + 1000 * zoo.tickTimeMs * zoo.syncLimit;
+    if (record.at < dueAt) found ??= finding('early-ack-timeout', check, connection, 'syncLimit');
+  }
+  return found;
 }
 
 /** Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its pings (BCAST-20). */
 function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): Finding | null {
   const { record } = world;
-  for (const note of notesOf(record))
-    if (note.type === 'handler-closed')
-      memory.connections = memory.connections.filter(({ node, sid }) => node !== record.node || sid !== note.sid);
   if (record.input?.type !== 'timeout' || check.ghost.servers[record.node]?.zabState !== 'BROADCAST') return null;
   const { zoo } = specOfServer(world, record.node);
   const dueSince = record.at - 1000 * zoo.tickTimeMs * zoo.syncLimit;
@@ -182,6 +207,7 @@ function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): 
 function sentence({ kind, operands: { sid, learner, limit } }: Finding, w: NameLookup): string {
   return {
     'early-drop': `${w.server(sid)} stopped waiting for ${w.server(learner)} before ${limit} had passed`,
+    'early-ack-timeout': `${w.server(sid)} dropped ${w.server(learner)} for acking too slowly, although no proposal had waited ${limit} for its ack`,
     'early-step-down': `${w.server(sid)} stepped down although it had a quorum, including ${w.server(learner)}, which was within ${limit}`,
     'late-drop': `${w.server(sid)} kept ${w.server(learner)} as a follower although it had owed an ack for longer than ${limit}`,
   }[kind];

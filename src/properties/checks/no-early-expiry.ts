@@ -3,7 +3,7 @@
  * clients only from that follower's reports, which a fault may interrupt. The property is therefore checked once the servers
  * have had time to notice the last fault that could affect the client.
  *
- * Checked at each expiry. Exercised by a reply on a connection that is older than the session timeout.
+ * Checked at each expiry, including a local session's, which its own server decides. Exercised by a reply on a connection that is older than the session timeout.
  */
 import type { EventNote } from '../../actions/note.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';
@@ -32,7 +32,7 @@ export const noEarlyExpiryInvariant = defineInvariant({
     // Null, because exhaustive exploration can't check this invariant: it lets time pass even when a ping is due.
     key: null,
   },
-  types: ['client-session', 'client-returned', 'session-expired'],
+  types: ['client-session', 'client-returned', 'session-expired', 'local-session'],
   onNote: checkNote,
   sentence: ({ operands: { client, session, sid } }, w) =>
     `session ${w.session(session)} expired even though ${client} had a healthy connection to ${w.server(sid)}`,
@@ -49,9 +49,18 @@ function checkNote(check: CheckState, note: EventNote, { at, node }: NoteOrigin,
       return null;
     case 'session-expired':
       return checkExpiry(check, note.session, { at, node }, timeouts);
+    case 'local-session':
+      return note.what === 'expired' && hearsClientInTime(ghost, note.session, node)
+        ? checkExpiry(check, note.session, { at, node }, timeouts)
+        : null;
     default:
       return null;
   }
+}
+
+/** Whether the session's client is connected to this server, and the settings can't delay its heartbeats. */
+function hearsClientInTime({ reader, clients, sessions }: GhostState, session: string, server: number): boolean {
+  return reader !== null && !canSettingsCauseTimeouts(reader.spec) && clients[sessions.get(session)?.client ?? -1]?.server === server;
 }
 
 function checkExpiry(

@@ -19,14 +19,15 @@ import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
-import { forEachZnodeChange } from '../../ensemble/txn-view.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Znode } from '../../zookeeper/server/tree/znode.ts';
+import { hasRealServer } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteType, Txn, NoteOrigin } from '../fact.ts';
 import { describeCall, toHistoryEntry } from '../history/history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
-import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
+import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
+import { forEachCommittedChange } from '../ghost/tree-ghost.ts';
 import { lastAppliedZxid, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
 import { checkCommandProgress, type RunningCommands } from '../reference/commands.ts';
@@ -38,7 +39,7 @@ import {
   type RequestTracker,
   type CallMismatch,
 } from '../reference/requests.ts';
-import { checkClientWatches, type WatchesByClient } from '../reference/watches.ts';
+import { checkClientWatches, isUnexplainedEvent, type WatchesByClient } from '../reference/watches.ts';
 import {
   copyClientModel,
   aclCallerFor,
@@ -111,6 +112,12 @@ type Finding =
       readonly property: 'I-REF';
       readonly kind: 'event' | 'event-exposed' | 'event-withheld';
       readonly operands: { readonly event: string; readonly path: string; readonly zxid: Zxid };
+    }
+  /** A client got an event for a watch, but no such change has been committed since it set that watch. */
+  | {
+      readonly property: 'I-REF';
+      readonly kind: 'event-unexplained';
+      readonly operands: { readonly client: string; readonly event: string; readonly path: string };
     }
   /**
    * never-deleted: the servers keep an empty container, or a znode whose time to live has long passed. quota: a server counts the znodes or
@@ -277,6 +284,12 @@ function checkClient(
       ? null
       : { property: 'I-REF', kind: 'timeout', operands: { client, timeoutMs, expectedMs } };
   }
+  // A real server's event may arrive before its commit has been observed.
+  if (note.type === 'client-event' && ghost.reader !== null && !hasRealServer(ghost.reader.spec)) {
+    catchUpReferenceTree(model, ghost);
+    if (model.flaw === null && isUnexplainedEvent(watches, model, node, note))
+      return { property: 'I-REF', kind: 'event-unexplained', operands: { client, event: note.event, path: note.path } };
+  }
   const watch = checkClientWatches(watches, node, note, (path) =>
     withheld.some((each) => each.path === path && each.session === ghost.clients[node]?.session),
   );
@@ -370,7 +383,7 @@ function checkDelivery(model: ReferenceTree, ghost: GhostState, server: ServerGh
   absorbCommittedTail(server.line, ghost.committed);
   if (server.line.tail.length > 0) return null;
   const changed: ChangedPaths = { paths: new Set() };
-  forEachZnodeChange(txn, changed, ({ paths }, change, path) => {
+  forEachCommittedChange(committedTree(ghost), txn, changed, ({ paths }, change, path) => {
     paths.add(path);
     if (change !== 'setData') paths.add(parentPathKey(path));
   });
@@ -434,6 +447,8 @@ function sentence(f: Finding, w: NameLookup): string {
       return `a server miscounted the znodes or bytes under the quota on ${f.operands.path}`;
     case 'event':
       return `a client received ${f.operands.event} for ${f.operands.path}, but ${w.zxid(f.operands.zxid)} made no such change`;
+    case 'event-unexplained':
+      return `${f.operands.client} received ${f.operands.event} for ${f.operands.path}, but no such change had been committed since it set its watch`;
     case 'event-exposed':
       return `a server sent ${f.operands.event} for ${f.operands.path} to a client that may not read that znode`;
     case 'event-withheld':

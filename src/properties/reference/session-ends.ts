@@ -5,6 +5,7 @@
 import type { EventNote } from '../../actions/note.ts';
 import { epochOf } from '../../base/zxid.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';
+import { hasRealServer } from '../causes/recent-faults.ts';
 import type { NoteOrigin, Txn } from '../fact.ts';
 import type { GhostState, ServerGhost } from '../ghost/ghost.ts';
 
@@ -70,5 +71,5 @@ export function isUnaskedClose({ closedByClient, expiries }: SessionEnds, ghost:
 
 /** A real client doesn't report its close, and a real server doesn't report its expiries. */
 function hasUnseenProcesses({ hasOutside, reader }: GhostState): boolean {
-  return hasOutside || reader?.spec.servers.some(({ isReal }) => isReal === true) === true;
+  return hasOutside || (reader !== null && hasRealServer(reader.spec));
 }

@@ -233,6 +233,14 @@ export function znodeAtZxid({ states }: ReferenceTree, path: string, zxid: Zxid)
   return state?.node ?? null;
 }
 
+/** The states that transactions after the zxid have left the znode in, newest first. Null stands for a deletion. */
+export function znodeStatesAfter({ states }: ReferenceTree, path: string, zxid: Zxid): (ReferenceZnode | null)[] {
+  const later: (ReferenceZnode | null)[] = [];
+  for (let state = states.get(path === '/' ? '' : path) ?? null; state !== null && state.from > zxid; state = state.before)
+    later.push(state.node);
+  return later;
+}
+
 /** Paths of the znode and all its descendants at the zxid. */
 export function subtreePathsAt(model: ReferenceTree, path: string, zxid: Zxid): string[] {
   const node = znodeAtZxid(model, path, zxid);

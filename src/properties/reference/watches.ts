@@ -3,15 +3,19 @@
  * checkWatches and removeWatches find exactly the watches that are set.
  */
 import type { EventNote } from '../../actions/note.ts';
+import type { Zxid } from '../../base/zxid.ts';
 import type { WatchTable } from '../../zookeeper/client/note.ts';
 import type { NoteOf } from '../fact.ts';
 import { TABLES_BY_WATCHER_TYPE } from '../ghost/watch-registry.ts';
 import { isPathWithin } from './quotas.ts';
+import { isSystemPath, znodeStatesAfter, type ReferenceTree, type ReferenceZnode } from './tree.ts';
 import type { ReferenceMismatch } from './writes.ts';
 
 interface Watch {
   readonly table: WatchTable;
   readonly path: string;
+  /** Zxid of the reply that first set it. */
+  readonly since: Zxid;
 }
 
 /** Watches by the client's node. The lists are replaced, never changed. */
@@ -34,6 +38,31 @@ export function checkClientWatches(
   if (note.type === 'client-state' && note.why === 'opened') all.delete(node);
   if (note.type === 'client-event') return checkWatchEvent(all, node, note);
   return note.type === 'client-returned' ? checkWatchReply(all, node, note, isWithheld) : null;
+}
+
+/**
+ * Whether a client got an event for a one-shot watch although no change since that watch was set can have caused it. This needs no zxid,
+ * which an event lacks if setWatches or an older release sent it.
+ */
+export function isUnexplainedEvent(
+  all: WatchesByClient,
+  model: ReferenceTree,
+  node: number,
+  { event, path }: NoteOf<'client-event'>,
+): boolean {
+  const tables = ONE_SHOT_TABLES_BY_EVENT[event] ?? [];
+  const triggered = (all.get(node) ?? []).filter((watch) => watch.path === path && tables.includes(watch.table));
+  if (triggered.length === 0 || isSystemPath(path)) return false;
+
+  const since = Math.min(...triggered.map((watch) => watch.since));
+  // A multi may have made any change to a znode before deleting it.
+  return !znodeStatesAfter(model, path, since).some((state) => state === null || lastChangeFor(event, state) > since);
+}
+
+/** Zxid of the last change that can have caused the event. A znode that was created again may have been deleted by the same multi. */
+function lastChangeFor(event: string, { czxid, mzxid, pzxid }: ReferenceZnode): Zxid {
+  if (event === 'NodeDataChanged') return mzxid;
+  return event === 'NodeChildrenChanged' ? pzxid : czxid;
 }
 
 /** Removes the watches on `path` from `tables`, and returns the tables that had one. */
@@ -83,9 +112,9 @@ function checkWatchReply(
     return error === 'NOWATCHER' && isSet && !isWithheld(path) ? { path, what: `${operation.op} missed a watch that is set` } : null;
   }
   const table = tableSetBy(note);
-  if (table === null) return null;
-  removeFromTables(all, node, path, [table]);
-  all.set(node, [...(all.get(node) ?? []), { table, path }]);
+  const watches = all.get(node) ?? [];
+  if (table !== null && !watches.some((watch) => watch.path === path && watch.table === table))
+    all.set(node, [...watches, { table, path, since: note.zxid }]);
   return null;
 }
 

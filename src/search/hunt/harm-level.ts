@@ -44,6 +44,7 @@ const REFERENCE_LEVELS: Readonly<Record<string, HarmLevel>> = {
   'stale-after-sync': 'client',
   untold: 'client',
   event: 'client',
+  'event-unexplained': 'client',
   'event-exposed': 'client',
   'event-withheld': 'client',
   'expired-early': 'client',
