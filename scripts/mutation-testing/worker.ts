@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import { parentPort } from 'node:worker_threads';
 import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
+import type { World } from '../../src/kernel/world.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
-import { DEFAULT_STRATEGY, makeHuntPlan } from '../../src/search/strategies/strategy.ts';
+import { DEFAULT_STRATEGY, listHuntPlans } from '../../src/search/strategies/strategy.ts';
 import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import { mutantSwitch } from './switch.ts';
 import type { MutantRunResult, MutantTask } from './trial.ts';
@@ -12,17 +13,16 @@ import type { MutantRunResult, MutantTask } from './trial.ts';
 function run({ seed, mutant }: MutantTask): MutantRunResult {
   Object.assign(mutantSwitch, { active: mutant, hits: 0, reached: new Set() });
   const results = createHash('sha1');
+  const onEvent = ({ record }: World): void => {
+    mutantSwitch.hits = 0;
+    for (const note of notesOf(record)) if (CLIENT_RESULTS.has(note.type)) results.update(JSON.stringify(note));
+  };
   try {
-    const { violations, events, virtualUs } = runHuntPlan(makeHuntPlan(DEFAULT_STRATEGY, String(seed)), BUG_FREE_DECISIONS, {
-      stops: true,
-      onEvent: ({ record }) => {
-        mutantSwitch.hits = 0;
-        for (const note of notesOf(record)) if (CLIENT_RESULTS.has(note.type)) results.update(JSON.stringify(note));
-      },
-    });
-    const violation = violations[0]?.violation ?? null;
+    const runs = listHuntPlans(DEFAULT_STRATEGY, seed).map((plan) => runHuntPlan(plan, BUG_FREE_DECISIONS, { stops: true, onEvent }));
+    const violation = runs.flatMap(({ violations }) => violations)[0]?.violation ?? null;
     const failure = violation === null ? null : `${violation.property} ${violation.kind}`;
-    return { failure, course: `${events} ${virtualUs} ${results.digest('hex')}`, reached: [...mutantSwitch.reached] };
+    const lengths = runs.map(({ events, virtualUs }) => `${events} ${virtualUs}`).join(' ');
+    return { failure, course: `${lengths} ${results.digest('hex')}`, reached: [...mutantSwitch.reached] };
   } catch (error) {
     return { failure: `crash: ${error instanceof Error ? error.message : String(error)}`, course: '', reached: [] };
   }

@@ -1,7 +1,7 @@
 /** `npm run spec`: the checks of the specification that take too long for the tests. docs/specification.md has their results. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { Argument, Command, InvalidArgumentError, Option } from 'commander';
-import { DEFAULT_STRATEGY, findStrategy } from '../../src/search/strategies/strategy.ts';
+import { findStrategy } from '../../src/search/strategies/strategy.ts';
 import { searchWithout, WAIVERS } from './failing-runs.ts';
 import type { Bounds } from './model.ts';
 import { BOUND_MAX } from './packing.ts';
@@ -88,7 +88,7 @@ program
   .description('check that the rules allow the runs of a hunt on `fixed`')
   .argument('<first>', 'first seed', anyCount)
   .argument('<last>', 'last seed', anyCount)
-  .option('--strategy <name>', "the hunt's strategy", DEFAULT_STRATEGY)
+  .option('--strategy <name>', "the hunt's strategy", 'varied')
   .addOption(budget())
   .action(checkSeeds);
 program

@@ -10,6 +10,7 @@ import { repeatsViolation } from '../search/hunt/responsible-bugs.ts';
 import { isPlainMapping, withKey, type PlainMapping } from '../search/shrink/document.ts';
 import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
 import { openSimulation } from '../simulation/simulation.ts';
+import { CONNECT_ATTEMPTS } from '../zookeeper/zab/learner.ts';
 import { replayToEvent } from './run-in-slices.ts';
 
 export interface SettingCause {
@@ -91,11 +92,11 @@ function* isNeeded({ without }: Setting, options: RunOptions, violation: Violati
 }
 
 /**
- * Counts how often, since the last leader was established, a learner gave up on connecting to a server that won the election before the default
- * delay would have ended.
+ * Counts how often, since the last leader was established, a learner gave up on connecting to a server that won the election before the attempts
+ * would have ended with the default delay.
  */
 function* countEarlyGiveUps(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, number> {
-  const defaultDelayUs = 1000 * ZOO_DEFAULTS.leaderConnectDelayMs;
+  const defaultPatienceUs = 1000 * ZOO_DEFAULTS.leaderConnectDelayMs * (CONNECT_ATTEMPTS - 1);
   const run = openRun(scenario, options);
   const abandonedAt = new Map<number, number>();
   let count = 0;
@@ -106,7 +107,7 @@ function* countEarlyGiveUps(scenario: Scenario, options: RunOptions, violation: 
       if (note.type === 'left-role' && note.why === 'no-connection') for (const sid of note.operands) abandonedAt.set(sid, world.now);
 
       const wins = note.type === 'elected' && servers.some(({ sid, node }) => sid === note.leader && node === world.record.node);
-      if (wins && world.now - (abandonedAt.get(note.leader) ?? -Infinity) <= defaultDelayUs) count += 1;
+      if (wins && world.now - (abandonedAt.get(note.leader) ?? -Infinity) <= defaultPatienceUs) count += 1;
     }
   });
   yield* replayToEvent(simulation, violation.event);

@@ -28,7 +28,7 @@ test("the same setting isn't blamed for an election that's stuck for another rea
   expect(blame).not.toContain('leaderConnectDelay');
 });
 
-test.for(['8800730', '730002000'])('a hunt blames the setting for seed %s, instead of the model', async (seed) => {
+test.for(['8800730', '730002000', '930006017'])('a hunt blames the setting for seed %s, instead of the model', async (seed) => {
   const { out, code } = await zablab(['hunt', '--seed', seed, '--jobs', '1', '--no-shrink']);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('The cause is the setting "leaderConnectDelayDuringRetryMs: 0"');
   expect(out).not.toContain('false alarm');

@@ -10,7 +10,9 @@ import { invariantLabel } from '../../src/properties/names.ts';
 import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
+  thorough: 'Thorough: varied, plus some lasting runs',
   varied: 'Varied: any settings and load',
+  lasting: 'Lasting: faults that outlast the timeouts',
   full: 'Full: every kind of run',
   all: 'All: mixed, dense, generated, and steady',
   mixed: 'Mixed: episodes, themes, random, and members',

@@ -19,7 +19,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { DISTURBED_START } from '../../search/hunt/rare-states.ts';
+import { DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
 import { formatFindings } from './findings.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
@@ -240,6 +240,13 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
   return `${lines.join('\n')}\n`;
 }
 
+/** `runs` counts seeds, and some of those have a second run. */
+function extraRunsText({ rareStates }: HuntJson): string {
+  const { [DISTURBED_START]: starts, [LASTING_RUN]: lasting } = rareStates;
+  if (starts !== undefined) return ` (and ${formatCount(starts)} more with faults during the first start)`;
+  return lasting === undefined ? '' : ` (and ${formatCount(lasting)} more with lasting faults)`;
+}
+
 function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Terminal): string {
   const { colors, columns } = terminal;
   const { preset, mutations, strategy, found } = json;
@@ -249,12 +256,10 @@ function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Termin
     `Hunt: ${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}${json.script === undefined ? '' : ', from the script'}`,
     ...statisticsLines(json),
   ];
-  const starts = json.rareStates[DISTURBED_START];
-  const extra = starts === undefined ? '' : ` (and ${formatCount(starts)} more with faults during the first start)`;
   const lines = [
     ...(found.length === 0 ? [] : ['', ...effectLines(json, terminal)]),
     colors.dim(
-      `${runsText(json.runs)}${extra}, ${formatCount(json.events)} events in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
+      `${runsText(json.runs)}${extraRunsText(json)}, ${formatCount(json.events)} events in ${tenthsText((json.wallMsTotal ?? json.wallMs) * 1000)}`,
     ),
     ...[...nextSeedLines(json, request), ...(isDetailed(request) ? details : []), ...formatCoverageGaps(json, isDetailed(request))].map(
       (text) => hangingIndent(escapeControlChars(text), columns),

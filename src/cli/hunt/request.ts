@@ -2,7 +2,7 @@
 import { findMutation } from '../../mutations/catalog.ts';
 import { shellQuote } from '../io/run-options.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../properties/catalog.ts';
-import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
+import { APPLICATION_STRATEGY, findStrategy, recoveryCheckOf } from '../../search/strategies/strategy.ts';
 import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 
@@ -38,8 +38,10 @@ export function strategyFlags({ strategy }: HuntJson): string[] {
   return strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${strategy}`];
 }
 
-/** Returns the invariants that had nothing to check. I-STUCK counts only for the strategy that checks it. */
+/** Returns the invariants that had nothing to check. I-STUCK counts only for the strategies that check it. */
 export function listIdleInvariants({ properties, strategy, exercised }: HuntJson): string[] {
-  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-STUCK' || strategy === 'varied');
+  const known = findStrategy(strategy);
+  const checksStuck = known !== null && recoveryCheckOf(known) === 'all sessions';
+  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-STUCK' || checksStuck);
   return (properties.length > 0 ? properties : hunted).filter((id) => exercised[id] === undefined);
 }

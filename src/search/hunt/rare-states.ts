@@ -48,6 +48,9 @@ export const ACCEPTED = 'acceptance phase finished';
 /** Counts the seeds that got an extra run (../from-script/first-start.ts). Only hunts of applications have those. */
 export const DISTURBED_START = 'first start disturbed';
 
+/** Counts the seeds that got a second run, of the strategy `lasting`. */
+export const LASTING_RUN = 'lasting run added';
+
 export const RARE_STATE_NAMES: readonly string[] = [...RARE_STATES.map(({ name }) => name), ACCEPTED];
 
 const STATES_BY_TYPE = new Map(RARE_STATES.map(({ type }) => [type, RARE_STATES.filter((state) => state.type === type)]));

@@ -46,7 +46,8 @@ export function startRefinement(
     result: () => found,
   };
   // A bug that a plain run has shown needs no load or settings, and its other runs are quicker without them.
-  const own = { ...settings, strategy: strategyForSeed(settings.strategy, found.seed) };
+  const strategy = found.strategy === 'lasting' ? 'lasting' : strategyForSeed(settings.strategy, found.seed);
+  const own: HuntSettings = { ...settings, strategy };
   return { refinement, steps: refine(refinement, found, own, { minimizes, isLate }) };
 }
 

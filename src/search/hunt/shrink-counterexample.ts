@@ -80,7 +80,7 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
   }
 
   // The strategy that found the bug is the only one known to reach it. Its part of `full` has no acceptance phase.
-  const part = (property === 'I-WORK' ? null : findStrategy(foundBy)) ?? 'full';
+  const part = (property === 'I-WORK' && foundBy !== 'lasting' ? null : findStrategy(foundBy)) ?? 'full';
   const isVaried = settings.strategy === 'varied' && settings.script === undefined;
   const needsVaried = isVaried && !(yield* switchToPlainRun(smallest, settings, part));
   yield* smallest.open.passes;

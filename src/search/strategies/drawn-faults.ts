@@ -9,7 +9,6 @@ const SHORTHANDS: readonly VerbName[] = ['isolate', 'chaos'];
 export const UNDRAWN_FAULTS: readonly VerbName[] = [
   'clock',
   'link',
-  'dns',
   'drop',
   'deliver',
   'duplicate',
@@ -26,11 +25,7 @@ export const UNDRAWN_FAULTS: readonly VerbName[] = [
 export const DRAWN_FAULTS = VERB_NAMES.filter((verb) => isFaultVerb(verb) && !SHORTHANDS.includes(verb) && !UNDRAWN_FAULTS.includes(verb));
 
 /** Ensembles and loads that a scenario can have, but that no strategy draws. */
-export const UNDRAWN_CONDITIONS: readonly string[] = [
-  'server IDs above 127',
-  'voters with a weight of 0',
-  'a load that keeps a server busy for a whole timeout',
-];
+export const UNDRAWN_CONDITIONS: readonly string[] = ['voters with a weight of 0', 'a load that keeps a server busy for a whole timeout'];
 
 /** Returns the verb that a counterexample's script has for the action, or null if it has none. `names` holds the name of each node. */
 export function verbOfAction(action: Action, names: readonly string[]): VerbName | null {

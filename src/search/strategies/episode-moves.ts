@@ -98,8 +98,13 @@ export type EpisodeMove =
       readonly oneIn: number;
       readonly what: Disturbance;
     }
-  /** An action of a verb that no other move covers. `server` is the move's target, and `client` a random one. */
-  | { readonly type: 'act'; readonly role: TargetRole; readonly action: (server: number, client: number) => Action }
+  /** An action of a verb that no other move covers. `server` is the move's target, and `client` a random one. A hunt counts it as `fault`. */
+  | {
+      readonly type: 'act';
+      readonly role: TargetRole;
+      readonly action: (server: number, client: number) => Action;
+      readonly fault?: string;
+    }
   | { readonly type: 'start-all' }
   /**
    * `last-writes`: one client changes all the workload's znodes in one transaction, so every watch on them must fire. `last-reads`: each

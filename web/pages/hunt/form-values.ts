@@ -40,7 +40,7 @@ export interface HuntFormValues extends SearchValues {
   readonly servers: ServerCount;
 }
 
-const DEFAULT_SEARCH: SearchValues = { strategy: 'varied', property: null, first: '1', last: '' };
+const DEFAULT_SEARCH: SearchValues = { strategy: 'thorough', property: null, first: '1', last: '' };
 const SERVERS_SETTING = 'hunt-servers';
 
 export const huntFormStore = createStore<HuntFormValues>({
