@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { InputError } from '../scenario/input-error.ts';
 import { packageFolder } from './package-root.ts';
 
-/** `modes` are Vite's. Without any, it builds the whole package. */
+/** `modes` are Vite's. */
 export function buildInCheckout(command: string, ...modes: readonly ('production' | 'classic')[]): void {
   const script = join(packageFolder, 'scripts', 'build.mjs');
   // Tests run the sources, and mustn't replace a build that other tests are using.

@@ -19,6 +19,7 @@ import { FILE_ADDRESS } from '../scenario/followed-file.ts';
 import type { FollowRoute } from './follow/follow-route.ts';
 import { flagName, type RunFlags } from './io/run-options.ts';
 import { buildInCheckout } from './checkout.ts';
+import { isReducedCopy, REDUCED_EXPORT_WARNING } from './lab/reduced-copy.ts';
 
 export interface PageFlags extends RunFlags {
   /** The scenario to open and follow. */
@@ -62,8 +63,9 @@ export async function pageCommand(
   const index = included === null ? null : addToPage(html, included);
   if (folder !== undefined) {
     exportPage(built, folder, index);
-    const advice =
-      ' Open its index.html, or upload it to any static host.\nSet ZABLAB_PAGE to its URL to make links from failed tests open there.';
+    if (isReducedCopy()) terminal.err(`Warning: ${REDUCED_EXPORT_WARNING}\n`);
+    const use = isReducedCopy() ? 'Upload it' : 'Open its index.html, or upload it';
+    const advice = ` ${use} to any static host.\nSet ZABLAB_PAGE to its URL to make links from failed tests open there.`;
     terminal.out(`Exported the web UI to ${escapeControlChars(folder)}.${quiet ? '' : advice}\n`);
     return EXIT_CODE.ok;
   }

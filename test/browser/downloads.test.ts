@@ -46,4 +46,36 @@ suite('browser', findChromium(), (chromium) => {
     expect(requests).toBeLessThanOrEqual(64);
     expect(gzipBytes).toBeLessThan(980_000);
   });
+
+  test('a page of the manual loads only its own pictures, and no script contains one', async () => {
+    const page = await bench.browser.newPage();
+    const requested: string[] = [];
+    page.on('request', (request) => requested.push(request.url()));
+    await page.goto(`${bench.address}#docs=tutorial`);
+    await headline(page, 'Tutorial').waitFor();
+    const shown = await page.locator('.docs-text img').evaluateAll(async (images: HTMLImageElement[]) => {
+      await Promise.all(images.map((image) => image.decode()));
+      return images.map(({ src }) => src);
+    });
+
+    expect(shown).not.toEqual([]);
+    expect(new Set(requested.filter((url) => /\.(png|svg)$/.test(url)))).toEqual(new Set(shown));
+    const scripts = requested.flatMap((url) => /assets\/[^/]+\.js$/.exec(url) ?? []);
+    expect(scripts.filter((path) => readFileSync(join(bench.outDir, path), 'utf8').includes('data:image/png;base64,iVBOR'))).toEqual([]);
+  });
+
+  test('a picture has its room before it arrives, and says so if it never does', async () => {
+    const page = await bench.browser.newPage();
+    const release = await delayRequests(page, /\/pictures\//);
+    await page.goto(`${bench.address}#docs=tutorial`, { waitUntil: 'commit' });
+    const picture = page.locator('.docs-text img').first();
+    const before = await picture.boundingBox();
+    release();
+    await picture.evaluate((image: HTMLImageElement) => image.decode());
+    expect((await picture.boundingBox())?.height).toBeCloseTo(before!.height, 0);
+
+    await page.route(/\/pictures\//, (route) => route.fulfill({ status: 404 }));
+    await page.reload();
+    await page.getByText('that copy has no pictures').first().waitFor();
+  });
 });

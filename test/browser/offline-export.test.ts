@@ -32,6 +32,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(new URL(page.url()).hash).toContain('s=basics/alices-note');
     await runCommand(page, 'docs');
     await titled(page, 'Tutorial').waitFor();
+    const picture = page.locator('.docs-text img').first();
+    expect(await picture.getAttribute('src')).toMatch(/^data:image/);
+    await picture.evaluate((image: HTMLImageElement) => image.decode());
     await page.getByRole('link', { name: 'Learn', exact: true }).first().click();
     const demo = page.frameLocator('.course-opening iframe');
     await demo.getByRole('button', { name: /^master\d, active/ }).waitFor();

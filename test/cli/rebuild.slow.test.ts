@@ -59,7 +59,7 @@ test.for([
   expect([stdout, stderr]).toEqual(['Zablab is running at here\n', `zablab: building the web UI\n${note}`]);
 });
 
-test('the build that `lab start` runs makes whatever the package lacks, and nothing else', () => {
+test('the build that `npm pack` runs makes whatever the package lacks, and nothing else', () => {
   const root = newCheckout();
   const count = (): number =>
     spawnSync(process.execPath, ['scripts/build.mjs'], { cwd: root, encoding: 'utf8' }).stderr.split('building').length - 1;

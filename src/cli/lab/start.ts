@@ -23,10 +23,9 @@ import type { Terminal } from '../io/terminal.ts';
 import { assignBugs, readTeacherBugs, type AssignedBug } from './assign-bugs.ts';
 import { LAB_COPY } from './lab-directory.ts';
 import type { LabStartFlags } from './lab.ts';
-import { studentPackageJson, packZablabInto } from './package.ts';
+import { STUDENT_GITIGNORE, studentPackageJson, packZablabInto } from './package.ts';
 import { LOCAL_WEB_UI_URL } from '../../library/errors.ts';
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
-import { buildInCheckout } from '../checkout.ts';
 import { assertNeedsWork } from '../../lab/application/check.ts';
 import { isLabSource, renameStarter } from '../../lab/application/files.ts';
 import { loadPrograms } from '../../library/sandbox/load-programs.ts';
@@ -69,7 +68,6 @@ export async function startLab(
   }
   if (isProgramLab(lab)) warnOfUnusedSchedules(lab, terminal);
   ensureWritableDirectory('lab start', folder);
-  buildInCheckout('lab start');
   const usesNode = isProgramLab(lab) && ending === '.ts';
   const files = {
     [file]: drawn === null ? starter : withBugs(starter, drawn),
@@ -77,6 +75,7 @@ export async function startLab(
     ...(isProgramLab(lab) ? { 'protocol.md': lab.files['protocol.md'] ?? '' } : {}),
     ...(isSandboxedLab(lab) ? { 'sandbox.d.ts': SANDBOX_TYPES } : {}),
     'package.json': `${JSON.stringify(studentPackageJson(lab, usesNode, isBuiltIn), null, 2)}\n`,
+    '.gitignore': STUDENT_GITIGNORE,
     'tsconfig.json': `${JSON.stringify(tsconfigOf(lab, usesNode), null, 2)}\n`,
     ...runnableFiles(lab),
     ...Object.fromEntries(lab.hints.map((hint, i) => [join('hints', `${i + 1}.md`), `${hint}\n`])),

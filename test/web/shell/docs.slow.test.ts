@@ -15,7 +15,7 @@ import { SHIPPED } from '../../support/shipped-scenarios.ts';
 const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).map((path) => `docs/${path}`);
 const TEXTS = [...PATHS.filter((path) => path.endsWith('.md')), 'CHANGELOG.md'].map((path) => [path, readFileSync(path, 'utf8')]);
 registerDocPages(Object.fromEntries(TEXTS));
-registerDocImages(Object.fromEntries(PATHS.map((path) => [path, `/url/${path}`])));
+registerDocImages(Object.fromEntries(PATHS.map((path) => [path, { url: `/url/${path}`, width: 2, height: 1 }])));
 fillLibrary(Object.fromEntries(SHIPPED));
 
 const render = (text: string, path = 'docs/tutorial.md'): string =>

@@ -1,6 +1,7 @@
 /** Renders one page of the manual. HTML in the Markdown stays text. */
 import Markdown, { RuleType, type MarkdownToJSX } from 'markdown-to-jsx/react';
-import type { ReactElement, ReactNode } from 'react';
+import { useState, type ReactElement, type ReactNode } from 'react';
+import { DOCS_TEXT } from '../../text/docs.ts';
 import { CodeBlock } from './CodeBlock.tsx';
 import { headingAnchor, resolveImage, resolveLink, type DocPage } from './pages.ts';
 
@@ -47,7 +48,18 @@ function Link({
 }
 
 function Image({ from, src = '', alt = '' }: { readonly from: DocPage; readonly src?: string; readonly alt?: string }): ReactElement {
-  return <img src={resolveImage(from, src)} alt={alt} />;
+  const [hasFailed, setHasFailed] = useState(false);
+  const image = resolveImage(from, src);
+  if (hasFailed) {
+    return (
+      <span className="docs-no-picture">
+        {alt} <small>{DOCS_TEXT.noPicture}</small>
+      </span>
+    );
+  }
+
+  // The size keeps a linked section in place while the pictures above it arrive.
+  return <img src={image?.url} width={image?.width} height={image?.height} alt={alt} onError={() => setHasFailed(true)} />;
 }
 
 function Table({ children }: { readonly children: ReactNode }): ReactElement {

@@ -10,7 +10,7 @@ import { Shortcuts } from '../help/Shortcuts.tsx';
 import { addressOfResult, describeSource } from '../search/results.ts';
 import { searchSite } from '../search/search.ts';
 import { DocText } from './DocText.tsx';
-import { docChapters, registerDocImages, findPage, type DocPage } from './pages.ts';
+import { docChapters, registerDocImages, findPage, type DocImage, type DocPage } from './pages.ts';
 import { currentAddress } from './moved-addresses.ts';
 import { splitIntoPassages } from './passages.ts';
 import { AssumedReleases } from '../search/AssumedReleases.tsx';
@@ -19,7 +19,7 @@ import { PALETTE_TEXT } from '../../text/palette.ts';
 import './bundled-pages.ts';
 import './docs.css';
 
-registerDocImages(import.meta.glob<string>('../../../docs/images/*', { query: '?inline', import: 'default', eager: true }));
+registerDocImages(import.meta.glob<DocImage>('../../../docs/images/*', { query: '?picture', import: 'default', eager: true }));
 
 async function openScenario(scenario: string, page: string): Promise<void> {
   const text = /\bprogram:/.test(scenario) ? (await import('./example-programs.ts')).withExamplePrograms(scenario, page) : scenario;

@@ -13,8 +13,15 @@ export interface DocPage {
   readonly text: string;
 }
 
+/** A picture, with its size in pixels. */
+export interface DocImage {
+  readonly url: string;
+  readonly width: number;
+  readonly height: number;
+}
+
 let pages: readonly DocPage[] = [];
-let images: ReadonlyMap<string, string> = new Map();
+let images: ReadonlyMap<string, DocImage> = new Map();
 
 const GENERATED_NOTICE = /^<!--.*-->\n+/;
 
@@ -30,9 +37,8 @@ export function registerDocPages(texts: Readonly<Record<string, string>>): void 
   });
 }
 
-/** `imageUrls` maps paths to URLs. */
-export function registerDocImages(imageUrls: Readonly<Record<string, string>>): void {
-  images = new Map(Object.entries(imageUrls).map(([path, url]) => [toRepositoryPath(path), url]));
+export function registerDocImages(imagesByPath: Readonly<Record<string, DocImage>>): void {
+  images = new Map(Object.entries(imagesByPath).map(([path, image]) => [toRepositoryPath(path), image]));
 }
 
 export const docPages = (): readonly DocPage[] => pages;
@@ -111,4 +117,4 @@ export function resolveLink(from: DocPage, href: string): string | null {
   return page === undefined ? scenarioAddress(target.path) : addressOf('docs', page.id + target.hash);
 }
 
-export const resolveImage = (from: DocPage, src: string): string | undefined => images.get(resolve(from, src)?.path ?? '');
+export const resolveImage = (from: DocPage, src: string): DocImage | undefined => images.get(resolve(from, src)?.path ?? '');
