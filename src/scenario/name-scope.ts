@@ -11,6 +11,7 @@ import { isOwnerRef } from '../actions/client-ref.ts';
 import { parseServerRefs, ROLE_NAMES } from '../actions/server-ref.ts';
 import { parseDuration } from '../base/duration.ts';
 import { takesFor } from './modifiers.ts';
+import { explainUnknownTicket } from '../text/bugs/tickets.ts';
 
 export interface KnownNames {
   readonly servers: readonly string[];
@@ -54,6 +55,12 @@ export function checkKnownName(what: string, name: string, known: readonly strin
     fail(scope, `"${scope.path.at(-1)}" is for clients. To cut off a server, use "isolate"`, { key: 'isolate' });
   const better = nearestName(name, known);
   fail(scope, unknownNameMessage(what, name, known), better === null || name === '' ? { skipsDefault: true } : { swap: [name, better] });
+}
+
+export function checkBugName(name: string, scope: Scope): void {
+  const ticketError = scope.mutations.includes(name) ? null : explainUnknownTicket('mutation', name);
+  if (ticketError !== null) fail(scope, ticketError, { skipsDefault: true });
+  checkKnownName('mutation', name, scope.mutations, scope);
 }
 
 export function checkClientRefs(text: string, scope: Scope, what = 'client'): void {

@@ -200,8 +200,17 @@ test('run narrates the bug where it strikes', async () => {
 });
 
 test('a mistyped ID gets a suggestion', async () => {
-  expect(await shown('explain ZOOKEEPER-46433', 200)).toContain('Did you mean ZOOKEEPER-4643?');
+  expect(await shown('explain ZOOKEPER-4643', 200)).toContain('did you mean ZOOKEEPER-4643?');
 });
+
+test.for(['explain ZOOKEEPER-706', 'run bugs/zookeeper-706', 'explain 706', 'hunt --bug ZK-706', 'list --search ZOOKEEPER-706'])(
+  "%s says that the ticket isn't modeled, and names no other",
+  async (command) => {
+    const text = await shown(command, 200);
+    expect(text).toContain("ZOOKEEPER-706 isn't modeled");
+    expect(text).not.toMatch(/ZOOKEEPER-(?!706)/);
+  },
+);
 
 test.for(['--runs 5 --seeds 1..5', '--seed 1 --runs 5', '--seed 1..5', '--runs 0'])('hunt refuses %s', async (flags) => {
   expect(await zablab(['hunt', ...flags.split(' ')])).toMatchObject({ code: 2, out: '' });

@@ -14,6 +14,7 @@ import { readClicks } from '../../simulation/parse-line.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import { listOptions } from '../../scenario/programs/options.ts';
 import { PROGRAM_FLAGS } from './corrected-program.ts';
+import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
 
 /** Options as typed, before validation. */
 export interface RunFlags {
@@ -103,7 +104,7 @@ function mutationNamed(name: string, blamed: string): Mutation {
   const mutation = findMutation(name);
   if (mutation !== null) return mutation;
   const known = MUTATIONS.flatMap(({ id, slug, letter }) => [id, slug, letter]);
-  throw inputError(blamed, unknownNameMessage('bug', name, ['none', ...known]));
+  throw inputError(blamed, explainUnknownTicket('bug', name) ?? unknownNameMessage('bug', name, ['none', ...known]));
 }
 
 function parseTimeFlag(text: string, blamed: string): number {

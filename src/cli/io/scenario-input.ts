@@ -24,6 +24,7 @@ import { SCRIPT_FILE } from '../../programs/files.ts';
 import { HUNT_FILE, isScenarioFile, scenariosIn } from './scenario-files.ts';
 import { loadScenarioCode } from './scenario-code.ts';
 import { withLinkedVersion } from '../../scenario/share/linked-version.ts';
+import { explainUnknownTicket } from '../../text/bugs/tickets.ts';
 
 export interface ScenarioInput {
   /** File name for error messages. */
@@ -142,6 +143,8 @@ function readBuiltInOrThrow(named: string, blamed: string): { file: string; text
     );
   const file = blamed === 'link' ? undefined : [`${named}.yaml`, `${named}.yml`].find((each) => existsSync(each));
   if (file !== undefined) throw new InputError(wholeFileLocation(blamed), `no such scenario or file. Did you mean ${file}?`);
+  const ticketError = blamed === 'link' ? null : explainUnknownTicket('scenario', named);
+  if (ticketError !== null) throw new InputError(wholeFileLocation(blamed), ticketError);
   const near = names.find((one) => one.endsWith(`/${wanted}`)) ?? closestMatch(wanted, [...names, ...MUTATIONS.map(({ id }) => id)]);
   const what = blamed === 'link' ? `scenario "${named}"` : 'scenario or file';
   throw new InputError(

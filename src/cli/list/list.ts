@@ -12,6 +12,7 @@ import { ZOO_CFG_SETTING_TEXT, SYSTEM_PROPERTY_TEXT, type SettingText } from '..
 import { makeBugCatalogEntry, bugScenarioId } from '../../text/bugs/entry.ts';
 import { bugDocument, scenarioDocument, settingDocument } from '../../text/search/documents.ts';
 import { releasesInQuery, searchDocuments, makeSearchIndex } from '../../text/search/search-index.ts';
+import { explainUnmodeledTickets } from '../../text/search/unmodeled-tickets.ts';
 import { indirectMatches, type MatchReason } from '../../text/search/match-reasons.ts';
 import { explainLogMessage } from '../../serverlog/rules/match.ts';
 import { unsupportedSettings } from '../../scenario/settings/setting-table.ts';
@@ -90,7 +91,7 @@ function searchLists({ formatVersion, scenarios = [], mutations = [], settings =
     ...mutations.map(bugDocument),
     ...settings.map(({ name, does }) => settingDocument(name, does)),
   ];
-  const meaning = explainLogMessage(wanted) ?? (mutations.length === 0 ? null : explainUnmodeledBug(wanted));
+  const meaning = explainLogMessage(wanted) ?? (mutations.length === 0 ? null : (explainUnmodeledTickets(wanted)[0] ?? null));
   const hits = searchDocuments(makeSearchIndex(findables), wanted).filter(({ isPartial }) => meaning === null || isPartial !== true);
   const among = <T>(entries: readonly T[], keyOf: (entry: T) => string): T[] =>
     hits.flatMap(({ entry }) => entries.find((each) => keyOf(each) === entry.key) ?? []);
@@ -103,15 +104,6 @@ function searchLists({ formatVersion, scenarios = [], mutations = [], settings =
     mutations: among(mutations, ({ id }) => id),
     ...(settings.length === 0 ? {} : { settings: among(settings, ({ name }) => name) }),
   };
-}
-
-function explainUnmodeledBug(wanted: string): { title: string; advice: string } | null {
-  const number = Number(/^(?:zookeeper[- ])?(\d+)$/i.exec(wanted.trim())?.[1]);
-  for (const { reports, reason } of UNMODELED_BUGS) {
-    const report = reports.find(({ issue, versions }) => issue === number && versions !== '');
-    if (report !== undefined) return { title: `ZOOKEEPER-${number}: ${report.title}`, advice: `It isn't modeled: ${reason}.` };
-  }
-  return null;
 }
 
 function buildLists(kinds: readonly ListKind[]): ListJson {

@@ -1,4 +1,5 @@
 /** Reads a search query as words and phrases, each with its synonyms. */
+import { readTicket } from '../bugs/tickets.ts';
 import { THESAURUS } from './synonyms.ts';
 import { SEARCH_TOPICS } from './topics.ts';
 
@@ -6,6 +7,8 @@ import { SEARCH_TOPICS } from './topics.ts';
 export interface QueryPart {
   readonly said: string;
   readonly phrases: readonly (readonly string[])[];
+  /** Whether it's a ticket, which must not match another by its prefix or as a typo. */
+  readonly isTicket?: boolean;
 }
 
 /** Common words that the search ignores. */
@@ -32,12 +35,19 @@ const LONGEST_PHRASE = Math.max(
 export function splitQuery(words: readonly string[]): QueryPart[] {
   const queryParts: QueryPart[] = [];
   for (let at = 0; at < words.length;) {
-    const idea = phraseAt(words, at);
+    const idea = ticketAt(words, at) ?? phraseAt(words, at);
     if (idea !== null) queryParts.push(idea);
     else if (!STOP_WORDS.has(words[at] ?? '')) queryParts.push({ said: words[at] ?? '', phrases: [[words[at] ?? '']] });
     at += idea === null ? 1 : idea.said.split(' ').length;
   }
   return queryParts.length > 0 ? queryParts : words.map((word) => ({ said: word, phrases: [[word]] }));
+}
+
+function ticketAt(words: readonly string[], at: number): QueryPart | null {
+  const word = words[at] ?? '';
+  const isNumber = /^\d+$/.test(word);
+  const ticket = readTicket(isNumber ? `${words[at - 1]} ${word}` : word);
+  return ticket === null ? null : { said: word, phrases: [[word], [ticket.toLowerCase()]], isTicket: true };
 }
 
 function phraseAt(words: readonly string[], at: number): QueryPart | null {

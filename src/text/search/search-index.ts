@@ -151,12 +151,12 @@ function toIndexedDocument(entry: SearchDocument, id: number): IndexedDocument {
 }
 
 /** Builds the query for one part. The typed words also match as prefixes and with small typing errors; synonyms match exactly. */
-function buildQuery({ phrases: [said = [], ...others] }: QueryPart): Query {
+function buildQuery({ phrases: [said = [], ...others], isTicket = false }: QueryPart): Query {
   const typed: Query = {
     combineWith: 'AND',
     queries: [...said],
-    prefix: (term) => term.length > 2,
-    fuzzy: (term) => (term.length > 5 ? 0.15 : false),
+    prefix: (term) => !isTicket && term.length > 2,
+    fuzzy: (term) => (!isTicket && term.length > 5 ? 0.15 : false),
   };
   return { combineWith: 'OR', queries: [typed, ...others.map((words): Query => ({ combineWith: 'AND', queries: [...words] }))] };
 }

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { DocText } from '../../../web/pages/docs/DocText.tsx';
 import { docChapters, docPages, registerDocImages, registerDocPages } from '../../../web/pages/docs/pages.ts';
 import { currentAddress } from '../../../web/pages/docs/moved-addresses.ts';
+import { isInManual } from '../../../web/pages/search/entry.ts';
 import { searchSite } from '../../../web/pages/search/search.ts';
 import { fillLibrary } from '../../../web/run/scenarios.ts';
 import { routeOf } from '../../../web/store/route.ts';
@@ -88,7 +89,7 @@ test('HTML stays text, and only web addresses and pages become links', () => {
 });
 
 test("a search links to the manual's headings", () => {
-  const passages = [...searchSite('embe'), ...searchSite('server')].filter(({ page }) => page !== '');
+  const passages = [...searchSite('embe'), ...searchSite('server')].filter(isInManual);
   expect(passages.map(({ key }) => key.split('#')[0])).toContain('teaching');
   expect(passages.filter(({ key }) => !exists(key))).toEqual([]);
 });

@@ -4,12 +4,15 @@ import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { PROPERTIES } from '../../../src/properties/catalog.ts';
 import { isSuperseded } from '../../../src/scenario/legacy-names.ts';
+import { RULES } from '../../../src/spec/step.ts';
 import { GLOSSARY } from '../../../src/text/glossary.ts';
 import { chapterOf, docPages, registerDocPages } from '../../../web/pages/docs/pages.ts';
 import { splitIntoPassages } from '../../../web/pages/docs/passages.ts';
+import { listEntries } from '../../../web/pages/search/entries.ts';
 import { searchSite } from '../../../web/pages/search/search.ts';
 import { SUBJECTS } from '../../../web/pages/search/subjects.ts';
 import { fillLibrary, findScenario, libraryScenarios } from '../../../web/run/scenarios.ts';
+import { RECAP_SECTIONS } from '../../../web/text/recap.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../../support/shipped-scenarios.ts';
 
 const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((path) => (path.endsWith('.md') ? `docs/${path}` : []));
@@ -44,6 +47,17 @@ test.for([
   ['lose 0.5 % of messages', 'scenario-format#packet-loss'],
   ['what is the difference between kill and power-loss', 'scenarios#choose-a-fault'],
   ['cut vs partition', 'scenarios#choose-a-fault'],
+  ['single system image', 'recap#single-system-image'],
+  ['Chubby', 'recap#chubby'],
+  ['two-phase commit', 'recap#two-phase-commit'],
+  ['Zab on one page', 'zab'],
+  ['what consistency model does ZooKeeper provide', 'recap#what-clients-can-rely-on'],
+  ['install on windows', 'limits#platforms'],
+  ['same seed different result', 'Two runs of one seed differ'],
+  ['what is a fuzzy snapshot', 'recap#fuzzy-snapshot'],
+  ['does ZooKeeper choose consistency or availability', 'recap#cap'],
+  ['a link that loses or delays packets', 'reference/workbench#legend'],
+  ['the table by the window', 'Locks and fencing'],
   ['why did my watch fire only once', 'Watching for changes'],
 ] as const)('"%s" has %s among its first three results', ([query, wanted]) => {
   const firstThree = searchSite(query).slice(0, 3);
@@ -72,7 +86,7 @@ test('a question that mentions an error code or another identifier gives its def
 test('every scenario, lesson, and lab is the first result for its title, and every bug for its ID', () => {
   const current = libraryScenarios().filter(({ id }) => !isSuperseded(id));
   expect(current.length).toBeGreaterThan(150);
-  expect(current.filter(({ id, title }) => searchSite(title)[0]?.scenario !== id).map(({ id }) => id)).toEqual([]);
+  expect(current.filter(({ id, title }) => searchSite(title)[0]?.names.includes(id) !== true).map(({ id }) => id)).toEqual([]);
   expect(MUTATIONS.map(({ id }) => id).filter((id) => searchSite(id)[0]?.key !== id)).toEqual([]);
   expect(LABS.map(({ title }) => searchSite(title)[0]?.key)).toEqual(LABS.map(({ id }) => id));
 });
@@ -87,6 +101,36 @@ test.for([
   expect(searchSite(query)[0]).toMatchObject({ kind: 'bug', key: expect.stringContaining(key) });
 });
 
+test("each of the recap's terms and Zab's rules is among the first three results for its name", () => {
+  const isFound = (title: string, page: string): boolean =>
+    searchSite(title)
+      .slice(0, 3)
+      .some((hit) => hit.title === title && hit.key.startsWith(`${page}#`));
+  const terms = RECAP_SECTIONS.flatMap((section) => section.terms.map(([term]) => term));
+  const rules = Object.values(RULES).map(({ title }) => title);
+  expect([terms.filter((term) => !isFound(term, 'recap')), rules.filter((rule) => !isFound(rule, 'zab'))]).toEqual([[], []]);
+});
+
+test('no two places of an overview have the same address', () => {
+  const keys = listEntries().flatMap(({ key }) => (/^(recap|zab)#/.test(key) ? key : []));
+  expect(keys.filter((key, i) => keys.indexOf(key) !== i)).toEqual([]);
+});
+
+test('a row opens at that row, and an experiment at its own page', () => {
+  expect(searchSite('what is I-FIFO')[0]?.opens).toEqual({ page: 'docs', id: 'reference/invariants#:i-fifo' });
+  expect(searchSite('Do observers slow down writes?')[0]?.opens).toEqual({ page: 'experiment', id: 'experiments/observers' });
+});
+
+test("a ticket that isn't modeled leads to the guides, and never to another bug", () => {
+  for (const query of ['ZOOKEEPER-706', 'zookeeper 464', 'ZK-4644', 'ZOOKEEPER-46433'])
+    expect(
+      searchSite(query).map(({ key }) => key),
+      query,
+    ).toEqual(['scenarios', 'own-bugs']);
+  expect(searchSite('ZOOKEEPER-1675')[0]?.key).toBe('failures/stale-sync');
+  expect(searchSite('ZK-4643')[0]?.key).toBe('ZOOKEEPER-4643');
+});
+
 test('a title is found while it is being typed, and nonsense finds nothing', () => {
   expect(searchSite('leader in the mino')[0]?.title).toBe('Leader in the minority');
   expect(searchSite('xyzzy')).toEqual([]);
@@ -98,7 +142,7 @@ test("an excerpt keeps a table's cells apart", () => {
 });
 
 test('every list of subjects belongs to a page, section, or scenario that exists', () => {
-  const targets = new Set(docPages().flatMap((page) => splitIntoPassages(page).map(({ target }) => target)));
+  const targets = new Set(listEntries().map(({ key }) => key));
   expect(Object.keys(SUBJECTS).filter((key) => !targets.has(key) && findScenario(key) === null)).toEqual([]);
 });
 

@@ -9,6 +9,7 @@ import { useStore } from '../../store/store.ts';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../text/bugs.ts';
 import { BrokenRuleCard } from '../../panes/protocol/BrokenRuleCard.tsx';
 import { BugVersusFix } from '../../panes/violation/BugVersusFix.tsx';
+import { QueryNotes } from '../search/QueryNotes.tsx';
 import { allBugs, findBug, type CatalogBug } from './catalog.ts';
 import { openBugComparison, openBugHunt, openBugInConsole, playBugScenario } from './open-bug.ts';
 import { ReleaseGrid } from './Releases.tsx';
@@ -27,6 +28,7 @@ export function BugPage(): ReactElement {
       <p className="lede">
         {BUG_PAGE_TEXT.unknown(id.slice(0, 80))} <a href={addressOf('bugs')}>{BUG_PAGE_TEXT.browse}</a>
       </p>
+      <QueryNotes query={id} />
     </div>
   );
 }

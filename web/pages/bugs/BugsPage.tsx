@@ -12,7 +12,7 @@ import { allBugs, findBug, searchBugs, type CatalogBug } from './catalog.ts';
 import { ReleaseBar, ReleaseBarHeading } from './Releases.tsx';
 import { StepDiagram } from './StepDiagram.tsx';
 import { useBugRuns } from './use-bug-runs.ts';
-import { AssumedReleases } from '../search/AssumedReleases.tsx';
+import { QueryNotes } from '../search/QueryNotes.tsx';
 import './bugs.css';
 
 interface Filter {
@@ -46,7 +46,7 @@ export function BugsPage(): ReactElement {
       </header>
       <FeaturedBugs />
       <Filters filter={filter} matches={matches} />
-      <AssumedReleases query={query} />
+      <QueryNotes query={query} />
       <output className="hidden">{BUGS_PAGE_TEXT.count(shown.length)}</output>
       {shown.length > 0 ? (
         <BugTable bugs={shown} />

@@ -7,13 +7,15 @@ import { useStore } from '../../store/store.ts';
 import { DOCS_TEXT } from '../../text/docs.ts';
 import { Legend } from '../help/Legend.tsx';
 import { Shortcuts } from '../help/Shortcuts.tsx';
+import { findRow, revealPlace } from '../search/found-place.ts';
+import { splitRowTarget } from '../search/places.ts';
 import { addressOfResult, describeSource } from '../search/results.ts';
 import { searchSite } from '../search/search.ts';
 import { DocText } from './DocText.tsx';
 import { docChapters, registerDocImages, findPage, type DocImage, type DocPage } from './pages.ts';
 import { currentAddress } from './moved-addresses.ts';
 import { splitIntoPassages } from './passages.ts';
-import { AssumedReleases } from '../search/AssumedReleases.tsx';
+import { QueryNotes } from '../search/QueryNotes.tsx';
 import { openPastedLink, readPastedLink } from '../search/pasted-link.ts';
 import { PALETTE_TEXT } from '../../text/palette.ts';
 import './bundled-pages.ts';
@@ -27,7 +29,8 @@ async function openScenario(scenario: string, page: string): Promise<void> {
 }
 
 export function DocsPage(): ReactElement {
-  const target = currentAddress(useStore((state) => state.route.id) || 'tutorial');
+  const { section, row } = splitRowTarget(useStore((state) => state.route.id) || 'tutorial');
+  const target = currentAddress(section);
   const [id = ''] = target.split('#');
   // The header's search may open a page while results are showing here.
   const navigations = useStore((state) => state.navigations);
@@ -39,9 +42,12 @@ export function DocsPage(): ReactElement {
   useEffect(() => {
     const [, anchor] = target.split('#');
     const heading = [...(article.current?.querySelectorAll('[id]') ?? [])].find((each) => !isSearching && each.id === anchor);
+    const found = row === null || article.current === null ? undefined : findRow(article.current, heading, row);
+    if (found !== undefined) return revealPlace(found);
     if (heading === undefined) article.current?.closest('main')?.scrollTo(0, 0);
     else heading.scrollIntoView();
-  }, [target, isSearching]);
+    return undefined;
+  }, [target, row, isSearching]);
   const clear = (): void => setQuery('');
   return (
     <div className="site-page docs">
@@ -135,7 +141,7 @@ function SearchResults({ query, onFollow }: { readonly query: string; readonly o
   return (
     <>
       <h1>{hits.length === 0 ? DOCS_TEXT.nothing(query) : DOCS_TEXT.results(query)}</h1>
-      <AssumedReleases query={query} />
+      <QueryNotes query={query} />
       {hits.map((hit, rank) => (
         <a key={rank} className="docs-hit" href={addressOfResult(hit)} onClick={onFollow}>
           <b>{hit.title === hit.page ? hit.title : `${describeSource(hit)} › ${hit.title}`}</b> <span>{hit.text}</span>

@@ -5,12 +5,17 @@ import { Icon } from '../../browser/icons.tsx';
 import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { currentCourse } from '../../store/site-course.ts';
+import { useStore } from '../../store/store.ts';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { LEARN_TEXT } from '../../text/learn.ts';
 import { RECAP_TEXT, RECAP_SECTIONS } from '../../text/recap.ts';
+import { useFoundPlace } from '../search/found-place.ts';
+import { placeName } from '../search/places.ts';
 import './learn.css';
 
 export function RecapPage(): ReactElement {
+  const place = useStore((state) => state.route.id);
+  const page = useFoundPlace(place);
   const course = currentCourse();
   const hasLabs = labsOf(course).length > 0;
   const numberOf = (id: string): number => lessonNumber(course, id);
@@ -18,10 +23,10 @@ export function RecapPage(): ReactElement {
   const sections = RECAP_SECTIONS.map((section) => ({
     ...section,
     lessons: section.lessons.filter((id) => numberOf(id) > 0).toSorted((a, b) => numberOf(a) - numberOf(b)),
-  })).filter(({ lessons }) => lessons.length > 0);
+  })).filter((section) => section.lessons.length > 0 || hasPlace(section, place));
 
   return (
-    <div className="site-page">
+    <div className="site-page" ref={page}>
       <div className="course-top">
         <div className="gap">
           <h1 className="display">{RECAP_TEXT.title}</h1>
@@ -31,14 +36,14 @@ export function RecapPage(): ReactElement {
           {GUIDE_TEXT.course}
         </a>
       </div>
-      <ol className="recap-argument" aria-label={RECAP_TEXT.argumentTitle}>
+      <ol className="recap-argument" aria-label={RECAP_TEXT.argumentTitle} data-place={placeName(RECAP_TEXT.argumentTitle)}>
         {RECAP_TEXT.argument.map((sentence) => (
           <li key={sentence}>{sentence}</li>
         ))}
       </ol>
       <div className="recap-sections">
         {sections.map(({ title, lessons, terms }) => (
-          <section key={title}>
+          <section key={title} data-place={placeName(title)}>
             <h2>{title}</h2>
             <p>
               {lessons.map((id) => (
@@ -49,7 +54,7 @@ export function RecapPage(): ReactElement {
             </p>
             <dl>
               {terms.map(([term, meaning]) => (
-                <div key={term}>
+                <div key={term} data-place={placeName(term)}>
                   <dt>{term}</dt> <dd>{meaning}</dd>
                 </div>
               ))}
@@ -77,4 +82,9 @@ export function RecapPage(): ReactElement {
       </div>
     </div>
   );
+}
+
+/** A link may name a term from a section that the reader's course doesn't cover. */
+function hasPlace({ title, terms }: (typeof RECAP_SECTIONS)[number], place: string): boolean {
+  return [title, ...terms.map(([term]) => term)].some((name) => placeName(name) === place);
 }

@@ -1,4 +1,4 @@
-/** What the site's search can find: the manual, lessons, scenarios, bugs, and labs. */
+/** What the site's search can find: the manual, the course's overviews, lessons, scenarios, bugs, and labs. */
 import { LABS } from '../../../src/lab/labs.ts';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { readHeaderField, scenarioKind } from '../../../src/scenario/header.ts';
@@ -10,48 +10,42 @@ import { topicsOf, type SearchDocument } from '../../../src/text/search/search-i
 import { findScenario, libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
 import { INCLUDED_FOLDER, readIncludedLabs } from '../../store/included.ts';
 import { isLeftOut } from '../../store/site-course.ts';
+import { SHORTCUTS } from '../../text/help.ts';
 import { labTaskText } from '../../text/labs.ts';
+import { LEGEND_SECTIONS } from '../../text/legend.ts';
 import { chapterOf, docPages, type DocPage } from '../docs/pages.ts';
-import { CELL_SEPARATOR, splitIntoPassages } from '../docs/passages.ts';
+import { CELL_SEPARATOR, splitIntoPassages, type DocPassage } from '../docs/passages.ts';
+import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
+import { listRecapEntries, listZabEntries } from './overview-entries.ts';
+import { rowTarget } from './places.ts';
 import { SUBJECTS } from './subjects.ts';
 
-export interface SearchEntry {
-  readonly kind: 'page' | 'definition' | 'lesson' | 'scenario' | 'bug' | 'lab';
-  /** A place in the manual, or the ID of a scenario, bug, or lab. Entries with the same key, such as a lesson's steps, make one result. */
-  readonly key: string;
-  /** The scenario that it opens; null if it opens a page. */
-  readonly scenario: string | null;
-  readonly title: string;
-  /** The title of the manual's page; '' for other entries. */
-  readonly page: string;
-  readonly text: string;
-  /** What to show instead of the text. A lesson's step would be out of context, and might give an answer away. */
-  readonly summary?: string;
-  /** IDs and issue numbers. */
-  readonly names: readonly string[];
-  /** Words for its symptoms that its text may lack. */
-  readonly keywords: readonly string[];
-  /** Fragments of the log messages that it's about. */
-  readonly messages: readonly string[];
-  /** Affected releases of a bug; '' for other entries. */
-  readonly versions: string;
-  /** How likely it is to answer a question that it matches. Guides have 1. */
-  readonly weight: number;
-}
-
 const DEFINITION_PAGES = new Set(['glossary', 'reference/invariants']);
+const TEACHING_PAGES = new Set(['glossary', 'concepts', 'comparison', 'specification']);
 /** These mention nearly every term, but rarely answer a question about it. */
 const LISTING_PAGES = new Set(['api', 'rules', 'bug-evidence']);
 /** These are about Zablab's own development, so they answer a user's question only if nothing else does. */
 const PROJECT_PAGES = new Set(['architecture', 'contributing', 'changelog']);
-const WEIGHTS = { guide: 1, lesson: 1, reference: 0.75, scenario: 0.7, lab: 0.6, bug: 0.35, listing: 0.35, project: 0.15 } as const;
+
+/** What the site draws in these sections, and their Markdown lacks. */
+const DRAWN_PARAGRAPHS: Readonly<Record<string, readonly string[]>> = {
+  'reference/workbench#shortcuts': SHORTCUTS.flatMap(({ rows }) => rows.map(([keys, text]) => `${text}: ${keys.join(', ')}`)),
+  'reference/workbench#legend': LEGEND_SECTIONS.flatMap(({ rows }) => rows.map(([, text]) => text)),
+};
 
 export const isProjectEntry = ({ key }: SearchEntry): boolean => PROJECT_PAGES.has(key.replace(/#.*/, ''));
 
 export function listEntries(): SearchEntry[] {
   const bugs = listBugs();
-  const scenarios = libraryScenarios().filter(({ id }) => !isSuperseded(id) && !bugs.some(({ scenario }) => scenario === id));
-  const entries = [...scenarios.flatMap(listScenario), ...bugs, ...listLabs(), ...docPages().flatMap(listPassages)];
+  const scenarios = libraryScenarios().filter(({ id }) => !isSuperseded(id) && !bugs.some(({ names }) => names.includes(id)));
+  const entries = [
+    ...scenarios.flatMap(listScenario),
+    ...bugs,
+    ...listLabs(),
+    ...docPages().flatMap(listPassages),
+    ...listRecapEntries(),
+    ...listZabEntries(),
+  ];
   return entries.map((entry, i) => {
     const subject = entries[i - 1]?.key === entry.key ? undefined : SUBJECTS[entry.key];
     if (subject === undefined) return entry;
@@ -62,25 +56,38 @@ export function listEntries(): SearchEntry[] {
 
 /** Each paragraph is an entry, so that words count for more if they're close together. */
 function listPassages(page: DocPage): SearchEntry[] {
-  const isDefinitions = DEFINITION_PAGES.has(page.id);
-  const common = { scenario: null, page: page.title, names: [], keywords: [], messages: [], versions: '', weight: weightOf(page) };
   const sections = splitIntoPassages(page).filter(({ heading }) => heading !== 'Next steps');
-  return sections.flatMap(({ target: key, heading, paragraphs }) =>
-    (paragraphs.length === 0 ? [''] : paragraphs).map((text): SearchEntry => {
-      const [title = '', firstCell] = text.split(CELL_SEPARATOR);
-      // In these pages, a row is a topic of its own.
-      if (firstCell === undefined || !(isDefinitions || page.id === 'troubleshooting'))
-        return { ...common, kind: 'page', key, title: heading, text };
-      return {
-        ...common,
-        kind: isDefinitions && heading !== 'What the invariants excuse' ? 'definition' : 'page',
-        key,
-        title,
-        keywords: isDefinitions ? [] : [heading],
-        text: text.slice(title.length + CELL_SEPARATOR.length),
-      };
-    }),
-  );
+  return sections.flatMap((section) => {
+    const paragraphs = [...section.paragraphs, ...(DRAWN_PARAGRAPHS[section.target] ?? [])];
+    return (paragraphs.length === 0 ? [''] : paragraphs).map((text) => makePassageEntry(page, section, text));
+  });
+}
+
+function makePassageEntry(page: DocPage, { target, heading }: DocPassage, text: string): SearchEntry {
+  const [firstCell = '', ...otherCells] = text.split(CELL_SEPARATOR);
+  const isRow = otherCells.length > 0;
+  const entry: SearchEntry = {
+    ...BLANK_ENTRY,
+    kind: 'page',
+    key: target,
+    opens: { page: 'docs', id: isRow ? rowTarget(target, firstCell) : target },
+    title: heading,
+    page: page.title,
+    text,
+    weight: weightOf(page),
+    teaches: TEACHING_PAGES.has(page.id),
+  };
+
+  // In these pages, a row is a topic of its own.
+  const isDefinitions = DEFINITION_PAGES.has(page.id);
+  if (!isRow || !(isDefinitions || page.id === 'troubleshooting')) return entry;
+  return {
+    ...entry,
+    kind: isDefinitions && heading !== 'What the invariants excuse' ? 'definition' : 'page',
+    title: firstCell,
+    keywords: isDefinitions ? [] : [heading],
+    text: otherCells.join(CELL_SEPARATOR),
+  };
 }
 
 function weightOf({ id }: DocPage): number {
@@ -95,6 +102,7 @@ function listScenario({ id, folder, title, text }: LibraryScenario): SearchEntry
   if (isLesson && isLeftOut(id)) return [];
 
   const entry = toEntry(isLesson ? 'lesson' : 'scenario', scenarioDocument(id, title, readHeaderField(text, 'about')), id);
+  if (folder === 'experiments') return [{ ...entry, opens: { page: 'experiment', id } }];
   return [entry, ...(isLesson ? readStepTexts(text) : []).map((step) => ({ ...entry, text: step, summary: entry.text, keywords: [] }))];
 }
 
@@ -123,7 +131,7 @@ function toEntry(kind: 'lesson' | 'scenario' | 'bug' | 'lab', document: SearchDo
   return {
     kind,
     key,
-    scenario,
+    opens: scenario === null ? { page: kind === 'lab' ? 'labs' : 'bug', id: key } : { scenario },
     title,
     page: '',
     text: about,
@@ -132,5 +140,6 @@ function toEntry(kind: 'lesson' | 'scenario' | 'bug' | 'lab', document: SearchDo
     messages: topics.flatMap(({ log = [] }) => log),
     versions,
     weight: WEIGHTS[kind],
+    teaches: kind === 'lesson' || kind === 'scenario',
   };
 }

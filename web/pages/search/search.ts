@@ -1,9 +1,13 @@
 /** The site's search, for the header and the Docs page. It takes a question, a few words, a name, a release, or a line from a server's log. */
 import { isInReleases } from '../../../src/mutations/releases.ts';
+import { readTicket } from '../../../src/text/bugs/tickets.ts';
 import { splitIntoWords, splitQuery, type QueryPart } from '../../../src/text/search/query-parts.ts';
 import { releasesInQuery } from '../../../src/text/search/search-index.ts';
+import { explainUnmodeledTickets } from '../../../src/text/search/unmodeled-tickets.ts';
 import { libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
-import { isProjectEntry, listEntries, type SearchEntry } from './entries.ts';
+import { isProjectEntry, listEntries } from './entries.ts';
+import { isInManual, type SearchEntry } from './entry.ts';
+import { FILLER_WORDS } from './filler-words.ts';
 import { indexWords, scoreEntries, stemsOf, type RankedEntry, type WordIndex } from './ranking.ts';
 
 const HITS_MAX = 20;
@@ -11,22 +15,21 @@ const EXCERPT = { before: 60, length: 220 };
 /** What a result's best paragraphs or steps count for. If several match, it's more likely to be about the subject. */
 const PASSAGE_WEIGHTS = [1, 0.25, 0.1];
 /** Lets a bug lead if it matches a whole statement of several words, which is probably a symptom. */
-const SYMPTOM_BONUS = 3.2;
+const SYMPTOM_BONUS = 2.8;
 /** A question about the reader's own work needs the manual more than a lesson. */
 const MANUAL_BONUS = 1.35;
+/** Any other question is probably about ZooKeeper itself. */
+const TEACHING_BONUS = 1.7;
 /** An identifier this short must be spelled exactly, because "diff" and "snap" are ordinary words too. */
 const SHORT_IDENTIFIER_MAX = 7;
 const ABOUT_THE_READER = /\b(?:i|my|we|our|how to)\b/i;
-const FILLER_WORDS = new Set(
-  'mean means meaning define definition should want need s t zablab use using many much about work works way possible make take out own between simulate'.split(
-    ' ',
-  ),
-);
 /** Such a query lifts the penalty on the pages about Zablab's own development. */
 const ABOUT_THE_PROJECT =
   /\b(?:contribut|pull request|(?:the|this|your) (?:project|repo|codebase|source code)|add\b.* to zablab|built-in (?:scenario|lesson))/i;
 const QUESTION = /^\W*(?:how|what|which|where|when|who|why|can|could|should|is|are|do|does)\b/i;
 const COMPARISONS = [/\bdifferences? between (.+) and (.+)/i, /(.+) (?:vs\.?|versus) (.+)/i];
+/** The guides to scripting a report and to changing a rule. */
+const TICKET_GUIDES = ['scenarios', 'own-bugs'];
 
 let cache: { readonly of: readonly LibraryScenario[]; readonly index: WordIndex } | null = null;
 
@@ -39,20 +42,26 @@ export function searchSite(query: string): SearchEntry[] {
   const matching = ranked.map(({ entry }) => entry);
   const lowerCase = query.trim().toLowerCase();
   const leading = [
-    ...findNamed(entries, lowerCase),
+    ...findNamed(entries, readTicket(query)?.toLowerCase() ?? lowerCase),
     ...findDefinition(ranked, parts, query),
+    ...entries.filter(({ kind, title }) => kind === 'definition' && title.toLowerCase() === lowerCase).slice(0, 2),
     ...[...matching, ...entries].filter(({ messages }) => messages.some((message) => lowerCase.includes(message.toLowerCase()))),
     ...findReleaseBugs(entries, matching, parts, query),
     ...(QUESTION.test(query) ? findIdentifier(entries, query) : []),
     ...findComparison(cache.index, query),
+    ...matching.slice(0, 1),
+    ...findHeadings(matching, lowerCase),
   ];
+  const trailing = explainUnmodeledTickets(query).length > 0 ? findTicketGuides(entries) : [];
+
   const hits = new Map<string, SearchEntry>();
-  for (const { entry, term } of [...leading.map((entry) => ({ entry, term: '' })), ...ranked])
+  for (const { entry, term } of [...leading.map(withoutTerm), ...ranked, ...trailing.map(withoutTerm)])
     if (hits.size < HITS_MAX && !hits.has(resultKey(entry)))
       hits.set(resultKey(entry), { ...entry, text: excerpt(entry.summary ?? entry.text, term) });
   return [...hits.values()];
 }
 
+const withoutTerm = (entry: SearchEntry): Pick<RankedEntry, 'entry' | 'term'> => ({ entry, term: '' });
 const resultKey = ({ key, title }: SearchEntry): string => `${key} ${title}`;
 const byScore = (a: RankedEntry, b: RankedEntry): number => b.score - a.score;
 
@@ -68,7 +77,8 @@ function readSubjects(query: string): QueryPart[] {
 function makeIntentWeight(query: string, parts: readonly QueryPart[]): (each: RankedEntry) => number {
   if (ABOUT_THE_PROJECT.test(query)) return ({ entry }) => (isProjectEntry(entry) ? MANUAL_BONUS / entry.weight : 1);
   if (ABOUT_THE_READER.test(query) && QUESTION.test(query)) return ({ entry }) => (entry.page === '' ? 1 : MANUAL_BONUS);
-  const isStatement = !QUESTION.test(query) && parts.flatMap(({ said }) => said.split(' ')).length > 2;
+  if (QUESTION.test(query)) return ({ entry }) => (entry.teaches ? TEACHING_BONUS : 1);
+  const isStatement = parts.flatMap(({ said }) => said.split(' ')).length > 2;
   return ({ entry, isWhole }) => (isStatement && isWhole && entry.kind === 'bug' ? SYMPTOM_BONUS : 1);
 }
 
@@ -83,29 +93,39 @@ function combinePassages(scored: readonly RankedEntry[], weightOf: (each: Ranked
   return [...results.values()].toSorted(byScore);
 }
 
-/** Finds the scenarios, bugs, and labs that the text names, and those whose title it begins while it's being typed. */
+/** Finds the pages, scenarios, bugs, and labs that the text names, and those whose title it begins while it's being typed. */
 function findNamed(entries: readonly SearchEntry[], text: string): SearchEntry[] {
   const named = entries.filter(({ page }) => page === '');
   const isLong = splitIntoWords(text).length > 2;
   return [
     ...named.filter(({ title }) => title.toLowerCase() === text),
+    ...entries.filter(({ title, page }) => isLong && title === page && title.toLowerCase() === text),
     ...named.filter(({ key, kind }) => kind === 'bug' && key.toLowerCase() === text),
     ...named.filter(({ names }) => names.some((name) => name.toLowerCase() === text)),
     ...named.filter(({ title }) => isLong && title.toLowerCase().startsWith(text)),
   ];
 }
 
+/** Finds the best sections whose heading is exactly the text. */
+function findHeadings(matching: readonly SearchEntry[], text: string): SearchEntry[] {
+  const sections = matching.filter((entry) => entry.kind === 'page' && !isProjectEntry(entry));
+  return sections.filter(({ title }) => title.toLowerCase() === text).slice(0, 2);
+}
+
 /** Finds the definition of the query's subject. Other words may follow the term if the definition has them too: "what is an ephemeral node". */
 function findDefinition(ranked: readonly RankedEntry[], parts: readonly QueryPart[], query: string): SearchEntry[] {
   const subject = stemsOf(parts.map(({ said }) => said).join(' '));
-  const definitions = ranked.flatMap(({ entry, isWhole }) => (isWhole && entry.kind === 'definition' ? entry : []));
+  const matching = ranked.flatMap(({ entry, isWhole }) => (isWhole && entry.kind === 'definition' ? entry : []));
+  // The manual's definitions need no context, unlike the recap's.
+  const definitions = matching.toSorted((a, b) => Number(isInManual(b)) - Number(isInManual(a)));
   const exact = definitions
     .filter(({ title }) => stemsOf(title) === subject)
     .toSorted((a, b) => Number(query.includes(b.title)) - Number(query.includes(a.title)));
   const longer = /^\W*what(?: is| are|.s)\b/i.test(query)
     ? definitions.filter(({ title }) => subject.startsWith(`${stemsOf(title)} `))
     : [];
-  return [...exact, ...longer].slice(0, 1);
+  const listed = definitions.filter(({ title }) => title.split(', ').some((term) => stemsOf(term) === subject));
+  return [...exact, ...listed, ...longer].slice(0, 1);
 }
 
 /** Finds the definition of an error code or another identifier, even in "BadVersionException". */
@@ -143,6 +163,10 @@ function findReleaseBugs(
   if (releases.length === 0 || /^\W*how\b/i.test(query)) return [];
   const candidates = parts.length > releases.length ? matching : all;
   return candidates.filter(({ versions }) => versions !== '' && releases.every((release) => isInReleases(versions, release)));
+}
+
+function findTicketGuides(entries: readonly SearchEntry[]): SearchEntry[] {
+  return TICKET_GUIDES.flatMap((guide) => entries.find(({ key }) => key === guide) ?? []);
 }
 
 function excerpt(text: string, term: string): string {

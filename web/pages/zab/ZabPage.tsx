@@ -10,6 +10,8 @@ import { enterPage } from '../../run/address-bar.ts';
 import { addressOf } from '../../store/route.ts';
 import { update, useStore } from '../../store/store.ts';
 import { ZAB_TEXT } from '../../text/zab.ts';
+import { useFoundPlace } from '../search/found-place.ts';
+import { placeName } from '../search/places.ts';
 import { CONDITIONS, SUGGESTED } from './conditions.ts';
 import { Experiment, hasFailingRun } from './Experiment.tsx';
 import type { Naming } from './Servers.tsx';
@@ -17,12 +19,24 @@ import './zab.css';
 
 const NAMINGS = (['zookeeper', 'paper'] as const).map((id) => ({ id, label: ZAB_TEXT.namings[id] }));
 
+const GUARANTEE_GROUPS = [
+  [ZAB_TEXT.properties, PAPER_PROPERTIES],
+  [ZAB_TEXT.facts, SUPPORTING_FACTS],
+] as const;
+
+/** What an address can name besides a condition to switch off. */
+const PLACES: ReadonlySet<string> = new Set([
+  ...PHASES.flatMap(({ name, rules }) => [placeName(name), ...rules]),
+  ...GUARANTEE_GROUPS.flatMap(([title, guarantees]) => [title, ...Object.keys(guarantees)].map(placeName)),
+]);
+
 export function ZabPage(): ReactElement {
   const id = useStore((state) => state.route.id);
   const off = CONDITIONS.find((each) => each.id === id) ?? null;
   const [naming, setNaming] = useState<Naming>('zookeeper');
   const [lit, setLit] = useState<RuleName | null>(null);
   const stage = useRef<HTMLElement>(null);
+  const page = useFoundPlace(id);
 
   /** Unlike `showPage`, this keeps the scroll position and the focus. */
   function switchOff(next: string): void {
@@ -32,7 +46,7 @@ export function ZabPage(): ReactElement {
   }
 
   return (
-    <div className="site-page zab-page">
+    <div className="site-page zab-page" ref={page}>
       <header>
         <h1 className="display">{ZAB_TEXT.title}</h1>
         <p className="lede">{ZAB_TEXT.lede}</p>
@@ -40,7 +54,7 @@ export function ZabPage(): ReactElement {
           <RunMark />
           {ZAB_TEXT.markLegend}
         </p>
-        {id !== '' && off === null && <p className="error">{ZAB_TEXT.unknown(id.slice(0, 60))}</p>}
+        {id !== '' && off === null && !PLACES.has(id) && <p className="error">{ZAB_TEXT.unknown(id.slice(0, 60))}</p>}
         <div className="zab-tools">
           <span className="muted">{ZAB_TEXT.tryFirst}</span>
           {SUGGESTED.map((each) => (
@@ -60,7 +74,7 @@ export function ZabPage(): ReactElement {
       </section>
       <div className="zab-phases">
         {PHASES.map(({ name, rules }) => (
-          <section key={name}>
+          <section key={name} data-place={placeName(name)}>
             <h2 className="serif">{name}</h2>
             <div>
               {rules.map((rule) => (
@@ -88,7 +102,7 @@ function RuleCard({ rule, naming, isLit, off, onSwitch }: RuleCardProps): ReactE
   const { title, paper, message } = RULES[rule];
   const conditions = CONDITIONS.filter((each) => each.rule === rule);
   return (
-    <article className="zab-rule" aria-current={isLit}>
+    <article className="zab-rule" aria-current={isLit} data-place={rule}>
       <h3>
         <code>{rule}</code> {message !== undefined && <span className="tag">{message[naming === 'paper' ? 1 : 0]}</span>}
         <small>{paper.join(', ')}</small>
@@ -115,18 +129,14 @@ function RunMark(): ReactElement {
 }
 
 function Guarantees(): ReactElement {
-  const groups = [
-    [ZAB_TEXT.properties, PAPER_PROPERTIES],
-    [ZAB_TEXT.facts, SUPPORTING_FACTS],
-  ] as const;
   return (
     <>
-      {groups.map(([title, guarantees]) => (
-        <section key={title}>
+      {GUARANTEE_GROUPS.map(([title, guarantees]) => (
+        <section key={title} data-place={placeName(title)}>
           <h2 className="serif">{title}</h2>
           <div>
             {Object.entries<{ readonly statement: string }>(guarantees).map(([name, { statement }]) => (
-              <p key={name}>
+              <p key={name} data-place={placeName(name)}>
                 <b>{name}.</b> {statement}
               </p>
             ))}

@@ -9,7 +9,7 @@ import { labelWords } from './query-words.ts';
 import '../../pages/docs/bundled-pages.ts';
 import { buildPaletteSections } from './sections.ts';
 import { useMatchingPaths } from './znode-commands.ts';
-import { AssumedReleases } from '../../pages/search/AssumedReleases.tsx';
+import { QueryNotes } from '../../pages/search/QueryNotes.tsx';
 
 export function PaletteResults({ query }: { readonly query: string }): ReactElement {
   // Read the state only once, so that the list doesn't change while the run plays.
@@ -18,7 +18,7 @@ export function PaletteResults({ query }: { readonly query: string }): ReactElem
   const sections = useMemo(() => buildPaletteSections(state, query, paths), [state, query, paths]);
   return (
     <>
-      <AssumedReleases query={query} />
+      <QueryNotes query={query} />
       <Menu
         // Znodes arrive a moment later, and the focus has to move to the new first result.
         key={paths.length > 0 ? 'with znodes' : 'without'}

@@ -1,6 +1,6 @@
 /** Turns a query into the palette's sections. */
 import type { PaletteCommand } from '../../run/command.ts';
-import type { SearchEntry } from '../../pages/search/entries.ts';
+import { isInManual, type SearchEntry } from '../../pages/search/entry.ts';
 import { describeSource, openResult } from '../../pages/search/results.ts';
 import { searchSite } from '../../pages/search/search.ts';
 import { hasRunBar } from '../../store/visible-panes.ts';
@@ -13,7 +13,7 @@ import { COMMAND_SOURCES } from './sources.ts';
 import { commandsFromQuery } from './typed-commands.ts';
 import { znodeCommands } from './znode-commands.ts';
 import { openPastedLink, readPastedLink } from '../../pages/search/pasted-link.ts';
-import { PALETTE_TEXT } from '../../text/palette.ts';
+import { COMMAND_LABELS, PALETTE_TEXT } from '../../text/palette.ts';
 
 const GROUPS: readonly PaletteCommand['group'][] = ['fault', 'go', 'run', 'view', 'open'];
 /** Each section shows this many commands before anything is typed. */
@@ -56,7 +56,9 @@ function groupIntoSections(groups: readonly PaletteCommand['group'][], all: read
     .filter(({ commands }) => commands.length > 0);
 }
 
+const describePage = (entry: SearchEntry): string => (isInManual(entry) ? DOCS_TEXT.name : COMMAND_LABELS.page);
+
 function toCommand(entry: SearchEntry): PaletteCommand {
-  const hint = entry.title === entry.page ? DOCS_TEXT.name : describeSource(entry);
+  const hint = entry.title === entry.page ? describePage(entry) : describeSource(entry);
   return { group: 'open', icon: ICONS[entry.kind], label: entry.title, hint, run: () => openResult(entry) };
 }

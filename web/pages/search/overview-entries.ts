@@ -1,0 +1,75 @@
+/** The search's entries for the two pages that sum up the course: the recap, and Zab on one page. */
+import { PAPER_PROPERTIES, SUPPORTING_FACTS } from '../../../src/spec/guarantees.ts';
+import { PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
+import { isLeftOut } from '../../store/site-course.ts';
+import { RECAP_SECTIONS, RECAP_TEXT } from '../../text/recap.ts';
+import { ZAB_TEXT } from '../../text/zab.ts';
+import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
+import { placeName } from './places.ts';
+
+type Overview = 'recap' | 'zab';
+
+const TITLES: Readonly<Record<Overview, string>> = { recap: RECAP_TEXT.title, zab: ZAB_TEXT.title };
+
+export function listRecapEntries(): SearchEntry[] {
+  const sections = RECAP_SECTIONS.filter(({ lessons }) => !lessons.every(isLeftOut));
+  return [
+    makeEntry('recap', '', RECAP_TEXT.title, RECAP_TEXT.shortLede),
+    makeEntry('recap', placeName(RECAP_TEXT.argumentTitle), RECAP_TEXT.argumentTitle, RECAP_TEXT.argument.join(' ')),
+    ...sections.flatMap(({ title, terms }) => [
+      makeSectionEntry(
+        'recap',
+        title,
+        terms.map(([term]) => term),
+      ),
+      ...terms.map(([term, meaning]): SearchEntry => ({ ...makeEntry('recap', placeName(term), term, meaning), kind: 'definition' })),
+    ]),
+  ];
+}
+
+export function listZabEntries(): SearchEntry[] {
+  const guarantees = Object.entries<{ readonly statement: string }>({ ...PAPER_PROPERTIES, ...SUPPORTING_FACTS });
+  return [
+    makeEntry('zab', '', ZAB_TEXT.title, `${PHASES.map(({ name }) => name).join(' · ')}. ${ZAB_TEXT.lede}`),
+    ...PHASES.flatMap(({ name, rules }) => [
+      makeSectionEntry(
+        'zab',
+        name,
+        rules.map((rule) => RULES[rule].title),
+      ),
+      ...rules.map(makeRuleEntry),
+    ]),
+    makeSectionEntry('zab', ZAB_TEXT.properties, Object.keys(PAPER_PROPERTIES)),
+    ...guarantees.map(([name, { statement }]): SearchEntry => ({
+      ...makeEntry('zab', placeName(name), name, statement),
+      kind: 'definition',
+    })),
+  ];
+}
+
+function makeRuleEntry(rule: RuleName): SearchEntry {
+  const { title, paper, message = [], conditions } = RULES[rule];
+  const required = Object.keys(conditions);
+  const text = required.length === 0 ? `${title}.` : `${ZAB_TEXT.onlyIf(title)} ${required.join(' · ')}`;
+  return { ...makeEntry('zab', rule, title, text), names: [...new Set([rule, ...paper, ...message])], weight: WEIGHTS.rule };
+}
+
+/** The contents are shown but not searched, because each of them is an entry of its own. */
+function makeSectionEntry(page: Overview, title: string, contents: readonly string[]): SearchEntry {
+  return { ...makeEntry(page, placeName(title), title, ''), summary: contents.join(' · ') };
+}
+
+function makeEntry(page: Overview, id: string, title: string, text: string): SearchEntry {
+  const key = id === '' ? page : `${page}#${id}`;
+  return {
+    ...BLANK_ENTRY,
+    kind: 'page',
+    key,
+    opens: { page, id },
+    title,
+    page: TITLES[page],
+    text,
+    weight: WEIGHTS.overview,
+    teaches: true,
+  };
+}
