@@ -6,7 +6,8 @@ import { leftOutLines, overBudgetLines, type Tier } from './tiers.ts';
 
 /** Number of test files from which a run counts as a full run. */
 const WHOLE_RUN = 100;
-const SLOWEST_SHOWN = 25;
+/** The quick tier's whole output should fit on a screen. */
+const SLOWEST_SHOWN = { quick: 3, long: 25 };
 
 interface Counts {
   passed: number;
@@ -22,8 +23,9 @@ export class SummaryReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], errors: readonly SerializedError[]): void {
+    const isQuick = this.#tiers.every((tier) => tier === 'quick');
     const lines = [
-      ...slowest(modules),
+      ...slowest(modules, isQuick ? SLOWEST_SHOWN.quick : SLOWEST_SHOWN.long),
       ...suitesNotRun(modules),
       ...secondTries(modules),
       ...leftOutLines(this.#tiers),
@@ -34,10 +36,10 @@ export class SummaryReporter implements Reporter {
 }
 
 /** Returns the slowest files of a full run, with the seconds that their tests took. */
-function slowest(modules: readonly TestModule[]): string[] {
+function slowest(modules: readonly TestModule[], count: number): string[] {
   if (modules.length < WHOLE_RUN) return [];
   const timed = modules.map((module) => ({ path: module.relativeModuleId, ms: module.diagnostic().duration }));
-  const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN);
+  const longest = timed.toSorted((a, b) => b.ms - a.ms).slice(0, count);
   return [`slowest files: ${longest.map(({ path, ms }) => `${path} ${Math.round(ms / 1000)} s`).join(', ')}`, ...overBudgetLines(timed)];
 }
 

@@ -1,0 +1,41 @@
+// What the project's Vitest configuration prints, in a project of two small files.
+
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { newFolder } from './folder.ts';
+
+const PASSING = `test('adds', () => console.log('chatter'));
+describe.skip('not run: java (install a JDK)', () => test('runs', () => {}));`;
+const FAILING = `test('subtracts', () => { console.log('a clue'); expect(2 - 1).toBe(3); });
+test('divides', () => {});`;
+
+function outputOf(mode: string, files: Record<string, string>): string {
+  const root = newFolder();
+  mkdirSync(join(root, 'test'));
+  symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
+  writeFileSync(join(root, 'package.json'), '{ "type": "module" }');
+  writeFileSync(
+    join(root, 'vitest.config.mjs'),
+    `import config from ${JSON.stringify(resolve('vitest.config.ts'))};
+export default (env) => ({ test: { globals: true, reporters: config(env).test.reporters } });`,
+  );
+  for (const [name, code] of Object.entries(files)) writeFileSync(join(root, 'test', name), code);
+
+  const words = [resolve('node_modules/vitest/vitest.mjs'), 'run', '--mode', mode];
+  const { stdout, stderr } = spawnSync(process.execPath, words, { cwd: root, encoding: 'utf8', env: { ...process.env, NO_COLOR: '1' } });
+  return stdout + stderr;
+}
+
+test('the quick tier shows a failure with its logs, what was skipped, and nothing of a passing test', () => {
+  const output = outputOf('quick', { 'good.test.js': PASSING, 'bad.test.js': FAILING });
+  for (const shown of ['bad.test.js > subtracts', 'a clue', 'expected 1 to be 3', 'not run: java', 'Left out of this run']) {
+    expect(output).toContain(shown);
+  }
+  expect(output).not.toMatch(/good\.test|chatter|✓/);
+});
+
+test('the long tiers name each file as it ends', () => {
+  expect(outputOf('slow,browser,real', { 'good.test.js': PASSING })).toContain('✓ test/good.test.js');
+});
