@@ -10,7 +10,9 @@ import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { summarizeSeed } from './strategy-seeds.ts';
 
-const PINNED: ReturnType<typeof summarizeSeed>[] = JSON.parse(readFileSync('test/kept/strategy-seeds-0.8.0.json', 'utf8'));
+const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0'].flatMap((version) =>
+  JSON.parse(readFileSync(`test/kept/strategy-seeds-${version}.json`, 'utf8')),
+);
 
 const hunt = (line: string, ...more: string[]) => zablab(['hunt', '--no-shrink', '--jobs', '1', ...line.split(' '), ...more]);
 const savedIn = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
@@ -36,7 +38,7 @@ test("a command from 0.7.0 still finds and saves its bug, unless it's given anot
 test('a seed that passes with both strategies is reported and saved as one run of the default', async () => {
   const out = newFolder();
   expect(await hunt('--seed 46 --out', out)).toMatchObject({ code: 0, err: '' });
-  expect(savedIn(out)).toMatchObject({ strategy: 'varied', runs: 1 });
+  expect(savedIn(out)).toMatchObject({ strategy: 'thorough', runs: 1 });
 });
 
 test("Ctrl-C during a seed's second strategy isn't a pass", async () => {

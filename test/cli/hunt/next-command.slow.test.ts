@@ -54,7 +54,7 @@ test.for([
 
 test("the flags for saving a release's bugs repeat the seeds that its budget allowed", async () => {
   const { out } = await zablab('hunt --preset 3.9.5 --budget 1ms --jobs 1 --no-shrink'.split(' '));
-  expect(out).toMatch(/add `--seeds (1\.\.\d+) --strategy varied --out found/);
+  expect(out).toMatch(/add `--seeds (1\.\.\d+) --strategy thorough --out found/);
 });
 
 test('a hunt that skips the script says so before its verdict', async () => {

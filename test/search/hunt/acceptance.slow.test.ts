@@ -35,11 +35,12 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
   expect(totals.exercised.get('I-WORK')).toBeGreaterThan(0.8 * totals.runs);
 });
 
-test('only `varied` and `full` have an acceptance phase and check I-WORK, and only `varied` checks I-STUCK', () => {
+test('only `full` and the later strategies have an acceptance phase and check I-WORK, and only the later ones check I-STUCK', () => {
+  const later = ['thorough', 'varied', 'lasting'];
   const checking = (id: PropertyId) => HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
-  expect(checking('I-WORK')).toEqual(['varied', 'full']);
-  expect(checking('I-STUCK')).toEqual(['varied']);
-  expect(HUNT_STRATEGIES.filter((strategy) => makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual(['varied', 'full']);
+  expect(checking('I-WORK')).toEqual([...later, 'full']);
+  expect(checking('I-STUCK')).toEqual(later);
+  expect(HUNT_STRATEGIES.filter((strategy) => makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual([...later, 'full']);
 });
 
 test('packet loss ends with the other faults', () => {

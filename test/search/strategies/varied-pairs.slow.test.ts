@@ -11,6 +11,8 @@ import { makeHuntPlan, PLAIN_SEEDS } from '../../../src/search/strategies/strate
 import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const SEEDS = 2000;
+/** Only `lasting` draws dns. */
+const VARIED_FAULTS = DRAWN_FAULTS.filter((verb) => verb !== 'dns');
 const REQUESTS = [...OPERATION_NAMES, 'recipe'];
 
 const pairsOf = (ones: readonly string[], others: readonly string[]) => ones.flatMap((one) => others.map((other) => `${one} + ${other}`));
@@ -33,7 +35,7 @@ function play(plan: HuntPlan) {
 }
 
 test(`every pair of a setting, a kind of request, and a kind of fault meets within ${SEEDS} seeds`, () => {
-  const missing = new Set(allPairs(VARIED_SETTINGS, REQUESTS, DRAWN_FAULTS));
+  const missing = new Set(allPairs(VARIED_SETTINGS, REQUESTS, VARIED_FAULTS));
   const faultsBySource = new Map<string, Set<string>>();
   const unlisted = new Set<string>();
   for (let seed = PLAIN_SEEDS + 1; seed <= SEEDS && missing.size > 0; seed++) {
@@ -45,7 +47,7 @@ test(`every pair of a setting, a kind of request, and a kind of fault meets with
     const mayMeet = allPairs(settings, plan.load === undefined ? [] : REQUESTS, [...known]);
     if (seed > 200 && !mayMeet.some((pair) => missing.has(pair))) continue;
     const { requests, faults } = play(plan);
-    for (const fault of faults) (DRAWN_FAULTS.includes(fault) ? known : unlisted).add(fault);
+    for (const fault of faults) (VARIED_FAULTS.includes(fault) ? known : unlisted).add(fault);
     for (const pair of allPairs(settings, requests, faults)) missing.delete(pair);
   }
   expect([...missing]).toEqual([]);
