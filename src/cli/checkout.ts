@@ -5,12 +5,18 @@ import { join } from 'node:path';
 import { InputError } from '../scenario/input-error.ts';
 import { packageFolder } from './package-root.ts';
 
+const BUILD_SCRIPT = join(packageFolder, 'scripts', 'build.mjs');
+
+/** Whether this is a clone, whose source the user may have edited. */
+export function isCheckout(): boolean {
+  return existsSync(BUILD_SCRIPT);
+}
+
 /** `modes` are Vite's. */
 export function buildInCheckout(command: string, ...modes: readonly ('production' | 'classic')[]): void {
-  const script = join(packageFolder, 'scripts', 'build.mjs');
   // Tests run the sources, and mustn't replace a build that other tests are using.
-  if (import.meta.url.endsWith('.ts') || !existsSync(script) || !isWritable(packageFolder)) return;
-  if (spawnSync(process.execPath, [script, ...modes], { stdio: ['ignore', 2, 2] }).status !== 0)
+  if (import.meta.url.endsWith('.ts') || !isCheckout() || !isWritable(packageFolder)) return;
+  if (spawnSync(process.execPath, [BUILD_SCRIPT, ...modes], { stdio: ['ignore', 2, 2] }).status !== 0)
     throw new InputError({ file: command, line: 0, column: 0 }, 'the build failed. See its messages above.');
 }
 

@@ -63,6 +63,19 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.hunt-results > li').waitFor();
   });
 
+  test('a harmless change gets a short run, which opens beside the same run without it', async () => {
+    const page = await open('#hunt');
+    await page.getByRole('radio', { name: 'Your change to Zab' }).click();
+    await page.getByRole('textbox', { name: 'Your change to Zab' }).fill('export const needsSnapshotAfter = () => true;');
+    await page.getByText('Advanced', { exact: true }).click();
+    await page.getByLabel('Last seed').fill('1');
+    await page.getByRole('button', { name: 'Start the hunt' }).click();
+    await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Compare the runs' }).click();
+    await page.locator('.compare-differences tbody tr').first().waitFor();
+  });
+
   test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {
     const page = await open('#zab');
     await page.getByRole('link', { name: 'Change a rule yourself' }).click();

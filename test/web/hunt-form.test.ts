@@ -87,7 +87,13 @@ test.for<[Partial<HuntViewState>, RegExp, boolean]>([
   [{ aborted: [{ kind: 'hang', message: '', seeds: [1] }] }, /^Some runs didn't finish/, false],
   [{ cards: [cardOf('I-SYNC', { mutations: [] })] }, /^Found 1 counterexample/, false],
   [{ cards: [cardOf('I-REF', { harmlessRuns: 5 })] }, /^Your change can make .* wrong Tested your change. Other seeds/, true],
-  [{ effects: effectsOf(0) }, /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. .* Try bugs\/commit-with-minority/, true],
+  [{ effects: effectsOf(0) }, /^Inconclusive: .* in 6 of 7 runs, .* answer in none\. To test it, write a scenario/, true],
+  [{ effects: effectsOf(0), alteredScenarios: 'sought' }, /answer in none\. Looking for a built-in scenario/, true],
+  [
+    { effects: effectsOf(0), alteredScenarios: [{ bug: MINE, scenario: 'bugs/commit-with-minority' }] },
+    /answer in none\. .* Try bugs\/commit-with-minority/,
+    true,
+  ],
   [{ effects: effectsOf(2) }, /^7 runs found nothing Tested .* in 6 of 7 runs, .* answer in 2\.$/, true],
   [
     { effects: effectsOf(2, 'sequenceWraps') },

@@ -1,5 +1,6 @@
 /** Schema of `zablab explain --json`: one object. Fields may be added without a new formatVersion. Fields are never removed or changed. */
 import { z } from 'zod';
+import { DIFFERENCE_KINDS } from '../../explain/changed-run/difference.ts';
 import { failedLineJson } from './failed-line.ts';
 import { violationStepsJson } from './steps.ts';
 
@@ -34,6 +35,17 @@ const difference = z.strictObject({
     .readonly(),
   mutated: side,
   fixed: side,
+});
+
+const moment = z.strictObject({ atUs: z.number().nonnegative(), text: z.string() }).nullable();
+
+/** What happens with a change and without it (explain/changed-run/difference.ts). A side is null if nothing more happens there. */
+export const runDifferenceJson = z.strictObject({
+  kind: z.enum(DIFFERENCE_KINDS),
+  client: z.string().nullable(),
+  changed: moment,
+  unchanged: moment,
+  isAfterShift: z.boolean(),
 });
 
 /** A source line followed by its callers. `text` is null if the build has no sources. Empty if no write was seen. */
@@ -71,6 +83,8 @@ const against = z.strictObject({
   state: z.strictObject({ event: z.int().positive(), atUs: z.number(), happens: z.string(), part: z.string(), field }).nullable(),
   /** Edits between the two builds, in the functions that these events ran. */
   changedCode: z.array(z.strictObject({ file: z.string(), here: numberedLines, there: numberedLines })).readonly(),
+  /** The first thing that a client sees differently, where `changed` is this build. Null if there's none, or if the other build is too old. */
+  client: runDifferenceJson.nullable(),
   violatedHere: z.array(z.string()).readonly(),
   violatedThere: z.array(z.string()).readonly(),
   /** Whether that build's run ends with an internal error. Its violations are then unknown. */
@@ -100,6 +114,8 @@ export const explainJson = z.strictObject({
    * on.  Null when nothing is violated, and for I-LIVE: switching to the correct rule restores liveness at any time.
    */
   decisive: difference.nullable(),
+  /** The first thing that a client sees differently with the mutations. Only if there's one, in a run without a violation or a failed line. */
+  client: runDifferenceJson.optional(),
   /** Explanation of a violation without mutations: changes to the run that prevent it. `difference` is then null. */
   saving: z
     .strictObject({

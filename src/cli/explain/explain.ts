@@ -3,6 +3,8 @@ import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { formatDuration } from '../../base/duration.ts';
 import { escapeControlChars } from '../../base/text.ts';
+import { findClientDifference } from '../../explain/changed-run/difference.ts';
+import { observeScenario } from '../../explain/changed-run/observation.ts';
 import type { Explanation } from '../../explain/steps/explanation.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import { differenceAtDecisiveEvent } from '../../explain/divergence/decisive-difference.ts';
@@ -23,6 +25,7 @@ import { formatBuildComparison } from './against/output.ts';
 import { loadBuilds, compareBuilds } from './against/compare-builds.ts';
 import { nullOnInternalError } from './against/crash.ts';
 import { runInOtherBuild, type OtherBuildInput } from './against/other-build.ts';
+import { differenceLines } from './difference-lines.ts';
 import { explainFailedLine, type FailedLineReport } from './failed-line.ts';
 import { explainViolationSteps } from './steps.ts';
 import type { BuildComparisonJson, ExplainJson } from './explain-json.ts';
@@ -115,8 +118,21 @@ function analyze(
   const level = isDetailed(flags) ? 'detail' : hasOwnChange || !hasContrast ? 'rule' : 'outcome';
   // Where the runs first differ seldom has to do with a failed line.
   if (isLineOnly && level === 'outcome' && flags.json !== true) return nothing;
-  const analysis = analyzeAgainstFix(scenario, options, fixBugs(scenario, options, causes), level);
-  return isLineOnly ? { ...analysis, text: `\n${analysis.text}` } : analysis;
+  const fix = fixBugs(scenario, options, causes);
+  const analysis = analyzeAgainstFix(scenario, options, fix, level);
+  if (isLineOnly) return { ...analysis, text: `\n${analysis.text}` };
+  return explanation === null ? withClientDifference(analysis, scenario, options, fix) : analysis;
+}
+
+/** A run without a violation has no steps that would show the bug's effect on clients. */
+function withClientDifference(analysis: Analysis, scenario: Scenario, options: RunOptions, fix: Fix): Analysis {
+  const client = findClientDifference(observeScenario(scenario, options), observeScenario(scenario, fix.options));
+  if (client === null) return analysis;
+
+  const lines = differenceLines(client, [DIFFERENCE_TEXT.mutated, DIFFERENCE_TEXT.fixed]).join('\n');
+  // What a recipe returns to its application can differ although the events and the state don't.
+  if (!analysis.isUseful) return { found: { client }, text: `${lines}\n`, isUseful: true };
+  return { ...analysis, found: { ...analysis.found, client }, text: `${lines}\n\n${analysis.text}` };
 }
 
 /** A file is passed by name, because its data directories are relative to it. Built-in scenarios are piped, because the other build's may differ. */
@@ -137,7 +153,11 @@ interface Analysis {
 }
 
 function analyzeAgainstBuild(against: BuildComparisonJson): Analysis {
-  return { found: { against }, text: formatBuildComparison(against), isUseful: against.event !== null || against.state !== null };
+  return {
+    found: { against },
+    text: formatBuildComparison(against),
+    isUseful: against.event !== null || against.state !== null || against.client !== null,
+  };
 }
 
 /** Without an injected bug, the cause is either in the protocol itself or unknown. */

@@ -6,8 +6,9 @@ import { z } from 'zod';
 import { assert } from '../../base/assert.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { InputError } from '../../scenario/input-error.ts';
-import { compareTrace, sumComparisons } from '../../search/effect/effect.ts';
+import { compareTrace, sumEditEffects } from '../../search/effect/effect.ts';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
+import type { StrategyName } from '../../search/strategies/strategy.ts';
 import { againstError, findLauncher } from '../explain/against/other-build.ts';
 import type { HuntTask } from '../workers/hunt-chunk.ts';
 import { openThreadPool } from '../workers/pool.ts';
@@ -20,14 +21,13 @@ export interface OtherCheckout {
   readonly close: () => Promise<void>;
 }
 
+/** The strategies that came after `--against`. */
+const NEWER_STRATEGIES: readonly StrategyName[] = ['thorough', 'lasting'];
+
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
 /** Throws InputError if that checkout can't run this hunt. */
-export async function openOtherCheckout(
-  folder: string,
-  { settings, first, jobs }: HuntOptions,
-  code: string | null,
-): Promise<OtherCheckout> {
+export async function openOtherCheckout(folder: string, { settings, jobs }: HuntOptions, code: string | null): Promise<OtherCheckout> {
   const refusal = (why: string): InputError => againstError(`The build in "${folder}" can't repeat this hunt's runs. ${why}`);
   const refuse = (error: unknown): never => {
     throw refusal(escapeControlChars((error instanceof Error ? error.message : String(error)).trim().replace(/\s*\n\s*/g, ' ')));
@@ -48,8 +48,15 @@ export async function openOtherCheckout(
     return hashes;
   };
 
+  // A strategy that a build doesn't know crashes every run, which would pass for the edit's effect.
+  const crashes = async (strategy: StrategyName): Promise<boolean> => {
+    const [hash] = await hashRuns({ settings: { ...settings, strategy }, code, first: 1, last: 1, wantsHashes: true });
+    return hash === 'crash';
+  };
+
   try {
-    await hashRuns({ settings, code, first, last: first, wantsHashes: true });
+    if ((await crashes(settings.strategy)) && NEWER_STRATEGIES.includes(settings.strategy) && !(await crashes('varied')))
+      throw refusal(`It doesn't have the strategy ${settings.strategy}. Add --strategy varied, or use the commit that you edited.`);
   } catch (error) {
     await pool.close();
     throw error;
@@ -58,7 +65,7 @@ export async function openOtherCheckout(
   const compare: OtherCheckout['compare'] = async (task, { hashes, ...report }) => {
     assert(hashes !== undefined, 'a chunk reports the hashes that its task asks for');
     const theirs = await hashRuns({ ...task, last: report.last });
-    const against = sumComparisons(hashes.map((hash, i) => compareTrace(report.first + i, hash !== theirs[i])));
+    const against = sumEditEffects(hashes.map((hash, i) => compareTrace(report.first + i, hash !== theirs[i])));
     return { ...report, totals: { ...report.totals, against } };
   };
   return { compare, close: pool.close };

@@ -13,6 +13,7 @@ import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { RELEASE_TEXT } from '../../text/bugs/releases.ts';
+import { isCheckout } from '../checkout.ts';
 import { carriedCodeLines } from '../io/carry-code.ts';
 import { listMainFiles } from '../io/corrected-program.ts';
 import { isDetailed } from '../io/printer.ts';
@@ -21,7 +22,7 @@ import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
-import { bugArguments, huntCommandText, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
+import { againstFlag, bugArguments, huntCommandText, sameRunsFlags, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { tenthsText } from '../../text/time.ts';
 import { invariantLabel } from '../../properties/names.ts';
 
@@ -33,8 +34,8 @@ const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
   rule: 'A server broke a rule, but no run has shown harm so far',
 };
 
-const UNCONFIRMED_NOTE =
-  "If you edited the source, `zablab explain FILE --against ../before` points to your edit. Otherwise it may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
+const FALSE_ALARM_NOTE =
+  "may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
 
 const STALE_SYNC_NOTE =
   "ZooKeeper doesn't guarantee this, because a deposed leader is known to answer a sync without a quorum. `zablab run failures/stale-sync` shows how.";
@@ -149,7 +150,7 @@ function describeFinding(json: HuntJson, found: CounterexampleJson, request: Hun
   if (request.quiet === true) return summary;
   return [
     ...summary,
-    ...[...evidenceLines(json, found), ...carriedCodeLines(found)].map(indented),
+    ...[...evidenceLines(json, found, request), ...carriedCodeLines(found)].map(indented),
     ...(account === undefined || account.blame === '' ? [] : [indented(account.blame)]),
     ...(account?.steps ?? []).map((step, i) => `  ${i + 1}. ${wrapText(escapeControlChars(step), columns, '     ').trimStart()}`),
     ...(isDetailed(request) ? searchLines(found).map(indented) : []),
@@ -157,7 +158,7 @@ function describeFinding(json: HuntJson, found: CounterexampleJson, request: Hun
 }
 
 /** Says how much a counterexample proves. */
-function evidenceLines(json: HuntJson, found: CounterexampleJson): string[] {
+function evidenceLines(json: HuntJson, found: CounterexampleJson, request: HuntRequest): string[] {
   const { property, mutations, moreSeeds } = found;
   const seeds = `${moreSeeds.length === 1 ? 'seed' : 'seeds'} ${moreSeeds.join(', ')}`;
   return [
@@ -165,6 +166,7 @@ function evidenceLines(json: HuntJson, found: CounterexampleJson): string[] {
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...describeRefinementFailures(found),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
+    ...otherCheckoutLines(found, request),
     ...(moreSeeds.length === 0
       ? []
       : [
@@ -179,14 +181,34 @@ function harmSearchLines(found: CounterexampleJson): string[] {
   return describeHarmSearch(found).map((sentence) => (isHarmless ? `${sentence} Other runs might.` : sentence));
 }
 
-function unexplainedLines({ property, brokenRule, settingCause, account }: CounterexampleJson): string[] {
+function unexplainedLines(found: CounterexampleJson): string[] {
+  const { property, brokenRule, settingCause, account } = found;
   if (property === 'I-APP') return [];
   // An account's blame says the same.
   if (settingCause !== undefined) return account === undefined ? [settingCause.text] : [];
   if (property === 'I-SYNC') return [STALE_SYNC_NOTE];
   return [
     ...(brokenRule === null ? [] : [`The hunt first found a broken rule (${brokenRule}). This harm may have another cause.`]),
-    `No known bug explains it. ${UNCONFIRMED_NOTE}`,
+    ['No known bug explains it.', ...suspicionsAbout(found)].join(' '),
+  ];
+}
+
+function suspicionsAbout({ violatedThere }: CounterexampleJson): string[] {
+  if (violatedThere === false) return [];
+  if (violatedThere === true || !isCheckout()) return [`It ${FALSE_ALARM_NOTE}`];
+  return [
+    'If you edited the source, `zablab explain FILE --against ../before` compares it with an unedited checkout.',
+    `Otherwise it ${FALSE_ALARM_NOTE}`,
+  ];
+}
+
+function otherCheckoutLines({ property, violatedThere }: CounterexampleJson, { against }: HuntRequest): string[] {
+  if (violatedThere === undefined) return [];
+  const checkout = against === undefined ? 'The unedited checkout' : `The checkout in ${against}`;
+  return [
+    violatedThere
+      ? `${checkout} also violates ${property} in this run, so the violation doesn't come from your edit.`
+      : `${checkout} doesn't violate ${property} in this run, so your edit makes the difference.`,
   ];
 }
 
@@ -216,7 +238,8 @@ function nextStepLines(json: HuntJson, found: CounterexampleJson, request: HuntR
     found.includesCode === true || customMutationFlags(found.mutations) === '' ? [] : bugArguments(found.mutations).map(shellQuote);
   const programs = found.property === 'I-APP' ? programFlags(found, request) : [];
   const watch = ['zablab page', file, ...bugs].join(' ');
-  if (programs.length === 0) return [`${opening} watch ${subject}:`, `  ${watch}`];
+  const comparing = ['To see where your edit changes it:', `  ${['zablab explain', file, ...bugs, againstFlag(request)].join(' ')}`];
+  if (programs.length === 0) return [`${opening} watch ${subject}:`, `  ${watch}`, ...(found.violatedThere === false ? comparing : [])];
   return [`${opening} test a fix:`, `  ${['zablab run', file, ...programs, ...bugs].join(' ')}`, `To watch ${subject}:`, `  ${watch}`];
 }
 
@@ -241,9 +264,7 @@ function repeatCommand(json: HuntJson, found: CounterexampleJson, request: HuntR
   };
   return [
     huntCommandText(isFirst ? request : alone),
-    ...(request.fromScript === true ? ['--from-script'] : []),
-    ...strategyFlags(json),
-    ...json.properties.map((id) => `--invariant ${id}`),
+    ...sameRunsFlags(json, request),
     isFirst ? `--seed ${seed}` : `--seeds ${seed}..${seed + REPEAT_SEEDS}`,
   ].join(' ');
 }

@@ -16,6 +16,7 @@ import { assertNoSavedHunt, openHuntFolder, type HuntFolder } from './output-dir
 import type { HuntJson } from './json.ts';
 import { haveSameSettings, mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
+import { bestChangedRun, findChangedRun, replayCounterexamples, type ChangedRunJson } from './replays.ts';
 import { resumeHunt } from './resume.ts';
 import { buildHuntJson, reportHunt } from './report.ts';
 import { assertWritableFile } from '../io/output.ts';
@@ -95,7 +96,7 @@ async function tryFormerDefault(
     if (hasFailures(json)) folder?.write(json);
   };
   const settings = { ...options.settings, strategy: FORMER_DEFAULT_STRATEGY } as const;
-  const outcome = await runWholeHunt({ ...options, settings }, code, { earlier: null, write }, terminal);
+  const outcome = await runWholeHunt({ ...options, settings }, code, { earlier: null, write }, terminal, false);
   if (!hasFailures(outcome.json)) return outcome.isInterrupted ? outcome : null;
 
   terminal.err(
@@ -124,6 +125,7 @@ async function runWholeHunt(
   code: string | null,
   folder: HuntFolder | null,
   terminal: Terminal,
+  showsChange = true,
 ): Promise<HuntOutcome> {
   const hunt = makeHunt(options);
   if (hunt.nextSeed > options.last)
@@ -139,6 +141,7 @@ async function runWholeHunt(
     if (unwritten === null) runner.forget();
     return unwritten;
   };
+  let changed: ChangedRunJson = bestChangedRun([folder?.earlier ?? {}]);
   let otherCheckout: OtherCheckout | null = null;
   try {
     if (options.against !== null) otherCheckout = await openOtherCheckout(options.against, options, code);
@@ -146,6 +149,7 @@ async function runWholeHunt(
     const canary = await runCanary(work, terminal);
     const jsonOf = (isOver: boolean): HuntJson => ({
       ...buildHuntJson(hunt, canary, options.seeds, isOver),
+      ...(hunt.found.length === 0 && changed),
       wallMsTotal: Math.round(earlierMs + performance.now() - openedAt),
     });
     if (folder !== null && folder.earlier !== null) resumeHunt(hunt, jsonOf(false), folder.earlier);
@@ -157,7 +161,9 @@ async function runWholeHunt(
       terminal.err(`${describeRefinements(orders)}. Ctrl-C skips this and keeps the results.\n\n`);
     isInterrupted = (await refineCounterexamples(orders, work, terminal)) || isInterrupted;
     describeCounterexamples(hunt);
+    await replayCounterexamples(work);
     await carryCodeOf(hunt);
+    if (showsChange) changed = (await findChangedRun(work, terminal)) ?? changed;
     const json = jsonOf(!isInterrupted && ((options.seeds === null && !hangsTooOften(hunt.aborted)) || areAllSeedsScheduled(hunt)));
     return { json, isInterrupted, unwritten: save(json) };
   } finally {

@@ -3,6 +3,7 @@
  * changed.
  */
 import { z } from 'zod';
+import { runDifferenceJson } from '../explain/explain-json.ts';
 
 const count = z.int().nonnegative();
 const names = z.array(z.string()).readonly();
@@ -56,14 +57,38 @@ const found = z.strictObject({
   minimizingFailure: z.string().optional(),
   /** If the violation needs a bug of the user's own, whether `repro` contains its code. */
   includesCode: z.boolean().optional(),
+  /** Whether `repro` violates the same invariant in the checkout of --against. Missing if that isn't known. */
+  violatedThere: z.boolean().optional(),
 });
 
+/** A short run that the user's edit or rules altered. */
+const changedRun = z.strictObject({
+  change: z.enum(['edit', 'rules']),
+  seed: count,
+  /** The scenario's text, or in hunt.json the name of its file. */
+  repro: z.string(),
+  deviations: count,
+  deviationsBefore: count,
+  difference: runDifferenceJson,
+  /** Number of changed runs that it was picked from. */
+  candidates: count,
+  includesCode: z.boolean().optional(),
+});
+
+/** The lowest seeds that a change affected. */
+const changedSeeds = { seeds: z.array(count).readonly().optional() };
 const traceComparison = z.strictObject({ runs: count, differed: count, firstSeed: count.nullable() });
 const ruleCount = z.strictObject({ rule: z.string(), consulted: count, answeredDifferently: count.nullable() });
-const bugEffect = z.strictObject({ bug: z.string(), runs: count, rules: z.array(ruleCount).readonly(), reruns: traceComparison });
+const bugEffect = z.strictObject({
+  bug: z.string(),
+  runs: count,
+  rules: z.array(ruleCount).readonly(),
+  reruns: traceComparison,
+  ...changedSeeds,
+});
 
 /** How many runs the user's bugs or edit affected (search/effect/effect.ts). */
-const effectCounts = { effects: z.array(bugEffect).readonly().optional(), against: traceComparison.optional() };
+const effectCounts = { effects: z.array(bugEffect).readonly().optional(), against: traceComparison.extend(changedSeeds).optional() };
 
 /** A finished range of seeds, with the mutations that were switched off. Reports are merged chunk by chunk. */
 const chunk = z.strictObject({
@@ -118,6 +143,10 @@ export const huntJson = z.strictObject({
   /** The whole time, including the search for harm and minimizing. */
   wallMsTotal: z.number().nonnegative().optional(),
   ...effectCounts,
+  /** Only if nothing was found. */
+  changedRun: changedRun.optional(),
+  /** Why there's no `changedRun`, although runs were affected: the other checkout can't replay them, or their replays were the same. */
+  changedRunFailure: z.enum(['old checkout', 'no difference']).optional(),
   /** Number of runs that were stopped because they grew too long. */
   undecided: count,
   /** Number of distinct abstract states reached. */

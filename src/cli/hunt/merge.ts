@@ -13,6 +13,7 @@ import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts'
 import { flagName } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { hashString } from '../../base/hash.ts';
+import { bestChangedRun } from './replays.ts';
 import { sumEffectCounts } from '../../search/effect/effect.ts';
 
 /** Merges hunts of the same version and settings. A seed that occurs in several folders counts once. Throws InputError if the hunts do not match. */
@@ -81,7 +82,8 @@ export function describeHuntSettings({ version, preset, mutations, strategy, pro
   return `version ${version}, ${[`preset ${preset}`, ...mutations, ...properties].join(' + ')}, strategy ${findStrategy(strategy) ?? strategy}, ${ensemble}`;
 }
 
-function mergeReports({ effects: _effects, against: _against, ...head }: HuntJson, hunts: readonly HuntJson[]): HuntJson {
+function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
+  const { effects: _effects, against: _against, changedRun: _run, changedRunFailure: _failure, ...head } = first;
   const chunks = sortChunksBySeed(selectDisjointChunks(hunts.flatMap((hunt) => hunt.chunks)));
   const found = new Map<string, HuntJson['found'][number]>();
   for (const each of hunts.flatMap((hunt) => hunt.found))
@@ -106,6 +108,7 @@ function mergeReports({ effects: _effects, against: _against, ...head }: HuntJso
     coverage: states.size,
     ...sumOfTallies(chunks),
     ...sumEffectCounts(chunks),
+    ...(found.size === 0 && bestChangedRun(hunts)),
     canary: hunts.find(({ canary }) => !canary.found)?.canary ?? head.canary,
     complete: hunts.every(({ complete }) => complete) && (seeds === null || found.size > 0 || sum('runs') === seeds.last - seeds.first + 1),
     notRun: hunts.flatMap(({ notRun }) => notRun),

@@ -1,4 +1,4 @@
-/** The `--out` folder of a hunt: one file for each counterexample, and hunt.json, which lists them. */
+/** The `--out` folder of a hunt: one file for each counterexample or changed run, and hunt.json, which lists them. */
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { InputError } from '../../scenario/input-error.ts';
@@ -38,18 +38,33 @@ export function assertNoSavedHunt(folder: string, canResume: (earlier: HuntJson)
 export function openHuntFolder(folder: string): HuntFolder {
   ensureWritableDirectory('--out', folder);
   const earlier = existsSync(join(folder, HUNT_FILE)) ? readSavedHunt(folder) : null;
-  let written: readonly string[] = earlier === null ? [] : earlier.found.map((each, i) => counterexampleFileName(earlier, each, i));
+  let written = earlier === null ? [] : [...splitOffFiles(earlier).files.keys()];
   return {
     earlier,
     write: (json) => {
-      const found = json.found.map((each, i) => ({ ...each, repro: counterexampleFileName(json, each, i) }));
-      json.found.forEach(({ repro }, i) => replaceOutputFile('--out', join(folder, found[i]?.repro ?? ''), repro));
-      replaceOutputFile('--out', join(folder, HUNT_FILE), `${JSON.stringify({ ...json, found }, null, 1)}\n`);
-      const names = found.map(({ repro }) => repro);
-      for (const old of written) if (!names.includes(old)) rmSync(join(folder, old), { force: true });
-      written = names;
+      const { files, record } = splitOffFiles(json);
+      for (const [name, text] of files) replaceOutputFile('--out', join(folder, name), text);
+      replaceOutputFile('--out', join(folder, HUNT_FILE), `${JSON.stringify(record, null, 1)}\n`);
+      for (const old of written) if (!files.has(old)) rmSync(join(folder, old), { force: true });
+      written = [...files.keys()];
     },
   };
+}
+
+/** Returns the text of each scenario by its file name, and the hunt with those names in place of the texts. */
+function splitOffFiles(json: HuntJson): { readonly files: ReadonlyMap<string, string>; readonly record: HuntJson } {
+  const files = new Map<string, string>();
+  const toFile = <T extends { readonly repro: string }>(run: T, name: string): T => {
+    files.set(name, run.repro);
+    return { ...run, repro: name };
+  };
+  const found = json.found.map((each, i) => toFile(each, counterexampleFileName(json, each, i)));
+  const changedRun = json.changedRun && toFile(json.changedRun, changedRunFileName(json.changedRun));
+  return { files, record: { ...json, found, changedRun } };
+}
+
+export function changedRunFileName({ seed }: { readonly seed: number }): string {
+  return `changed-${seed}.yaml`;
 }
 
 /**
@@ -60,11 +75,12 @@ export function counterexampleFileName({ preset }: HuntJson, { property, mutatio
   return `${String(i + 1).padStart(2, '0')}-${property}-${mutation ?? preset}-${seed}.yaml`.replace(/[^\w.-]+/g, '_');
 }
 
-/** Reads the hunt in a folder, including the texts of its counterexamples. Throws InputError if they are missing or invalid. */
+/** Reads the hunt in a folder, including the texts of its scenarios. Throws InputError if they are missing or invalid. */
 export function readSavedHunt(folder: string): HuntJson {
   const file = join(folder, HUNT_FILE);
   const json = parseHuntJson(file, readText(file));
-  return { ...json, found: json.found.map((each) => ({ ...each, repro: readText(join(folder, basename(each.repro))) })) };
+  const withText = <T extends { readonly repro: string }>(run: T): T => ({ ...run, repro: readText(join(folder, basename(run.repro))) });
+  return { ...json, found: json.found.map(withText), ...(json.changedRun && { changedRun: withText(json.changedRun) }) };
 }
 
 function readSavedHuntIfValid(folder: string): HuntJson | null {

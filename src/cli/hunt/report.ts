@@ -9,6 +9,8 @@ import type { CanaryResult, FinishedChunk, HuntCounterexample, Hunt } from '../.
 import { ABORTED_SEEDS_MAX, abortedGroupTitle, hangsTooOften, type AbortedRunGroup } from '../../search/hunt/aborted-runs.ts';
 import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { isCheckout } from '../checkout.ts';
+import { changedRunLines } from './changed-run.ts';
 import { formatCoverageGaps, missedBugLines, withCoverageSummary } from './coverage-gaps.ts';
 import type { SeedChunkJson, CounterexampleJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
@@ -222,7 +224,9 @@ function programLines({ chunks, found, aborted }: HuntJson): string[] {
 }
 
 function effectLines(json: HuntJson, { columns }: Terminal): string[] {
-  return describeEffects(json, json.runs).map((text) => hangingIndent(escapeControlChars(text), columns));
+  // Once something is found, it no longer matters how often a rule was consulted.
+  const counts = json.found.length === 0 ? json : { against: json.against };
+  return describeEffects(counts, json.runs).map((text) => hangingIndent(escapeControlChars(text), columns));
 }
 
 function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal): string {
@@ -235,6 +239,7 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),
     ...(found.length === 0 ? effectLines(json, terminal) : []),
     ...programLines(json),
+    ...changedRunLines(json, request, terminal),
     ...(json.complete ? [] : [terminal.colors.yellow(partialResultsText(json))]),
   ];
   return `${lines.join('\n')}\n`;
@@ -289,7 +294,7 @@ function nextHuntLines({ preset, mutations, strategy, found, aborted, against }:
   if (request.named !== undefined || preset !== 'fixed' || mutations.length + found.length + aborted.length > 0) return [];
   if (against !== undefined) return [];
   return [
-    'If you edited the source, add `--against` with an unedited checkout to count the runs that your edit changed.',
+    ...(isCheckout() ? ['If you edited the source, add `--against` with an unedited checkout to see what your edit changed.'] : []),
     'The simulated servers have no known bugs by default. To find a real one:',
     `  zablab hunt --bug ZOOKEEPER-4643 ${unusedOutFlag()}`,
   ];

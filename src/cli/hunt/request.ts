@@ -38,6 +38,21 @@ export function strategyFlags({ strategy }: HuntJson): string[] {
   return strategy === APPLICATION_STRATEGY ? [] : [`--strategy ${strategy}`];
 }
 
+/** Returns the flags that, besides the scenario and the bugs, give a seed the same run and the same checks. */
+export function sameRunsFlags(json: HuntJson, request: HuntRequest): string[] {
+  return [
+    ...(request.fromScript === true ? ['--from-script'] : []),
+    ...strategyFlags(json),
+    ...json.properties.map((id) => `--invariant ${id}`),
+    ...(request.against === undefined ? [] : [againstFlag(request)]),
+  ];
+}
+
+/** A merged hunt doesn't say where its other checkout was. */
+export function againstFlag({ against = 'CHECKOUT' }: HuntRequest): string {
+  return `--against ${shellQuote(against)}`;
+}
+
 /** Returns the invariants that had nothing to check. I-STUCK counts only for the strategies that check it. */
 export function listIdleInvariants({ properties, strategy, exercised }: HuntJson): string[] {
   const known = findStrategy(strategy);

@@ -1,18 +1,23 @@
 /** Says how to test a change that affected none of a hunt's runs. */
 import { escapeControlChars } from '../../base/text.ts';
+import { altersScenario } from '../../explain/changed-run/changed-run.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
-import { listUntestedBugs, withEnablingBugs, type UntestedBug } from '../../search/effect/suggest-scenario.ts';
-import { shellQuote } from '../io/run-options.ts';
+import { listUntestedBugs, withEnablingBugs, type ScenarioTrial, type UntestedBug } from '../../search/effect/suggest-scenario.ts';
+import { readBuiltInScenario } from '../io/scenario-input.ts';
+import { attempt } from '../workers/refine-task.ts';
 import type { HuntJson } from './json.ts';
-import { huntCommandText, type HuntRequest } from './request.ts';
+import { againstFlag, huntCommandText, type HuntRequest } from './request.ts';
 
 export function withUntestedBugs(json: HuntJson): HuntJson {
   const { effects, found, aborted, script } = json;
   // A run that crashed isn't counted, although the bug may have caused that.
   if (effects === undefined || aborted.length > 0) return json;
   const unblamed = effects.filter(({ bug }) => !found.some(({ mutations }) => mutations.includes(bug)));
-  return { ...json, untested: listUntestedBugs(unblamed, script) };
+  // A merged hunt doesn't have the user's code, so its trials fail.
+  const isAltered = ({ bug, scenario }: ScenarioTrial): boolean =>
+    attempt(() => altersScenario(readBuiltInScenario(scenario), json, bug)) === true;
+  return { ...json, untested: listUntestedBugs(unblamed, script, isAltered) };
 }
 
 export function untestedChangeLines(json: HuntJson, request: HuntRequest): string[] {
@@ -23,7 +28,7 @@ export function untestedChangeLines(json: HuntJson, request: HuntRequest): strin
   if (against?.differed === 0) {
     lines.push(
       'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
-      `${commandLine('SCENARIO', json.preset, json.mutations)} --against ${shellQuote(request.against ?? 'CHECKOUT')}`,
+      `${commandLine('SCENARIO', json.preset, json.mutations)} ${againstFlag(request)}`,
     );
   }
   return lines.map((line) => escapeControlChars(line));

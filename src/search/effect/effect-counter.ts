@@ -54,16 +54,16 @@ export function makeEffectCounter(settings: HuntSettings, hashesWholeRuns: boole
 
   const count = (ran: FinishedRun): BugEffect[] => {
     const { consulted, answeredDifferently } = recorder.record;
-    const effects = bugs.map((bug) => ({
-      bug: bug.id,
-      runs: 1,
-      rules: bug.rules.map((rule) => ({
+    const effects = bugs.map((bug) => {
+      const rules = bug.rules.map((rule) => ({
         rule: rule.name,
         consulted: Number(consulted.has(rule.name)),
         answeredDifferently: hasComparableAnswers(rule) ? Number(answeredDifferently.has(rule.name)) : null,
-      })),
-      reruns: sumComparisons(sample(bug, ran)),
-    }));
+      }));
+      const reruns = sumComparisons(sample(bug, ran));
+      const isAffected = reruns.differed > 0 || rules.some((rule) => rule.answeredDifferently === 1);
+      return { bug: bug.id, runs: 1, rules, reruns, seeds: isAffected ? [ran.seed] : [] };
+    });
     recorder.hashes = neededHashes();
     return effects;
   };

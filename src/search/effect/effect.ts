@@ -24,13 +24,46 @@ export interface BugEffect {
   readonly rules: readonly RuleCount[];
   /** A sample of the runs that consulted one of its plain values. */
   readonly reruns: TraceComparison;
+  /** The lowest seeds with a different answer or trace. Earlier versions didn't record them. */
+  readonly seeds?: readonly number[] | undefined;
+}
+
+export interface EditEffect extends TraceComparison {
+  /** The lowest seeds whose traces differed. Earlier versions didn't record them. */
+  readonly seeds?: readonly number[] | undefined;
 }
 
 export interface EffectCounts {
   /** One for each bug that the user chose or wrote. */
   readonly effects?: readonly BugEffect[] | undefined;
   /** The comparison with another checkout. */
-  readonly against?: TraceComparison | undefined;
+  readonly against?: EditEffect | undefined;
+}
+
+/** The user's own change, which is an edit of the source or some replaced rules. */
+export interface OwnChange {
+  readonly kind: 'edit' | 'rules';
+  /** Some seeds that it affected, lowest first. */
+  readonly seeds: readonly number[];
+  /** The bugs that make up a change of rules. */
+  readonly bugs: readonly string[];
+}
+
+/** Enough runs to find one in which a client saw something else, unless that's rare. */
+const CHANGED_SEEDS_MAX = 16;
+
+/** Returns null if no run showed an effect of the user's own change. An edit comes before rules. */
+export function findOwnChange({ effects = [], against }: EffectCounts): OwnChange | null {
+  const edited = against === undefined ? [] : changedSeedsOf([against]);
+  if (edited.length > 0) return { kind: 'edit', seeds: edited, bugs: [] };
+
+  const own = effects.filter(({ bug }) => isCustomMutation(bug));
+  const seeds = changedSeedsOf(own.map((each) => ({ ...each.reruns, seeds: each.seeds })));
+  return seeds.length === 0 ? null : { kind: 'rules', seeds, bugs: own.map(({ bug }) => bug) };
+}
+
+export function sumEditEffects(parts: readonly EditEffect[]): EditEffect {
+  return { ...sumComparisons(parts), seeds: changedSeedsOf(parts) };
 }
 
 export function compareTrace(seed: number, differs: boolean): TraceComparison {
@@ -53,7 +86,7 @@ export function sumEffectCounts(parts: readonly EffectCounts[]): EffectCounts {
   const bugs = [...new Set(effects.map(({ bug }) => bug))];
   return {
     ...(bugs.length === 0 ? {} : { effects: bugs.map((bug) => sumForBug(bug, effects)) }),
-    ...(comparisons.length === 0 ? {} : { against: sumComparisons(comparisons) }),
+    ...(comparisons.length === 0 ? {} : { against: sumEditEffects(comparisons) }),
   };
 }
 
@@ -71,7 +104,13 @@ function sumForBug(bug: string, all: readonly BugEffect[]): BugEffect {
     runs: sum(parts.map(({ runs }) => runs)),
     rules: [...new Set(counts.map(({ rule }) => rule))].map((rule) => sumForRule(rule, counts)),
     reruns: sumComparisons(parts.map(({ reruns }) => reruns)),
+    seeds: changedSeedsOf(parts.map(({ reruns, seeds }) => ({ ...reruns, seeds }))),
   };
+}
+
+function changedSeedsOf(parts: readonly EditEffect[]): number[] {
+  const seeds = parts.flatMap((part) => part.seeds ?? part.firstSeed ?? []);
+  return [...new Set(seeds)].toSorted((a, b) => a - b).slice(0, CHANGED_SEEDS_MAX);
 }
 
 function sumForRule(rule: string, all: readonly RuleCount[]): RuleCount {

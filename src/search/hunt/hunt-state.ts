@@ -60,6 +60,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly minimizingFailure?: string | undefined;
   /** If the violation needs a bug of the user's own, whether `repro` contains its code. Added when the hunt ends. */
   readonly includesCode?: boolean | undefined;
+  /** Whether `repro` violates the same invariant in the checkout that the hunt compares with. Added when the hunt ends. */
+  readonly violatedThere?: boolean | undefined;
 }
 
 interface SeedRange {

@@ -28,6 +28,7 @@ test.for([
     comparesState: true,
     state: null,
     changedCode: [],
+    client: null,
     violatedHere: [],
     violatedThere: [],
     crashedHere: false,

@@ -95,5 +95,11 @@ test("--against refuses a folder that can't repeat the runs", async () => {
   const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutHashes);
   expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/too\s+old/) });
+  const withOneStrategy = withoutHashes.replace(
+    '() => parentPort.postMessage({})',
+    '(task) => parentPort.postMessage({ hashes: [task.settings.strategy === "varied" ? "1 1" : "crash"] })',
+  );
+  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withOneStrategy);
+  expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/--strategy\s+varied/) });
   expect(await hunt('--against', newFolder())).toMatchObject({ code: 2, err: expect.stringContaining('zablab.mjs') });
 });

@@ -1,4 +1,4 @@
-/** Opens, shares, or saves a failing run that a hunt or a sweep has found. */
+/** Opens, shares, or saves a run that a hunt or a sweep has found. */
 import { useState, type ReactElement, type ReactNode } from 'react';
 import { VERSION } from '../../../src/base/version.ts';
 import { UNPACKED_BYTES_MAX } from '../../../src/scenario/link.ts';
@@ -7,6 +7,7 @@ import { copyText } from '../../browser/clipboard.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { CopyableText } from '../../browser/ui/CopyableText.tsx';
 import { downloadBlob } from '../../panes/editor/download.ts';
+import { compareWithFix } from '../../panes/violation/compare-with-fix.ts';
 import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { showViolation } from '../../run/violation.ts';
@@ -18,7 +19,7 @@ interface Props {
   readonly text: string;
   readonly file: string;
   /** What the workbench shows first. */
-  readonly opensAt: 'violation' | 'editor';
+  readonly opensAt: 'violation' | 'editor' | 'comparison';
   readonly children?: ReactNode;
 }
 
@@ -34,6 +35,7 @@ export function FindingActions({ text, file, opensAt, children }: Props): ReactE
   const open = async (): Promise<void> => {
     if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: false })) !== 'open') return;
     if (opensAt === 'violation') await showViolation();
+    else if (opensAt === 'comparison') await compareWithFix();
     else showPane('editor');
   };
   const share = async (): Promise<void> => {

@@ -7,6 +7,7 @@ import { workStore } from '../../store/saved-work.ts';
 import { CHANGE_TEXT } from '../../text/change.ts';
 import { abortedText, canaryText, HUNT_TEXT, minutesAndSecondsText, VERDICT_TEXT, workersText } from '../../text/hunt.ts';
 import { readChange } from './change-texts.ts';
+import { ChangedRunCard } from './ChangedRunCard.tsx';
 import { Counterexample } from './Counterexample.tsx';
 import { rankCards, type HuntViewState } from './hunt-store.ts';
 import { RunGrid } from './RunGrid.tsx';
@@ -14,7 +15,7 @@ import { huntFromScenario, searchLonger } from './submit-hunt.ts';
 import { untestedBugsOf, verdictOf } from './verdict.ts';
 
 export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
-  const { phase, order, cards, aborted, codeNotes, problem } = hunt;
+  const { phase, order, cards, aborted, codeNotes, problem, changedRun } = hunt;
   const { title, sentences, isOpen } = verdictOf(hunt);
   workStore.use();
   const isOutdated = hunt.target === 'change' && codeNotes.source !== '' && codeNotes.source !== readChange();
@@ -23,8 +24,8 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
     ...codeNotes.notes.map(({ line, message, isError }) => CHANGE_TEXT.atLine(line, isError ? message : CHANGE_TEXT.warning(message))),
     ...aborted.map(abortedText),
   ];
-  // Once the search is over, its figures would push the counterexample out of view.
-  const isFolded = phase === 'over' && cards.length > 0;
+  // Once the search is over, its figures would push the counterexample or the changed run out of view.
+  const isFolded = phase === 'over' && (cards.length > 0 || changedRun !== null);
   const hasFigures = order !== null && (phase === 'running' || hunt.runs > 0);
   const scenarios = new Set(untestedBugsOf(hunt).flatMap(({ suggestion }) => suggestion?.scenario ?? []));
   return (
@@ -58,6 +59,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
           </details>
         )}
       </section>
+      {changedRun !== null && <ChangedRunCard run={changedRun} />}
       {cards.length > 0 && (
         <ul className="hunt-results" aria-label={HUNT_TEXT.found}>
           {rankCards(cards).map((card) => (
@@ -90,7 +92,7 @@ function Figures({ hunt }: { readonly hunt: HuntViewState }): ReactElement {
           </div>
         ))}
       </dl>
-      {(hunt.phase === 'running' || cards.length > 0) && describeEffects(hunt, runs).map((text) => <p key={text}>{text}</p>)}
+      {hunt.phase === 'running' && cards.length === 0 && describeEffects(hunt, runs).map((text) => <p key={text}>{text}</p>)}
       <RunGrid boxes={boxes} />
       <p className="muted small">{HUNT_TEXT.legend(boxes.each)}</p>
       {canary !== null && cards.length === 0 && (

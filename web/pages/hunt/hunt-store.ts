@@ -1,6 +1,8 @@
 /** The progress and results of the page's hunt or sweep. They persist while the Hunt page is closed. */
+import type { ChangedRun } from '../../../src/explain/changed-run/changed-run.ts';
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import type { BugEffect } from '../../../src/search/effect/effect.ts';
+import type { ScenarioTrial } from '../../../src/search/effect/suggest-scenario.ts';
 import type { AbortedRunGroup } from '../../../src/search/hunt/aborted-runs.ts';
 import { compareHarm } from '../../../src/search/hunt/harm-level.ts';
 import type { CanaryResult, HuntCounterexample, HuntParameters } from '../../../src/search/hunt/hunt-state.ts';
@@ -54,6 +56,10 @@ export interface HuntViewState {
   /** Number of times that each fault had an effect, the most frequent first. */
   readonly faults: readonly (readonly [name: string, times: number])[];
   readonly effects: readonly BugEffect[];
+  /** A run that the user's own change altered, if the hunt found nothing. Null if there's none to look for. */
+  readonly changedRun: ChangedRun | 'sought' | 'no difference' | null;
+  /** Built-in scenarios whose runs differ with a bug that showed no effect in the hunt. */
+  readonly alteredScenarios: readonly ScenarioTrial[] | 'sought';
   readonly programs: ProgramFindings | undefined;
   /** Result of the canary, a search for a known bug that shows the hunt works. Null if it hasn't run or wasn't needed. */
   readonly canary: CanaryResult | null;
@@ -82,6 +88,8 @@ export const IDLE_HUNT: HuntViewState = {
   coverage: 0,
   faults: [],
   effects: [],
+  changedRun: null,
+  alteredScenarios: [],
   programs: undefined,
   canary: null,
   cards: [],

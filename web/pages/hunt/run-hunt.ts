@@ -19,6 +19,7 @@ import { JOB_FAILURES } from '../../text/jobs.ts';
 import { stripPosition } from '../../worker/strip-position.ts';
 import { addCodeError, huntStore } from './hunt-store.ts';
 import { addCards } from './refine-cards.ts';
+import { startReplays } from './replay-change.ts';
 
 /** Milliseconds between two updates of the page. A run ends every few milliseconds. */
 const UPDATE_INTERVAL_MS = 200;
@@ -80,6 +81,7 @@ export function endHunt(): void {
   for (const worker of [preparer, ...(activeHunt?.hunters ?? [])]) worker?.end();
   activeHunt = preparer = null;
   huntStore.set({ phase: 'over' });
+  void startReplays();
 }
 
 /** Runs chunks on one worker until none are left. If nothing has been found after the first chunk, one worker also runs the canary. */

@@ -26,6 +26,7 @@ import {
 } from './form-values.ts';
 import { huntStore, IDLE_HUNT, isSearching, type HuntSubject, type HuntViewState } from './hunt-store.ts';
 import { discardRefining, stopRefining } from './refine-cards.ts';
+import { discardReplays } from './replay-change.ts';
 import { endHunt, prepareHunt, startHunt } from './run-hunt.ts';
 import { startSweep, stopSweep } from './run-sweep.ts';
 
@@ -116,6 +117,7 @@ function restart(state: Partial<HuntViewState>): void {
   stopSweep();
   endHunt();
   discardRefining();
+  discardReplays();
   huntStore.set({ ...IDLE_HUNT, ...state, phase: 'running' });
 }
 

@@ -22,8 +22,9 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
 
   const counts = hunt.phase === 'over' && cards.length === 0 ? describeEffects(hunt, hunt.runs) : [];
   const findings = describeFindings(programs, isOpen && cards.length + aborted.length === 0);
+  const withoutSuggestion = hunt.alteredScenarios === 'sought' ? VERDICT_TEXT.tryingScenarios : VERDICT_TEXT.writeScenario;
   const advice = untestedBugsOf(hunt).map(({ suggestion }) =>
-    suggestion === null ? VERDICT_TEXT.writeScenario : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
+    suggestion === null ? withoutSuggestion : VERDICT_TEXT.tryScenario(suggestion.scenario, suggestion.rule),
   );
   if (advice.length > 0) return { title, sentences: [...counts, ...new Set(advice), ...findings], isOpen };
 
@@ -43,7 +44,13 @@ export function verdictOf(hunt: HuntViewState): HuntVerdict {
 
 /** Returns the bugs that leave a finished hunt inconclusive. */
 export function untestedBugsOf(hunt: HuntViewState): UntestedBug[] {
-  return hunt.cards.length === 0 && outcomeOf(hunt).isOpen ? listUntestedBugs(hunt.effects, hunt.order?.settings.script) : [];
+  const { cards, effects, order, alteredScenarios } = hunt;
+  if (cards.length > 0 || !outcomeOf(hunt).isOpen) return [];
+
+  const altered = alteredScenarios === 'sought' ? [] : alteredScenarios;
+  return listUntestedBugs(effects, order?.settings.script, ({ bug, scenario }) =>
+    altered.some((each) => each.bug === bug && each.scenario === scenario),
+  );
 }
 
 function outcomeOf(hunt: HuntViewState): Omit<HuntVerdict, 'sentences'> {

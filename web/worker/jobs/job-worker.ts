@@ -69,6 +69,12 @@ const JOB_HANDLERS: JobHandlers = {
   checkChange: async (requested) => (await import('./check-change.ts')).checkChange(requested),
   sweep,
   refine,
+  changedRun: async (requested, sign) => {
+    const { steps, result } = (await import('./changed-run.ts')).startChangedRunJob(requested);
+    await runSteps(steps, () => sign(null));
+    return result();
+  },
+  alters: async (requested) => (await import('./changed-run.ts')).runScenarioTrial(requested),
   onset,
   faultSearch,
   grade,

@@ -20,7 +20,8 @@ import type { RunOutcome } from '../../protocol/run-grid.ts';
 import type { Overrides } from '../../protocol/protocol.ts';
 import type { DroppedFile, LogExcerpt, DroppedFilesResult } from './read-files.ts';
 import type { LiveLogResult, LiveLogSetup } from './live-log.ts';
-import type { BugEffect } from '../../../src/search/effect/effect.ts';
+import type { BugEffect, OwnChange } from '../../../src/search/effect/effect.ts';
+import type { ChangedRun } from '../../../src/explain/changed-run/changed-run.ts';
 
 interface Job<Requested, Sign, Result> {
   readonly requested: Requested;
@@ -85,6 +86,10 @@ export interface Jobs {
     Pick<Refinement, 'progress' | 'extended'>,
     HuntCounterexample
   >;
+  /** Finds a short run that the user's rules altered. Null if no replay differed. If the job is canceled, the result is the best one so far. */
+  readonly changedRun: Job<OwnCode & { readonly settings: HuntSettings; readonly change: OwnChange }, null, ChangedRun | null>;
+  /** Whether one of a hunt's bugs changes a scenario's run. */
+  readonly alters: Job<OwnCode & { readonly settings: HuntSettings; readonly bug: string; readonly scenarioText: string }, never, boolean>;
   /** Explains a scenario's leading violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */

@@ -5,6 +5,8 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { findClientDifference } from '../../../explain/changed-run/difference.ts';
+import type { RunObservation } from '../../../explain/changed-run/observation.ts';
 import type { Scenario } from '../../../scenario/parse-scenario.ts';
 import { openRun, runToEnd, type RunOptions } from '../../../simulation/run-scenario.ts';
 import type { Terminal } from '../../io/terminal.ts';
@@ -15,12 +17,27 @@ import { nullOnInternalError } from './crash.ts';
 import { describeEvent, findDifferingEvent } from './differing-event.ts';
 import { findDifferingField, type DifferingField } from '../../../base/differing-field.ts';
 import type { OtherBuildRun, OtherBuildInput } from './other-build.ts';
-import type { Probe, probesOf, Target, Watched } from './probe.ts';
+import type { observeInput, openObserver, Probe, probesOf, Target, Watched } from './probe.ts';
 
 interface Build {
   readonly folder: string;
   /** Starts a new run to inspect. Null if the build is too old to include probe.ts. */
   readonly start: (() => Probe) | null;
+  /** Null if the build is too old to report what its clients saw. */
+  readonly observation: RunObservation | null;
+}
+
+/** The exports of probe.ts. Those that are optional came later. */
+interface ProbeModule {
+  readonly probesOf: typeof probesOf;
+  readonly observeInput?: typeof observeInput;
+  readonly openObserver?: typeof openObserver;
+}
+
+/** Returns null if the build is too old to include probe.ts. */
+export async function loadProbe(folder: string): Promise<ProbeModule | null> {
+  const path = join(resolve(folder), 'dist', 'cli', 'probe.js');
+  return existsSync(path) ? ((await import(pathToFileURL(path).href)) as ProbeModule) : null;
 }
 
 export type BuildPair = readonly [here: Build, there: Build];
@@ -29,10 +46,9 @@ export async function loadBuilds(other: string, { named, stdin, choices }: Other
   // The scenario's warnings have been printed already.
   const quiet: Terminal = { ...terminal, err: () => undefined, readStdin: () => Promise.resolve(Buffer.from(stdin)) };
   const load = async (folder: string): Promise<Build> => {
-    const path = join(resolve(folder), 'dist', 'cli', 'probe.js');
-    if (!existsSync(path)) return { folder, start: null };
-    const probe = (await import(pathToFileURL(path).href)) as { readonly probesOf: typeof probesOf };
-    return { folder, start: await probe.probesOf(named, choices, quiet) };
+    const probe = await loadProbe(folder);
+    const start = (await probe?.probesOf(named, choices, quiet)) ?? null;
+    return { folder, start, observation: (await probe?.observeInput?.(named, choices, quiet)) ?? null };
   };
   return [await load(packageFolder), await load(other)];
 }
@@ -46,6 +62,7 @@ export function compareBuilds(other: OtherBuildRun, builds: BuildPair, scenario:
   const isEffect = found?.field?.keys[0] === 'effect';
   const inEvent = found === null ? null : traceEvent(builds, found.step, isEffect ? { effectAfter: found.event - found.step } : null);
   const edits = [...(inState?.edits ?? []), ...(inEvent?.edits ?? [])];
+  const [{ observation: mine }, { observation: theirs }] = builds;
   return {
     folder: other.folder,
     event: found?.event ?? null,
@@ -64,6 +81,7 @@ export function compareBuilds(other: OtherBuildRun, builds: BuildPair, scenario:
             field: fieldJson(state.field, inState),
           },
     changedCode: [...new Map(edits.map((edit) => [JSON.stringify(edit), edit])).values()],
+    client: mine === null || theirs === null ? null : findClientDifference(mine, theirs),
     violatedHere: result?.properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : [])) ?? [],
     violatedThere: other.violated,
     crashedHere: result === null,

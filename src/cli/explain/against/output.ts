@@ -3,6 +3,7 @@ import { escapeControlChars } from '../../../base/text.ts';
 import { zxidText } from '../../../base/zxid.ts';
 import { BUILD_COMPARISON_TEXT as WORDS, DIFFERENCE_TEXT } from '../../../text/explain.ts';
 import { shortTimeText } from '../../../text/time.ts';
+import { differenceLines } from '../difference-lines.ts';
 import type { BuildComparisonJson, DifferingFieldJson } from '../explain-json.ts';
 
 const EDITS_MAX = 5;
@@ -16,6 +17,7 @@ export function formatBuildComparison(against: BuildComparisonJson): string {
     state === null ? eventLines(against) : stateLines(folder, state),
     editLines(against),
     state === null ? [] : laterLines(against),
+    against.client === null ? [] : differenceLines(against.client, [WORDS.here, WORDS.there]),
     comparesState ? [] : [WORDS.tooOld(folder)],
     [
       `${outcome}:`,

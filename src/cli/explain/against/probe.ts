@@ -1,18 +1,22 @@
 /**
- * Steps through a run, exposes its state, and reports which source lines wrote it. `explain --against` loads this module from both builds' bundles,
+ * Steps through a run, exposes its state, and reports which source lines wrote it. `--against` loads this module from both builds' bundles,
  * so its exports must stay compatible with those of earlier versions.
  */
 import { disown, ownedSlots } from '../../../base/parts.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
+import { observeScenario, type RunObservation } from '../../../explain/changed-run/observation.ts';
 import { contextOf } from '../../../kernel/context.ts';
 import { THREAD, type ThreadPart } from '../../../kernel/thread-state.ts';
 import type { World } from '../../../kernel/world.ts';
+import { loadPrograms } from '../../../library/sandbox/load-programs.ts';
+import { scenarioFromPlainData } from '../../../scenario/parse-scenario.ts';
 import { openRun } from '../../../simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../../simulation/simulation.ts';
 import { nameStateParts } from '../../../view/inspector/part-names.ts';
 import { readRunInput } from '../../io/run-input.ts';
 import type { RunFlags } from '../../io/run-options.ts';
 import type { Terminal } from '../../io/terminal.ts';
+import { loadCustomMutations } from '../../workers/custom-mutations.ts';
 import { nullOnInternalError } from './crash.ts';
 import { valueAtPath, type FieldKey } from '../../../base/differing-field.ts';
 import { callStack, functionsRunBy, type SourceLine, type SourceRange } from './source-lines.ts';
@@ -58,6 +62,24 @@ export async function probesOf(named: string, flags: RunFlags, terminal: Termina
       watch: (target) => watch(world, target, step),
     };
   };
+}
+
+/** Reads the scenario, and plays it to its end. */
+export async function observeInput(named: string, flags: RunFlags, terminal: Terminal): Promise<RunObservation> {
+  const { scenario, options } = await readRunInput(named, flags, terminal);
+  return observeScenario(scenario, options);
+}
+
+/** Loads the user's code as a hunt's thread does, and returns a function that plays that hunt's scenarios, given as plain values. */
+export async function openObserver(
+  bugFiles: readonly string[],
+  code: string | null,
+  script: string,
+): Promise<(document: unknown) => RunObservation> {
+  for (const file of bugFiles) await loadCustomMutations(file);
+  if (code !== null) await (await import('../../../lab/sandbox/embedded-code.ts')).loadEmbeddedCode(code, 'scenario');
+  await loadPrograms(script);
+  return (document) => observeScenario(scenarioFromPlainData(document, 'scenario'));
 }
 
 function partOf({ parts }: World, slot: number): unknown {
