@@ -15,6 +15,7 @@ import { findOwnChange } from '../../src/search/effect/effect.ts';
 import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import type { HuntSettings } from '../../src/search/hunt/campaign.ts';
 import { runChunk } from '../../src/search/hunt/chunk.ts';
+import { listHuntPlans } from '../../src/search/strategies/strategy.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { describeNote } from '../../src/text/narration/narrate.ts';
 import { attempt } from '../../src/cli/workers/refine-task.ts';
@@ -135,4 +136,17 @@ test("a sealed bug has no run to show, and stays on in both runs of another chan
   const observed = observeScenario(scenario);
   expect(difference).toEqual(findRunDifference(observed, observeScenario(scenario, { mutations: [sealed] }), true));
   expect(difference).not.toEqual(findRunDifference(observed, observeScenario(scenario, { mutations: [] }), true));
+});
+
+test("a change that alters only a seed's second run is counted and shown", () => {
+  const { voteBeats } = BUG_FREE_DECISIONS.zab;
+  const withLowId = <T extends { leader: number }>(vote: T): T => ({ ...vote, leader: vote.leader > 99 ? -vote.leader : vote.leader });
+  const mutations = [bugOf({ layer: 'zab', set: 'voteBeats', to: (one, other) => voteBeats(withLowId(one), withLowId(other)) })];
+  const hasLargeId = (seed: number): boolean => /"sid":"\d{3}"/.test(JSON.stringify(listHuntPlans('thorough', seed)[1]?.head ?? ''));
+  const seed = Array.from({ length: 200 }, (_, i) => i + 1).find(hasLargeId)!;
+  expect(changedRun({ mutations, strategy: 'varied' }, [seed, seed])).toBeNull();
+
+  const run = changedRun({ mutations, strategy: 'thorough' }, [seed, seed])!;
+  expectTrueClaims(run);
+  expect(run.repro).toMatch(/sid: \d{3}/);
 });

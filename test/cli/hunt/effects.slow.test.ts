@@ -36,7 +36,10 @@ test("a rule that has an effect doesn't hide one that was never tested", async (
   expect(out).toMatch(/^Inconclusive: .* your change to sequenceWraps affected/);
   expect(readFileSync(junit, 'utf8')).toMatch(/<skipped .*sequenceWraps/);
 
-  expect(await hunt(.../zablab hunt (.*)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink')).toMatchObject({ code: 1, err: '' });
+  expect(await hunt(.../zablab hunt (.* --from-script)/.exec(out)![1]!.split(' '), '--runs', '1', '--no-shrink')).toMatchObject({
+    code: 1,
+    err: '',
+  });
 });
 
 test('a change that affects runs and survives them is tested, and its counts survive resuming and merging', async () => {
