@@ -26,7 +26,7 @@ import { measureLargeEnsemble, measureManyWrites, measureServers, measureZnodes 
 import { findZooKeeper, JVM_FLAGS, type ZooKeeperInstallation } from './server-process.ts';
 import { measureCheckedRuns } from './checked-runs.ts';
 import { measureUncheckedThroughput, measureThroughput, measureTracedThroughput } from './throughput.ts';
-import { measureCliRun } from './whole-process.ts';
+import { measureCliRun, measureDefaultHunt } from './whole-process.ts';
 
 export interface BenchFlags extends OutputFlags {
   readonly quick?: boolean;
@@ -54,6 +54,7 @@ function simulatorSteps(isQuick: boolean): Omit<BenchStep, 'part'>[] {
     { what: 'events, fine', measure: () => measureThroughput('fine', size) },
     { what: 'events, bare', measure: () => [measureUncheckedThroughput(size)] },
     { what: 'random runs', measure: () => [isQuick ? measureCheckedRuns(2, 1, 0) : measureCheckedRuns(200, 7, 10_000)] },
+    { what: 'a default hunt', measure: () => measureDefaultHunt(isQuick) },
     { what: 'seconds per bug', measure: () => [measureSecondsPerBug(isQuick)] },
     { what: 'events with history', measure: () => [measureTracedThroughput(size)] },
     { what: 'seeks', measure: () => measureHistory(isQuick ? 20_000 : 1_000_000, isQuick ? 20 : 400) },

@@ -36,6 +36,7 @@ export const BENCHMARKS = {
   'pace-fine': { what: 'virtual seconds per second', mode: 'fine', unit: '', target: '', peers: 'runway 0.8' },
   'events-bare': { what: 'events per second, invariants off', mode: 'coarse', unit: '/s', target: '', peers: PEERS_EVENTS },
   'judged-runs': { what: 'random runs checked per second', mode: null, unit: '/s', target: '', peers: '' },
+  'first-minute': { what: 'seeds that a default hunt tries, from a cold start on every core', mode: null, unit: '', target: '', peers: '' },
   'seconds-per-bug': { what: 'CPU seconds for a hunt to find a bug', mode: null, unit: 's', target: '<= 60 for each bug', peers: '' },
   'events-traced': {
     what: 'events per second, with trace and checkpoints',
