@@ -73,7 +73,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Compare the runs' }).click();
-    await page.locator('.compare-differences tbody tr').first().waitFor();
+    await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
   });
 
   test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {

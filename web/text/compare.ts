@@ -6,6 +6,7 @@ import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { BranchViewModel, RunInfo } from '../protocol/protocol.ts';
 import { branchTitle } from './branches.ts';
+import { CHANGE_RUN_TEXT } from './run-bar.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 
 const ACTIONS_MAX = 3;
@@ -72,8 +73,14 @@ export function comparedRunTitles(
   if (one === undefined || other === undefined) return ['', ''];
   const isBuggy = hasBugs(one, run);
   if (isBuggy === hasBugs(other, run) || one.seed !== other.seed) return [branchTitle(mine, one), branchTitle(theirs, other)];
-  const [buggy, fixed] = run?.bugs.length === 1 ? ['With the bug', 'With the fix'] : ['With the bugs', 'With the fixes'];
+  const [buggy, fixed] = bugAndFixTitles(run);
   return isBuggy ? [buggy, fixed] : [fixed, buggy];
+}
+
+/** The user's own change may well be no bug. */
+function bugAndFixTitles(run: RunInfo | null): readonly [string, string] {
+  if (typeof run?.change === 'string') return [CHANGE_RUN_TEXT.withBug, CHANGE_RUN_TEXT.withFix];
+  return run?.bugs.length === 1 ? ['With the bug', 'With the fix'] : ['With the bugs', 'With the fixes'];
 }
 
 /** Whether a branch has the bugs that the run was opened with. */

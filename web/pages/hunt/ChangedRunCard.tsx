@@ -35,8 +35,8 @@ function Difference({ run }: { readonly run: ChangedRun }): ReactElement {
           </div>
         ))}
       </dl>
-      <p className="muted">{describeChangedRun(run)}</p>
       <FindingActions text={repro} file={`changed-${seed}.yaml`} opensAt="comparison" />
+      <p className="muted">{describeChangedRun(run)}</p>
     </>
   );
 }

@@ -24,8 +24,8 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
     ...codeNotes.notes.map(({ line, message, isError }) => CHANGE_TEXT.atLine(line, isError ? message : CHANGE_TEXT.warning(message))),
     ...aborted.map(abortedText),
   ];
-  // Once the search is over, its figures would push the counterexample or the changed run out of view.
-  const isFolded = phase === 'over' && (cards.length > 0 || changedRun !== null);
+  // Once the search is over, its figures would push the counterexample or the changed run out of view. A failed self-test stays visible.
+  const isFolded = phase === 'over' && (cards.length > 0 || (changedRun !== null && hunt.canary?.found !== false));
   const hasFigures = order !== null && (phase === 'running' || hunt.runs > 0);
   const scenarios = new Set(untestedBugsOf(hunt).flatMap(({ suggestion }) => suggestion?.scenario ?? []));
   return (
