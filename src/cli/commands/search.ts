@@ -20,7 +20,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))
     .addOption(sharedOption('--bug'))
-    .addOption(sharedOption('--against', 'counts the runs that your edit changed'))
+    .addOption(sharedOption('--against', 'shows what your edit changed'))
     .addOption(sharedOption('--invariant', 'and no others; repeatable'))
     .option(
       '--strategy <name>',
