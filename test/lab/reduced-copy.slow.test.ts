@@ -28,7 +28,7 @@ function filesIn(folder: string): string[] {
 
 beforeAll(() => {
   unpackPackage(project);
-  expect(node(project, LAUNCHER, 'lab', 'start', 'vote')).toMatchObject({ status: 0 });
+  execFileSync(process.execPath, [LAUNCHER, 'lab', 'start', 'vote'], { cwd: project });
   handedOutBytes = filesIn(lab).reduce((sum, path) => sum + statSync(join(lab, path)).size, 0);
   mkdirSync(copy, { recursive: true });
   execFileSync('tar', ['-xzf', join(lab, TARBALL), '-C', copy, '--strip-components=1']);
