@@ -12,7 +12,7 @@ import { settingsDrawnFor, VARIED_SETTINGS } from './drawn-settings.ts';
 
 const SEEDS = 2000;
 /** Only `lasting` draws dns. */
-const VARIED_FAULTS = DRAWN_FAULTS.filter((verb) => verb !== 'dns');
+const VARIED_FAULTS: string[] = DRAWN_FAULTS.filter((verb) => verb !== 'dns');
 const REQUESTS = [...OPERATION_NAMES, 'recipe'];
 
 const pairsOf = (ones: readonly string[], others: readonly string[]) => ones.flatMap((one) => others.map((other) => `${one} + ${other}`));
