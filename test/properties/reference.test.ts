@@ -429,7 +429,7 @@ test('I-REF: an event without a zxid needs a matching change since its watch was
       const result = op === 'getData' ? { ...WRITTEN, op, data: bytesOfUtf8('x') } : { op, children: [] };
       say(run, CLIENT, returned(z(1, 2), { xid: 9, operation: { op, path: '/a', watch: true }, result: result as Result }));
       const consumed = [op === 'getData' ? 'data' : 'child'] as const;
-      say(run, CLIENT, { type: 'client-event', event, path: '/a', zxid: -1, consumed } as EventNote);
+      say(run, CLIENT, { type: 'client-event', event, path: '/a', zxid: -1, session: SESSION, consumed });
       expect(['held', 'event-unexplained']).toContain(verdictOf(run, 'I-REF'));
       return verdictOf(run, 'I-REF') === 'held' ? event : [];
     });
