@@ -30,6 +30,7 @@ function countMentions(story: string, request: string): number {
     create: `creates ${kind}${path} (`,
     set: `sets ${path} to "${words.at(-1)}"`,
     delete: `deletes ${path} (`,
+    setAcl: `setACL ${path}.`,
     multi: `multi (${words[1]} ${path}`,
   };
   const phrases = [`calls ${request} →`, `calls ${request}.`, asTransaction[verb] ?? []].flat();
