@@ -60,12 +60,12 @@ describe('tidy', () => {
     expect(upwardLayers(diagram.split(/^┌/m))).toEqual([]);
   });
 
-  test('links between pages lead somewhere, and the README names every page of the manual', () => {
+  test('links between pages lead somewhere, and the README or the reference names every page of the manual', () => {
     const pages = files.filter((path) => path.endsWith('.md'));
     expect(pages.flatMap((path) => deadLinks(path, readFileSync(path, 'utf8')))).toEqual([]);
     const manual = pages.filter((path) => /^docs\/(reference\/)?[^/]+$/.test(path));
     expect(manual.flatMap((path) => missingPaths(path, readFileSync(path, 'utf8')))).toEqual([]);
-    expect(unnamedPages(readFileSync('README.md', 'utf8'), manual)).toEqual([]);
+    expect(unnamedPages(readFileSync('README.md', 'utf8'), readFileSync('docs/reference.md', 'utf8'), manual)).toEqual([]);
   });
 
   test("no file contains a machine-specific path or address, or a registry's host name", () => {
@@ -108,7 +108,7 @@ describe('a rule bites', () => {
     const page = 'see [a](README.md), [b](#pages), [c](gone.md), [d](README.md#gone), `[e](gone.md)` and [f](https://x.org)\n# Pages';
     expect(deadLinks('README.md', page.replace('# Pages', ''))).toHaveLength(3);
     expect(missingPaths('a.md', '`src/index.ts`, `src/gone.ts`, `a/b`')).toEqual(['a.md: src/gone.ts']);
-    expect(unnamedPages('[a](docs/a.md)', ['docs/a.md', 'docs/b.md'])).toEqual(['docs/b.md']);
+    expect(unnamedPages('[a](docs/a.md)', '[c](c.md)', ['docs/a.md', 'docs/b.md', 'docs/c.md'])).toEqual(['docs/b.md']);
     expect(wrongRows('| `kernel` | zab | threads |')).toContain('kernel: found zab, expected -');
   });
 

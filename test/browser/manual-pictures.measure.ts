@@ -15,6 +15,8 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
     'home',
     '#',
     async (page) => {
+      // The usual height would cut through a row of buttons.
+      await page.setViewportSize({ width: 1366, height: 720 });
       await page.getByRole('button', { name: 'Kill the leader' }).click();
       await page.getByRole('heading', { name: /They still remember/ }).waitFor();
     },

@@ -12,14 +12,15 @@ function rowOf(bug: Mutation): Row {
   const evidence = bugEvidenceOf(bug);
   const { tickets, confirmedAs, note } = evidence;
   const links = tickets.map((ticket) => `[${ticket.replace('ZOOKEEPER-', '')}](https://issues.apache.org/jira/browse/${ticket})`);
+  const label = links.length === 0 ? evidenceText(evidence) : `${evidenceText(evidence)} (${links.join(', ')})`;
   const sentences = [
-    `${evidenceText(evidence)}.`,
+    `${label}.`,
     note,
     shownOnlyBy === undefined ? null : `${RELEASE_TEXT.notInProduction}.`,
-    confirmedAs === null ? null : `Confirm it with \`--real ${confirmedAs}\`.`,
+    confirmedAs === null ? null : code(`--real ${confirmedAs}`),
   ];
   const title = `${code(id)}: ${stripIssueId(mutationTitle(id), id)}`;
-  return [title, versions, sentences.filter((sentence) => sentence !== null).join(' '), links.join(', ') || 'None known'];
+  return [title, versions, sentences.filter((sentence) => sentence !== null).join(' ')];
 }
 
 export function bugEvidencePage(): string {
@@ -29,11 +30,11 @@ export function bugEvidencePage(): string {
       const isListed = harm !== null && harm !== 'none' && RELEASE_PRESETS.some((each) => each !== 'fixed' && isInReleases(versions, each));
       return isListed && bugCategory(harm, bugEvidenceOf(bug).isSecurity) === category;
     });
-    return `## ${BUG_CATEGORY_TEXT[category].name}\n\n${table(['Bug', 'Releases', 'Evidence', 'Tickets'], bugs.map(rowOf))}`;
+    return `## ${BUG_CATEGORY_TEXT[category].name}\n\n${table(['Bug', 'Releases', 'Evidence'], bugs.map(rowOf))}`;
   });
   const head = `# Bug evidence
 
-This page lists the evidence for each bug that \`zablab releases\` reports. [Known bugs by release](operating.md#known-bugs-by-release) explains the labels.
+This page lists the evidence for each bug that \`zablab releases\` reports. The numbers after its [label](reference/operations.md#evidence) are its known tickets.
 
 Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug on 3.8.0:
 

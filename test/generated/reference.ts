@@ -1,5 +1,6 @@
 // The reference pages that come from the command's help and lists.
 
+import { compareText } from '../../src/base/text.ts';
 import { listJson } from '../../src/cli/list/list-json.ts';
 import { buildScenarioJsonSchema } from '../../src/scenario/json-schema.ts';
 import { PROPERTIES } from '../../src/properties/catalog.ts';
@@ -10,8 +11,20 @@ import { code, table, type Row } from './markdown.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
-/** The page's introduction describes these once. */
+/** The page describes these once. */
 const COMMON_OPTIONS = ['--json print the result as JSON', '--quiet print only the answer'];
+
+/** Every page that isn't a guide, in the order in which the manual's test follows them. */
+const OTHER_PAGES = `* **Scenarios:** [format](scenario-format.md), [verbs](reference/verbs.md), [settings](reference/settings.md), [invariants](reference/invariants.md), [workbench](reference/workbench.md), [experiments](reference/experiments.md), [programs](reference/programs.md)
+* **Tools:** [real clients](reference/clients.md), [SASL and TLS](secure-clients.md), [labs and lessons](reference/course.md), [hunts](reference/hunts.md), [exploration](reference/explore.md), [real servers](reference/confirm.md), [replaceable rules](rules.md), [logs and data](reference/operations.md)
+* **General:** [API](api.md), [JSON](json.md), [limits](limits.md), [glossary](glossary.md)
+* **About Zablab:** [fidelity](fidelity.md), [Zab's specification](specification.md), [bug evidence](bug-evidence.md), [benchmarks](benchmarks.md), [Raft and other tools](comparison.md), [architecture](architecture.md), [contributing](contributing.md), [changelog](../CHANGELOG.md)
+`;
+
+/** A scenario writes these kinds of values in its own way, or allows more of them. */
+const DIFFERS_IN_A_SCENARIO = /milliseconds|bytes$|yes or no|at least|per client address/;
+
+const SCENARIO_SOURCES = "a file, a name from `zablab list scenarios`, a bug's ID, a web UI link, or - for stdin";
 
 /** Joins the rows that differ only in their first cell. */
 function mergeRows(rows: readonly Row[]): Row[] {
@@ -37,23 +50,63 @@ async function helpOf(command: string): Promise<string> {
   return (await zablab([...words, '--help'], { columns: 10_000 })).out;
 }
 
-async function commandText(command: string): Promise<string> {
-  const help = await helpOf(command);
+interface CommandHelp {
+  readonly name: string;
+  readonly summary: string;
+  /** Each argument or option, with its meaning. */
+  readonly rows: readonly Row[];
+}
+
+/** Returns the command's help, or that of each of its subcommands. */
+async function readCommands(name: string): Promise<CommandHelp[]> {
+  const help = await helpOf(name);
   const parts = rowsOf(help, 'Commands').map(([term = '']) => term);
   if (parts.length > 0) {
-    const texts = await Promise.all(parts.filter((part) => part !== 'help').map((part) => commandText(`${command} ${part}`)));
-    return texts.join('\n');
+    const subcommands = parts.filter((part) => part !== 'help').map((part) => readCommands(`${name} ${part}`));
+    return (await Promise.all(subcommands)).flat();
   }
+
   const [usage = '', , does = ''] = help.split('\n');
   const rows = [...(help.split('\nExamples:')[0] ?? '').matchAll(/^([A-Z][a-z ]+):$/gm)]
     .flatMap(([, section = '']) => rowsOf(help, section))
     .filter(([term, meaning]) => term !== '-h, --help' && !COMMON_OPTIONS.includes(`${term} ${meaning}`));
-  const options = table(
-    ['Argument or option', 'Meaning'],
+  return [{ name, summary: `${does.charAt(0).toUpperCase()}${does.slice(1)}: ${code(usage.replace('Usage: ', ''))}`, rows }];
+}
+
+/** Returns the options that several commands describe in the same words. An option that has several such meanings gets its commonest. */
+function findSharedOptions(commands: readonly CommandHelp[]): Map<string, string> {
+  const options = commands.flatMap(({ rows }) => rows).filter(([term = '']) => term.startsWith('--') && term !== '--quiet');
+  const countOf = (row: Row): number => options.filter((each) => each.join() === row.join()).length;
+  const repeated = options.filter((row) => countOf(row) > 1).toSorted((a, b) => countOf(a) - countOf(b));
+  const meanings = new Map(repeated.map(([term = '', meaning = '']) => [term, meaning]));
+  return new Map([...meanings].toSorted(([a], [b]) => compareText(a, b)));
+}
+
+/** The page says once where a scenario can come from, and what `--level` is for. */
+function withoutRepetition([term = '', meaning = '']: Row): Row {
+  const [, levels] = /^how much to print \((.*)\)$/.exec(meaning) ?? [];
+  if (levels !== undefined) return [term, levels];
+
+  const unlisted = meaning.replace(`: ${SCENARIO_SOURCES}`, '').replace(` (${SCENARIO_SOURCES})`, '');
+  return [term, unlisted.replace(`, ${SCENARIO_SOURCES}`, ' or a scenario')];
+}
+
+function optionsTable(rows: readonly Row[]): string {
+  return table(
+    ['Option', 'Meaning'],
     rows.map(([term = '', meaning = '']) => [code(term), meaning]),
   );
-  const summary = `${does.charAt(0).toUpperCase()}${does.slice(1)}: ${code(usage.replace('Usage: ', ''))}`;
-  return `## zablab ${command}\n\n${summary}\n${rows.length === 0 ? '' : `\n${options}`}`;
+}
+
+function commandText({ name, summary, rows }: CommandHelp, shared: ReadonlyMap<string, string>): string {
+  const isShared = ([term = '', meaning]: Row): boolean => shared.get(term) === meaning;
+  const ownRows = rows.filter((row) => !isShared(row) && row[1] !== SCENARIO_SOURCES).map(withoutRepetition);
+  const flags = rows.filter(isShared).map(([term = '']) => code(term.replace(/ .*/, '')));
+
+  const parts = [`## zablab ${name}\n`, `${summary}\n`];
+  if (ownRows.length > 0) parts.push(optionsTable(ownRows));
+  if (flags.length > 0) parts.push(`[Shared options](#shared-options): ${flags.join(', ')}\n`);
+  return parts.join('\n');
 }
 
 function olderSpellings(): Row[] {
@@ -77,12 +130,15 @@ export function scenarioSettings(): Row[] {
 }
 
 export async function commandsPage(): Promise<string> {
-  const commands = new Set(allCommands().map(({ name }) => name.replace(/ .*/, '')));
-  const texts: string[] = [];
-  for (const command of commands) texts.push(await commandText(command));
+  const names = new Set(allCommands().map(({ name }) => name.replace(/ .*/, '')));
+  const commands: CommandHelp[] = [];
+  for (const name of names) commands.push(...(await readCommands(name)));
+  const shared = findSharedOptions(commands);
+
   return [
-    '# Commands\n\nThis page lists every command and option. For examples of a command, run `npx zablab COMMAND --help`.\n\nEvery command takes `--quiet`, which prints only the answer. All but `page`, `serve`, and `work` take [`--json`](json.md).\n',
-    ...texts,
+    `# Commands and reference\n\nThis page lists every command and option. For examples, run \`npx zablab COMMAND --help\`. The rest of the reference has pages of its own:\n\n${OTHER_PAGES}`,
+    `## Shared options\n\nA \`scenario\` is ${SCENARIO_SOURCES}.\n\nEvery command takes \`--quiet\`, which prints only the answer. All but \`page\`, \`serve\`, and \`work\` take [\`--json\`](json.md), and \`--level\` says how much to print. Several take these:\n\n${optionsTable([...shared])}`,
+    ...commands.map((command) => commandText(command, shared)),
     `## Older spellings\n\nThese flags still work, although the help doesn't list them.\n\n${table(['Commands', 'Flag', 'Same as'], mergeRows(olderSpellings()))}`,
     `## Exit codes\n\n${table(['Code', 'Meaning'], rowsOf(await helpOf('run'), 'Exit codes'))}\nA command's \`--help\` says what code 1 means for that command.\n`,
   ].join('\n');
@@ -95,8 +151,11 @@ export async function settingsPage(): Promise<string> {
       ['Setting', 'Default', 'Meaning'],
       (lists.settings ?? []).filter((each) => each.kind === kind).map(({ name, does, default: usual }) => [code(name), code(usual), does]),
     );
-  const isDescribedBelow = ([, meaning]: Row): boolean =>
-    (lists.settings ?? []).some(({ does }) => meaning === `As in ZooKeeper: ${does}.`);
+  const isDescribedBelow = ([key = '', meaning]: Row): boolean =>
+    (lists.settings ?? []).some(({ name, does }) => {
+      const hasSameName = code(name.replace(/^zookeeper\./, '')) === key;
+      return meaning === `As in ZooKeeper: ${does}.` || (hasSameName && !DIFFERS_IN_A_SCENARIO.test(does));
+    });
   const ownKeys = scenarioSettings().filter((row) => !isDescribedBelow(row));
   const sharedKeys = scenarioSettings()
     .filter(isDescribedBelow)
@@ -108,9 +167,11 @@ export async function settingsPage(): Promise<string> {
     `\`ensemble\` also takes these settings, which the next two tables describe: ${sharedKeys.join(', ')}.\n`,
     `## zoo.cfg settings\n\n\`zablab serve zoo.cfg\` supports these settings, as well as \`server.N\`, \`clientPort\`, and \`dynamicConfigFile\`.\n\n${settings('zoo.cfg')}`,
     `## System properties\n\nSet these with \`zablab serve -Dname=value\`. You can also put a \`zookeeper.\` property in zoo.cfg, without that prefix.\n\n${settings('property')}`,
-    `## Unsupported settings\n\nThese are the remaining settings in ZooKeeper's administrator's guide. \`serve\` refuses to start if ignoring a setting would mislead you, and ignores the others.\n\n${table(
-      ['Settings', 'Handling', 'Reason'],
-      mergeRows((lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use, reason])),
+    `## Unsupported settings\n\nThese are the remaining settings in ZooKeeper's administrator's guide. \`serve\` ignores them, but refuses the marked ones, because ignoring those would mislead you.\n\n${table(
+      ['Settings', 'Reason'],
+      mergeRows(
+        (lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use === 'ignored' ? reason : `**${use}:** ${reason}`]),
+      ),
     )}`,
     `## Metrics\n\nConditions and \`show\` can read these \`mntr\` values. A real server's others aren't modeled.\n\n${METRIC_NAMES.map(code).join(', ')}\n`,
     `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is \`master\` with its known bugs fixed.\n\n${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}\n`,

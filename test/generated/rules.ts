@@ -88,27 +88,31 @@ export function rulesJson(): string {
 const INTRODUCTION = `# Replaceable rules
 
 Wherever ZooKeeper has had a bug, the simulated servers and clients consult a rule that [your own bug file](own-bugs.md) can replace.
-\`npx zablab list rules\` prints this list too.
+\`npx zablab list rules\` prints this list too. A rule is a boolean unless its type is given.
 
 A bug file's default export has the type \`Mutation\`, from \`zablab\`. The file can also export rules by name, as in a lab:
 \`export const commits = () => true\`. That works for every rule except the client's functions.
 `;
 
+function describeOtherSteps(steps: readonly string[], plan: string): string {
+  const others = steps.filter((step) => !plan.includes(`'${step}'`));
+  return others.map(code).join(', ');
+}
+
 export function rulesPage(): string {
   const rulesTable = (layer: string): string =>
     table(
-      ['Rule', 'Type', 'In `fixed`', 'Meaning'],
+      ['Rule', 'In `fixed`', 'Meaning'],
       RULES.filter((rule) => rule.layer === layer && rule.steps === null).map(({ name, type, fixed, description }) => [
-        code(name),
-        code(type),
+        code(type === 'boolean' ? name : `${name}: ${type}`),
         fixed === null ? '' : code(fixed),
         description,
       ]),
     );
   const plans = table(
-    ['Plan', 'In `fixed`', 'Possible steps', 'Meaning'],
+    ['Plan', 'In `fixed`', 'Other possible steps', 'Meaning'],
     RULES.flatMap(({ name, fixed, steps, description }) =>
-      steps === null ? [] : [[code(name), code(fixed ?? ''), steps.map(code).join(', '), description]],
+      steps === null ? [] : [[code(name), code(fixed ?? ''), describeOtherSteps(steps, fixed ?? ''), description]],
     ),
   );
   const page = [

@@ -6,6 +6,7 @@ import { THREAD_NAMES } from '../../src/ensemble/thread-names.ts';
 import { listVerbExamples } from '../../src/scenario/examples.ts';
 import { PACKET_NAMES } from '../../src/scenario/packet-names.ts';
 import { code, table } from './markdown.ts';
+import { scenarioSettings } from './reference.ts';
 
 const NAMES: Readonly<Record<RefKind, readonly [one: string, several: string]>> = {
   server: ['a server', 'servers'],
@@ -42,7 +43,10 @@ const PLAIN = {
   map: 'a mapping',
 } as const;
 
+const SETTINGS = new Set(scenarioSettings().map(([name]) => name));
+
 const anyOf = (choices: readonly string[]): string => new Intl.ListFormat('en-US', { type: 'disjunction' }).format(choices);
+const allOf = (parts: readonly string[]): string => new Intl.ListFormat('en-US').format(parts);
 
 function formText(form: ValueShape): string {
   switch (form.is) {
@@ -66,23 +70,46 @@ function formText(form: ValueShape): string {
   }
 }
 
-function keysTable({ fields }: MapShape): string {
-  const meaning = (field: ShapeField): string => ('optional' in field ? (field.about ?? '') : 'Required.');
-  const rows = Object.entries(fields).map(([key, field]) => [code(key), formText(shapeOfField(field)), meaning(field)]);
-  return table(['Key', 'Value', 'Meaning'], rows);
+/** Names the required keys in a sentence, and describes the others in a table. */
+function keysText({ fields, short }: MapShape): string {
+  const keys = Object.entries<ShapeField>(fields);
+  const required = keys.flatMap(([key, field]) => ('optional' in field ? [] : `${code(key)} (${formText(shapeOfField(field))})`));
+  const settings = keys.flatMap(([key]) => (isSetting(key) ? code(key) : []));
+  const rows = keys.flatMap(([key, field]) =>
+    'optional' in field && !isSetting(key) ? [[code(key), formText(shapeOfField(field)), field.about ?? '']] : [],
+  );
+
+  const sentences = [required.length === 0 ? 'Its keys are optional.' : `Needs ${allOf(required)}.`];
+  if (short !== undefined) sentences.push(`The value of ${code(short)} can stand alone.`);
+  if (settings.length > 0) sentences.push(`It can change the [settings](settings.md#scenario-settings) ${allOf(settings)}.`);
+  return `${sentences.join(' ')}\n${rows.length === 0 ? '' : `\n${table(['Optional key', 'Value', 'Meaning'], rows)}`}`;
+}
+
+/** The page about settings describes these. */
+function isSetting(key: string): boolean {
+  return key !== 'observers' && SETTINGS.has(code(key));
+}
+
+/** Lists the verbs that allow each of the keys beside a verb. */
+function modifiersTable(): string {
+  const modifiersOf = (verb: VerbName): readonly string[] => VERBS_BY_NAME[verb].modifiers ?? [];
+  const rows = [...new Set(VERB_NAMES.flatMap(modifiersOf))].map((key) => {
+    const verbs = VERB_NAMES.filter((verb) => modifiersOf(verb).includes(key));
+    return [code(key), verbs.map(code).join(', ')];
+  });
+  return table(['[Key of a line](../scenario-format.md#script-lines)', 'Works with'], rows);
 }
 
 function takesText(verb: VerbName): string {
-  const { valueShape, modifiers = [] } = VERBS_BY_NAME[verb];
-  const also = modifiers.length === 0 ? '' : ` The line can [have](../scenario-format.md#script-lines) ${anyOf(modifiers.map(code))}.`;
-  if (valueShape.is !== 'map') return `Takes ${formText(valueShape)}.${also}\n`;
+  const { valueShape } = VERBS_BY_NAME[verb];
+  if (valueShape.is !== 'map') return `Takes ${formText(valueShape)}.\n`;
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].valueShape === valueShape);
-  if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).${also}\n`;
+  if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).\n`;
   const short = valueShape.short === undefined ? '' : `, or just the value of ${code(valueShape.short)}`;
   // These share their keys with the verbs for packets.
   if (verb === 'lose-reply' || verb === 'lose-request')
-    return `Takes any of ${anyOf(Object.keys(valueShape.fields).map(code))}, as [\`drop\`](#drop) does${short}.${also}\n`;
-  return `Takes the keys below${short}.${also}\n\n${keysTable(valueShape)}`;
+    return `Takes any of ${anyOf(Object.keys(valueShape.fields).map(code))}, as [\`drop\`](#drop) does${short}.\n`;
+  return keysText(valueShape);
 }
 
 /** A short example, and the one with every key if there is one. */
@@ -100,6 +127,7 @@ export function verbsText(): string {
   return [
     `Each line of a [script](../scenario-format.md#script-lines) has one verb, and \`zablab fault\` takes the same lines. You can refer to a server by [its name or its role](../scenario-format.md#names), and to all real clients as \`outside\`. Separate several names with commas, or write a list.\n`,
     `${VERB_NAMES.map((verb) => `[${code(verb)}](#${verb})`).join(', ')}\n`,
+    modifiersTable(),
     ...sections,
     `## Threads and packets\n\nThreads: ${[...new Set(THREAD_NAMES)].map(code).join(', ')}.\n\nPacket types: ${PACKET_NAMES.map(code).join(', ')}.\n`,
   ].join('\n');

@@ -49,7 +49,8 @@ test("a site that an instructor publishes has Zablab's license and notice", () =
   for (const name of ['LICENSE', 'NOTICE']) expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
 });
 
-const CONTENTS = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;
+const GUIDES = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;
+const CONTENTS = GUIDES + readFileSync('docs/reference.md', 'utf8').replaceAll('](', '](docs/');
 const IN_READING_ORDER = PAGES.toSorted((a, b) => CONTENTS.indexOf(`(${a})`) - CONTENTS.indexOf(`(${b})`));
 
 const hasCommands = (page: string): boolean => blocksOf(page).some(({ language }) => language === 'console');

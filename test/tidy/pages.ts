@@ -1,4 +1,4 @@
-// Rules for the manual: every link has a target, and the README mentions every page.
+// Rules for the manual: every link has a target, and the README or the reference links to every page.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -31,7 +31,7 @@ export function missingPaths(path: string, text: string): string[] {
   return named.filter((each) => !existsSync(each)).map((each) => `${path}: ${each}`);
 }
 
-/** Returns pages that cannot be reached from the README. */
-export function unnamedPages(readme: string, pages: readonly string[]): string[] {
-  return pages.filter((page) => !readme.includes(`](${page})`));
+/** Returns pages that neither the README nor docs/reference.md links to. */
+export function unnamedPages(readme: string, reference: string, pages: readonly string[]): string[] {
+  return pages.filter((page) => !readme.includes(`](${page})`) && !reference.includes(`](${posix.relative('docs', page)})`));
 }

@@ -55,6 +55,7 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   'reference/workbench#understand-a-violation': 'red verdict, broken invariant, what went wrong',
   'reference/workbench#edit-the-scenario': 'YAML editor in the browser, change the script, new scenario',
   'reference/workbench#follow-a-file': 'open or watch my YAML file in the browser, live reload',
+  'workbench#watch-your-own-scenario': 'open my YAML file in the browser, visualize a script',
   'workbench#follow-a-request': 'type zkCli commands, send my own request, console, prompt, demonstration',
   'tutorial#ask-your-own-question': 'check or assert a condition, compare a value on all servers, test a watch or a session',
   'scenarios#wait-for-states-not-times': 'until, sleep, wait for a condition, timing',
