@@ -19,6 +19,9 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
       await page.setViewportSize({ width: 1366, height: 720 });
       await page.getByRole('button', { name: 'Kill the leader' }).click();
       await page.getByRole('heading', { name: /They still remember/ }).waitFor();
+      // The new leader then sends s1 its copy, which must have landed.
+      await page.locator('.front-flying').waitFor();
+      await page.locator('.front-flying').waitFor({ state: 'detached' });
     },
   ],
   [

@@ -27,6 +27,7 @@ const RENAMED = new Map(
     'reference/hunts#explanations': 'why',
     'reference/hunts#real-servers': 'reference/confirm',
     'reference/hunts#try-every-order-of-events': 'reference/explore',
+    'reference#commands': 'reference',
     'reference#invariants': 'reference/invariants',
     'reference#script-verbs': 'reference/verbs',
     'scenario-format#clicks': 'scenario-format#timed-actions',
