@@ -21,6 +21,31 @@ suite('browser', findChromium(), (chromium) => {
     expect(bench.problems).toEqual([]);
   });
 
+  test('Back returns to the results, from the manual, an overview, or a lesson', async () => {
+    const page = await bench.open('#docs=tutorial');
+    const box = page.getByRole('searchbox', { name: 'Search the docs' });
+    for (const [query, opened] of [
+      ['what is a zxid', '[data-found]'],
+      ['single system image', '[data-found]'],
+      ['how is the leader chosen', '.lesson'],
+    ] as const) {
+      await box.fill(query);
+      await page.getByRole('article').getByRole('link').first().click();
+      await page.locator(opened).waitFor();
+      await page.goBack();
+      await page.getByRole('heading', { name: query }).waitFor();
+      expect(await box.inputValue()).toBe(query);
+    }
+
+    // A search that the reader has cleared stays cleared.
+    await box.fill('');
+    await page.getByRole('link', { name: 'Bugs', exact: true }).click();
+    await box.waitFor({ state: 'detached' });
+    await page.goBack();
+    await page.getByRole('heading', { name: 'Tutorial', exact: true }).waitFor();
+    expect(bench.problems).toEqual([]);
+  });
+
   test('a result opens at its term, rule, or row, and a ticket that is missing is called that', async () => {
     const page = await bench.open('#docs=tutorial');
     const box = page.getByRole('searchbox', { name: 'Search the docs' });

@@ -1,5 +1,5 @@
 /** The Docs page: a sidebar with search, beside one page of the manual. */
-import { useEffect, useMemo, useRef, useState, type ReactElement } from 'react';
+import { useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { Icon } from '../../browser/icons.tsx';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { addressOf } from '../../store/route.ts';
@@ -15,6 +15,7 @@ import { DocText } from './DocText.tsx';
 import { docChapters, registerDocImages, findPage, type DocImage, type DocPage } from './pages.ts';
 import { currentAddress } from './moved-addresses.ts';
 import { splitIntoPassages } from './passages.ts';
+import { useQuery } from './use-query.ts';
 import { QueryNotes } from '../search/QueryNotes.tsx';
 import { openPastedLink, readPastedLink } from '../search/pasted-link.ts';
 import { PALETTE_TEXT } from '../../text/palette.ts';
@@ -32,11 +33,7 @@ export function DocsPage(): ReactElement {
   const { section, row } = splitRowTarget(useStore((state) => state.route.id) || 'tutorial');
   const target = currentAddress(section);
   const [id = ''] = target.split('#');
-  // The header's search may open a page while results are showing here.
-  const navigations = useStore((state) => state.navigations);
-  const [typed, setTyped] = useState({ text: '', navigations });
-  const query = typed.navigations === navigations ? typed.text : '';
-  const setQuery = (text: string): void => setTyped({ text, navigations });
+  const { query, setQuery, leaveResults } = useQuery();
   const isSearching = query.trim() !== '';
   const article = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -48,7 +45,6 @@ export function DocsPage(): ReactElement {
     else heading.scrollIntoView();
     return undefined;
   }, [target, row, isSearching]);
-  const clear = (): void => setQuery('');
   return (
     <div className="site-page docs">
       <div className="docs-side">
@@ -60,13 +56,13 @@ export function DocsPage(): ReactElement {
             placeholder={DOCS_TEXT.search}
             value={query}
             onChange={(event) => setQuery(event.target.value)}
-            onKeyDown={({ key }) => key === 'Enter' && openPastedLink(query) && clear()}
+            onKeyDown={({ key }) => key === 'Enter' && openPastedLink(query) && setQuery('')}
           />
         </label>
-        <TableOfContents key={id} current={id} onFollow={clear} />
+        <TableOfContents key={id} current={id} onFollow={leaveResults} />
       </div>
       <article className="docs-text" ref={article}>
-        {isSearching ? <SearchResults query={query} onFollow={clear} /> : <Page id={id} />}
+        {isSearching ? <SearchResults query={query} onFollow={leaveResults} /> : <Page id={id} />}
       </article>
     </div>
   );
