@@ -6,13 +6,23 @@ export interface PresetAndMutations {
   readonly mutations: readonly string[];
 }
 
+/** What to call a run with mutations, and the same run without them. */
+export interface SideNames {
+  readonly mutated: string;
+  readonly fixed: string;
+  readonly runs: string;
+}
+
+export const BUG_AND_FIX: SideNames = { mutated: 'bug', fixed: 'fix', runs: 'The runs with the bug and with the fix' };
+
+/** The user's own change may well be no bug. */
+export const WITH_AND_WITHOUT: SideNames = { mutated: 'with', fixed: 'without', runs: 'The runs with and without the change' };
+
 export const DIFFERENCE_TEXT = {
   setting: ({ preset, mutations }: PresetAndMutations): string =>
     `preset ${preset}, ${mutations.length === 0 ? 'no bugs' : mutations.length > 3 ? pluralize(mutations.length, 'bug') : mutations.join(', ')}`,
-  shared: (event: number): string =>
-    event === 1
-      ? 'The runs with the bug and with the fix differ from the start.'
-      : `The runs with the bug and with the fix are identical through event ${event - 1}.`,
+  shared: (event: number, { runs }: SideNames): string =>
+    event === 1 ? `${runs} differ from the start.` : `${runs} are identical through event ${event - 1}.`,
   event: (event: number, time: string): string => `They diverge at event ${event} (${time}).`,
   state: (event: number, time: string): string => `Event ${event} (${time}) happens in both, but has different effects.`,
   decisive: (event: number, time: string): string =>
@@ -20,8 +30,6 @@ export const DIFFERENCE_TEXT = {
   decisiveToo: "This is also the deciding event. It's the last decision at which switching to the fix still prevents the violation.",
   none: 'The runs with the bug and with the fix are identical, because this scenario never triggers the bug.',
   sealed: 'This bug is sealed. Its rule stays hidden until the bug makes your run violate an invariant.',
-  mutated: 'bug',
-  fixed: 'fix',
   over: 'the run has ended',
   nothing: 'no other state changes',
   decision: 'Rules that differ',
@@ -39,7 +47,7 @@ export const DIFFERENCE_TEXT = {
   more: 'Add --level detail to see the rules that differ, and what the deciding event changed.',
   starts: 'starts',
   takesStep: 'takes its next step',
-  rule: (name: string): string => (name === '' ? "the bug's own function" : `the function ${name}`),
+  rule: (name: string): string => (name === '' ? 'a replacement function' : `the function ${name}`),
   yes: 'yes',
   no: 'no',
   change: (how: 'made' | 'changed' | 'ended'): string => ({ made: 'created', changed: 'changed', ended: 'removed' })[how],
@@ -57,7 +65,7 @@ export const DIFFERENCE_TEXT = {
 export const PREVENTION_TEXT = {
   noBug: "This run has no injected bug, so there's no fix to compare it with.",
   nothingToExplain:
-    "there's nothing to explain, because this run has no injected bug, no failed line, and no violation. Add a bug with --bug or --preset, for example: --bug ZOOKEEPER-4643",
+    "there's nothing to explain, because this run has no injected bug, no failed line, and no violation. Add a bug with --bug or --preset, for example: --bug ZOOKEEPER-4643. To see what an edit to the source changed, add --against DIR.",
   without: (line: string): string => `Removing "${line}" from the script prevents the violation.`,
   saves: 'Delaying one message prevents the violation:',
   later: (title: string, from: string, to: string, later: string, event: number, time: string): string =>
@@ -77,7 +85,7 @@ export const BUILD_COMPARISON_TEXT = {
   simulator: 'the network or the script',
   field: (name: string): string => `The first field that differs is ${name}:`,
   inPart: (path: string, part: string): string => (path === '' ? `all of "${part}"` : `${path}, in "${part}"`),
-  laterField: (path: string): string => `Its ${path} differs:`,
+  laterField: (path: string): string => `Its ${path === 'at' ? 'time' : path} differs:`,
   absent: '(absent)',
   writtenBy: 'It was written at:',
   notWritten: '(no write seen)',

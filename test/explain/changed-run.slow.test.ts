@@ -64,7 +64,7 @@ function play(repro: string, options: RunOptions) {
   return { told, times, result };
 }
 
-function expectTrueClaims({ repro, difference }: ChangedRun): void {
+function expectTrueClaims({ repro, difference, firstEvent }: ChangedRun): void {
   const { client, changed, unchanged, isAfterShift } = difference;
   const [mine, theirs] = [play(repro, {}), play(repro, { mutations: [] })];
   const resultsOf = ({ told }: typeof mine, name: string, before = Infinity): string[] =>
@@ -79,6 +79,9 @@ function expectTrueClaims({ repro, difference }: ChangedRun): void {
     expect([mine.times.has(changed!.atUs), theirs.times.has(unchanged!.atUs)]).toEqual([true, true]);
     return;
   }
+
+  expect([mine.times.has(firstEvent!.changed!.atUs), theirs.times.has(firstEvent!.unchanged!.atUs)]).toEqual([true, true]);
+  expect(firstEvent?.changed).not.toEqual(firstEvent?.unchanged);
 
   const [one, other] = [mine, theirs].map(({ told }) => told.filter((each) => each.client === client));
   const isAt = (each: (typeof mine.told)[number] | undefined, moment: typeof changed): boolean =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { differenceRows } from '../../src/explain/changed-run/changed-run-text.ts';
-import { findRunDifference } from '../../src/explain/changed-run/difference.ts';
+import { findEventDifference, findRunDifference } from '../../src/explain/changed-run/difference.ts';
 import { observeScenario, type RunObservation } from '../../src/explain/changed-run/observation.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 
@@ -34,6 +34,19 @@ test('a field that the sentence leaves out is named', () => {
     kind: 'detail',
     changed: { text: 'create /a → created /a, with xid 9' },
     unchanged: { text: 'create /a → created /a, with xid 1' },
+  });
+});
+
+test('two events with the same sentence and time are told apart by a field', () => {
+  const run = observe('alice: create /a');
+  const sending = (to: number): RunObservation => ({
+    ...run,
+    hashes: [to],
+    describeEvent: () => ({ text: 's1 sends PING', details: { effect: { to } } }),
+  });
+  expect(findEventDifference(sending(2), sending(3), true)).toMatchObject({
+    changed: { text: 's1 sends PING, with effect.to 2' },
+    unchanged: { text: 's1 sends PING, with effect.to 3' },
   });
 });
 

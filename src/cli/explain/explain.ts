@@ -18,7 +18,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { violationToExplain } from '../../explain/run-in-slices.ts';
 import { openRun, runToEnd, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
-import { DIFFERENCE_TEXT, PREVENTION_TEXT } from '../../text/explain.ts';
+import { BUG_AND_FIX, DIFFERENCE_TEXT, PREVENTION_TEXT, WITH_AND_WITHOUT, type SideNames } from '../../text/explain.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { formatBuildComparison } from './against/output.ts';
@@ -119,17 +119,18 @@ function analyze(
   // Where the runs first differ seldom has to do with a failed line.
   if (isLineOnly && level === 'outcome' && flags.json !== true) return nothing;
   const fix = fixBugs(scenario, options, causes);
-  const analysis = analyzeAgainstFix(scenario, options, fix, level);
+  const sides = hasOwnChange && explanation === null ? WITH_AND_WITHOUT : BUG_AND_FIX;
+  const analysis = analyzeAgainstFix(scenario, options, fix, level, sides);
   if (isLineOnly) return { ...analysis, text: `\n${analysis.text}` };
-  return explanation === null ? withClientDifference(analysis, scenario, options, fix) : analysis;
+  return explanation === null ? withClientDifference(analysis, scenario, options, fix, sides) : analysis;
 }
 
 /** A run without a violation has no steps that would show the bug's effect on clients. */
-function withClientDifference(analysis: Analysis, scenario: Scenario, options: RunOptions, fix: Fix): Analysis {
+function withClientDifference(analysis: Analysis, scenario: Scenario, options: RunOptions, fix: Fix, sides: SideNames): Analysis {
   const client = findClientDifference(observeScenario(scenario, options), observeScenario(scenario, fix.options));
   if (client === null) return analysis;
 
-  const lines = differenceLines(client, [DIFFERENCE_TEXT.mutated, DIFFERENCE_TEXT.fixed]).join('\n');
+  const lines = differenceLines(client, [sides.mutated, sides.fixed]).join('\n');
   // What a recipe returns to its application can differ although the events and the state don't.
   if (!analysis.isUseful) return { found: { client }, text: `${lines}\n`, isUseful: true };
   return { ...analysis, found: { ...analysis.found, client }, text: `${lines}\n\n${analysis.text}` };
@@ -193,12 +194,12 @@ function formatPrevention({ faults, message }: PreventingChanges, hasNamedFaults
     .join('\n');
 }
 
-function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, level: DifferenceLevel): Analysis {
+function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, level: DifferenceLevel, sides: SideNames): Analysis {
   const difference = reportOf(findFirstDifference(scenario, options, fix.options));
   if (difference === null) return { found: {}, text: `${DIFFERENCE_TEXT.none}\n`, isUseful: false };
   const decisive = reportOf(differenceAtDecisiveEvent(scenario, options, fix));
   const advice = level === 'detail' ? '' : `${DIFFERENCE_TEXT.more}\n`;
-  return { found: { difference, decisive }, text: differenceText(difference, decisive, level), advice, isUseful: true };
+  return { found: { difference, decisive }, text: differenceText(difference, decisive, level, sides), advice, isUseful: true };
 }
 
 function reportOf(difference: FirstDifference | null): DifferenceReport | null {

@@ -1,7 +1,12 @@
 /** Shows a run that the user's change altered without violating anything. */
 import { join } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
-import { CHANGE_LABELS, describeChangedRun, NOT_REPRODUCED_TEXT } from '../../explain/changed-run/changed-run-text.ts';
+import {
+  CHANGE_LABELS,
+  describeChangedRun,
+  FIRST_EVENT_HEADLINE,
+  NOT_REPRODUCED_TEXT,
+} from '../../explain/changed-run/changed-run-text.ts';
 import { findOwnChange } from '../../search/effect/effect.ts';
 import { differenceLines } from '../explain/difference-lines.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
@@ -25,16 +30,19 @@ export function changedRunLines(json: HuntJson, request: HuntRequest, { columns 
     return seed === undefined || request.quiet === true ? [] : commandLines('To see a changed run:', savingCommand(json, seed, request));
   }
 
-  const difference = differenceLines(changedRun.difference, CHANGE_LABELS[changedRun.change]);
+  const { firstEvent, change } = changedRun;
+  const difference = differenceLines(changedRun.difference, CHANGE_LABELS[change]);
   if (request.quiet === true) return difference;
+
+  const origin = firstEvent === undefined ? [] : differenceLines(firstEvent, CHANGE_LABELS[change], FIRST_EVENT_HEADLINE);
   const nextStep =
     request.out === undefined
       ? commandLines('To save it for `zablab explain`:', savingCommand(json, changedRun.seed, request))
       : commandLines(
-          'To see where the runs diverge:',
+          'To see why the runs diverge:',
           explainCommand(json, changedRun, join(request.out, changedRunFileName(changedRun)), request),
         );
-  return ['', ...difference, wrapText(describeChangedRun(changedRun), columns, ''), ...nextStep, ''];
+  return ['', ...difference, ...origin, wrapText(describeChangedRun(changedRun), columns, ''), ...nextStep, ''];
 }
 
 function commandLines(purpose: string, command: string): string[] {

@@ -70,6 +70,8 @@ const changedRun = z.strictObject({
   deviations: count,
   deviationsBefore: count,
   difference: runDifferenceJson,
+  /** Where the runs diverge, if `difference` is only what a client sees of that. */
+  firstEvent: runDifferenceJson.optional(),
   /** Number of changed runs that it was picked from. */
   candidates: count,
   includesCode: z.boolean().optional(),

@@ -5,6 +5,8 @@ import { findMutation } from '../../mutations/catalog.ts';
 import { isCustomMutation } from '../../mutations/custom-mutations.ts';
 import { listUntestedBugs, withEnablingBugs, type ScenarioTrial, type UntestedBug } from '../../search/effect/suggest-scenario.ts';
 import { readBuiltInScenario } from '../io/scenario-input.ts';
+import { packageFolder } from '../package-root.ts';
+import { hashOfBundle } from '../queue/build-id.ts';
 import { attempt } from '../workers/refine-task.ts';
 import type { HuntJson } from './json.ts';
 import { againstFlag, huntCommandText, type HuntRequest } from './request.ts';
@@ -25,13 +27,18 @@ export function untestedChangeLines(json: HuntJson, request: HuntRequest): strin
   if (found.length > 0) return [];
 
   const lines = untested.flatMap((each) => adviceForBug(each, json));
-  if (against?.differed === 0) {
-    lines.push(
-      'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
-      `${commandLine('SCENARIO', json.preset, json.mutations)} ${againstFlag(request)}`,
-    );
-  }
+  if (against?.differed === 0) lines.push(...adviceForEdit(json, request));
   return lines.map((line) => escapeControlChars(line));
+}
+
+function adviceForEdit({ preset, mutations }: HuntJson, request: HuntRequest): string[] {
+  const { against } = request;
+  if (against !== undefined && hashOfBundle(against) === hashOfBundle(packageFolder))
+    return [`The checkout in ${against} has the same code as this one. If you've committed your edit, check out an earlier commit there.`];
+  return [
+    'Write a scenario that reaches your edit, or pick one from `zablab list scenarios`, and hunt from it:',
+    `${commandLine('SCENARIO', preset, mutations)} ${againstFlag(request)}`,
+  ];
 }
 
 function adviceForBug({ bug, suggestion }: UntestedBug, { preset, mutations }: HuntJson): string[] {

@@ -13,11 +13,13 @@ let cachedBuildId: string | null = null;
 
 /** Returns the version and a hash of the command's files: `0.2.0-3f9a1c0e`. */
 export function currentBuildId(): string {
-  cachedBuildId ??= `${VERSION}-${hashOfBundle(join(packageFolder, 'dist', 'cli'))}`;
+  cachedBuildId ??= `${VERSION}-${hashOfBundle(packageFolder)}`;
   return cachedBuildId;
 }
 
-function hashOfBundle(folder: string): string {
+/** `root` is a checkout or an installed package. */
+export function hashOfBundle(root: string): string {
+  const folder = join(root, 'dist', 'cli');
   const hash = createHash('sha256');
   for (const name of readdirSync(folder).sort(compareText))
     if (name.endsWith('.js')) hash.update(name).update(readFileSync(join(folder, name)));

@@ -23,9 +23,11 @@ export const CHANGE_LABELS: Readonly<Record<ChangedRun['change'], RunLabels>> = 
 export const NOT_REPRODUCED_TEXT =
   "The hunt replayed some of the affected runs with and without your change, and found no difference in their events or in clients' results.";
 
+export const FIRST_EVENT_HEADLINE = 'The first event that differs';
+
 /** Returns a sentence without its period, which may begin with a client's name. */
 export function differenceHeadline({ kind, client }: RunDifference): string {
-  if (client === null) return 'The runs diverge, but no client gets a different result';
+  if (client === null) return 'The runs diverge, but clients get the same results, apart from timing and details';
   return kind === 'detail' ? `A detail of what ${client} sees differs` : `Client ${client} sees something else`;
 }
 
@@ -47,7 +49,7 @@ export function describeChangedRun({ seed, difference, candidates, deviations, d
     deviations < deviationsBefore
       ? `was shortened from ${countedStepsText(deviationsBefore, false)} to ${deviations}`
       : `has ${countedStepsText(deviations, false)}`;
-  const others = `No client got a different result in the ${pluralize(candidates - 1, 'other changed run')} that the hunt replayed either.`;
+  const others = `Clients also got the same results in the ${pluralize(candidates - 1, 'other changed run')} that the hunt replayed.`;
   return [
     `This run comes from seed ${seed}, and ${size}.`,
     ...(difference.kind === 'event' && candidates > 1 ? [others] : []),

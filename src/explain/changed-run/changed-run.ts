@@ -11,7 +11,7 @@ import type { HuntSettings } from '../../search/hunt/campaign.ts';
 import { deltaDebug } from '../../search/shrink/delta-debugging.ts';
 import { asList, countSteps, isPlainMapping, readRunKeys, withKey, type PlainMapping } from '../../search/shrink/document.ts';
 import { timeOf } from '../../search/shrink/inline-clicks.ts';
-import { ABSENCE_US, endOf, findRunDifference, rankOf, type RunDifference } from './difference.ts';
+import { ABSENCE_US, endOf, findEventDifference, findRunDifference, rankOf, type RunDifference } from './difference.ts';
 import { observeScenario, type RunObservation } from './observation.ts';
 
 export interface ChangedRun {
@@ -22,6 +22,8 @@ export interface ChangedRun {
   readonly deviations: number;
   readonly deviationsBefore: number;
   readonly difference: RunDifference;
+  /** Where the runs diverge, if `difference` is only what a client sees of that. */
+  readonly firstEvent?: RunDifference | undefined;
   /** Number of changed runs that it was picked from. */
   readonly candidates: number;
 }
@@ -188,7 +190,11 @@ function writeRun(search: Search): ChangedRun | null {
   const name = `A run that your ${change.kind === 'edit' ? 'edit' : 'change'} altered (seed ${seed})`;
   const repro = formatScenarioYaml({ name, ...withKey(document, 'name', null) });
   // What the hunt says has to be true of the file itself.
-  const difference = findRunDifference(...observeBoth(search, readRunKeys(parseScenario(repro, 'changed run'))), true);
+  const sides = observeBoth(search, readRunKeys(parseScenario(repro, 'changed run')));
+  const difference = findRunDifference(...sides, true);
   if (difference === null) return null;
-  return { change: change.kind, seed, repro, deviations: countSteps(document), deviationsBefore, difference, candidates };
+
+  const firstEvent = difference.kind === 'client' ? findEventDifference(...sides, true) : null;
+  const sizes = { deviations: countSteps(document), deviationsBefore };
+  return { change: change.kind, seed, repro, ...sizes, difference, ...(firstEvent && { firstEvent }), candidates };
 }

@@ -1,6 +1,6 @@
 /** Finds the difference between two runs of a scenario that matters most to the author of a change. */
-import { findDifferingField } from '../../base/differing-field.ts';
-import type { RunObservation, Sighting } from './observation.ts';
+import { findDifferingField, type DifferingField } from '../../base/differing-field.ts';
+import type { RunObservation } from './observation.ts';
 
 /**
  * client: a client gets another result, watch event, or state.
@@ -30,15 +30,22 @@ export const ABSENCE_US = 1_000_000;
 
 /** Returns null if the runs are the same. The texts of events are empty, unless `describesEvents` is set. */
 export function findRunDifference(changed: RunObservation, unchanged: RunObservation, describesEvents = false): RunDifference | null {
-  const forClient = findClientDifference(changed, unchanged);
-  const event = firstDifferingEvent(changed, unchanged);
-  if (forClient !== null || event === null) return forClient;
+  return findClientDifference(changed, unchanged) ?? findEventDifference(changed, unchanged, describesEvents);
+}
 
-  const momentIn = ({ timesUs, describeEvent }: RunObservation): RunMoment | null => {
+/** Returns the first event that differs, or null. */
+export function findEventDifference(changed: RunObservation, unchanged: RunObservation, describesEvents: boolean): RunDifference | null {
+  const event = firstDifferingEvent(changed, unchanged);
+  if (event === null) return null;
+
+  const [mine = null, theirs = null] = [changed, unchanged].map(({ timesUs, describeEvent }) => {
     const atUs = timesUs[event - 1];
-    return atUs === undefined ? null : { atUs, text: describesEvents ? describeEvent(event) : '' };
-  };
-  return { kind: 'event', client: null, changed: momentIn(changed), unchanged: momentIn(unchanged), isAfterShift: false };
+    return atUs === undefined ? null : { atUs, ...(describesEvents ? describeEvent(event) : { text: '', details: {} }) };
+  });
+  const readsTheSame = mine?.atUs === theirs?.atUs && mine?.text === theirs?.text;
+  const field = readsTheSame ? findDifferingField(mine?.details, theirs?.details) : null;
+  const sides = mine !== null && theirs !== null && field !== null ? withField(field, mine, theirs) : null;
+  return { kind: 'event', client: null, ...(sides ?? { changed: toMoment(mine), unchanged: toMoment(theirs) }), isAfterShift: false };
 }
 
 /** Returns the first thing that any client sees differently, or null. */
@@ -86,8 +93,8 @@ function firstDifferingSighting(client: string, changed: RunObservation, unchang
   return isSettled(difference.changed, changed) && isSettled(difference.unchanged, unchanged) ? difference : null;
 }
 
-function toMoment(sighting: Sighting | undefined): RunMoment | null {
-  return sighting === undefined ? null : { atUs: sighting.atUs, text: sighting.text };
+function toMoment(happening: RunMoment | null = null): RunMoment | null {
+  return happening === null ? null : { atUs: happening.atUs, text: happening.text };
 }
 
 function firstDifferingDetail(changed: RunObservation, unchanged: RunObservation): RunDifference | null {
@@ -95,19 +102,20 @@ function firstDifferingDetail(changed: RunObservation, unchanged: RunObservation
     const theirs = unchanged.sightings[i];
     if (theirs === undefined) return null;
     const field = findDifferingField(mine.note, theirs.note);
-    if (field === null) continue;
-
-    const withValue = ({ atUs, text }: Sighting, value: string | null): RunMoment => ({
-      atUs,
-      text: value === null ? `${text}, without ${field.path}` : `${text}, with ${field.path} ${value}`,
-    });
-    return {
-      kind: 'detail',
-      client: mine.client,
-      changed: withValue(mine, field.here),
-      unchanged: withValue(theirs, field.there),
-      isAfterShift: false,
-    };
+    if (field !== null) return { kind: 'detail', client: mine.client, ...withField(field, mine, theirs), isAfterShift: false };
   }
   return null;
+}
+
+/** Tells two equal sentences apart by a field that they leave out. */
+function withField(
+  { path, here, there }: DifferingField,
+  mine: RunMoment,
+  theirs: RunMoment,
+): Pick<RunDifference, 'changed' | 'unchanged'> {
+  const withValue = ({ atUs, text }: RunMoment, value: string | null): RunMoment => ({
+    atUs,
+    text: value === null ? `${text}, without ${path}` : `${text}, with ${path} ${value}`,
+  });
+  return { changed: withValue(mine, here), unchanged: withValue(theirs, there) };
 }

@@ -26,6 +26,12 @@ export interface Sighting {
   readonly note: object;
 }
 
+export interface EventDescription {
+  readonly text: string;
+  /** Its input and effect, with the fields that the sentence leaves out. */
+  readonly details: object;
+}
+
 /** Another checkout returns these too (cli/explain/against/probe.ts), so fields may be added but never changed. */
 export interface RunObservation {
   /** The trace's hash after each event. */
@@ -39,7 +45,7 @@ export interface RunObservation {
   /** Whether the run ended with an internal error. Its violations are then unknown. */
   readonly isCrashed: boolean;
   /** Says what happens in one of the run's events, which takes another run. */
-  readonly describeEvent: (event: number) => string;
+  readonly describeEvent: (event: number) => EventDescription;
 }
 
 /** Throws InputError for a mistake in the scenario or in the user's rules. */
@@ -88,7 +94,7 @@ function withoutCallNumbers(text: string, { clients }: Ensemble): string {
   return text.replaceAll(/-\d+/g, (number: string, at: number) => (clients.some(({ name }) => text.endsWith(name, at)) ? '' : number));
 }
 
-function describeEventAt(scenario: Scenario, options: RunOptions, event: number): string {
+function describeEventAt(scenario: Scenario, options: RunOptions, event: number): EventDescription {
   const run = openRun(scenario, { ...options, traced: true });
   const simulation = openSimulation(run);
   advanceSimulation(simulation, { events: event - 1 });
@@ -96,5 +102,6 @@ function describeEventAt(scenario: Scenario, options: RunOptions, event: number)
   advanceSimulation(simulation, { events: 1 });
 
   const happened = traceEventOf(run.ensemble.world.record);
-  return eventSentence(happened, eventDetails(happened, before, makeNameLookup(run.ensemble), []));
+  const text = eventSentence(happened, eventDetails(happened, before, makeNameLookup(run.ensemble), []));
+  return { text, details: { input: happened.input, effect: happened.effect } };
 }

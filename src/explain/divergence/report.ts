@@ -7,7 +7,7 @@ import { diffEnsembleState, type StatePartChange } from '../../view/inspector/st
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { eventDetails, type EventDetails } from '../../view/inspector/event-details.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { DIFFERENCE_TEXT as WORDS } from '../../text/explain.ts';
+import { BUG_AND_FIX, DIFFERENCE_TEXT as WORDS, type SideNames } from '../../text/explain.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import type { RunAtDifference, FirstDifference } from './first-difference.ts';
 import { invariantLabel } from '../../properties/names.ts';
@@ -136,28 +136,37 @@ function changeTexts({ part, how, changes }: StatePartChange, owner: string): st
 export type DifferenceLevel = 'outcome' | 'rule' | 'detail';
 
 /** Formats the report without wrapping lines. `decisive` reports the decisive event, or is null if there is none. */
-export function differenceText(first: DifferenceReport, decisive: DifferenceReport | null, level: DifferenceLevel): string {
+export function differenceText(
+  first: DifferenceReport,
+  decisive: DifferenceReport | null,
+  level: DifferenceLevel,
+  sides = BUG_AND_FIX,
+): string {
   const lines = [
-    ...(level === 'detail' ? detailLines(first, decisive) : []),
-    ...(level === 'rule' ? summaryLines(decisive ?? first) : []),
+    ...(level === 'detail' ? detailLines(first, decisive, sides) : []),
+    ...(level === 'rule' ? summaryLines(decisive ?? first, sides) : []),
     `${WORDS.outcome}:`,
     ...[first.mutated, first.fixed].map(
-      (side, i) =>
-        `  ${(i === 0 ? WORDS.mutated : WORDS.fixed).padEnd(4)} ${WORDS.violated(side.violated.map(invariantLabel))} (${WORDS.setting(side)})`,
+      (side, i) => `  ${paddedNames(sides)[i]}  ${WORDS.violated(side.violated.map(invariantLabel))} (${WORDS.setting(side)})`,
     ),
   ];
   return `${lines.map((line) => escapeControlChars(line)).join('\n')}\n`;
 }
 
+function paddedNames({ mutated, fixed }: SideNames): [string, string] {
+  return [mutated.padEnd(fixed.length), fixed.padEnd(mutated.length)];
+}
+
 /** Summarizes the most recently evaluated rules that differ between the buggy and fixed runs. */
-function summaryLines({ decisions, mutated }: DifferenceReport): string[] {
+function summaryLines({ decisions, mutated }: DifferenceReport, sides: SideNames): string[] {
   const changes = mutated.mutations.flatMap(changeLines);
   if (changes.length > 0 && mutated.mutations.length === 1) return changes;
   const latest = Math.max(...decisions.map(({ askedAt }) => askedAt ?? 0));
+  const [mine, theirs] = paddedNames(sides);
   // That the bug has a function of its own tells a reader nothing.
   return decisions
     .filter((each) => (each.askedAt ?? 0) === latest && each.mutated !== WORDS.rule(''))
-    .flatMap((each) => [WORDS.differingRule(each.point), `  ${WORDS.mutated}  ${each.mutated}`, `  ${WORDS.fixed}  ${each.fixed}`]);
+    .flatMap((each) => [WORDS.differingRule(each.point), `  ${mine}  ${each.mutated}`, `  ${theirs}  ${each.fixed}`]);
 }
 
 const CHANGE_LINES_MAX = 12;
@@ -175,36 +184,36 @@ function changeLines(name: string): string[] {
   ];
 }
 
-function detailLines(first: DifferenceReport, decisive: DifferenceReport | null): string[] {
+function detailLines(first: DifferenceReport, decisive: DifferenceReport | null, sides: SideNames): string[] {
   const time = shortTimeText(first.atUs);
   return [
-    WORDS.shared(first.event),
+    WORDS.shared(first.event, sides),
     first.what === 'event' ? WORDS.event(first.event, time) : WORDS.state(first.event, time),
     ...(decisive === null
       ? []
       : [decisive.event === first.event ? WORDS.decisiveToo : WORDS.decisive(decisive.event, shortTimeText(decisive.atUs))]),
-    ...decisionLines(decisive ?? first),
+    ...decisionLines(decisive ?? first, sides),
     '',
   ];
 }
 
 /** Returns the lines about the differing event: first the cause, which is the rules, then their effects and the servers afterward. */
-function decisionLines({ decisions, mutated, fixed }: DifferenceReport): string[] {
+function decisionLines({ decisions, mutated, fixed }: DifferenceReport, sides: SideNames): string[] {
   return [
     '',
     `${WORDS.decision}:`,
     ...decisions.flatMap((each) => [
       `  ${each.point}, ${each.askedAt === null ? WORDS.neverUsed : WORDS.lastUsed(each.askedAt)}`,
-      `    ${WORDS.mutated.padEnd(8)} ${each.mutated}`,
-      `    ${WORDS.fixed.padEnd(8)} ${each.fixed}`,
+      `    ${sides.mutated.padEnd(8)} ${each.mutated}`,
+      `    ${sides.fixed.padEnd(8)} ${each.fixed}`,
     ]),
     '',
     `${WORDS.effects}:`,
-    ...sideLines(WORDS.mutated, mutated),
-    ...sideLines(WORDS.fixed, fixed),
+    ...sideLines(sides.mutated, mutated),
+    ...sideLines(sides.fixed, fixed),
     '',
     `${WORDS.servers}:`,
-    ...serverLines(mutated, fixed),
+    ...serverLines(mutated, fixed, sides),
   ];
 }
 
@@ -216,10 +225,10 @@ function sideLines(label: string, { happens, notes, changes }: DifferenceSideRep
   ];
 }
 
-function serverLines(mutated: DifferenceSideReport, fixed: DifferenceSideReport): string[] {
+function serverLines(mutated: DifferenceSideReport, fixed: DifferenceSideReport, sides: SideNames): string[] {
   return mutated.servers.flatMap(({ name, is }, i) => {
     const other = fixed.servers[i]?.is ?? '';
     if (is === other) return [`  ${name.padEnd(6)} ${is} (${WORDS.sameServer})`];
-    return [`  ${name.padEnd(6)} ${WORDS.mutated.padEnd(8)} ${is}`, `  ${''.padEnd(6)} ${WORDS.fixed.padEnd(8)} ${other}`];
+    return [`  ${name.padEnd(6)} ${sides.mutated.padEnd(8)} ${is}`, `  ${''.padEnd(6)} ${sides.fixed.padEnd(8)} ${other}`];
   });
 }

@@ -51,6 +51,7 @@ test("a changed rule's run is saved by the printed command, merged, and replaced
   const { changedRun } = await jsonOf(...printed('hunt', shown.out).slice(1, -1), out, '--no-shrink');
   expect(changedRun).toMatchObject({ change: 'rules', seed: 3, includesCode: true, difference: { kind: 'client' } });
   expect(shown.out).toContain(changedRun?.difference.unchanged?.text);
+  expect(shown.out.split('The first event that differs:')[1]).toContain(changedRun?.firstEvent?.unchanged?.text);
 
   await hunt(...flags, '--seeds', '2..2', '--out', other);
   expect((await jsonOf('--merge', other, out)).changedRun).toEqual(changedRun);
@@ -62,7 +63,8 @@ test('explain says what a client sees differently in a run that violates nothing
   const stdin = 'clients: [alice]\nuntil: 3s\nscript: [{ alice: create /a, async: true }]';
   const flags = bugFlags('export const commits = () => false;');
   const { code, out } = await zablab(['explain', '-', ...flags], { stdin });
-  expect([code, out]).toEqual([0, expect.stringMatching(/^Client alice sees something else:\n {2}bug .*\n {2}fix .* is connected/)]);
+  expect([code, out]).toEqual([0, expect.stringMatching(/^Client alice sees something else:\n {2}with .*\n {2}without .* is connected/)]);
+  expect((await zablab(['explain', '-', ...flags, '--level', 'detail'], { stdin })).out).not.toMatch(/\b(bug|fix)\b/);
 });
 
 test('a finding says whether the other checkout has it too, and no longer counts consulted rules', async () => {

@@ -93,6 +93,12 @@ test('--against is inconclusive for an edit that no run reaches', async () => {
   expect(reached.out).toMatch(/^No violations found\.\nYour edit changed 2 of 2 runs \(first at seed 5\)\./);
 });
 
+test('--against says so if the other checkout has the edit too', async () => {
+  const { out } = await hunt('--runs', '1', '--against', '.');
+  expect(out).toContain('The checkout in . has the same code');
+  expect(out).not.toContain('SCENARIO');
+});
+
 test("--against refuses a folder that can't repeat the runs", async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";

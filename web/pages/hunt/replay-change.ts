@@ -28,7 +28,7 @@ export async function startReplays(): Promise<void> {
     huntStore.set({ alteredScenarios });
     if (change !== null) huntStore.set({ changedRun: (await mine.run('changedRun', { ...code, change })) ?? 'no difference' });
   } catch (error) {
-    huntStore.set({ problem: jobFailureMessage(error), changedRun: null, alteredScenarios: [] });
+    if (replayer === mine) huntStore.set({ problem: jobFailureMessage(error), changedRun: null, alteredScenarios: [] });
   }
   mine.end();
 }
