@@ -126,7 +126,7 @@ export const GLOSSARY: readonly GlossaryTerm[] = [
   { word: 'Zab', is: 'ZooKeeper Atomic Broadcast, the protocol that makes every server apply the same writes in the same order.' },
   {
     word: 'znode',
-    is: 'A node in ZooKeeper’s data tree. It has a path such as /note, holds a small value, and can have children.',
+    is: 'A node in ZooKeeper’s data tree. It has a path such as /note, holds a value with a maximum size of about 1 MB, and can have children.',
     forms: 'z?nodes?',
   },
   {

@@ -58,6 +58,8 @@ test.for([
   ['does ZooKeeper choose consistency or availability', 'recap#cap'],
   ['a link that loses or delays packets', 'reference/workbench#legend'],
   ['the table by the window', 'Locks and fencing'],
+  ['how big can a znode be', 'znode'],
+  ['where is my lesson progress saved', 'reference/workbench#keep-your-work'],
   ['why did my watch fire only once', 'Watching for changes'],
 ] as const)('"%s" has %s among its first three results', ([query, wanted]) => {
   const firstThree = searchSite(query).slice(0, 3);
