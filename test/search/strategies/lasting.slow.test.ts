@@ -1,3 +1,5 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { isFaultVerb } from '../../../src/actions/catalog.ts';
 import { actionToScriptLine } from '../../../src/actions/line.ts';
@@ -80,6 +82,17 @@ test("the default hunt finds a session's oversized close in a lasting run, and s
   expect(json.strategy).toBe('thorough');
   expect(found).toMatchObject({ strategy: 'lasting', mutations: ['ZOOKEEPER-4306'], shrunk: true });
   expect(found.deviations).toBeLessThan(10);
+  expect(
+    (
+      await zablab([
+        'explain',
+        join(
+          out,
+          readdirSync(out).find((name) => name.endsWith('.yaml'))!,
+        ),
+      ])
+    ).out,
+  ).toMatch(/is the end of c\d's session/);
 
   expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found.seed} --strategy thorough`)).code).toBe(1);
   expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found.seed} --strategy varied`)).code).toBe(0);
