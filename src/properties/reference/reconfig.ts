@@ -48,7 +48,7 @@ export function checkReconfigTransaction(
 }
 
 /** Server IDs in ascending order, or null if the model doesn't cover the request. */
-function votersAfter(
+export function votersAfter(
   { voters, groups }: GhostState['config']['verifier'],
   { joiningServers, leavingServers, newMembers }: Reconfig,
 ): number[] | null {
