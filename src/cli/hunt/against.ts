@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import { z } from 'zod';
 import { assert } from '../../base/assert.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import type { InputError } from '../../scenario/input-error.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import { compareTrace, sumEditEffects } from '../../search/effect/effect.ts';
 import type { ChunkReport } from '../../search/hunt/chunk.ts';
 import type { StrategyName } from '../../search/strategies/strategy.ts';
@@ -23,6 +23,12 @@ export interface OtherCheckout {
 
 /** The strategies that came after `--against`. */
 const NEWER_STRATEGIES: readonly StrategyName[] = ['thorough', 'lasting'];
+
+/** The default of the builds that lack those. */
+export const OLDER_DEFAULT = 'varied' satisfies StrategyName;
+
+/** The other checkout could repeat the hunt with OLDER_DEFAULT. */
+export class MissingStrategyError extends InputError {}
 
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
@@ -55,8 +61,12 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
   };
 
   try {
-    if ((await crashes(settings.strategy)) && NEWER_STRATEGIES.includes(settings.strategy) && !(await crashes('varied')))
-      throw refusal(`It doesn't have the strategy ${settings.strategy}. Add --strategy varied, or use the commit that you edited.`);
+    if ((await crashes(settings.strategy)) && NEWER_STRATEGIES.includes(settings.strategy) && !(await crashes(OLDER_DEFAULT))) {
+      const { place, what } = refusal(
+        `It doesn't have the strategy ${settings.strategy}. Use --strategy ${OLDER_DEFAULT}, or the commit that you edited.`,
+      );
+      throw new MissingStrategyError(place, what);
+    }
   } catch (error) {
     await pool.close();
     throw error;

@@ -24,7 +24,7 @@ import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { HuntRequest } from './request.ts';
 import { sweepCommand } from './sweep.ts';
-import { openOtherCheckout, type OtherCheckout } from './against.ts';
+import { MissingStrategyError, OLDER_DEFAULT, openOtherCheckout, type OtherCheckout } from './against.ts';
 
 /** Through 0.7.0, a printed command named no strategy, and meant this one. */
 const FORMER_DEFAULT_STRATEGY = 'full';
@@ -48,7 +48,13 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   if (target.warning !== undefined) terminal.err(`zablab: warning: ${target.warning}\n`);
 
   const settings = inheritSettings(options, flags, earlier);
-  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal);
+  const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch((error: unknown) => {
+    const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
+    if (!(error instanceof MissingStrategyError) || isStrategyChosen) throw error;
+
+    terminal.err(`The other checkout doesn't have the default strategy, so this hunt uses --strategy ${OLDER_DEFAULT}.\n`);
+    return runWholeHunt({ ...options, settings: { ...settings, strategy: OLDER_DEFAULT } }, target.code, folder, terminal);
+  });
   const isSeedAmbiguous =
     flags.seed !== undefined &&
     flags.strategy === undefined &&

@@ -109,6 +109,11 @@ test("--against refuses a folder that can't repeat the runs", async () => {
     '(task) => parentPort.postMessage({ hashes: [task.settings.strategy === "varied" ? "1 1" : "crash"] })',
   );
   writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withOneStrategy);
-  expect(await hunt('--against', folder)).toMatchObject({ code: 2, err: expect.stringMatching(/--strategy\s+varied/) });
+  const advice = expect.stringMatching(/--strategy\s+varied/);
+  expect(await hunt('--against', folder, '--strategy', 'thorough')).toMatchObject({ code: 2, err: advice });
+  // Commands from before `thorough` name no strategy.
+  const unnamed = await hunt('--against', folder, '--runs', '1', '--no-shrink', '--json');
+  expect(unnamed).toMatchObject({ code: 0, err: advice });
+  expect(JSON.parse(unnamed.out).strategy).toBe('varied');
   expect(await hunt('--against', newFolder())).toMatchObject({ code: 2, err: expect.stringContaining('zablab.mjs') });
 });
