@@ -28,6 +28,7 @@ test.for([
   ['new-voters-0.9.0.ndjson', 'I-LOSS'],
   ['joiner-election-0.9.0.yaml', 'I-STUCK'],
   ['container-cleanup-0.9.0.yaml', 'I-REF'],
+  ['overlapping-reconfigs-0.9.0.yaml', 'I-SPEC'],
 ] as const)('%s replays as it ran, and violates %s only because of its version', ([name, property]) => {
   const text = kept(name);
   const { traceHash, violated } = play(text);
