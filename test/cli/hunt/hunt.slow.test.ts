@@ -164,7 +164,7 @@ test('hunt --coverage names the settings, requests, messages, and faults that it
   const folder = newFolder();
   const { out } = await zablab(['hunt', '--coverage', '--strategy', 'dense', '--seeds', '1..3', '--out', folder, ...ALONE]);
   expect(out).toMatch(/Settings that never varied: servers, /);
-  expect(out).toMatch(/never injected: [^]*no strategy draws[^]*dns[^]*Also never drawn: server IDs/);
+  expect(out).toMatch(/never injected: [^]*dns[^]*no strategy draws[^]*clock[^]*Also never drawn: voters/);
   expect(out).not.toMatch(/zab\.|rule |WatchEvents| \+ /);
   const { gaps, unreached } = huntJson.parse(JSON.parse((await zablab(['hunt', '--json', '--merge', folder])).out));
   expect(gaps).toMatchObject({
