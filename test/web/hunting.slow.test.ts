@@ -101,7 +101,7 @@ test("a release's hunt has nothing on from the known bug's, and a longer search 
   await isOver();
   expect(huntStore.get().order).toMatchObject({
     first: 1,
-    settings: { preset: '3.9.5', mutations: [], strategy: 'varied', properties: [] },
+    settings: { preset: '3.9.5', mutations: [], strategy: 'thorough', properties: [] },
   });
   searchLonger();
   await isOver();
