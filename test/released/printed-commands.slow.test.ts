@@ -50,14 +50,14 @@ test("Ctrl-C during a seed's second strategy isn't a pass", async () => {
 });
 
 test('the command that repeats a finding names the default strategy too', async () => {
-  expect((await hunt('--bug ack-before-fsync --runs 6')).out).toContain('--strategy varied --seed 1 ');
+  expect((await hunt('--bug ack-before-fsync --runs 6')).out).toContain('--strategy thorough --seed 1 ');
 });
 
 test("a default hunt that can't be merged with one of 0.7.0 gets both versions, and a fix that works", async () => {
-  const [varied, full] = [newFolder(), newFolder()];
-  await hunt('--bug ack-before-fsync --runs 2 --out', varied);
-  const { err } = await zablab(['hunt', '--merge', 'test/kept/hunt-0.7.0', varied]);
-  for (const part of ['version 0.7.0', `version ${VERSION}`, `${varied} with --strategy full`]) expect(err).toContain(part);
+  const [usual, full] = [newFolder(), newFolder()];
+  await hunt('--bug ack-before-fsync --runs 2 --out', usual);
+  const { err } = await zablab(['hunt', '--merge', 'test/kept/hunt-0.7.0', usual]);
+  for (const part of ['version 0.7.0', `version ${VERSION}`, `${usual} with --strategy full`]) expect(err).toContain(part);
 
   await hunt('--bug ack-before-fsync --runs 2 --strategy full --out', full);
   expect(await zablab(['hunt', '--merge', 'test/kept/hunt-0.7.0', full])).toMatchObject({ code: 1, err: '' });
