@@ -1,20 +1,30 @@
 import { readFileSync } from 'node:fs';
 import { produce } from 'immer';
 import { expect, test } from 'vitest';
-import { benchmarksPage, readmeWithFigures } from './benchmarks.ts';
+import { benchmarksPage } from './benchmarks.ts';
 import { listOutdatedMeasurements, MEASUREMENT_FILES, readMeasurements } from './measurements.ts';
+import { readmeWithFigures } from './readme.ts';
 
 const SAVED = readMeasurements();
 const README = readFileSync('README.md', 'utf8');
 
 test('the page and the README both follow the saved measurements', () => {
-  const changed = produce(SAVED, ({ speed, catalog, planted }) => {
+  const changed = produce(SAVED, ({ speed, catalog, planted, alarms }) => {
+    speed.figures.find(({ id }) => id === 'first-minute')!.value = 567;
+    alarms.hunts = [{ target: 'fixed', first: 11, last: 1010, alarms: 7 }];
     speed.figures.find(({ id }) => id === 'judged-runs')!.value = 1234;
     for (const [i, bug] of catalog.hunts.entries()) Object.assign(bug.hunts[0]!, { property: i < 3 ? 'I-LOSS' : null, ms: 60_000 });
     planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome }));
   });
-  expect(benchmarksPage(changed)).toMatch(/74,000 default runs[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run unnoticed, and 2 never/);
-  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the \d+ bugs that [\d.]+ cataloged, and 1 of 4 .* 74,000 runs/);
+  expect(benchmarksPage(changed)).toMatch(
+    /570 seeds in its minute.* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run unnoticed, and 2 never/,
+  );
+  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of those, and 1 of 4 .*\n.* 570 seeds .* 1,000 fresh seeds raised 7 alarms/);
+});
+
+test("the README's comparison with a real server follows the page that records it", () => {
+  const fidelity = readFileSync('docs/fidelity.md', 'utf8').replace(/(?<=usually a follower \| )\d+ \| \d+ \| \d+/, '20 | 1 | 4');
+  expect(readmeWithFigures(README, SAVED, fidelity)).toMatch(/scenarios, 25 \[were compared.* and 21 ended as predicted/);
 });
 
 test.for([

@@ -1,4 +1,4 @@
-// The benchmarks' page and the README's figures. Every number in them comes from the saved measurements.
+// The benchmarks' page. Every number in it comes from the saved measurements.
 
 import { formatCount, joinWithAnd } from '../../src/base/english.ts';
 import type { BenchJson } from '../../src/cli/bench/bench-json.ts';
@@ -37,8 +37,6 @@ const REAL_CLIENTS: Labels = [
   ['memory-10000', 'Memory with 10,000 sessions'],
 ];
 
-const README_MARK = '<!-- npm run generate writes this line -->';
-
 export function benchmarksPage(measured: Measurements): string {
   assertOneMeasurement(measured);
   const { version, machine } = measured.speed;
@@ -48,17 +46,6 @@ These figures are from [one measurement](contributing.md#release-checklist) of Z
 they can vary by a quarter on a shared machine.
 `;
   return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join('\n');
-}
-
-/** Rewrites the README's marked line. */
-export function readmeWithFigures(readme: string, measured: Measurements): string {
-  const { speed, catalog, planted } = measured;
-  const line =
-    `* In a CPU minute per bug, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} bugs that ${catalog.version} cataloged, ` +
-    `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. ` +
-    `One core makes about ${runsPerMinute(speed)} runs a minute. ${README_MARK}`;
-  if (!readme.includes(README_MARK)) throw new Error(`README.md has no line with ${README_MARK}`);
-  return readme.replace(new RegExp(`^.*${README_MARK}$`, 'm'), line);
 }
 
 function simulator({ speed }: Measurements): string {
@@ -107,19 +94,20 @@ function hunts(measured: Measurements): string {
   ]);
   return `## Hunts
 
-One warm core makes about ${runsPerMinute(speed)} default runs per minute (\`npx zablab bench simulator\`).
+A default hunt tries about ${firstMinuteSeeds(speed)} seeds in its minute on ${speed.machine.cores} cores. Once its code is compiled, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
 
 \`npx zablab bench all-bugs --cpu-limit 60s\` hunts each cataloged bug that violates an invariant, from seed 1. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
 by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}. It misses ${missed.length === 0 ? 'none' : joinWithAnd(missed)}.
 
 \`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the rest,
-${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlanted(measured, 'unchanged')} never changed one. The invariants were written with both sets in view, so expect a lower rate for new bugs.
+${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlanted(measured, 'unchanged')} never changed one. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
 
 \`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
 ${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
-An alarm can be a new bug or a flawed check, so [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper. Two that remain (seeds 8800730 and
-730002000) draw \`leaderConnectDelayDuringRetryMs: 0\`, with which a follower can keep giving up before its leader listens. The hunt names that setting as their cause.
+An alarm can be a new bug or a flawed check, so [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper. The one in the table
+(seed 950006011) came from a check that's now corrected. Seeds 8800730, 730002000, and 930006017 still raise one: with \`leaderConnectDelayDuringRetryMs: 0\`, a follower can keep giving up
+before its leader listens. The hunt names that setting as their cause.
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 `;
 }
@@ -149,15 +137,19 @@ function roughly(value: number): string {
   return rounded >= 1000 ? formatCount(rounded) : String(rounded);
 }
 
-function runsPerMinute(speed: BenchJson): string {
+export function firstMinuteSeeds(speed: BenchJson): string {
+  return roughly(figureOf(speed, 'first-minute').value);
+}
+
+function warmSeedsPerMinute(speed: BenchJson): string {
   return roughly(60 * figureOf(speed, 'judged-runs').value);
 }
 
 /** Each hunt starts at seed 1, so its number of runs is the seed that found the bug. */
-function findingSeeds(catalog: BenchJson): number[] {
+export function findingSeeds(catalog: BenchJson): number[] {
   return catalog.hunts.map((bug) => bug.hunts[0]!).flatMap(({ property, runs }) => (property === null ? [] : runs));
 }
 
-function countPlanted({ planted }: Measurements, outcome: string): number {
+export function countPlanted({ planted }: Measurements, outcome: string): number {
   return planted.bugs.filter((bug) => bug.outcome === outcome).length;
 }

@@ -34,10 +34,10 @@ test('the sidebar lists every page of the manual once', () => {
   expect([...listed, 'README.md'].toSorted()).toEqual([...PAGES, 'CHANGELOG.md'].toSorted());
 });
 
-test('the README and the sidebar have the same chapters in the same order', () => {
+test("the README has the sidebar's chapters of guides, in the same order", () => {
   const titles = docChapters().map(({ title }) => title);
   const readme = readFileSync('README.md', 'utf8');
-  expect(readme.match(/(?<=^\| )[\w ,]+(?= \| \[)/gm)).toEqual(titles);
+  expect(readme.match(/(?<=^\| )[\w ,]+(?= \| \[)/gm)).toEqual(titles.slice(0, 6));
   expect(readme.match(/(?<=^## ).*/gm)!.slice(0, 5)).toEqual(titles.slice(1, 6));
 });
 
