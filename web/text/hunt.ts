@@ -10,7 +10,7 @@ import { invariantLabel } from '../../src/properties/names.ts';
 import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
-  thorough: 'Thorough: varied, plus some lasting runs',
+  thorough: 'Thorough: varied and lasting runs',
   varied: 'Varied: any settings and load',
   lasting: 'Lasting: faults that outlast the timeouts',
   full: 'Full: every kind of run',
