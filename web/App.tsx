@@ -23,9 +23,9 @@ import { LOADING_TEXT, PRODUCT_NAME, NO_RUN_TEXT, STARTING_TEXT, progressText, s
 
 const Help = lazy(async () => ({ default: (await import('./pages/help/Help.tsx')).HelpContent }));
 
-function screenOf({ route: { page }, isProjecting, guide }: State): keyof typeof PAGE_COMPONENTS | 'workbench' {
+function screenOf({ route: { page }, isProjecting, lessonProgress }: State): keyof typeof PAGE_COMPONENTS | 'workbench' {
   if (page !== 'workbench') return page;
-  return isProjecting ? 'present' : guide === null ? page : 'lesson';
+  return isProjecting ? 'present' : lessonProgress === null ? page : 'lesson';
 }
 
 function titleOf({ route: { page }, run }: State): string {
@@ -94,7 +94,7 @@ function HelpDialog(): ReactElement {
 }
 
 function Announcement(): ReactElement {
-  const said = useStore((state) => state.said);
+  const said = useStore((state) => state.announcement);
   return <output className="hidden">{said}</output>;
 }
 

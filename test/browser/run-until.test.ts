@@ -75,7 +75,7 @@ describe('searching forward', () => {
   test('stops at the event that violates an invariant', () => {
     const session = sessionAt('bugs/ack-before-fsync', 0);
     const event = find(session, 'any property violated')!;
-    expect(frameAt(session, NOTHING).light).toMatchObject({ light: 'violated', first: { event } });
+    expect(frameAt(session, NOTHING).invariants).toMatchObject({ light: 'violated', first: { event } });
   });
 });
 

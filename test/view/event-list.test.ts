@@ -11,9 +11,9 @@ test('a large multi is cut short in the event lists and in its message', () => {
   performClick(session, JSON.stringify({ alice: `multi { ${parts.join('; ')} }` }), session.time);
   const { stage } = stepUntil(session, (frame) => frame.stage.messages.some(({ title }) => title.startsWith('multi')));
   moveTo(session, { time: session.time + 10_000 });
-  const rows = (mode: 'story' | 'all'): string[] =>
+  const rows = (mode: 'key' | 'all'): string[] =>
     frameAt(session, { ...NOTHING, list: { mode, first: 'cursor', count: 200 } }).list!.rows.map(({ text }) => text);
-  for (const texts of [stage.messages.map(({ title }) => title), rows('story'), rows('all')]) {
+  for (const texts of [stage.messages.map(({ title }) => title), rows('key'), rows('all')]) {
     expect(texts).toContainEqual(expect.stringMatching(/multi \{ create \/large0;.*…$/));
     expect(texts.filter(({ length }) => length > ROW_TEXT_MAX)).toEqual([]);
   }

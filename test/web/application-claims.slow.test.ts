@@ -186,9 +186,9 @@ test('a large group without roles or measurements folds, logs, and has no verdic
   const session = play(text, 4, { kill: 'w7' }, 14);
   expect(cardsOf(session).map(({ names, status }) => `${names.length} ${status}`)).toEqual(['1 down', '29 connected']);
   expect(resultText(session)).toMatch(/^You killed w7\. 1 session expired\. \[w7’s/);
-  expect(JSON.stringify(frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } }).list)).toContain('prints: hello');
+  expect(JSON.stringify(frameAt(session, { ...NOTHING, list: { mode: 'key', first: 0, count: 300 } }).list)).toContain('prints: hello');
   moveTo(session, { violation: true });
-  expect(frameAt(session, NOTHING).light.first).toBeNull();
+  expect(frameAt(session, NOTHING).invariants.first).toBeNull();
 });
 
 test('the card says how long nobody began a request, and Key events has roles but no counters', () => {
@@ -198,7 +198,7 @@ test('the card says how long nobody began a request, and Key events has roles bu
   }`);
   const session = play(text, 4, { pause: 'w' }, 6.5, { resume: 'w' }, 16);
   expect(resultText(session)).toMatch(/^You paused w\. No request of jobs began for 2\.\d s/);
-  const { list } = frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 300 } });
+  const { list } = frameAt(session, { ...NOTHING, list: { mode: 'key', first: 0, count: 300 } });
   expect(JSON.stringify(list).match(/reports \w+/g)).toEqual(['reports role']);
   expect(() => performClick(session, '{"pause":"/lease"}', session.time)).toThrow("can't run pause: /lease right now");
 });
@@ -277,13 +277,13 @@ test.for([
   const { lines } = runInfo(play(text)).tries.find((each) => each.text.includes(label))!;
   const press = (scenario: string) => play(scenario, 5, ...lines.map(({ verb, value }) => ({ [verb]: value })), 32);
   const safe = press(text);
-  expect([everBroken(safe), frameAt(safe, NOTHING).light.first]).toEqual([[], null]);
+  expect([everBroken(safe), frameAt(safe, NOTHING).invariants.first]).toEqual([[], null]);
   expect(frameAt(safe, NOTHING).live.application!.health.items.filter(({ state }) => !['holding', 'succeeding'].includes(state))).toEqual(
     [],
   );
   const unsafe = press(withOption(text, listSwitches(text)[0]!.name, 'false'));
   const frame = frameAt(unsafe, NOTHING);
-  expect(frame.light.first !== null).toBe(sentence === null);
+  expect(frame.invariants.first !== null).toBe(sentence === null);
   if (sentence !== null) for (const said of [resultText(unsafe), statusCaptions(frame)[0].text]) expect(said).toMatch(sentence);
 });
 

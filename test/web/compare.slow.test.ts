@@ -80,7 +80,7 @@ test('runs with and without a mutation are identical until the bug takes effect'
   expect(first!.event).toBeGreaterThan(1);
   chooseBranch(session, 1);
   moveTo(session, { time: 60_000_000 });
-  expect(frameAt(session, NOTHING).light.light).toBe('held');
+  expect(frameAt(session, NOTHING).invariants.light).toBe('held');
 });
 
 test.for([

@@ -75,10 +75,10 @@ script:
 });
 
 test('the key events are sentences in order, in a window around the cursor, with faults marked', () => {
-  const { list } = frameAt(session, { ...ALL, list: { mode: 'story', first: 'cursor', count: 5 } });
+  const { list } = frameAt(session, { ...ALL, list: { mode: 'key', first: 'cursor', count: 5 } });
   expect(list!.rows).toHaveLength(5);
   expect(list!.rows[list!.cursor - list!.first]!.event).toBe(eventLog.keyEvents.at(-1)!.event);
-  const { rows } = frameAt(session, { ...ALL, list: { mode: 'story', first: 0, count: 200 } }).list!;
+  const { rows } = frameAt(session, { ...ALL, list: { mode: 'key', first: 0, count: 200 } }).list!;
   expect(rows.filter(({ text }) => text === '')).toEqual([]);
   expect(rows.map(({ event }) => event)).toEqual(rows.map(({ event }) => event).toSorted((a, b) => a - b));
   expect(rows.filter(({ isFault }) => isFault).map(({ subject }) => subject)).toEqual(['s3']);

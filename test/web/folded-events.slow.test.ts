@@ -10,7 +10,7 @@ import { ALL, NOTHING, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
 
 function rowsOf(session: Session): readonly EventRow[] {
-  return frameAt(session, { ...NOTHING, list: { mode: 'story', first: 0, count: 10_000 } }).list!.rows;
+  return frameAt(session, { ...NOTHING, list: { mode: 'key', first: 0, count: 10_000 } }).list!.rows;
 }
 
 const sentences = (session: Session): string[] => rowsOf(session).map(({ subject, text }) => `${subject} ${text}`.trim());

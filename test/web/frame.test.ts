@@ -35,7 +35,7 @@ test('the same event gives the same view model whether the run came there, went 
     expect(frame.cursor.hash).toBe(straight.cursor.hash);
     expect(frame.stage).toEqual(straight.stage);
     expect(frame.logs).toEqual(straight.logs);
-    expect(frame.light).toEqual(straight.light);
+    expect(frame.invariants).toEqual(straight.invariants);
   }
 });
 
@@ -59,9 +59,9 @@ test('a message in flight is shown with its family, type, and travel time', () =
 });
 
 test('the invariant indicator is dark until something can be checked, then shows that the invariants held', () => {
-  expect(frameAt(sessionAt('basics/first-steps', 3), ALL).light).toMatchObject({ light: 'dark', first: null });
+  expect(frameAt(sessionAt('basics/first-steps', 3), ALL).invariants).toMatchObject({ light: 'dark', first: null });
   const late = frameAt(sessionAt('basics/first-steps', 600), ALL);
-  expect(late.light).toMatchObject({ light: 'held', violated: 0, first: null });
+  expect(late.invariants).toMatchObject({ light: 'held', violated: 0, first: null });
 });
 
 test('each invariant says what it guarantees and what would exercise it', async () => {

@@ -75,7 +75,7 @@ test('a violation caused by a manually dropped message names the drop, and so do
     text: expect.stringMatching(/^the in-flight PROPOSAL 1\.6 from s3 to s1 is dropped \(an injected fault/),
   };
   expect(eventOf(session).why).toEqual([]);
-  stepUntil(session, ({ light }) => light.light === 'violated');
+  stepUntil(session, ({ invariants }) => invariants.light === 'violated');
   expect(eventOf(session).headline).toMatch(/unexpected commit/);
   expect(eventOf(session).why.at(-1)).toMatchObject(byHand);
   expect(await QUERIES.properties(session)).toMatchObject({ anomalies: [byHand] });

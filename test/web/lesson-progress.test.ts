@@ -107,7 +107,7 @@ test('links still count the steps that were cut from a lesson', () => {
 test("the reader can't act while a challenge's solution is playing", () => {
   const run = { beats: [{ isGoal: true, allow: null }] } as unknown as State['run'];
   const objections = ['running-1.-1.-1.0.0', 'running-0.0.-1.0.0'].map((progress) =>
-    findLessonObjection({ ...INITIAL_STATE, run, guide: parseLessonProgress(progress, null) }, 'kill', 's1'),
+    findLessonObjection({ ...INITIAL_STATE, run, lessonProgress: parseLessonProgress(progress, null) }, 'kill', 's1'),
   );
   expect(objections).toEqual([expect.stringContaining('solution'), null]);
 });

@@ -157,7 +157,7 @@ describe('in random runs', () => {
       const elections = [...noted('elected'), ...noted('established')].map(({ event }) => event);
       for (const event of [...elections, ...samples.filter((_, i) => i % 30 === 29).map((each) => each.event)]) {
         moveTo(session, { event });
-        const { stage, logs, list, live } = frameAt(session, { ...ALL, list: { mode: 'story', first: 0, count: 10_000 } });
+        const { stage, logs, list, live } = frameAt(session, { ...ALL, list: { mode: 'key', first: 0, count: 10_000 } });
         const epochs = stage.servers.flatMap((server) => (server.role === 'leading' ? (shownEpoch(server) ?? []) : []));
         for (const server of stage.servers.filter(({ role }) => role === 'leading')) {
           const owner = noted('established').find(({ note }) => note.epoch === shownEpoch(server))?.name ?? server.name;

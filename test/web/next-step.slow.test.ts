@@ -92,8 +92,8 @@ test('Previous visits the same steps as Next', () => {
 
 test('Next stops at a violation', () => {
   const session = open('bugs/zookeeper-4643');
-  for (let i = 0; i < 200 && stateOf(session).light.first === null; i++) moveTo(session, { nextStep: 1 });
-  expect(stateOf(session).light.first?.event).toBe(cursorEvent(session));
+  for (let i = 0; i < 200 && stateOf(session).invariants.first === null; i++) moveTo(session, { nextStep: 1 });
+  expect(stateOf(session).invariants.first?.event).toBe(cursorEvent(session));
 });
 
 test.for([

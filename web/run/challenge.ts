@@ -12,18 +12,18 @@ import { endReplay } from './replay.ts';
 /** Fetches the checklist of a challenge that hasn't played yet. */
 export async function fetchVerdict(begun: readonly RunPosition[]): Promise<void> {
   const verdict = await sendQuery('verdict', { begun: begun.map(({ event }) => event) });
-  const { guide } = getState();
-  if (verdict !== undefined && guide?.begun === begun && guide.verdict === null) changeProgress({ verdict });
+  const { lessonProgress } = getState();
+  if (verdict !== undefined && lessonProgress?.begun === begun && lessonProgress.verdict === null) changeProgress({ verdict });
 }
 
 /** Follows an action: a command gets its reply, and the clock then runs only if that's all it takes to reach the goal. */
 export async function finishTurn(): Promise<void> {
   await stopClock();
-  const { guide, cursor } = getState();
-  if (guide?.phase !== 'running') return;
+  const { lessonProgress, cursor } = getState();
+  if (lessonProgress?.phase !== 'running') return;
   await sendRequest({
     type: 'frame',
-    to: { ...beatDestination(guide, cursor.time), isTurn: true },
+    to: { ...beatDestination(lessonProgress, cursor.time), isTurn: true },
     frameRequest: buildFrameRequest(getState()),
   });
   playBeat();
@@ -45,7 +45,7 @@ export async function passTime(span: number): Promise<void> {
 
 async function stopClock(): Promise<void> {
   pause();
-  if (getState().guide?.phase === 'over') return;
+  if (getState().lessonProgress?.phase === 'over') return;
   changeProgress({ phase: 'running', answer: SOLVED_BY_READER, isHeld: true, todo: 0, since: getState().cursor.time });
   await fetchBoundNames();
 }

@@ -27,6 +27,6 @@ export async function compareWithReplay({ name, event, clicks }: NonNullable<Rep
   }
   const other = getState().branches.branches[index]?.id;
   if (other === undefined || openedRunCount() !== opened) return;
-  update((draft) => void Object.assign(draft, { other, replayed: other }));
+  update((draft) => void Object.assign(draft, { comparedBranch: other, replayBranch: other }));
   showPage('compare');
 }

@@ -24,7 +24,7 @@ export async function currentUrl(): Promise<string> {
 export async function copyLink(): Promise<void> {
   const isCopied = await copyText(await currentUrl());
   update((draft) => {
-    if (isCopied) draft.said = COPIED_LABEL;
+    if (isCopied) draft.announcement = COPIED_LABEL;
     else draft.popup = 'share';
   });
 }

@@ -6,18 +6,18 @@ import { VERSION } from '../../src/base/version.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
 
 /** Returns the link to the shown moment. While a run plays outside a lesson, the link names no event, unless `isOnTheWay` is false. */
-export function currentLink(isOnTheWay = getState().isPlaying && getState().guide === null): RunLink {
-  const { scenario, run, cursor, clicks, bug, guide } = getState();
+export function currentLink(isOnTheWay = getState().isPlaying && getState().lessonProgress === null): RunLink {
+  const { scenario, run, cursor, clicks, internalError, lessonProgress } = getState();
   const { id, text, overrides } = scenario;
   return {
     scenario: id === null ? { text } : { name: id },
     // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run the file with them.
     choices: choicesOf(run?.beats.some(({ bugs }) => bugs === true) === true ? { mutations: [], ...overrides } : overrides, run?.seed),
     clicks,
-    event: isOnTheWay ? null : (bug?.event ?? cursor.event),
-    hash: isOnTheWay || bug !== null ? null : cursor.hash,
+    event: isOnTheWay ? null : (internalError?.event ?? cursor.event),
+    hash: isOnTheWay || internalError !== null ? null : cursor.hash,
     marks: [],
-    lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(guide, scenario.id),
+    lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(lessonProgress, scenario.id),
     engine: VERSION,
   };
 }

@@ -27,8 +27,8 @@ export async function rerunWithReconfig(): Promise<void> {
 
 /** Reruns a scenario whose settings would reject a reconfig. A lesson or a recording stays as it is. */
 export async function ensureReconfigEnabled(): Promise<void> {
-  const { scenario, run, guide } = getState();
-  if (run?.recorded !== null || guide !== null || (enableReconfig(scenario.text) ?? scenario.text) === scenario.text) return;
+  const { scenario, run, lessonProgress } = getState();
+  if (run?.recorded !== null || lessonProgress !== null || (enableReconfig(scenario.text) ?? scenario.text) === scenario.text) return;
   await rerunWithReconfig();
   notify({ id: 'reconfig-enabled', of: 'run', kind: 'confirmation', ...RECONFIG_ENABLED_NOTICE, offers: [] });
 }

@@ -146,8 +146,8 @@ async function open(content: GoodContent): Promise<void> {
 /** Keeps the place in the script, and a seed, a release, or bugs that were chosen here. */
 async function rerun(name: string, before: RunLink, content: Extract<GoodContent, { readonly kind: 'run' }>): Promise<void> {
   const { link } = content;
-  const { scenario, run, guide, isPlaying, cursor } = getState();
-  const place = guide === null ? await sendQuery('scriptPlace', null) : null;
+  const { scenario, run, lessonProgress, isPlaying, cursor } = getState();
+  const place = lessonProgress === null ? await sendQuery('scriptPlace', null) : null;
   const hasOwnSeed = shownSeed !== null && run?.seed !== shownSeed;
   const hasOwnOverrides = JSON.stringify(scenario.overrides) !== JSON.stringify(overridesOf(before.choices));
   const hasOwnClicks = hasAddedActions(linkedScenarioText(before));
@@ -160,7 +160,7 @@ async function rerun(name: string, before: RunLink, content: Extract<GoodContent
     overrides: hasOwnOverrides ? scenario.overrides : overridesOf(link.choices),
     event: null,
     clicks: [],
-    lesson: formatLessonProgress(guide, null),
+    lesson: formatLessonProgress(lessonProgress, null),
     plays: false,
   });
   if (outcome !== 'open') return;

@@ -38,8 +38,8 @@ export function selectedZxid(selection: State['selection']): Zxid | null {
 }
 
 /** What the current step is about. Playback marks only the steps that it pauses for, and the user's own selection comes first. */
-export function stepFocus({ isPlaying, pace, live, selection, guide }: State): StepFocus | undefined {
-  if ((selection.kind !== 'event' && selection.kind !== 'invariants') || guide !== null) return undefined;
+export function stepFocus({ isPlaying, pace, live, selection, lessonProgress }: State): StepFocus | undefined {
+  if ((selection.kind !== 'event' && selection.kind !== 'invariants') || lessonProgress !== null) return undefined;
   return (isPlaying ? pace.step : live.progress.current)?.focus;
 }
 

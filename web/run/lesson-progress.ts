@@ -18,9 +18,9 @@ export interface StepAddress {
   readonly isOver: boolean;
 }
 
-export function formatLessonProgress(guide: LessonProgress | null, id: string | null): string {
-  if (guide === null) return LEFT;
-  const { phase, todo, answer, right, since, begun } = guide;
+export function formatLessonProgress(progress: LessonProgress | null, id: string | null): string {
+  if (progress === null) return LEFT;
+  const { phase, todo, answer, right, since, begun } = progress;
   const events = Array.from({ length: toStoredStep(id, begun.length) }, (_, i) => begun[fromStoredStep(id, i + 1) - 1]?.event);
   return [`${phase}-${todo}`, answer, right, Math.floor(since), ...events].join('.');
 }

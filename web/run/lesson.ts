@@ -23,7 +23,7 @@ export const SOLVED_BY_READER = 0;
 
 export function changeProgress(by: Partial<LessonProgress>): void {
   update((draft) => {
-    if (draft.guide !== null) Object.assign(draft.guide, by);
+    if (draft.lessonProgress !== null) Object.assign(draft.lessonProgress, by);
   });
   writeAddress();
 }
@@ -34,7 +34,7 @@ export async function openInWorkbench(): Promise<void> {
   pause();
   await writeAddressNow(false);
   pushHistoryEntry();
-  update((draft) => void (draft.guide = null));
+  update((draft) => void (draft.lessonProgress = null));
   showPage('workbench');
 }
 
@@ -43,11 +43,11 @@ let preparation: Promise<void> = Promise.resolve();
 
 /** Records the selected answer (-1 for none), and plays the beat's lines and the run until the beat ends. */
 export async function beginBeat(answer: number): Promise<void> {
-  const { guide, run } = getState();
+  const { lessonProgress, run } = getState();
   // A double click arrives before the button is gone.
-  if (guide?.phase !== 'told') return;
+  if (lessonProgress?.phase !== 'told') return;
   changeProgress({ phase: 'running', answer, isHeld: false });
-  preparation = beginLines(run?.beats[guide.beat]?.lines.length ?? 0);
+  preparation = beginLines(run?.beats[lessonProgress.beat]?.lines.length ?? 0);
   await preparation;
   playBeat();
 }
@@ -72,7 +72,7 @@ export async function runBeat(answer: number): Promise<void> {
 }
 
 /** Fetches the nodes behind the names that the beats so far define. */
-export async function fetchBoundNames(begun = getState().guide?.begun ?? []): Promise<void> {
+export async function fetchBoundNames(begun = getState().lessonProgress?.begun ?? []): Promise<void> {
   if (
     getState()
       .run?.beats.slice(0, begun.length)
@@ -80,18 +80,18 @@ export async function fetchBoundNames(begun = getState().guide?.begun ?? []): Pr
   )
     return;
   const bound = await sendQuery('bindings', { begun: begun.map(({ event }) => event) });
-  if (bound !== undefined && getState().guide?.begun === begun) changeProgress({ bound });
+  if (bound !== undefined && getState().lessonProgress?.begun === begun) changeProgress({ bound });
 }
 
 /** The names that the lesson has defined so far, for use in its text and script lines. */
-export function boundNames({ guide, run }: Pick<State, 'guide' | 'run'>): BoundNames {
+export function boundNames({ lessonProgress, run }: Pick<State, 'lessonProgress' | 'run'>): BoundNames {
   const nameOf = (node: number): string => run?.nodes.find((each) => each.node === node)?.name ?? '';
-  return Object.fromEntries((guide?.bound ?? []).map(([name, nodes]) => [name, nodes.map(nameOf)]));
+  return Object.fromEntries((lessonProgress?.bound ?? []).map(([name, nodes]) => [name, nodes.map(nameOf)]));
 }
 
 /** Continues a beat that a link has opened. A challenge waits for the reader. */
 export function resumeBeat(): void {
-  if (currentStep(getState())?.isGoal === true && getState().guide?.answer === SOLVED_BY_READER) changeProgress({ isHeld: true });
+  if (currentStep(getState())?.isGoal === true && getState().lessonProgress?.answer === SOLVED_BY_READER) changeProgress({ isHeld: true });
   playBeat();
 }
 
@@ -107,7 +107,7 @@ let isAdvancing = false;
 /** Jumps from one narrated event of the beat to the next, for users who prefer reduced motion. */
 async function stepWithoutAnimation(): Promise<void> {
   clearTimeout(nextStill);
-  if (getState().guide?.isHeld === true || !(await runInBeat(true))) return;
+  if (getState().lessonProgress?.isHeld === true || !(await runInBeat(true))) return;
   clearTimeout(nextStill);
   nextStill = window.setTimeout(() => void stepWithoutAnimation(), REDUCED_MOTION_STEP_MS);
 }
@@ -143,19 +143,19 @@ export async function runInBeat(isStepwise: boolean, time = Number.MAX_SAFE_INTE
 }
 
 function runningBeat(): LessonProgress | null {
-  const { guide, bug } = getState();
-  return guide?.phase === 'running' && bug === null && !isChallengeLost(getState()) ? guide : null;
+  const { lessonProgress, internalError } = getState();
+  return lessonProgress?.phase === 'running' && internalError === null && !isChallengeLost(getState()) ? lessonProgress : null;
 }
 
 /** Identifies the step that is being left. Its Next button stays until the rewind ends, and a second rewind would undo the next step's setup. */
 let leaving: LessonProgress['begun'] | null = null;
 
 export async function nextBeat(): Promise<void> {
-  const { guide } = getState();
-  if (guide === null || guide.phase === 'setup' || guide.begun === leaving) return;
-  leaving = guide.begun;
-  await leaveBeat(guide).finally(() => {
-    if (leaving === guide.begun) leaving = null;
+  const { lessonProgress } = getState();
+  if (lessonProgress === null || lessonProgress.phase === 'setup' || lessonProgress.begun === leaving) return;
+  leaving = lessonProgress.begun;
+  await leaveBeat(lessonProgress).finally(() => {
+    if (leaving === lessonProgress.begun) leaving = null;
   });
 }
 
@@ -173,7 +173,7 @@ async function leaveBeat(guide: LessonProgress): Promise<void> {
   if (earlier !== undefined) await rewind(earlier.event, typeof beat.bugs === 'boolean');
   if (beat.bugs !== null) await (typeof beat.bugs === 'boolean' ? setBugsEnabled(beat.bugs) : setBugs(beat.bugs));
   // The reader may have left the lesson or moved to another step in the meantime.
-  if (getState().guide?.begun !== guide.begun) return;
+  if (getState().lessonProgress?.begun !== guide.begun) return;
   changeProgress({ beat: guide.beat + 1, phase: 'setup', ...UNPLAYED, begun: [...guide.begun, currentPosition()] });
   await setUpBeat();
 }
@@ -200,13 +200,13 @@ export function setUpBeat(): Promise<void> {
 }
 
 async function playSetup(): Promise<void> {
-  const { guide } = getState();
+  const { lessonProgress } = getState();
   const beat = currentStep(getState());
-  if (guide?.phase !== 'setup' || beat === undefined) return;
-  const earlier = guide.begun.slice(0, -1);
+  if (lessonProgress?.phase !== 'setup' || beat === undefined) return;
+  const earlier = lessonProgress.begun.slice(0, -1);
   if (beat.hasSetup)
     await sendRequest({ type: 'set-up-beat', begun: earlier.map(({ event }) => event), frameRequest: buildFrameRequest(getState()) });
-  if (getState().guide?.begun !== guide.begun) return;
+  if (getState().lessonProgress?.begun !== lessonProgress.begun) return;
   changeProgress({ phase: 'told', since: getState().cursor.time, begun: [...earlier, currentPosition()] });
   if (isAutomaticBeat(beat)) await runBeat(-1);
 }
@@ -224,9 +224,9 @@ export async function skipToBeat(step: StepAddress): Promise<void> {
 async function playUpTo({ beat: place, isOver }: StepAddress, opened: number): Promise<void> {
   await setUpBeat();
   const last = Math.min(place, (getState().run?.beats.length ?? 0) - 1);
-  for (let beat = getState().guide?.beat ?? last; beat < last; beat++) {
+  for (let beat = getState().lessonProgress?.beat ?? last; beat < last; beat++) {
     await playWholeBeat();
-    if (openedRunCount() !== opened || getState().guide?.beat !== beat) return;
+    if (openedRunCount() !== opened || getState().lessonProgress?.beat !== beat) return;
     await nextBeat();
   }
   if (isOver) await playWholeBeat();
@@ -239,18 +239,18 @@ async function playWholeBeat(): Promise<void> {
 
 /** Returns to the beginning of a beat, the current one or an earlier one. */
 export async function returnToBeat(place: number): Promise<void> {
-  const { guide, branches, run, scenario } = getState();
-  const begun = guide?.begun[place];
-  if (guide === null || run === null || begun === undefined) return;
+  const { lessonProgress, branches, run, scenario } = getState();
+  const begun = lessonProgress?.begun[place];
+  if (lessonProgress === null || run === null || begun === undefined) return;
   dismiss('act');
-  if (!hasBeatStart(run.beats, guide.begun, place)) {
+  if (!hasBeatStart(run.beats, lessonProgress.begun, place)) {
     // The overrides hold the bugs of the current beat, and playing the lesson again switches them at the right steps.
     const overrides = run.beats.some(({ bugs }) => bugs !== null) ? {} : scenario.overrides;
     await openRun({ ...scenario, overrides, seed: run.seed, event: null, clicks: [], lesson: String(place + 1), plays: false });
     return;
   }
-  update((draft) => void (draft.replay = null));
-  changeProgress({ beat: place, phase: 'told', ...UNPLAYED, begun: guide.begun.slice(0, place + 1) });
+  update((draft) => void (draft.lessonReplay = null));
+  changeProgress({ beat: place, phase: 'told', ...UNPLAYED, begun: lessonProgress.begun.slice(0, place + 1) });
   const index = branches.branches.findIndex(({ id }) => id === begun.branch);
   await chooseBranch(Math.max(0, index), begun.event);
   // A verdict that arrived in the meantime is about the attempt that was just left.
@@ -259,16 +259,16 @@ export async function returnToBeat(place: number): Promise<void> {
 
 /** Resets the challenge and plays the lesson's own solution. */
 export async function showSolution(): Promise<void> {
-  await returnToBeat(getState().guide?.beat ?? 0);
+  await returnToBeat(getState().lessonProgress?.beat ?? 0);
   await beginBeat(-1);
 }
 
 /** Moves to the next or previous step, like the lesson's own buttons. It never selects an answer for the reader. */
 export function stepLesson(direction: 1 | -1): void {
-  const { guide, run } = getState();
-  if (guide === null || guide.isSkipping === true) return;
-  if (direction === -1) void returnToBeat(Math.max(0, guide.beat - 1));
-  else if (guide.phase === 'running') void endBeat();
-  else if (guide.phase === 'told' && run?.beats[guide.beat]?.isStill === false) void beginBeat(-1);
+  const { lessonProgress, run } = getState();
+  if (lessonProgress === null || lessonProgress.isSkipping === true) return;
+  if (direction === -1) void returnToBeat(Math.max(0, lessonProgress.beat - 1));
+  else if (lessonProgress.phase === 'running') void endBeat();
+  else if (lessonProgress.phase === 'told' && run?.beats[lessonProgress.beat]?.isStill === false) void beginBeat(-1);
   else void nextBeat();
 }

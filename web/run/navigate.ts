@@ -12,7 +12,7 @@ import { pause, refreshFrame } from './controller.ts';
 import { play } from './play.ts';
 
 export function showPage(page: PageName, id = ''): void {
-  const { route, isPaused, isPlaying, live, guide } = getState();
+  const { route, isPaused, isPlaying, live, lessonProgress } = getState();
   if (showsRun(page)) leavePage();
   else {
     pause();
@@ -27,7 +27,7 @@ export function showPage(page: PageName, id = ''): void {
   });
   refreshFrame();
   // A run with background traffic stops while another page hides it, so resume it on return to the workbench.
-  const hasTraffic = guide === null && live.clients.some(({ traffic }) => traffic !== null);
+  const hasTraffic = lessonProgress === null && live.clients.some(({ traffic }) => traffic !== null);
   if (page === 'workbench' && !showsRun(route.page) && hasTraffic && !isPaused && !isPlaying && !prefersReducedMotion()) play();
 }
 
@@ -41,7 +41,7 @@ export function showPane(pane: PaneName): void {
     const isCovered = pane === 'znodes' && draft.isShort;
     draft.recentPanes = withPaneFirst(draft.recentPanes, pane).filter((each) => !isCovered || each !== 'messages');
     draft.isProjecting = false;
-    draft.guide = null;
+    draft.lessonProgress = null;
     if (pane === 'editor' || (draft.isNarrow && EMBEDDED === null && pane !== 'ensemble')) draft.isEditing = pane === 'editor';
   });
   showPage('workbench');
@@ -64,7 +64,7 @@ export function showInvariants(): void {
 
 /** Focuses the zkCli prompt as soon as it has loaded. A lesson or an embed may have it in the console. */
 export function showPrompt(): void {
-  const isInLesson = getState().guide !== null;
+  const isInLesson = getState().lessonProgress !== null;
   const pane = isInLesson || paneExists(getState(), 'console') ? 'console' : 'story';
   const focusPrompt = (): void => {
     const input = document.querySelector<HTMLElement>(isInLesson ? '.zk-input' : `[data-pane=${pane}] .zk-input`);

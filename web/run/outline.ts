@@ -13,8 +13,8 @@ export const hasGuide = ({ ask, answer, points }: RunInfo): boolean => points.le
 
 /** Returns null for a scenario without a guide, and during a lesson. */
 export function scriptPhase(state: State): ScriptPhase | null {
-  const { run, guide, outline, cursor, isPlaying } = state;
-  if (run === null || !hasGuide(run) || guide !== null) return null;
+  const { run, lessonProgress, outline, cursor, isPlaying } = state;
+  if (run === null || !hasGuide(run) || lessonProgress !== null) return null;
   if (isPlaying) return 'during';
   if (cursor.event >= (stoppingPoint(state)?.event ?? Infinity)) return 'after';
   return outline !== null && cursor.event <= outline.begin ? 'before' : 'during';
@@ -26,10 +26,10 @@ export function lastKnownEvent({ cursor, outline, timeline }: State): number {
 }
 
 /** Where playback stops: at the end of the story, or else at the end of a guided script that the user hasn't changed. Null if it plays on. */
-export function stoppingPoint({ outlook, outline, clicks, guide, live }: State): Position | null {
+export function stoppingPoint({ outlook, outline, clicks, lessonProgress, live }: State): Position | null {
   if (outlook.hasEnd) return outlook.end;
 
-  const isAsGuided = outline !== null && clicks.length === 0 && guide === null && live.application?.hasPrograms !== true;
+  const isAsGuided = outline !== null && clicks.length === 0 && lessonProgress === null && live.application?.hasPrograms !== true;
   return isAsGuided ? { event: outline.end, time: outline.endsAt } : null;
 }
 

@@ -37,10 +37,10 @@ let frameCostMs: number | null = 0;
 export function play(): void {
   cancelSearch();
   stopFollowing();
-  const { phase, cursor, guide, isPlaying } = getState();
+  const { phase, cursor, lessonProgress, isPlaying } = getState();
   if (phase !== 'ready') return;
   if (!isPlaying) pacer = makePacer();
-  if (!isPlaying && guide === null && !isSlowReplay(getState())) passUserAction(pacer, getState());
+  if (!isPlaying && lessonProgress === null && !isSlowReplay(getState())) passUserAction(pacer, getState());
   owedMs = 0;
   frameCostMs = 0;
   lastTick = performance.now();
@@ -65,10 +65,10 @@ export async function replayStory(): Promise<void> {
 
 /** Resumes playback after the user's action, unless they paused. It doesn't stop for a caption about a fault that they injected. */
 export function playOutAction(): void {
-  const { isPlaying, isPaused, guide } = getState();
-  if (guide === null && !isPlaying && !isPaused) play();
+  const { isPlaying, isPaused, lessonProgress } = getState();
+  if (lessonProgress === null && !isPlaying && !isPaused) play();
   leaveCourse(pacer);
-  if (guide === null) passUserAction(pacer, getState());
+  if (lessonProgress === null) passUserAction(pacer, getState());
 }
 
 /** Whether there's something to pause. */
@@ -81,8 +81,8 @@ export function togglePlay(): void {
 
 /** Steps through the speeds, starting from the usual one if the speed is Auto. */
 export function changeSpeed(by: number): void {
-  const { speed, guide } = getState();
-  const index = SPEEDS.indexOf(speed ?? (guide === null ? REAL_TIME : LESSON_SPEED)) + by;
+  const { speed, lessonProgress } = getState();
+  const index = SPEEDS.indexOf(speed ?? (lessonProgress === null ? REAL_TIME : LESSON_SPEED)) + by;
   update((draft) => void (draft.speed = SPEEDS[index] ?? draft.speed));
 }
 
@@ -93,11 +93,12 @@ function onAnimationFrame(now: number): boolean {
   const ms = Math.min(TICK_MAX_MS, Math.max(0, now - lastTick));
   lastTick = now;
   pacer.now += ms;
-  if (state.guide !== null && state.lesson !== null && shouldHoldPlayback(state.lesson, currentStep(state)?.figure, now)) return true;
-  owedMs = Math.min(state.guide === null ? OWED_MAX_MS : TICK_MAX_MS, owedMs + ms);
+  if (state.lessonProgress !== null && state.lesson !== null && shouldHoldPlayback(state.lesson, currentStep(state)?.figure, now))
+    return true;
+  owedMs = Math.min(state.lessonProgress === null ? OWED_MAX_MS : TICK_MAX_MS, owedMs + ms);
   if (isBusy()) return true;
   frameCostMs ??= now - lastRequest;
-  if (state.guide !== null) playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
+  if (state.lessonProgress !== null) playAtSpeed(state, state.speed ?? LESSON_SPEED, now);
   else if (state.speed === null) playPaced(state, now);
   else {
     leaveCourse(pacer);
@@ -149,13 +150,13 @@ function playSteadily({ cursor, live }: State, speed: number, now: number, steps
 
 /** Below real time, the stretches without messages are fast-forwarded. */
 function playAtSpeed(state: State, speed: number, now: number): void {
-  const { cursor, stage, guide } = state;
+  const { cursor, stage, lessonProgress } = state;
   if (cursor.nextAt === null) return;
   if (speed >= REAL_TIME) return playSteadily(state, speed, now);
-  const view = { cursor, messages: stage.messages, figure: currentStep(state)?.figure ?? 'ensemble', actedAt: guide?.since ?? 0 };
+  const view = { cursor, messages: stage.messages, figure: currentStep(state)?.figure ?? 'ensemble', actedAt: lessonProgress?.since ?? 0 };
   const { time, isFast } = advancePlayback(view, shownTime(), speed, owedMs);
   owedMs = 0;
-  if (time >= cursor.nextAt && (guide !== null || isFast || isFrameDue(now, 0))) void playTo(time, now);
+  if (time >= cursor.nextAt && (lessonProgress !== null || isFast || isFrameDue(now, 0))) void playTo(time, now);
   else showTime(time);
 }
 
@@ -174,10 +175,12 @@ async function requestFrame(to: CursorDestination, now: number): Promise<void> {
 }
 
 function destinationOf(state: State, wanted: number, steps?: 'shown' | 'all'): CursorDestination {
-  const { guide, run, replay } = state;
-  if (guide === null)
+  const { lessonProgress, run, lessonReplay } = state;
+  if (lessonProgress === null)
     return { time: clampToStoppingPoint(wanted, state), stopsAtEnd: state.outlook.hasEnd, ...(steps !== undefined && { steps }) };
-  const time = Math.min(wanted, replay?.at ?? Infinity);
-  const isWatched = replay === null && (guide.phase === 'running' || (guide.phase !== 'over' && run?.beats[guide.beat]?.isGoal === true));
-  return isWatched ? beatDestination(guide, time) : { time };
+  const time = Math.min(wanted, lessonReplay?.at ?? Infinity);
+  const isWatched =
+    lessonReplay === null &&
+    (lessonProgress.phase === 'running' || (lessonProgress.phase !== 'over' && run?.beats[lessonProgress.beat]?.isGoal === true));
+  return isWatched ? beatDestination(lessonProgress, time) : { time };
 }

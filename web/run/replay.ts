@@ -11,11 +11,11 @@ import { buildFrameRequest } from './frame-request.ts';
 export const REDUCED_MOTION_STEP_MS = 1300;
 
 /** The events to replay: the current beat's if it has run, and otherwise the previous beat's. Null if there are none on this branch. */
-export function replayableRange({ guide, cursor, branches }: State): { readonly from: number; readonly to: number } | null {
-  if (guide === null || guide.phase === 'running') return null;
+export function replayableRange({ lessonProgress, cursor, branches }: State): { readonly from: number; readonly to: number } | null {
+  if (lessonProgress === null || lessonProgress.phase === 'running') return null;
   const branch = branches.branches[branches.active]?.id;
-  const own = guide.begun.filter((place) => place.branch === branch).map(({ event }) => event);
-  const [from, to] = guide.phase === 'told' ? own.slice(-2) : [own.at(-1), cursor.head];
+  const own = lessonProgress.begun.filter((place) => place.branch === branch).map(({ event }) => event);
+  const [from, to] = lessonProgress.phase === 'told' ? own.slice(-2) : [own.at(-1), cursor.head];
   return from === undefined || to === undefined || from >= to ? null : { from, to };
 }
 
@@ -25,23 +25,23 @@ export async function startReplay(): Promise<void> {
   await sendRequest({ type: 'frame', to: { event: part.to }, frameRequest: buildFrameRequest(getState()) });
   const { event, at } = getState().cursor;
   await sendRequest({ type: 'frame', to: { event: part.from }, frameRequest: buildFrameRequest(getState()) });
-  update((draft) => void (draft.replay = { event, at }));
+  update((draft) => void (draft.lessonReplay = { event, at }));
   if (prefersReducedMotion()) showNext();
   else play();
 }
 
 /** Jumps to the end of the replayed range, where the lesson continues. */
 export async function endReplay(): Promise<void> {
-  const { replay } = getState();
-  if (replay === null) return;
-  update((draft) => void (draft.replay = null));
-  await sendRequest({ type: 'frame', to: { event: replay.event }, frameRequest: buildFrameRequest(getState()) });
+  const { lessonReplay } = getState();
+  if (lessonReplay === null) return;
+  update((draft) => void (draft.lessonReplay = null));
+  await sendRequest({ type: 'frame', to: { event: lessonReplay.event }, frameRequest: buildFrameRequest(getState()) });
 }
 
 /** Shows the moments of the replay one after the other, without any motion between them. */
 function showNext(): void {
   setTimeout(() => {
-    if (getState().replay === null) return;
+    if (getState().lessonReplay === null) return;
     stepNarration(1);
     showNext();
   }, REDUCED_MOTION_STEP_MS);

@@ -11,7 +11,7 @@ let searches = 0;
 export async function runUntilCondition(text: string, direction: 1 | -1): Promise<boolean> {
   const mine = ++searches;
   update((draft) => {
-    draft.finding = { text, direction, problem: '' };
+    draft.runUntil = { text, direction, problem: '' };
     draft.progress = null;
   });
   const reply = await sendRequest({
@@ -22,12 +22,14 @@ export async function runUntilCondition(text: string, direction: 1 | -1): Promis
   });
   if (mine !== searches) return false;
   update((draft) => {
-    draft.finding.direction = null;
+    draft.runUntil.direction = null;
     draft.progress = null;
-    if (reply?.type === 'refused') draft.finding.problem = reply.message;
+    if (reply?.type === 'refused') draft.runUntil.problem = reply.message;
     else if (reply?.type === 'frame' && reply.search?.found === false)
-      draft.finding.problem = reply.search.isQuiet ? words.RUN_UNTIL_TEXT.nothingComes : words.notFoundText(reply.search.looked, direction);
-    else if (reply?.type === 'frame') draft.said = words.foundAtText(text, reply.frame.cursor.event);
+      draft.runUntil.problem = reply.search.isQuiet
+        ? words.RUN_UNTIL_TEXT.nothingComes
+        : words.notFoundText(reply.search.looked, direction);
+    else if (reply?.type === 'frame') draft.announcement = words.foundAtText(text, reply.frame.cursor.event);
   });
   return reply?.type === 'frame' && reply.search?.found === true;
 }

@@ -6,7 +6,7 @@ import { refreshFrame } from './controller.ts';
 export function setSelection(selection: Selection): void {
   update((draft) => {
     draft.selection = selection;
-    if (selection.kind === 'server') draft.selected = selection.node;
+    if (selection.kind === 'server') draft.selectedServer = selection.node;
   });
   refreshFrame();
 }

@@ -7,10 +7,10 @@ import { scriptPhase } from './outline.ts';
 export type Slide = 'question' | 'run' | 'violation' | 'answers' | 'lesson';
 
 export function currentSlide(state: State): Slide {
-  if (state.guide !== null) return 'lesson';
+  if (state.lessonProgress !== null) return 'lesson';
   const phase = scriptPhase(state);
   if (phase === 'before') return 'question';
-  const { first } = state.light;
+  const { first } = state.invariants;
   const isViolated = first !== null && first.event <= state.cursor.event;
   const hasAnswers = state.run !== null && (state.run.answer !== null || state.run.points.length > 0);
   if (phase === 'after' && hasAnswers && (!isViolated || state.isAnswered)) return 'answers';

@@ -71,7 +71,7 @@ function closeTopmost(): void {
 }
 
 function handleRunKey(key: string, isShifted: boolean): boolean {
-  const { selected, stage, isProjecting } = getState();
+  const { selectedServer, stage, isProjecting } = getState();
   switch (key) {
     case ' ':
       togglePlay();
@@ -80,7 +80,7 @@ function handleRunKey(key: string, isShifted: boolean): boolean {
     case 'ArrowLeft':
       // A presentation steps between the important events only, because the others show the audience nothing.
       if (isProjecting && !isShifted) return handlePresenterKey(key === 'ArrowRight' ? 1 : -1);
-      step(key === 'ArrowRight' ? 1 : -1, isShifted ? selected : -1);
+      step(key === 'ArrowRight' ? 1 : -1, isShifted ? selectedServer : -1);
       return true;
     case 'n':
     case 'p':
@@ -156,8 +156,8 @@ function toggleCauses(): void {
  * scroll the page.
  */
 function handlePresenterKey(direction: 1 | -1): boolean {
-  const { guide, isProjecting } = getState();
-  if (guide === null && !isProjecting) return false;
+  const { lessonProgress, isProjecting } = getState();
+  if (lessonProgress === null && !isProjecting) return false;
   stepSlide(direction);
   return true;
 }

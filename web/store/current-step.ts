@@ -5,16 +5,16 @@ import { describeStepLimits, OBJECTION_TEXT } from '../text/lesson-objections.ts
 import type { PaneName } from './panes.ts';
 import type { State } from './state.ts';
 
-type LessonState = Pick<State, 'guide' | 'run'>;
+type LessonState = Pick<State, 'lessonProgress' | 'run'>;
 
-export function currentStep({ guide, run }: LessonState): BeatInfo | undefined {
-  return guide === null ? undefined : run?.beats[guide.beat];
+export function currentStep({ lessonProgress, run }: LessonState): BeatInfo | undefined {
+  return lessonProgress === null ? undefined : run?.beats[lessonProgress.beat];
 }
 
 /** Whether the reader may perform a script line. A step's limits end with the step. */
 export function mayPerform(state: LessonState, verb: string, value: unknown): boolean {
   const allow = currentStep(state)?.allow ?? null;
-  return allow === null || state.guide?.phase === 'over' || isActionAllowed(allow, clientNames(state), verb, value);
+  return allow === null || state.lessonProgress?.phase === 'over' || isActionAllowed(allow, clientNames(state), verb, value);
 }
 
 function clientNames({ run }: LessonState): string[] {
@@ -22,11 +22,11 @@ function clientNames({ run }: LessonState): string[] {
 }
 
 export function isInChallenge(state: LessonState): boolean {
-  return currentStep(state)?.isGoal === true && state.guide?.phase !== 'over';
+  return currentStep(state)?.isGoal === true && state.lessonProgress?.phase !== 'over';
 }
 
-export function isChallengeLost({ guide }: Pick<State, 'guide'>): boolean {
-  return (guide?.verdict?.loss ?? null) !== null;
+export function isChallengeLost({ lessonProgress }: Pick<State, 'lessonProgress'>): boolean {
+  return (lessonProgress?.verdict?.loss ?? null) !== null;
 }
 
 /** Says why a lesson doesn't let the reader perform a script line now; null if it does. */
@@ -35,8 +35,8 @@ export function findLessonObjection(state: State, verb: string, value: unknown):
   if (!isInChallenge(state)) return null;
   if (isChallengeLost(state)) return OBJECTION_TEXT.undoFirst;
   // Spoiling the solution and undoing that would pass it off as the reader's own.
-  if (state.guide?.phase === 'running' && state.guide.answer === -1) return OBJECTION_TEXT.solutionIsPlaying;
-  return state.cursor.event < (state.guide?.begun.at(-1)?.event ?? 0) ? OBJECTION_TEXT.beforeChallenge : null;
+  if (state.lessonProgress?.phase === 'running' && state.lessonProgress.answer === -1) return OBJECTION_TEXT.solutionIsPlaying;
+  return state.cursor.event < (state.lessonProgress?.begun.at(-1)?.event ?? 0) ? OBJECTION_TEXT.beforeChallenge : null;
 }
 
 export function mayChangeLinks(state: LessonState): boolean {
@@ -50,12 +50,12 @@ export function mainPaneOf({ figure, panes }: BeatInfo): PaneName | null {
 }
 
 /** The event after which the console lists commands. In a lesson that shows it only later, the script's commands would pass for a step's. */
-export function consoleStart({ guide, run }: LessonState): number {
-  const [start] = guide?.begun ?? [];
+export function consoleStart({ lessonProgress, run }: LessonState): number {
+  const [start] = lessonProgress?.begun ?? [];
   return start === undefined || run?.beats[0]?.panes.includes('console') === true ? 0 : start.event;
 }
 
 /** Whether Next goes by steps. Lessons have their own narration, and programs and real clients have few steps, so those go by key events. */
-export function followsSteps({ guide, run }: State): boolean {
-  return guide === null && run?.hasPrograms === false && run.recorded === null;
+export function followsSteps({ lessonProgress, run }: State): boolean {
+  return lessonProgress === null && run?.hasPrograms === false && run.recorded === null;
 }

@@ -12,8 +12,8 @@ interface StoredRun extends SavedRun {
 const STORAGE_NAME = 'run';
 
 /** Null if no run is open, or if it's a lesson, whose address holds its progress. */
-export function saveRun({ scenario, branches, cursor, isPlaying, catchingUpTo, run, guide }: State): SavedRun | null {
-  if (run === null || guide !== null) return null;
+export function saveRun({ scenario, branches, cursor, isPlaying, catchingUpTo, run, lessonProgress }: State): SavedRun | null {
+  if (run === null || lessonProgress !== null) return null;
   return { ...scenario, seed: run.seed, event: cursor.event, clicks: [], branches, plays: isPlaying || catchingUpTo === 0 };
 }
 

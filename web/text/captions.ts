@@ -26,7 +26,7 @@ interface CaptionSource {
   readonly cursor: Cursor;
   readonly live: LiveViewModel;
   readonly narration: Narration | null;
-  readonly light: InvariantSummary;
+  readonly invariants: InvariantSummary;
   readonly run: RunInfo | null;
 }
 
@@ -48,9 +48,13 @@ export const listText = (names: readonly string[], noun: string): string =>
   names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names);
 
 /** The sentences that are true of the state, the most informative first. A caption that's already showing may stay while it's among them. */
-export function statusCaptions({ cursor, live, light }: Pick<CaptionSource, 'cursor' | 'live' | 'light'>): [Caption, ...Caption[]] {
+export function statusCaptions({
+  cursor,
+  live,
+  invariants,
+}: Pick<CaptionSource, 'cursor' | 'live' | 'invariants'>): [Caption, ...Caption[]] {
   const { condition } = live;
-  const prefix = light.first === null ? '' : 'An invariant was violated. ';
+  const prefix = invariants.first === null ? '' : 'An invariant was violated. ';
   const captionOf = (sentence: string): Caption => ({
     // Figures don't count, except for those in names.
     key: prefix + sentence.replaceAll(/\b[\d.]+ [mµ]?s\b/g, ''),

@@ -6,7 +6,7 @@ export const EVENTS_TEXT = {
   list: 'Events',
   which: 'Events to list',
   modes: [
-    { id: 'story', label: 'Key events' },
+    { id: 'key', label: 'Key events' },
     { id: 'all', label: 'All' },
   ],
   search: 'Search the events',

@@ -14,7 +14,7 @@ import { fateText, missedWriteText } from './client-steps.ts';
 export const STORY_TEXT = {
   rows: 'Steps',
   detail: 'Level of detail',
-  details: { violation: 'Steps to the violation', steps: 'Main steps', story: 'Key events', all: 'All events' },
+  details: { violation: 'Steps to the violation', steps: 'Main steps', key: 'Key events', all: 'All events' },
   searchHint: 'with a search',
   more: 'More',
   less: 'Less',

@@ -13,7 +13,7 @@ import { countEntriesUpTo, type EventLog, type EventLogEntry } from '../record/e
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
 
 export interface EventListViewModel {
-  readonly mode: 'story' | 'all';
+  readonly mode: 'key' | 'all';
   /** Number of rows in the whole list. */
   readonly total: number;
   /** Index in the whole list of the first row in `rows`. */

@@ -32,7 +32,7 @@ export function keyEventList(eventLog: EventLog, cursor: number, window: ListWin
     const end = first + i === at ? cursor : Math.max(start.event, (starts[first + i + 1]?.event ?? Infinity) - 1);
     return start.sentence === null ? trafficRow(eventLog, start, end, names) : foldedRow(eventLog, start, end, names);
   });
-  return { mode: 'story', total: starts.length, first, rows: rows.map(truncateRowText), cursor: at };
+  return { mode: 'key', total: starts.length, first, rows: rows.map(truncateRowText), cursor: at };
 }
 
 /** The latest events that a folded row stands for, and how many earlier ones it has. */

@@ -87,7 +87,7 @@ test("the workbench's search finds an application's bug, and keeps the recovery 
   expect(clicks.map(({ line }) => line.replace(/\d/, ''))).toEqual(['{"kill":"provider"}', '{"recover":"all"}']);
   const session = openSession({ text, file: 'app', event: from });
   applyFaultSearchResult(session, { event: from, clicks, until: event }, () => {});
-  expect(frameAt(session, NOTHING).light.first).toMatchObject({ id: 'I-APP', event });
+  expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: 'I-APP', event });
 });
 
 test("the workbench's search shortens a pause to little more than the session timeout", () => {

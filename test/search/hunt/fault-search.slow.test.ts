@@ -22,12 +22,12 @@ test('with a bug enabled, the search finds a few clicks that make the current ru
   expect(clicks.length).toBeLessThanOrEqual(12);
   for (const { after } of clicks) expect(after).toBeGreaterThanOrEqual(EVENT);
   const session = openSession({ text, file: FILE, overrides: { mutations }, clicks, event });
-  expect(frameAt(session, NOTHING).light.first).toMatchObject({ id: property, event });
+  expect(frameAt(session, NOTHING).invariants.first).toMatchObject({ id: property, event });
 
   // If the session has already run further, the found future becomes a new branch, and the existing one stays.
   const open = openSession({ text, file: FILE, overrides: { mutations }, event: EVENT + 100 });
   applyFaultSearchResult(open, { event: EVENT, clicks, until: event }, () => {});
-  expect(frameAt(open, NOTHING).light.first).toMatchObject({ id: property, event });
+  expect(frameAt(open, NOTHING).invariants.first).toMatchObject({ id: property, event });
   expect(branchInfo(open).branches.map(({ from, events }) => [from, events])).toEqual([
     [0, EVENT + 100],
     [EVENT, event],

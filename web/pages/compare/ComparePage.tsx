@@ -22,10 +22,10 @@ import { ResultFigures, ResultHeadline } from '../../panes/result/ResultFigures.
 
 export function ComparePage(): ReactElement {
   const isSought = useStore((state) => state.decisive === 'sought');
-  const parted = useStore((state) => state.linkParted);
+  const parted = useStore((state) => state.linkDivergence);
   const active = useStore((state) => state.branches.active);
-  const place = useStore(({ branches: { branches }, other }) => {
-    const chosen = branches.findIndex(({ id }, i) => i !== active && id === other);
+  const place = useStore(({ branches: { branches }, comparedBranch }) => {
+    const chosen = branches.findIndex(({ id }, i) => i !== active && id === comparedBranch);
     return chosen === -1 ? branches.findIndex((_, i) => i !== active) : chosen;
   });
   const since = useStore((state) => {
@@ -70,7 +70,7 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   const decisive = useStore(currentDecisivePoint);
   // A branch that ends long before the cursor's time catches up over several requests.
   const [reached, setReached] = useState(0);
-  const [keepsActions, setKeepsActions] = useState(useStore(({ replayed }) => replayed === branches[place]?.id));
+  const [keepsActions, setKeepsActions] = useState(useStore(({ replayBranch }) => replayBranch === branches[place]?.id));
   const path = useStore(({ stage }) => stage.subject?.servers[0]?.znode?.path ?? null);
   const viewModel = useQuery('compare', { branch: place, since, keepsActions, path }, { dependsOn: `${head} ${reached}` }) ?? null;
   if (viewModel === null) return null;

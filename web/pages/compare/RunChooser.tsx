@@ -20,7 +20,7 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
   const again = async (next: string | null, overrides: Overrides): Promise<void> => {
     const wrong = await runAgain(next, overrides);
     setProblem(wrong);
-    if (wrong === null) update((draft) => void (draft.other = draft.branches.branches.at(-1)?.id ?? -1));
+    if (wrong === null) update((draft) => void (draft.comparedBranch = draft.branches.branches.at(-1)?.id ?? -1));
   };
   return (
     <>
@@ -37,7 +37,7 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
                   key={branch.id}
                   label={branchTitle(i, branch)}
                   isChecked={i === place}
-                  onAction={() => update((draft) => void (draft.other = branch.id))}
+                  onAction={() => update((draft) => void (draft.comparedBranch = branch.id))}
                 />
               ),
           )}

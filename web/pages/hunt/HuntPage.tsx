@@ -20,7 +20,7 @@ const TARGET_OPTIONS = HUNT_TARGETS.map((id) => ({ id, label: TARGET_TEXT[id] })
 export function HuntPage(): ReactElement {
   const { target } = huntFormStore.use();
   const id = useStore((state) => state.route.id);
-  const openName = useStore((state) => (state.light.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name));
+  const openName = useStore((state) => (state.invariants.first === null && state.run?.breaks.length === 0 ? undefined : state.run?.name));
   useEffect(() => {
     const named = HUNT_TARGETS.find((each) => each === id);
     if (named !== undefined && named !== huntFormStore.get().target) switchTarget(named);

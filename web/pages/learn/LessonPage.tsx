@@ -14,15 +14,15 @@ import { LessonStage } from './LessonStage.tsx';
 import './lesson-page.css';
 
 export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly share: ReactElement }): ReactElement | null {
-  const guide = useStore((state) => state.guide);
+  const progress = useStore((state) => state.lessonProgress);
   const run = useStore((state) => state.run);
   const isNarrow = useStore((state) => state.isNarrow);
   const canReplay = useStore((state) => replayableRange(state) !== null);
-  const written = run?.beats[guide?.beat ?? 0];
-  if (guide === null || run === null || written === undefined) return null;
+  const written = run?.beats[progress?.beat ?? 0];
+  if (progress === null || run === null || written === undefined) return null;
   // A command typed into one of the steps on the way would change the run.
-  if (guide.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
-  const beat = substituteNames(written, guide, run);
+  if (progress.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
+  const beat = substituteNames(written, progress, run);
   const besides = beat.panes.filter((pane) => pane !== mainPaneOf(beat));
   // On a phone, a console that the step asks the reader to type in goes right below the task.
   const isPromptInText = isNarrow && beat.ask === null && besides.includes('console');
@@ -36,11 +36,11 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
     <div
       className={besides.length > 0 ? 'lesson-page has-panes' : 'lesson-page'}
       data-figure={beat.figure}
-      data-answered={beat.ask !== null && guide.phase !== 'told'}
+      data-answered={beat.ask !== null && progress.phase !== 'told'}
     >
-      <Lesson share={share} prompt={prompt} guide={guide} run={run} beat={beat} />
+      <Lesson share={share} prompt={prompt} progress={progress} run={run} beat={beat} />
       <div className="lesson-stage">
-        <LessonStage Pane={Pane} guide={guide} run={run} beat={beat} />
+        <LessonStage Pane={Pane} progress={progress} run={run} beat={beat} />
       </div>
       {names.length > 0 && <LessonPanes names={names} Pane={Pane} beat={beat} run={run} />}
       <div className={run.nodes.filter(({ kind }) => kind === 'server').length > 3 ? 'lesson-foot is-taller' : 'lesson-foot'}>

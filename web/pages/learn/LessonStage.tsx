@@ -14,7 +14,7 @@ import type { MenuTarget } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 
 export function LessonStage({
-  guide,
+  progress,
   beat,
   run,
   Pane,
@@ -26,7 +26,7 @@ export function LessonStage({
   if (viewModel === null) return null;
   const resolve = (refs: readonly string[]): string[] => refs.flatMap((ref) => resolveNames(viewModel, ref));
   const nodeOf = (name: string): number => run.nodes.find((each) => each.name === name)?.node ?? -1;
-  const clickable = beat.answers.map(({ click }) => (click === null || guide.phase !== 'told' ? [] : resolve([click])));
+  const clickable = beat.answers.map(({ click }) => (click === null || progress.phase !== 'told' ? [] : resolve([click])));
   const menuButton = (subject: MenuTarget): ComponentProps<'button'> => ({
     'aria-haspopup': 'true',
     'aria-expanded': JSON.stringify(menu) === JSON.stringify(subject),
@@ -39,7 +39,7 @@ export function LessonStage({
     const answer = clickable.findIndex((names) => names.includes(name));
     return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => void beginBeat(answer) };
   };
-  const begun = guide.begun.map(({ event }) => event);
+  const begun = progress.begun.map(({ event }) => event);
   const focus = { ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) };
   return (
     <>
@@ -54,7 +54,7 @@ export function LessonStage({
           answers={clickable.flat()}
           buttonOf={buttonOf}
           linkButtonOf={
-            isInChallenge({ guide, run }) && mayChangeLinks({ guide, run })
+            isInChallenge({ lessonProgress: progress, run }) && mayChangeLinks({ lessonProgress: progress, run })
               ? (a, b) => menuButton({ a: nodeOf(a), b: nodeOf(b) })
               : undefined
           }

@@ -35,8 +35,8 @@ export const statusStore = createStore<EditStatus>({ run: 0, verdict: 'fine', me
 /** Searching the same text again continues with new seeds. */
 let searched: { readonly text: string; readonly runs: number; readonly programs?: ProgramFindings | undefined } = { text: '', runs: 0 };
 
-export function verdictOf({ light, live }: State): 'violated' | 'broken' | 'fine' {
-  if (light.first !== null) return 'violated';
+export function verdictOf({ invariants, live }: State): 'violated' | 'broken' | 'fine' {
+  if (invariants.first !== null) return 'violated';
   return live.application?.health.items.some(({ isBroken }) => isBroken) === true ? 'broken' : 'fine';
 }
 
@@ -68,7 +68,7 @@ function openEdited(draft: string, text: string, clicks: readonly ManualAction[]
 
 /** Repeats the open run's actions up to the same time. */
 export async function replayWithEdits(): Promise<void> {
-  const { clicks, cursor, isPlaying, light } = getState();
+  const { clicks, cursor, isPlaying, invariants } = getState();
   const { text: draft } = getDraft();
   const text = await checkEdits(draft);
   if (text === null) return;
@@ -82,7 +82,7 @@ export async function replayWithEdits(): Promise<void> {
   showStatus(CODE_TEXT.replayed(clicks.length > 0, verdict));
   if (verdict === 'violated') await showViolation();
   // An edit shifts the timing a little, so a violation may come just after the old one's time.
-  else if (isPlaying || light.first !== null || clicks.length > 0) play();
+  else if (isPlaying || invariants.first !== null || clicks.length > 0) play();
 }
 
 /** A distant time takes several requests. */

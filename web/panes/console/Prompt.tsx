@@ -159,7 +159,7 @@ function PauseAtReply({ node, sentAt }: { readonly node: number; readonly sentAt
   // The reply to an earlier request of the script may come first.
   const isAnswered = replies.some(({ event }) => event > sentAt) && replies.length >= entries.filter(({ kind }) => kind === 'asked').length;
   useEffect(() => {
-    if (isAnswered && getState().guide?.phase !== 'running') pause();
+    if (isAnswered && getState().lessonProgress?.phase !== 'running') pause();
     if (isAnswered || !isPlaying) promptStore.set({ sentAt: null });
   }, [isAnswered, isPlaying]);
   return null;
@@ -175,7 +175,7 @@ async function recallHistory(node: number, step: number): Promise<void> {
 async function submit(client: string): Promise<void> {
   const command = promptStore.get().text.trim();
   // A lesson has its own way forward.
-  if (command === '') return getState().guide === null ? stepNarration(1) : undefined;
+  if (command === '') return getState().lessonProgress === null ? stepNarration(1) : undefined;
   writeCommand('');
   const { selection, consoleNode, scenario } = getState();
   promptStore.set({ scenario });

@@ -23,7 +23,7 @@ const COMPARED_EVENTS_MAX = 60;
 /** Resolves to the summary, or to null if the text can't run. */
 export async function rerunScenario({ text, before, keepsPlace }: RerunRequest): Promise<string | null> {
   pause();
-  const { scenario, cursor, phase, guide } = getState();
+  const { scenario, cursor, phase, lessonProgress } = getState();
   const events = keepsPlace && phase === 'ready' ? comparedEvents(cursor.event) : [];
   const old = await hashesAt(events);
   const opened = await openRun({
@@ -33,7 +33,7 @@ export async function rerunScenario({ text, before, keepsPlace }: RerunRequest):
     overrides: scenario.overrides,
     event: null,
     clicks: [],
-    lesson: keepsPlace ? formatLessonProgress(guide, text === before ? scenario.id : null) : null,
+    lesson: keepsPlace ? formatLessonProgress(lessonProgress, text === before ? scenario.id : null) : null,
     plays: !keepsPlace,
   });
   if (opened !== 'open') return null;

@@ -22,8 +22,8 @@ export function JumpButtons(): ReactElement {
   const isShown = useStore(({ cursor }) => cursor.event === problem.event);
   const jump = async (watch: string, text: string): Promise<void> => {
     await runUntilCondition(watch, 1);
-    const { finding, cursor } = getState();
-    if (finding.problem !== '') setProblem({ event: cursor.event, text });
+    const { runUntil, cursor } = getState();
+    if (runUntil.problem !== '') setProblem({ event: cursor.event, text });
   };
   return (
     <>

@@ -21,8 +21,8 @@ export function EnsemblePane(): ReactElement {
   const hasPrograms = useStore(({ stage }) => stage.application?.hasPrograms === true);
   const note = useStore(({ stage }) => (stage.servers.length === 0 || hasPrograms ? '' : quorumNote(stage)));
   const isNetworkOpen = useStore(({ popup }) => popup === 'network');
-  const hasSelection = useStore(({ marked }) => marked.length > 0);
-  const hasHeader = useStore((state) => !hasSettingsInRunBar(state) || state.isProjecting || state.guide !== null);
+  const hasSelection = useStore(({ markedNodes }) => markedNodes.length > 0);
+  const hasHeader = useStore((state) => !hasSettingsInRunBar(state) || state.isProjecting || state.lessonProgress !== null);
   const bar = hasPrograms ? <TryBar /> : <FaultBar />;
   return (
     <div className="ensemble-pane ensemble-body">

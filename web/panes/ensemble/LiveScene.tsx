@@ -21,7 +21,7 @@ import { ApplicationScene } from './application/ApplicationScene.tsx';
 
 function onPress(subject: MenuTarget, isShifted: boolean): void {
   if (isShifted && 'node' in subject) return toggleNodeSelection(subject.node);
-  if (isShifted && 'clients' in subject) return selectNodes([...getState().marked, ...subject.clients]);
+  if (isShifted && 'clients' in subject) return selectNodes([...getState().markedNodes, ...subject.clients]);
   // A real client's link has no settings of its own.
   const real = getState().stage.clients.find(({ node, isReal }) => isReal && 'a' in subject && subject.b === node);
   openMenu(real === undefined ? subject : { node: real.node });
@@ -67,8 +67,8 @@ function CurrentScene(): ReactElement {
   }, [whole, pace, isFollowing]);
   const live = useStore((state) => state.live);
   const chosen = useStore((state) => state.selection);
-  const group = useStore((state) => state.marked);
-  const focus = useStore((state) => (state.marked.length === 0 ? stepFocus(state) : undefined));
+  const group = useStore((state) => state.markedNodes);
+  const focus = useStore((state) => (state.markedNodes.length === 0 ? stepFocus(state) : undefined));
   const { selection, marked } = useMemo(
     () => ({
       selection: focus?.zxid === undefined ? chosen : ({ kind: 'zxid', zxid: zxidText(focus.zxid) } as const),
@@ -102,7 +102,7 @@ interface Props {
 }
 
 function OpenMenu({ subject, root, beside }: Props): ReactElement {
-  const isMarked = useStore(({ marked }) => 'node' in subject && marked.includes(subject.node));
+  const isMarked = useStore(({ markedNodes }) => 'node' in subject && markedNodes.includes(subject.node));
   const canMark = useStore(({ stage }) => 'node' in subject && !stage.clients.some(({ node, isReal }) => isReal && node === subject.node));
   const [triggerRef] = useState(() => {
     const selector = 'a' in subject ? null : 'message' in subject ? `[data-message="${subject.message}"]` : `#${elementId(subject)}`;

@@ -88,7 +88,9 @@ function allowedItems(items: readonly ActionMenuItem[]): ActionMenuItem[] {
   const isAllowed = (action: EnsembleAction): boolean => {
     if ('command' in action) return mayPerform(state, action.client ?? '', action.command);
     if (!('by' in action)) return mayPerform(state, ...action);
-    return action.request === null ? state.guide === null || isPaneVisible(state, 'console') : mayPerform(state, action.by, action.request);
+    return action.request === null
+      ? state.lessonProgress === null || isPaneVisible(state, 'console')
+      : mayPerform(state, action.by, action.request);
   };
   return items.flatMap((item) => {
     const inner = item.items && allowedItems(item.items);

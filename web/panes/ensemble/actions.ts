@@ -116,12 +116,12 @@ export async function addVoter(): Promise<void> {
 export function selectNodes(nodes: readonly number[]): void {
   const { servers, clients } = getState().stage;
   const own = [...servers, ...clients.filter(({ isReal }) => !isReal)].map(({ node }) => node);
-  update((draft) => void (draft.marked = own.filter((node) => nodes.includes(node))));
+  update((draft) => void (draft.markedNodes = own.filter((node) => nodes.includes(node))));
 }
 
 export function toggleNodeSelection(node: number): void {
-  const { marked } = getState();
-  selectNodes(marked.includes(node) ? marked.filter((other) => other !== node) : [...marked, node]);
+  const { markedNodes } = getState();
+  selectNodes(markedNodes.includes(node) ? markedNodes.filter((other) => other !== node) : [...markedNodes, node]);
 }
 
 /**

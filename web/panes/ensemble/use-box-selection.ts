@@ -30,7 +30,8 @@ export function useBoxSelection(ref: RefObject<HTMLElement | null>): Box | null 
       setBox({ ...dragged, x: dragged.x - left, y: dragged.y - top });
     };
     const onUp = ({ shiftKey }: PointerEvent): void => {
-      if (start !== null) selectNodes([...(shiftKey ? getState().marked : []), ...(dragged === null ? [] : nodesWithin(stage, dragged))]);
+      if (start !== null)
+        selectNodes([...(shiftKey ? getState().markedNodes : []), ...(dragged === null ? [] : nodesWithin(stage, dragged))]);
       start = dragged = null;
       setBox(null);
     };

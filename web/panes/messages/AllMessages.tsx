@@ -17,7 +17,7 @@ const OPEN_RUN: DiagramSource = {
   async ask(request) {
     return (await sendQuery('spaceTime', request)) ?? null;
   },
-  now: () => ({ event: getState().cursor.event, node: getState().selected }),
+  now: () => ({ event: getState().cursor.event, node: getState().selectedServer }),
   goTo,
   step,
   choose: (node) => setSelection({ kind: getState().run?.nodes[node]?.kind === 'server' ? 'server' : 'client', node }),

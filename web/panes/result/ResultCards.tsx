@@ -96,10 +96,10 @@ interface CardProps {
 }
 
 export function ResultCard({ result, why, onWhy, children }: CardProps): ReactElement {
-  const violated = useStore(({ light: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
+  const violated = useStore(({ invariants: { first } }) => (first !== null && first.event <= result.event ? first.id : null));
   const canCarryOn = useStore(canCarryRunOn);
   const canUndo = result.faults[0].isClick;
-  const canHunt = useStore(({ light }) => light.first === null);
+  const canHunt = useStore(({ invariants }) => invariants.first === null);
   return (
     <section className="result-card" aria-label={RESULT_TEXT.title}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard has to scroll it. */}

@@ -13,7 +13,7 @@ import { showsDemonstration } from '../../store/visible-panes.ts';
 import { DEMONSTRATIONS, STORY_TEXT, REPAIR_DEMONSTRATIONS } from '../../text/story.ts';
 
 const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSetup }) => isSetup);
-const canOffer = ({ guide, run }: State): boolean => EMBEDDED === null && guide === null && run !== null;
+const canOffer = ({ lessonProgress, run }: State): boolean => EMBEDDED === null && lessonProgress === null && run !== null;
 const hasRoomForOffer = (state: State): boolean =>
   canOffer(state) && isUntold(state) && !state.outlook.hasEnd && state.run?.hasPrograms === false;
 /** Any other scenario's story is about that scenario alone. */

@@ -23,7 +23,7 @@ export function EndRow(): ReactElement {
   const isChanged = useStore(({ clicks }) => clicks.length > 0);
   const hasFailedLine = useStore(({ live }) => live.progress.failedLines.length > 0);
   const canContinue = useStore(({ cursor }) => cursor.nextAt !== null);
-  const violatedSoFar = useStore(({ light }) => light.violated);
+  const violatedSoFar = useStore(({ invariants }) => invariants.violated);
   const {
     total = 0,
     missed = [],

@@ -60,7 +60,7 @@ export function StepDetails({ step }: { readonly step: Step }): ReactElement {
 
 /** Why an election loses no confirmed write. A bug or a damaged disk can break the rule. */
 function QuorumOverlap(): ReactElement | null {
-  const isSound = useStore(({ light, live, run }) => light.first === null && live.score.lost === 0 && run?.breaks.length === 0);
+  const isSound = useStore(({ invariants, live, run }) => invariants.first === null && live.score.lost === 0 && run?.breaks.length === 0);
   return isSound ? <p>{STORY_TEXT.overlap}</p> : null;
 }
 

@@ -23,7 +23,7 @@ function isOpening({ live, explanation }: State): boolean {
 export function StoryHead({ children }: { readonly children: ReactNode }): ReactElement {
   const run = useStore((state) => state.run);
   const violation = useStore(toldViolation);
-  const isExplaining = useStore(({ light, explanation }) => light.first !== null && explanation === null);
+  const isExplaining = useStore(({ invariants, explanation }) => invariants.first !== null && explanation === null);
   const isAtStart = useStore((state) => scriptPhase(state) === 'before');
   const fill = useNames();
 

@@ -58,11 +58,11 @@ function DetailMenu({ current }: { readonly current: Detail }): ReactElement {
   const hasViolation = useStore(({ explanation }) => explanation !== null);
   const choose = (detail: Detail): void => {
     update((draft) => void (draft.listSearch = ''));
-    if (detail === 'story' || detail === 'all') showEvents(detail);
+    if (detail === 'key' || detail === 'all') showEvents(detail);
     // A violation that comes later still gets to tell its steps.
     else showStory(hasViolation ? detail : 'violation');
   };
-  const details: Detail[] = hasViolation ? ['violation', 'steps', 'story', 'all'] : ['steps', 'story', 'all'];
+  const details: Detail[] = hasViolation ? ['violation', 'steps', 'key', 'all'] : ['steps', 'key', 'all'];
 
   return (
     <MenuTrigger>
@@ -74,7 +74,7 @@ function DetailMenu({ current }: { readonly current: Detail }): ReactElement {
           <MenuItem
             key={detail}
             label={STORY_TEXT.details[detail]}
-            hint={detail === 'story' || detail === 'all' ? STORY_TEXT.searchHint : undefined}
+            hint={detail === 'key' || detail === 'all' ? STORY_TEXT.searchHint : undefined}
             isChecked={detail === current}
             onAction={() => choose(detail)}
           />

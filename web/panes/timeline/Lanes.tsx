@@ -39,7 +39,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   const steps = useStore((state) => state.explanation?.steps ?? NONE);
   const countdowns = useStore(({ live, cursor, timeline }) => (cursor.event === timeline?.end ? live.countdowns : NONE));
   const highlight = useHighlight();
-  const isInLesson = useStore((state) => state.guide !== null);
+  const isInLesson = useStore((state) => state.lessonProgress !== null);
   const showsServers = useStore((state) => state.showsServers || state.run?.beats.length !== 0);
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

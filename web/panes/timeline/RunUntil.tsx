@@ -10,8 +10,8 @@ import { getState, useStore } from '../../store/store.ts';
 import { searchProgressText, RUN_UNTIL_TEXT, runUntilPresets } from '../../text/timeline.ts';
 
 export function RunUntilForm(): ReactElement {
-  const [text, setText] = useState(getState().finding.text);
-  const server = useStore(({ run, selected }) => run?.nodes[selected]?.name ?? 's1');
+  const [text, setText] = useState(getState().runUntil.text);
+  const server = useStore(({ run, selectedServer }) => run?.nodes[selectedServer]?.name ?? 's1');
   const condition = useQuery('stopCondition', { text });
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
@@ -60,7 +60,7 @@ export function RunUntilForm(): ReactElement {
 }
 
 function Outcome(): ReactElement {
-  const { direction, problem } = useStore((state) => state.finding);
+  const { direction, problem } = useStore((state) => state.runUntil);
   const events = useStore((state) => state.progress?.events ?? 0);
   return (
     <div className="run-until-form">

@@ -9,9 +9,9 @@ import { RUN_UNTIL_TEXT, serverStepLabel, TIMELINE_TEXT } from '../../text/timel
 import { showWholeRun, zoomTimeline } from './zoom.ts';
 
 export function timelineCommands(state: State): readonly PaletteCommand[] {
-  const { run, selected } = state;
+  const { run, selectedServer } = state;
   if (run === null) return [];
-  const name = run.nodes[selected]?.name ?? '';
+  const name = run.nodes[selectedServer]?.name ?? '';
   const isFolded = playbackView(state) === 'strip';
   return [
     {
@@ -24,7 +24,7 @@ export function timelineCommands(state: State): readonly PaletteCommand[] {
     { group: 'view', label: TIMELINE_TEXT.zoomIn, icon: 'plus', keys: '+', run: () => zoomTimeline(2) },
     { group: 'view', label: TIMELINE_TEXT.zoomOut, icon: 'minus', keys: '-', run: () => zoomTimeline(0.5) },
     { group: 'view', label: TIMELINE_TEXT.wholeRun, icon: 'fit', keys: '0', run: showWholeRun },
-    { group: 'run', label: serverStepLabel(name, 1), icon: 'nextOf', keys: 'Shift →', run: () => step(1, selected) },
-    { group: 'run', label: serverStepLabel(name, -1), icon: 'previousOf', keys: 'Shift ←', run: () => step(-1, selected) },
+    { group: 'run', label: serverStepLabel(name, 1), icon: 'nextOf', keys: 'Shift →', run: () => step(1, selectedServer) },
+    { group: 'run', label: serverStepLabel(name, -1), icon: 'previousOf', keys: 'Shift ←', run: () => step(-1, selectedServer) },
   ];
 }

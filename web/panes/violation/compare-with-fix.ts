@@ -39,7 +39,7 @@ export async function compareWithFix(): Promise<void> {
     savedCursor = { opened, from, to: -1 };
     await moveToDifference(place, decisive?.event ?? null);
   }
-  update((draft) => void Object.assign(draft, { decisive, other: draft.branches.branches[place]?.id ?? -1 }));
+  update((draft) => void Object.assign(draft, { decisive, comparedBranch: draft.branches.branches[place]?.id ?? -1 }));
 }
 
 /** Null if the first difference already is the decisive one. */

@@ -11,7 +11,7 @@ import { isAtStep } from './pacer.ts';
 const QUIET_MIN_US = 14_000_000;
 
 export function currentCaption(state: State): string {
-  const { isPlaying, caption, explanation, cursor, live, narration, light, bug, run } = state;
+  const { isPlaying, caption, explanation, cursor, live, narration, invariants, internalError, run } = state;
   if (run === null) return '';
   if (isPlaying && caption !== null) return caption.text;
   const { vote } = live;
@@ -21,8 +21,8 @@ export function currentCaption(state: State): string {
   if (cursor.event === 0) return CAPTION_TEXT.start;
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
   const isUnplayed = !isPlaying && cursor.event === cursor.head;
-  const hasEnded = light.first === null && isAtEnd(state);
-  const isOver = hasEnded || (light.first === null && cursor.nextAt === null && bug === null);
+  const hasEnded = invariants.first === null && isAtEnd(state);
+  const isOver = hasEnded || (invariants.first === null && cursor.nextAt === null && internalError === null);
   if (step !== null && (isAtStep(cursor, step) || (state.isFollowing && !hasEnded)) && (!isOver || step.facts.kind !== 'fault')) {
     const { text } = stepCaption(step, state, true);
     return isUnplayed && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;

@@ -11,7 +11,7 @@ import type { State } from '../../store/state.ts';
 import { statusCaptions, type Caption } from '../../text/captions.ts';
 import { actionsText, stepCaption } from '../../text/steps.ts';
 
-export type PacedView = Pick<State, 'cursor' | 'live' | 'narration' | 'light' | 'run' | 'slowUntil'>;
+export type PacedView = Pick<State, 'cursor' | 'live' | 'narration' | 'invariants' | 'run' | 'slowUntil'>;
 
 /** A course that the clock is on. It's `planned` until the worker has answered, and `over` once its end has been requested. */
 type Glide = { readonly phase: 'planned' } | { readonly phase: 'moving' | 'over'; readonly course: Course; readonly since: number };
@@ -61,7 +61,7 @@ export function makePacer(): Pacer {
  * Shows the caption about an event, or else the one about the state, and returns whether it's showing. The previous caption first gets its
  * time, but only for as long as it's true.
  */
-export function offerCaption(pacer: Pacer, view: Pick<PacedView, 'cursor' | 'live' | 'light'>, aboutEvent: Caption | null): boolean {
+export function offerCaption(pacer: Pacer, view: Pick<PacedView, 'cursor' | 'live' | 'invariants'>, aboutEvent: Caption | null): boolean {
   const { caption: shown, now } = pacer;
   const truths = statusCaptions(view);
   const caption = aboutEvent ?? truths[0];

@@ -6,9 +6,9 @@ import { setSelection } from '../select.ts';
 
 /** Pauses at the event that ended the request, restores the panes, and opens Inspect. A lesson or a presentation only pauses there. */
 export function showRequest(event: number): void {
-  const { guide, isProjecting, route } = getState();
+  const { lessonProgress, isProjecting, route } = getState();
   goTo(event);
-  if (guide !== null || isProjecting || route.page !== 'workbench') return;
+  if (lessonProgress !== null || isProjecting || route.page !== 'workbench') return;
   setSelection({ kind: 'event' });
   maximize(null);
   showPane('inspect');

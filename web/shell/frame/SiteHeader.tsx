@@ -27,7 +27,9 @@ const PARENTS: Partial<Record<PageName, PageName>> = {
 };
 
 export function SiteHeader(): ReactElement {
-  const current = useStore(({ route: { page }, guide }) => (page === 'workbench' && guide !== null ? 'learn' : (PARENTS[page] ?? page)));
+  const current = useStore(({ route: { page }, lessonProgress }) =>
+    page === 'workbench' && lessonProgress !== null ? 'learn' : (PARENTS[page] ?? page),
+  );
   const isNarrow = useStore((state) => state.isNarrow);
   const theme = useTheme();
   return (

@@ -9,7 +9,7 @@ import { useStore } from '../../store/store.ts';
 const LessonShare = lazy(async () => ({ default: (await import('./LessonShare.tsx')).LessonShare }));
 
 export function LessonScreen(): ReactElement {
-  const step = useStore((state) => (state.guide?.beat ?? 0) + 1);
+  const step = useStore((state) => (state.lessonProgress?.beat ?? 0) + 1);
   return <LessonPage Pane={Pane} share={<LessonShare step={step} />} />;
 }
 

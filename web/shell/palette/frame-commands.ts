@@ -63,8 +63,8 @@ export const SITE_COMMANDS: readonly PaletteCommand[] = [
   })),
 ];
 
-export function playbackCommands({ isPlaying, light, explanation }: State): PaletteCommand[] {
-  const first = light.first ?? explanation;
+export function playbackCommands({ isPlaying, invariants, explanation }: State): PaletteCommand[] {
+  const first = invariants.first ?? explanation;
   return [
     {
       group: 'go',

@@ -73,7 +73,7 @@ function SlideText({ slide }: { readonly slide: Slide }): ReactElement {
 }
 
 function headingOf(state: State, slide: Slide): string {
-  const { outline, cursor, explanation, light } = state;
-  if (slide === 'violation') return explanation?.headline ?? PRESENTATION_TEXT.violated(light.first?.id ?? '');
+  const { outline, cursor, explanation, invariants } = state;
+  if (slide === 'violation') return explanation?.headline ?? PRESENTATION_TEXT.violated(invariants.first?.id ?? '');
   return outline?.points.find(({ event }) => event === cursor.event)?.saw ?? currentCaption(state);
 }

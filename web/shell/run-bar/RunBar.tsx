@@ -51,9 +51,9 @@ export function RunBar(): ReactElement {
 }
 
 function Status(): ReactElement {
-  const violated = useStore((state) => state.light.violated);
-  const isBad = useStore((state) => state.light.first !== null);
-  const isAhead = useStore((state) => state.light.first === null && state.explanation !== null);
+  const violated = useStore((state) => state.invariants.violated);
+  const isBad = useStore((state) => state.invariants.first !== null);
+  const isAhead = useStore((state) => state.invariants.first === null && state.explanation !== null);
   const health = useStore((state) => state.live.application?.health);
   const failedLines = useQuery('failedLines', null) ?? 0;
   if (!isBad && failedLines > 0) return <FailedLines count={failedLines} />;

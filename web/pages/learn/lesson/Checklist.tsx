@@ -8,8 +8,8 @@ import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 
-export function Checklist({ guide, beat }: LessonStepProps): ReactElement | null {
-  const { verdict, phase, begun } = guide;
+export function Checklist({ progress, beat }: LessonStepProps): ReactElement | null {
+  const { verdict, phase, begun } = progress;
   const run = useStore((state) => state.run);
   const isMissing = beat.isGoal && verdict === null && phase !== 'setup' && phase !== 'over';
   useEffect(() => void (isMissing && fetchVerdict(begun)), [isMissing, begun]);
@@ -21,7 +21,7 @@ export function Checklist({ guide, beat }: LessonStepProps): ReactElement | null
         <li key={i} data-state={item.state}>
           <i>{item.state !== 'open' && <Icon name={item.state === 'met' ? 'check' : 'x'} size={12} />}</i>
           <span>
-            {smartQuotes(substituteNamesInText(item.text, boundNames({ guide, run })))}
+            {smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))}
             <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
             {item === next && item.found !== '' && <small className="muted"> ({item.found})</small>}
           </span>

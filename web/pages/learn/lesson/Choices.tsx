@@ -5,7 +5,7 @@ import { beginBeat } from '../../../run/lesson.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import type { LessonStepProps } from './step.ts';
 
-export function AnswerChoices({ guide: { phase, answer, right }, beat }: LessonStepProps): ReactElement | null {
+export function AnswerChoices({ progress: { phase, answer, right }, beat }: LessonStepProps): ReactElement | null {
   if (beat.ask === null) return null;
   return (
     <ul className="lesson-choices">

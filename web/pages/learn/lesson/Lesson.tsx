@@ -39,7 +39,7 @@ interface Props extends LessonStepProps {
 }
 
 export function Lesson({
-  guide,
+  progress,
   run,
   beat,
   share,
@@ -47,69 +47,69 @@ export function Lesson({
 }: Props & { readonly share: ReactElement; readonly prompt: ReactElement | null }): ReactElement {
   const id = useStore((state) => state.scenario.id);
   const number = lessonNumber(currentCourse(), id);
-  const isLast = guide.beat === run.beats.length - 1;
-  const isAtEnd = isLast && (guide.phase === 'over' || beat.isStill);
+  const isLast = progress.beat === run.beats.length - 1;
+  const isAtEnd = isLast && (progress.phase === 'over' || beat.isStill);
   const box = useRef<HTMLElement>(null);
   const onward = findOnward(id, run);
   // A link can open the lesson at a later step, whose text uses names from earlier ones.
-  useEffect(() => void fetchBoundNames(guide.begun), [guide.begun]);
-  useEffect(() => void (guide.phase === 'setup' && setUpBeat()), [guide.phase]);
-  useManualActions({ guide, beat }, run);
-  useSavedProgress(id, { guide, beat, run });
-  useLessonFocus(box, { guide, beat }, isLast);
+  useEffect(() => void fetchBoundNames(progress.begun), [progress.begun]);
+  useEffect(() => void (progress.phase === 'setup' && setUpBeat()), [progress.phase]);
+  useManualActions({ progress, beat }, run);
+  useSavedProgress(id, { progress, beat, run });
+  useLessonFocus(box, { progress, beat }, isLast);
   useLayoutEffect(() => {
     for (const scroller of [box.current, box.current?.closest('main')]) scroller?.scrollTo({ top: 0 });
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [guide.beat]);
+  }, [progress.beat]);
   return (
     <section className={beat.isGoal ? 'lesson is-challenge' : 'lesson'} aria-label={GUIDE_TEXT.title} ref={box}>
-      <LessonHead guide={guide} run={run} number={number} share={share} />
+      <LessonHead progress={progress} run={run} number={number} share={share} />
       <div className="lesson-step" aria-live="polite">
-        <div className={guide.phase === 'over' && (beat.ask !== null || beat.conclusion !== null) ? 'is-past' : ''}>
-          <LessonText key={guide.beat} className="lesson-say" text={beat.say} heading="h1" />
+        <div className={progress.phase === 'over' && (beat.ask !== null || beat.conclusion !== null) ? 'is-past' : ''}>
+          <LessonText key={progress.beat} className="lesson-say" text={beat.say} heading="h1" />
         </div>
         {beat.ask !== null && (
           <p className="lesson-ask" tabIndex={-1}>
             {beat.ask}
           </p>
         )}
-        <AnswerChoices guide={guide} beat={beat} />
-        <Checklist guide={guide} beat={beat} />
+        <AnswerChoices progress={progress} beat={beat} />
+        <Checklist progress={progress} beat={beat} />
         {prompt}
-        {beat.hint !== null && guide.phase !== 'over' && <Hint key={`hint ${guide.beat}`} text={beat.hint} />}
-        <ChallengeClock guide={guide} beat={beat} />
-        <StepOutcome guide={guide} beat={beat} />
+        {beat.hint !== null && progress.phase !== 'over' && <Hint key={`hint ${progress.beat}`} text={beat.hint} />}
+        <ChallengeClock progress={progress} beat={beat} />
+        <StepOutcome progress={progress} beat={beat} />
       </div>
       {isAtEnd && <LessonEnd run={run} id={id} onward={onward?.lesson ?? null} />}
       <div className="lesson-actions">
-        {guide.beat > 0 && (
-          <button type="button" className="btn big plain" onClick={() => void returnToBeat(guide.beat - 1)}>
+        {progress.beat > 0 && (
+          <button type="button" className="btn big plain" onClick={() => void returnToBeat(progress.beat - 1)}>
             {GUIDE_TEXT.back}
           </button>
         )}
         <span className="gap" />
         {beat.isGoal &&
-          guide.phase !== 'told' &&
-          guide.phase !== 'setup' &&
-          (guide.phase !== 'over' || guide.answer !== SOLVED_BY_READER) && (
-            <button type="button" className="btn big plain" onClick={() => void returnToBeat(guide.beat)}>
-              {guide.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
+          progress.phase !== 'told' &&
+          progress.phase !== 'setup' &&
+          (progress.phase !== 'over' || progress.answer !== SOLVED_BY_READER) && (
+            <button type="button" className="btn big plain" onClick={() => void returnToBeat(progress.beat)}>
+              {progress.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
             </button>
           )}
-        {isAtEnd && onward !== null ? <OnwardLinks onward={onward} /> : <MainButton guide={guide} beat={beat} isLast={isLast} />}
+        {isAtEnd && onward !== null ? <OnwardLinks onward={onward} /> : <MainButton progress={progress} beat={beat} isLast={isLast} />}
       </div>
     </section>
   );
 }
 
-interface HeadProps extends Pick<LessonStepProps, 'guide'> {
+interface HeadProps extends Pick<LessonStepProps, 'progress'> {
   readonly run: RunInfo;
   readonly number: number;
   readonly share: ReactElement;
 }
 
-function LessonHead({ guide, run, number, share }: HeadProps): ReactElement {
-  const time = run.beats.slice(0, guide.beat + 1).findLast((each) => each.time !== null)?.time ?? null;
+function LessonHead({ progress, run, number, share }: HeadProps): ReactElement {
+  const time = run.beats.slice(0, progress.beat + 1).findLast((each) => each.time !== null)?.time ?? null;
   const [isSharing, setSharing] = useState(false);
   return (
     <>
@@ -121,11 +121,11 @@ function LessonHead({ guide, run, number, share }: HeadProps): ReactElement {
         )}
         <b className="gap">{smartQuotes(run.name)}</b>
         {time !== null && <span>{time}</span>}
-        <span className="muted">{GUIDE_TEXT.place(guide.beat, run.beats.length)}</span>
+        <span className="muted">{GUIDE_TEXT.place(progress.beat, run.beats.length)}</span>
         <button type="button" className="link" aria-expanded={isSharing} onClick={() => setSharing(!isSharing)}>
           {GUIDE_TEXT.share}
         </button>
-        <ProgressBar filled={run.beats.map((_, i) => i <= guide.beat)} />
+        <ProgressBar filled={run.beats.map((_, i) => i <= progress.beat)} />
       </div>
       {isSharing && (
         <div className="lesson-share">
@@ -157,11 +157,11 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-function MainButton({ guide, beat, isLast }: LessonStepProps & { readonly isLast: boolean }): ReactElement {
-  const [label, press] = mainAction({ guide, beat }, isLast);
-  const isQuiet = guide.phase === 'running' || (guide.phase !== 'over' && (beat.ask !== null || beat.isGoal));
+function MainButton({ progress, beat, isLast }: LessonStepProps & { readonly isLast: boolean }): ReactElement {
+  const [label, press] = mainAction({ progress, beat }, isLast);
+  const isQuiet = progress.phase === 'running' || (progress.phase !== 'over' && (beat.ask !== null || beat.isGoal));
   // A double click on Next mustn't give away the challenge that follows.
-  const isIgnored = (clicks: number): boolean => guide.phase === 'setup' || (press === showSolution && clicks > 1);
+  const isIgnored = (clicks: number): boolean => progress.phase === 'setup' || (press === showSolution && clicks > 1);
   return (
     <button type="button" className={isQuiet ? 'btn big' : 'btn big primary'} onClick={({ detail }) => !isIgnored(detail) && void press()}>
       {label}
@@ -170,7 +170,7 @@ function MainButton({ guide, beat, isLast }: LessonStepProps & { readonly isLast
 }
 
 function mainAction(
-  { guide: { phase, answer, beat: place }, beat }: LessonStepProps,
+  { progress: { phase, answer, beat: place }, beat }: LessonStepProps,
   isLast: boolean,
 ): readonly [label: string, press: () => Promise<void>] {
   if (phase === 'running' && !(beat.isGoal && answer === SOLVED_BY_READER)) return [GUIDE_TEXT.ahead, endBeat];
@@ -181,9 +181,9 @@ function mainAction(
   return beat.lines.length === 0 ? [GUIDE_TEXT.next, () => runBeat(-1)] : [beat.button ?? GUIDE_TEXT.doIt, () => beginBeat(-1)];
 }
 
-function useSavedProgress(id: string | null, { guide, beat, run: { beats } }: Props): void {
-  const step = guide.beat + 1;
-  const isSolved = beat.isGoal && guide.phase === 'over' && guide.answer === SOLVED_BY_READER;
+function useSavedProgress(id: string | null, { progress, beat, run: { beats } }: Props): void {
+  const step = progress.beat + 1;
+  const isSolved = beat.isGoal && progress.phase === 'over' && progress.answer === SOLVED_BY_READER;
   useEffect(() => {
     if (id === null) return;
     if (isSolved) saveChallenge(id, step);
@@ -193,7 +193,7 @@ function useSavedProgress(id: string | null, { guide, beat, run: { beats } }: Pr
 }
 
 /** Runs the step once the reader has performed its actions by hand. In a challenge, each action is a turn. */
-function useManualActions({ guide: { begun, phase, answer }, beat }: LessonStepProps, run: RunInfo): void {
+function useManualActions({ progress: { begun, phase, answer }, beat }: LessonStepProps, run: RunInfo): void {
   const { isGoal, lines } = beat;
   const from = begun.at(-1)?.event ?? 0;
   const done = useStore(

@@ -13,9 +13,9 @@ import { smartQuotes, type LessonStepProps } from './step.ts';
 
 const StepExperiment = lazy(async () => ({ default: (await import('./StepExperiment.tsx')).StepExperiment }));
 
-export function StepOutcome({ guide, beat }: LessonStepProps): ReactElement {
+export function StepOutcome({ progress, beat }: LessonStepProps): ReactElement {
   const box = useRef<HTMLDivElement>(null);
-  const hasOutcome = guide.phase === 'over' || guide.phase === 'astray' || isChallengeLost({ guide });
+  const hasOutcome = progress.phase === 'over' || progress.phase === 'astray' || isChallengeLost({ lessonProgress: progress });
   useEffect(() => {
     const element = box.current;
     if (!hasOutcome || element === null) return undefined;
@@ -26,18 +26,20 @@ export function StepOutcome({ guide, beat }: LessonStepProps): ReactElement {
   }, [hasOutcome]);
   return (
     <div ref={box} className="lesson-outcome">
-      <Verdict guide={guide} beat={beat} />
-      {guide.phase === 'over' && beat.conclusion !== null && <LessonText className="lesson-say" text={beat.conclusion.say} heading="h2" />}
-      {beat.experiment !== null && (guide.phase === 'over' || beat.isStill) && (
+      <Verdict progress={progress} beat={beat} />
+      {progress.phase === 'over' && beat.conclusion !== null && (
+        <LessonText className="lesson-say" text={beat.conclusion.say} heading="h2" />
+      )}
+      {beat.experiment !== null && (progress.phase === 'over' || beat.isStill) && (
         <Suspense fallback={null}>
-          <StepExperiment key={guide.beat} {...beat.experiment} />
+          <StepExperiment key={progress.beat} {...beat.experiment} />
         </Suspense>
       )}
     </div>
   );
 }
 
-function Verdict({ guide: { phase, answer, right, begun, verdict }, beat }: LessonStepProps): ReactElement | null {
+function Verdict({ progress: { phase, answer, right, begun, verdict }, beat }: LessonStepProps): ReactElement | null {
   const from = begun.at(-1)?.event ?? 0;
   const actions = useStore(({ clicks }) => clicks.filter(({ after }) => after >= from).length);
   if (verdict !== null && verdict.loss !== null && phase !== 'over') return <LossFeedback loss={verdict.loss} event={verdict.undoTo} />;

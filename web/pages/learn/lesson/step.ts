@@ -5,7 +5,7 @@ import { boundNames } from '../../../run/lesson.ts';
 import type { LessonProgress } from '../../../store/state.ts';
 
 export interface LessonStepProps {
-  readonly guide: LessonProgress;
+  readonly progress: LessonProgress;
   readonly beat: BeatInfo;
 }
 
@@ -13,9 +13,9 @@ export interface LessonStepProps {
 export const smartQuotes = (text: string): string => text.replaceAll(/"([^"]*)"/g, '“$1”').replaceAll(/(?<=\w)'/g, '’');
 
 /** A step that's over points at whatever its conclusion does. */
-export function substituteNames(written: BeatInfo, guide: LessonProgress, run: RunInfo): BeatInfo {
-  const beat = guide.phase === 'over' ? { ...written, ...written.conclusion, say: written.say } : written;
-  const names = boundNames({ guide, run });
+export function substituteNames(written: BeatInfo, progress: LessonProgress, run: RunInfo): BeatInfo {
+  const beat = progress.phase === 'over' ? { ...written, ...written.conclusion, say: written.say } : written;
+  const names = boundNames({ lessonProgress: progress, run });
   const fill = <T extends string | null>(text: T): T | string => (text === null ? text : smartQuotes(substituteNamesInText(text, names)));
   const resolve = (refs: readonly string[]): string[] => refs.flatMap((name) => names[name] ?? [name]);
   return {

@@ -5,7 +5,7 @@
 import { useEffect, useRef, type RefObject } from 'react';
 import type { LessonStepProps } from './step.ts';
 
-export function useLessonFocus(box: RefObject<HTMLElement | null>, { guide, beat }: LessonStepProps, isLast: boolean): void {
+export function useLessonFocus(box: RefObject<HTMLElement | null>, { progress, beat }: LessonStepProps, isLast: boolean): void {
   const isHere = useRef(false);
   useEffect(() => {
     const onFocus = ({ target }: FocusEvent): void => {
@@ -14,16 +14,16 @@ export function useLessonFocus(box: RefObject<HTMLElement | null>, { guide, beat
     document.addEventListener('focusin', onFocus);
     return () => document.removeEventListener('focusin', onFocus);
   }, [box]);
-  const place = focusSelector({ guide, beat }, isLast);
+  const place = focusSelector({ progress, beat }, isLast);
   useEffect(() => {
     if (isHere.current && place !== null) box.current?.querySelector<HTMLElement>(place)?.focus({ preventScroll: true });
     // `guide.beat` is a dependency because the next question may have the same selector.
     // oxlint-disable-next-line react/exhaustive-effect-dependencies
-  }, [box, guide.beat, place]);
+  }, [box, progress.beat, place]);
 }
 
 /** Selector of the element to focus; null to leave the focus on the pressed button, which also runs the next step. */
-function focusSelector({ guide: { phase }, beat }: LessonStepProps, isLast: boolean): string | null {
+function focusSelector({ progress: { phase }, beat }: LessonStepProps, isLast: boolean): string | null {
   if (isLast && (phase === 'over' || beat.isStill)) return '.lesson-end';
   if (beat.ask === null) return null;
   return phase === 'told' ? '.lesson-ask' : phase === 'over' ? '.lesson-actions > :last-child' : null;
