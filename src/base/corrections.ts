@@ -13,6 +13,8 @@ interface Correction {
   readonly sign: RegExp | null;
 }
 
+const MEMBERS_CHANGE = /reconfigEnabled|\bvoters\W{0,3}:|^(?=[^]*\b(restart|add)\W{0,3}:)(?=[^]*observer)/;
+
 const CORRECTIONS = {
   /** Servers enforce jute.maxbuffer on requests. Before, only the gateway did. */
   'request-length': { release: '0.4.0', sign: null },
@@ -29,7 +31,7 @@ const CORRECTIONS = {
   /** With realistic timing, TCP repairs a loss as Linux does. */
   'tcp-loss-recovery': { release: '0.10.0', sign: /realistic/ },
   /** `fixed` loses no write in a reconfiguration, and a joining server doesn't block its elections, even if the members are edited by hand. */
-  'reconfig-rules': { release: '0.10.0', sign: /reconfigEnabled|\bvoters\W{0,3}:|^(?=[^]*\b(restart|add)\W{0,3}:)(?=[^]*observer)/ },
+  'reconfig-rules': { release: '0.10.0', sign: MEMBERS_CHANGE },
   /** In `fixed`, a cleanup spares the znode that replaced a container or TTL znode. */
   'cleanup-replacement': { release: '0.10.0', sign: /container|(\b|_)ttl\b|\s-[ct]\b/i },
   /** The end of a timed `restart` leaves its server down while a longer fault lasts. */
@@ -38,6 +40,14 @@ const CORRECTIONS = {
   'record-lengths': { release: '0.10.0', sign: /maxbuffer/ },
   /** A reconfig request waits while the leader writes the previous configuration's file. */
   'config-lock': { release: '0.10.0', sign: /reconfigEnabled/ },
+  /** In `fixed`, a leader that steps down ahead of its log reloads its database. Something must have held up a thread or the log. */
+  'unlogged-write': { release: '0.11.0', sign: /stall|pause|chaos|schedule|hardware|disk|mutations/ },
+  /** In `fixed`, an observer that's about to vote logs its DIFF. */
+  'promoted-observer': { release: '0.11.0', sign: MEMBERS_CHANGE },
+  /** In `fixed`, the leader refuses an ended session's writes, and an upgrade leaves the session's owner alone. */
+  'upgraded-sessions': { release: '0.11.0', sign: /localSessions/ },
+  /** I-SESS objects if an ended session writes or reconnects. That takes local sessions, a bug, or a lost close. */
+  'ended-session-check': { release: '0.11.0', sign: /localSessions|mutations|preset|upgrade|wipe|disk|tear-tail|forceSync/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

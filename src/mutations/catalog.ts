@@ -11,6 +11,7 @@ import { commitWithMinority } from './bugs/commit-with-minority.ts';
 import { databaseKeptAfterLogFailure } from './bugs/database-kept-after-log-failure.ts';
 import { deleteContainerUndecoded } from './bugs/delete-container-undecoded.ts';
 import { drainAfterFastForward } from './bugs/drain-after-fast-forward.ts';
+import { endedSessionWrites } from './bugs/ended-session-writes.ts';
 import { ephemeralsNotDeleted } from './bugs/ephemerals-not-deleted.ts';
 import { epochByOldVoters } from './bugs/epoch-by-old-voters.ts';
 import { epochFinalizedBeforePersisted } from './bugs/epoch-frozen-before-file.ts';
@@ -24,6 +25,7 @@ import { joinerRoundIgnored } from './bugs/joiner-round-ignored.ts';
 import { joinRequiresProposedConfigQuorum } from './bugs/joins-by-next-config.ts';
 import { lockTakenWithoutRecheck } from './bugs/lead-when-woken.ts';
 import { leaderAppliesOnPropose } from './bugs/leader-applies-on-propose.ts';
+import { leaderKeepsUnloggedWrite } from './bugs/leader-keeps-unlogged-write.ts';
 import { barrierLeftWithoutWaiting } from './bugs/leave-at-once.ts';
 import { lockWithoutFencing } from './bugs/lock-without-fencing.ts';
 import { logBeforePropose } from './bugs/log-before-propose.ts';
@@ -67,6 +69,7 @@ import { queueItemTakenDespiteFailedDelete } from './bugs/take-when-read.ts';
 import { truncSnapshotNotFsynced } from './bugs/trunc-snapshot-not-fsynced.ts';
 import { truncationAcrossEpochs } from './bugs/truncation-across-epochs.ts';
 import { truncationKeepsExtraRecord } from './bugs/truncation-keeps-next-larger.ts';
+import { promotedObserverSkipsLog } from './bugs/promoted-observer-skips-log.ts';
 import { uncommittedConfigActivated } from './bugs/proposed-config-in-force.ts';
 import { reconfigWithoutNewQuorum } from './bugs/reconfig-unasked.ts';
 import { tornLastRecordBlocksStartup } from './bugs/torn-middle-refused.ts';
@@ -267,6 +270,9 @@ export const MUTATIONS: readonly Mutation[] = [
   joinerBlocksElection,
   joinerRoundIgnored,
   epochByOldVoters,
+  leaderKeepsUnloggedWrite,
+  endedSessionWrites,
+  promotedObserverSkipsLog,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -1,21 +1,35 @@
 /** A saved run replays with the decisions that its version had, whatever its preset. */
-import { lacksCorrection } from '../base/corrections.ts';
+import { lacksCorrection, type CorrectionName } from '../base/corrections.ts';
 import type { DecisionTable } from '../mutations/mutation.ts';
 
-const RECONFIG_RULES_THROUGH_0_9 = {
-  commitsWithoutOldQuorum: true,
-  discoveryIgnoresNextConfig: true,
-  nonVoterRejectsShorterLog: true,
-  votesWithUnsavedConfig: true,
-  dropsRoundOfEmptyVote: true,
-} satisfies Partial<DecisionTable['zab']>;
+interface EarlierRules {
+  readonly before: CorrectionName;
+  readonly zab?: Partial<DecisionTable['zab']>;
+  readonly server?: Partial<DecisionTable['server']>;
+}
+
+const EARLIER_RULES: readonly EarlierRules[] = [
+  {
+    before: 'reconfig-rules',
+    zab: {
+      commitsWithoutOldQuorum: true,
+      discoveryIgnoresNextConfig: true,
+      nonVoterRejectsShorterLog: true,
+      votesWithUnsavedConfig: true,
+      dropsRoundOfEmptyVote: true,
+    },
+  },
+  { before: 'cleanup-replacement', server: { cleansUpReplacement: true } },
+  { before: 'unlogged-write', zab: { keepsUnloggedWrite: true } },
+  { before: 'promoted-observer', zab: { promotedObserverSkipsLog: true } },
+  { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
+];
 
 /** Returns the table without the corrections that came after this version. */
 export function decisionsAsOf(version: string | undefined, table: DecisionTable): DecisionTable {
-  const { zab, server } = table;
-  return {
-    ...table,
-    zab: lacksCorrection(version, 'reconfig-rules') ? { ...zab, ...RECONFIG_RULES_THROUGH_0_9 } : zab,
-    server: lacksCorrection(version, 'cleanup-replacement') ? { ...server, cleansUpReplacement: true } : server,
-  };
+  return EARLIER_RULES.filter(({ before }) => lacksCorrection(version, before)).reduce(withRules, table);
+}
+
+function withRules(table: DecisionTable, { zab, server }: EarlierRules): DecisionTable {
+  return { ...table, zab: { ...table.zab, ...zab }, server: { ...table.server, ...server } };
 }

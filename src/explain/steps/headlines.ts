@@ -273,6 +273,10 @@ function sessionLabels(found: ViolationFor<'I-SESS'>): ViolationLabels {
       return { headline: "A server that isn't the leader expired a session", node: 'not the leader' };
     case 'stale-owner':
       return { headline: 'A write took effect after its session had moved', zxids: [found.operands.zxid], record: 'session had moved' };
+    case 'write-after-close':
+      return { headline: 'A write took effect after its session had ended', zxids: [found.operands.zxid], record: 'session had ended' };
+    case 'revived':
+      return { headline: 'A client resumed a session that had ended', zxids: [found.operands.closed], node: 'session revived' };
     default:
       return { headline: "A server's session table is wrong", node: found.kind === 'missing' ? 'session missing' : 'extra session' };
   }

@@ -126,7 +126,7 @@ function checkReply(moment: FailureContext, client: ClientGhost, note: NoteOf<'c
   if (note.zxid === -1) return null;
   const { result } = note;
   const errors = result?.op === 'multi' || result?.op === 'multiRead' ? result.results.map(({ error }) => error) : [note.error];
-  const error = errors.find((each) => !isErrorJustified(moment, client, note.operation, each));
+  const error = errors.find((each) => !isErrorJustified(moment, client, note, each));
   if (error === undefined && isReplyDelayJustified(moment, client, note.call)) return null;
   const entry = toHistoryEntry(note, client.name);
   return entry?.type === 'returned'

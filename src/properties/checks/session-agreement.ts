@@ -1,5 +1,5 @@
 /**
- * I-SESS: the session table of every server matches the history, and a session has one owner.
+ * I-SESS: the session table of every server matches the history, a session has one owner, and an ended one does nothing (ended-sessions.ts).
  *
  * When a server starts to serve clients, its table must contain exactly the sessions that its history has opened and not closed (SESS-08).
  * I-UNC and I-AGR check trees with uncommitted transactions. At each commit, no session id may be opened twice. At each expiry, the server
@@ -21,8 +21,10 @@ import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { isCommitted, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
+import { checkEndedSessions, lateClientsMemory, type EndedSessionFinding, type LateClients } from './ended-sessions.ts';
 
 type Finding =
+  | EndedSessionFinding
   /** The session is in the history but not in this server's table, or vice versa. */
   | {
       readonly property: 'I-SESS';
@@ -49,15 +51,19 @@ type Finding =
 
 export const sessionAgreementInvariant = defineInvariant({
   id: 'I-SESS',
-  statement: 'all servers agree on the open sessions, and each session has one owner',
+  statement: 'all servers agree on the open sessions, each session has one owner, and an ended session does nothing',
   exercisedBy: 'a session is created',
-  memory: null,
-  types: ['serving', 'committed', 'session-expired', 'replied'],
+  memory: lateClientsMemory,
+  types: ['serving', 'committed', 'session-expired', 'replied', 'established', 'client-state'],
   onNote: checkNote,
   sentence,
 });
 
-function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Finding | null {
+function checkNote(check: CheckState, note: EventNote, where: NoteOrigin, late: LateClients): Finding | null {
+  return checkServerNote(check, note, where) ?? checkEndedSessions(check.ghost, note, where, late);
+}
+
+function checkServerNote(check: CheckState, note: EventNote, where: NoteOrigin): Finding | null {
   const server = check.ghost.servers[where.node];
   if (server === undefined) return null;
   switch (note.type) {
@@ -128,6 +134,10 @@ function sentence(f: Finding, w: NameLookup): string {
       return `${w.server(f.operands.sid)} expired session ${session} even though it isn't the leader`;
     case 'stale-owner':
       return `${w.server(f.operands.sid)} accepted a write (${w.zxid(f.operands.zxid)}) from session ${session} after the session had moved to ${w.server(f.operands.owner)}`;
+    case 'write-after-close':
+      return `${w.server(f.operands.sid)} committed a write (${w.zxid(f.operands.zxid)}) from session ${session}, which had ended at ${w.zxid(f.operands.closed)}`;
+    case 'revived':
+      return `${w.server(f.operands.sid)} resumed session ${session}, which had ended at ${w.zxid(f.operands.closed)}`;
     default:
       return unreachable(f);
   }

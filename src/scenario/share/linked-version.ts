@@ -3,8 +3,11 @@ import { mayHaveRunDifferently } from '../../base/corrections.ts';
 import type { RunLink } from '../link.ts';
 
 export async function withLinkedVersion(text: string, link: RunLink): Promise<string> {
-  const { engine, clicks } = link;
+  const { engine, clicks, choices } = link;
   const lines = [text, ...clicks.map(({ line }) => line)];
+  // These choices stand in for the scenario's keys.
+  if (choices.preset !== undefined) lines.push('preset');
+  if (choices.mutate !== undefined) lines.push('mutations');
   if (engine === null || isBuiltInAsShipped(link) || !mayHaveRunDifferently(engine, lines.join('\n'))) return text;
 
   // Few links need the YAML parser here.

@@ -71,6 +71,11 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     note: 'scenarios/real/cleanup-deletes-replacement.py shows it with default settings. The other releases are known only from their source.',
   },
   'database-kept-after-log-failure': { isInSource: true, note: NEEDS_DISK_ERROR },
+  'ended-session-writes': {
+    on: ['3.8.0', '3.9.4'],
+    isInSource: true,
+    note: "scenarios/real/ended-session-writes.py shows it by delaying a follower's packets for about 6 s. The other releases are known only from their source.",
+  },
   'epoch-by-old-voters': { isInSource: true, note: NEEDS_RECONFIG },
   'epoch-frozen-before-file': { on: ['master'], note: NEEDS_DISK_ERROR },
   'first-snapshot-not-fsynced': {
@@ -89,6 +94,11 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     note: 'scenarios/real/joiner-round-ignored.py shows it on two real servers. The other releases are known only from their source.',
   },
   'joins-by-next-config': { on: ['3.8.0'], isInSource: true, note: NEEDS_RECONFIG },
+  'leader-keeps-unlogged-write': {
+    on: ['3.8.0', '3.9.4'],
+    isInSource: true,
+    note: "scenarios/real/leader-keeps-unlogged-write.py shows it by suspending the leader's thread with a debugger. The other releases are known only from their source.",
+  },
   'log-behind-partial-record': {
     confirmedAs: 's1',
     on: ['3.6.3', '3.9.4'],
@@ -98,6 +108,11 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
   'log-read-across-holes': { confirmedAs: 's5', on: ['3.6.3', '3.9.4'] },
   'newer-epoch-ignored': { confirmedAs: 's4', on: ['3.6.3', '3.9.4', 'master'], note: 'Confirming it takes five minutes.' },
   'pending-acl-ignored': { confirmedAs: 's3', on: ['3.6.3', '3.9.4'], isSecurity: true },
+  'promoted-observer-skips-log': {
+    on: ['3.8.0', '3.9.4'],
+    isInSource: true,
+    note: 'scenarios/real/promoted-observer-skips-log.py shows it by pausing and killing real servers. The other releases are known only from their source.',
+  },
   'proposed-config-in-force': {
     on: ['3.8.0', '3.9.4', 'master'],
     note: 'The script scenarios/real/proposed-config-in-force.py shows it with five real servers.',

@@ -121,7 +121,9 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
     words: ['local session upgrade'],
     about: ['bugs/upgraded-session-ignored'],
   },
-  { words: ['write lost after reconfig'], about: ['bugs/epoch-by-old-voters'] },
+  { words: ['write lost after reconfig'], about: ['bugs/epoch-by-old-voters', 'bugs/promoted-observer-skips-log'] },
+  { words: ['znode missing on the old leader'], about: ['bugs/leader-keeps-unlogged-write'] },
+  { words: ['write after close'], about: ['bugs/ended-session-writes'] },
   { words: ['persistent znode disappeared', 'container cleanup'], about: ['bugs/cleanup-deletes-replacement'] },
   {
     words: ['no leader after reconfig'],

@@ -70,7 +70,7 @@ test('when its bucket expires, a session is marked closing and a closeSession is
   ]);
   expect(itemsFor(effects, PREP)).toEqual(['request']);
   expect(touchSession(ctx, INCARNATION, S, 4000)).toBe(false);
-  expect(checkSession(ctx, INCARNATION, S, -1, 6)).toBe('SESSIONEXPIRED');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: -1, origin: 6 })).toBe('SESSIONEXPIRED');
   expect(ctx.notes.filter(({ type }) => type === 'session-expired')).toEqual([{ type: 'session-expired', session: S }]);
   expect(ctx.thread.blockedOn).toEqual({ on: 'sleep', until: ctx.now + TICK_US });
 });
@@ -98,18 +98,18 @@ test("a bucket's sessions expire one per event, and a touch between polling and 
 
 test('the first request sets the owner, other servers or connections get SESSIONMOVED, and closing or unknown sessions get SESSIONEXPIRED [SESS-25] [SESS-27]', () => {
   const ctx = makeProcessors('leader');
-  expect(checkSession(ctx, INCARNATION, S, -1, 6)).toBe('SESSIONEXPIRED');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: -1, origin: 6 })).toBe('SESSIONEXPIRED');
   trackSession(ctx, INCARNATION, S, 4000);
-  expect(checkSession(ctx, INCARNATION, S, 3, 6)).toBe('OK');
-  expect(checkSession(ctx, INCARNATION, S, 3, 6)).toBe('OK');
-  expect(checkSession(ctx, INCARNATION, S, 4, 6)).toBe('SESSIONMOVED');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 3, origin: 6 })).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 3, origin: 6 })).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 6 })).toBe('SESSIONMOVED');
   expect(setOwner(ctx, INCARNATION, S, 4, 6)).toBe(true);
-  expect(checkSession(ctx, INCARNATION, S, 4, 6)).toBe('OK');
-  expect(checkSession(ctx, INCARNATION, S, 4, 7)).toBe('SESSIONMOVED');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 6 })).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 7 })).toBe('SESSIONMOVED');
   expect(setOwner(ctx, INCARNATION, S, 4, 7)).toBe(true);
-  expect(checkSession(ctx, INCARNATION, S, 4, 7)).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 7 })).toBe('OK');
   setSessionClosing(ctx, INCARNATION, S);
-  expect(checkSession(ctx, INCARNATION, S, 4, 7)).toBe('SESSIONEXPIRED');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 7 })).toBe('SESSIONEXPIRED');
   expect(setOwner(ctx, INCARNATION, S, 3, 6)).toBe(false);
   forgetSession(ctx, INCARNATION, S);
   expect(tracker(ctx).sessions.size).toBe(0);
@@ -119,7 +119,7 @@ test('with checksSessionOwner false a stale owner is let through (session-moved-
   const ctx = makeProcessors('leader', { server: { checksSessionOwner: false } });
   trackSession(ctx, INCARNATION, S, 4000);
   setOwner(ctx, INCARNATION, S, 3, 6);
-  expect(checkSession(ctx, INCARNATION, S, 4, 6)).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: 4, origin: 6 })).toBe('OK');
 });
 
 test('with expiryMarksClosing false a forgotten session comes back with a touch, until its close is applied (ZOOKEEPER-1496)', () => {
@@ -129,7 +129,7 @@ test('with expiryMarksClosing false a forgotten session comes back with a touch,
   step(ctx, SESSION_TRACKER, { type: 'timeout' });
   expect(tracker(ctx).sessions.has(S)).toBe(false);
   expect(touchSession(ctx, INCARNATION, S, 4000)).toBe(true);
-  expect(checkSession(ctx, INCARNATION, S, -1, 6)).toBe('OK');
+  expect(checkSession(ctx, INCARNATION, { session: S, owner: -1, origin: 6 })).toBe('OK');
   own(ctx.parts, ctx.refs.sessions).delete(S);
   forgetSession(ctx, INCARNATION, S);
   expect(touchSession(ctx, INCARNATION, S, 4000)).toBe(false);
