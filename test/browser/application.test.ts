@@ -16,9 +16,8 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(900, 'apps/master-failover');
     await node(page, /^master1, active, owns \/active/).press('Enter');
     await page.getByRole('menuitem', { name: /^Pause/ }).press('Enter');
-    await node(page, /^master1, active, paused/)
-      .locator('.countdown')
-      .waitFor();
+    await node(page, /^master1, active, paused, its silent session owns \/active/).waitFor();
+    await page.locator('.app-tie-label', { hasText: /session ends in\s*[\d.]+\ss/ }).waitFor();
     await runCommand(page, '22s');
     expect(await region(page, 'Result').innerText()).toMatch(/Edits stopped for [\d.]+ s\.\s+master2 took over \/active/);
     await page.getByRole('button', { name: 'Resume master1' }).press('Enter');

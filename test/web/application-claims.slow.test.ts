@@ -47,7 +47,13 @@ function play(text: string, ...plan: readonly (number | object)[]): Session {
   return session;
 }
 
-const cardsOf = (session: Session) => frameAt(session, NOTHING).stage.application!.rows.flat();
+const cardsOf = (session: Session) => frameAt(session, NOTHING).stage.application!.cards;
+const cardOf = (session: Session, name: string) => cardsOf(session).find(({ names }) => names.includes(name))!;
+
+function ownershipsOf(session: Session, name: string) {
+  const { ties } = frameAt(session, NOTHING).stage.application!;
+  return ties.flatMap((tie) => (tie.kind === 'owns' && tie.card === cardOf(session, name).key ? tie : []));
+}
 
 function resultText(session: Session): string {
   const result = frameAt(session, NOTHING).live.results.at(-1)!;
@@ -102,9 +108,9 @@ function checkClaims(session: Session): void {
   if (handover === null) return;
   goTo(session, handover.event);
   expect(
-    cardsOf(session)
-      .find(({ names }) => names[0] === handover.to)
-      ?.owns.join(),
+    ownershipsOf(session, handover.to)
+      .flatMap(({ paths }) => paths)
+      .join(),
   ).toContain(handover.path);
 }
 
@@ -144,8 +150,8 @@ test('a paused master’s session drains, and it is fenced out when it resumes',
     'master1 lost its session, and now reports “standby”.',
   ]);
   moveTo(session, { jumpTo: 8e6 });
-  const [, master] = cardsOf(session);
-  expect(master).toMatchObject({ status: 'paused', owns: ['/active'], role: { name: 'active', isHolder: true } });
+  const master = cardOf(session, 'master1');
+  expect(master).toMatchObject({ status: 'paused', role: { name: 'active', isHolder: true } });
   const { lanes } = frameAt(session, ALL).timeline!.application!;
   expect(lanes.map(({ name, spans }) => `${name} ${spans.at(-1)?.kind}`)).toEqual([
     'edits outage',
@@ -153,9 +159,9 @@ test('a paused master’s session drains, and it is fenced out when it resumes',
     'master2 holder',
     'ZooKeeper leader',
   ]);
-  expect(Math.abs(lanes[1]!.expiries[0]!.at - master!.timeout!.endsAt)).toBeLessThan(20_000);
+  expect(Math.abs(lanes[1]!.expiries[0]!.at - ownershipsOf(session, 'master1')[0]!.countdown!.endsAt)).toBeLessThan(20_000);
   expect(
-    JSON.stringify(inspectObject(session.cursor.ensemble, { kind: 'client', node: master!.nodes[0]! }, activeBranch(session).eventLog)),
+    JSON.stringify(inspectObject(session.cursor.ensemble, { kind: 'client', node: master.nodes[0]! }, activeBranch(session).eventLog)),
   ).toContain('"active"');
 });
 
@@ -173,7 +179,7 @@ test('a failed assertion marks its process and the call that caused it', () => {
     { resume: 'master1' },
     18,
   );
-  expect(cardsOf(session).at(-1)?.failure).toMatch(/was overwritten/);
+  expect(cardOf(session, 'journal').failure).toMatch(/was overwritten/);
   expect(frameAt(session, NOTHING).stage.application!.calls.find(({ outcome }) => outcome === 'harmful')?.from).toBe('master1');
 });
 
@@ -184,7 +190,11 @@ test('a large group without roles or measurements folds, logs, and has no verdic
     eventually: ['w1 reports n 2'],
   });
   const session = play(text, 4, { kill: 'w7' }, 14);
-  expect(cardsOf(session).map(({ names, status }) => `${names.length} ${status}`)).toEqual(['1 down', '29 connected']);
+  expect(cardsOf(session).map(({ names, status }) => `${names.length} ${status}`)).toEqual([
+    ...Array(4).fill('1 connected'),
+    '1 down',
+    '25 connected',
+  ]);
   expect(resultText(session)).toMatch(/^You killed w7\. 1 session expired\. \[w7’s/);
   expect(JSON.stringify(frameAt(session, { ...NOTHING, list: { mode: 'key', first: 0, count: 300 } }).list)).toContain('prints: hello');
   moveTo(session, { violation: true });
@@ -255,11 +265,11 @@ describe('recipes', () => {
 
   test('the unfenced lock’s pictures show both holders, and the write that is overwritten', () => {
     const { explanation, stages } = explainFile(scenarioText('bugs/lock-without-fencing'))!;
-    const cardsAt = (i: number) =>
-      stages
-        .at(i)!
-        .application!.rows.flat()
-        .map(({ role, report }) => role?.name ?? report[0]?.[1]);
+    const cardsAt = (i: number) => {
+      const { cards, znodes } = stages.at(i)!.application!;
+      const written = znodes.flatMap((row) => (row?.kind === 'znode' && row.setBy !== null ? row.value : []));
+      return [...cards.map(({ role }) => role?.name), ...written];
+    };
     expect(cardsAt(explanation.steps.findIndex(({ title }) => title.startsWith('bob')))).toEqual(['holder', 'holder', 'bob']);
     expect(cardsAt(-1).at(-1)).toBe('alice-2');
   });

@@ -9,6 +9,7 @@ const RUN = {
   isDemonstration: false,
   isAboutRepair: false,
   hasPrograms: false,
+  switches: [],
   ask: null,
   answer: null,
   preset: 'fixed',

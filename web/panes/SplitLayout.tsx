@@ -1,6 +1,6 @@
 /** Arranges groups of panes, with dividers that resize them. */
-import { Fragment, type ComponentType, type ReactElement } from 'react';
-import { Group, Panel, Separator, useDefaultLayout } from 'react-resizable-panels';
+import { Fragment, useEffect, useRef, useState, type ComponentType, type ReactElement, type ReactNode } from 'react';
+import { Group, Panel, Separator, useDefaultLayout, usePanelRef } from 'react-resizable-panels';
 import { EMBEDDED } from '../store/embed.ts';
 import { groupsIn, type PaneLayout, type PaneSplit, type TabGroup } from '../store/layout.ts';
 import { readSetting, saveSetting } from '../store/saved-settings.ts';
@@ -43,17 +43,40 @@ function SplitGroup<Name extends string>({ layout, Tabbed, regionOf }: Props<Nam
       {parts.map((part, i) => (
         <Fragment key={part.id}>
           {i > 0 && <Separator className="divider" aria-label={labelOf(part)} disabled={part.min === part.max} />}
-          <Panel
-            id={part.id}
-            minSize={part.min}
-            maxSize={part.max}
-            defaultSize={part === flexible ? undefined : part.size}
-            groupResizeBehavior={part !== flexible && typeof part.size === 'number' ? 'preserve-pixel-size' : 'preserve-relative-size'}
-          >
+          <SizedPanel id={part.id} min={part.min} max={part.max} size={part === flexible ? undefined : part.size}>
             <SplitLayout layout={part} Tabbed={Tabbed} regionOf={regionOf} />
-          </Panel>
+          </SizedPanel>
         </Fragment>
       ))}
     </Group>
+  );
+}
+
+interface SizedPanelProps {
+  readonly id: string;
+  readonly min: number;
+  readonly max: number | undefined;
+  readonly size: number | string | undefined;
+  readonly children: ReactNode;
+}
+
+/** When `size` changes, the panel is resized in place, so that it keeps the focus. Going back restores what the user had made of that size. */
+function SizedPanel({ id, min, max, size, children }: SizedPanelProps): ReactElement {
+  const panel = usePanelRef();
+  const [firstSize] = useState(size);
+  const [pixelsBySize] = useState(() => new Map<typeof size, number>());
+  const lastSize = useRef(size);
+  useEffect(() => {
+    if (size === lastSize.current || size === undefined || panel.current === null) return;
+    pixelsBySize.set(lastSize.current, panel.current.getSize().inPixels);
+    lastSize.current = size;
+    panel.current.resize(pixelsBySize.get(size) ?? size);
+  }, [panel, pixelsBySize, size]);
+
+  const behavior = typeof firstSize === 'number' ? 'preserve-pixel-size' : 'preserve-relative-size';
+  return (
+    <Panel id={id} panelRef={panel} minSize={min} maxSize={max} defaultSize={firstSize} groupResizeBehavior={behavior}>
+      {children}
+    </Panel>
   );
 }

@@ -2,7 +2,7 @@
 import { takeFocus } from '../browser/focus.ts';
 import { EMBEDDED } from '../store/embed.ts';
 import type { PaneName } from '../store/panes.ts';
-import { isPaneVisible, paneExists, showsTreeFirst, tabGroups, withPaneFirst } from '../store/visible-panes.ts';
+import { isPaneVisible, paneExists, showsApplicationAlone, showsTreeFirst, tabGroups, withPaneFirst } from '../store/visible-panes.ts';
 import { addressOf, showsRun, type PageName } from '../store/route.ts';
 import type { Popup, State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
@@ -40,6 +40,8 @@ export function showPane(pane: PaneName): void {
     // On a laptop, Messages takes the room of Znodes.
     const isCovered = pane === 'znodes' && draft.isShort;
     draft.recentPanes = withPaneFirst(draft.recentPanes, pane).filter((each) => !isCovered || each !== 'messages');
+    const comesWithServers = EMBEDDED === null && ['logs', 'messages', 'znodes'].includes(pane);
+    if (comesWithServers && showsApplicationAlone(getState())) draft.showsServers = true;
     draft.isProjecting = false;
     draft.lessonProgress = null;
     if (pane === 'editor' || (draft.isNarrow && EMBEDDED === null && pane !== 'ensemble')) draft.isEditing = pane === 'editor';

@@ -19,8 +19,8 @@ export function playbackView(state: State): PlaybackView {
   if (hasMetricsBesideLanes(state) && recentPanes.includes('metrics')) return 'metrics';
   if (wantsLanes !== null) return wantsLanes ? 'lanes' : 'strip';
 
-  // An application's lanes say who holds what, which the strip doesn't.
-  if (EMBEDDED?.panes.includes('timeline') === true || run?.hasPrograms === true) return 'lanes';
+  if (EMBEDDED?.panes.includes('timeline') === true) return 'lanes';
+  if (run?.hasPrograms === true) return 'strip';
   return isTall && !isNarrow && run?.isDemonstration !== true ? 'lanes' : 'strip';
 }
 

@@ -5,21 +5,17 @@ import { describeProgramFailure } from '../../src/text/narration/programs.ts';
 import { timeSpanText } from '../../src/text/time.ts';
 import type { OldSession } from '../../src/view/live/expiry-steps.ts';
 import type { ApplicationCost, ClientWait, Handover, WorkloadCost } from '../../src/view/application/cost.ts';
-import type { ApplicationCall, ApplicationCard, ProcessStatus } from '../../src/view/application/stage.ts';
 import type { ApplicationStatus, RoleHolder } from '../../src/view/application/status.ts';
 import type { ApplicationFacts } from '../../src/view/application/steps.ts';
-import type { ActiveFault } from '../../src/view/stage/faults.ts';
 import type { ApplicationSpan } from '../../src/view/timeline/application-lanes.ts';
 import { breakageText, healthItemText } from './application-health.ts';
 import { stallLabels } from './timeline.ts';
 
 export const APPLICATION_TEXT = {
   title: 'Application',
-  zooKeeper: 'ZooKeeper',
   showServers: 'Show servers',
   showApplication: 'Show application',
   tries: 'Try',
-  session: 'session',
   expired: 'session expired',
   succeeded: 'succeeded',
   failed: 'failed',
@@ -28,51 +24,15 @@ export const APPLICATION_TEXT = {
 /** A sentence with a figure to emphasize. */
 export type Emphasized = readonly [before: string, figure: string, after: string];
 
-export const STATUS_TEXT: Readonly<Record<ProcessStatus, string>> = {
-  connected: 'connected',
-  connecting: 'connecting',
-  'cut-off': 'cut off',
-  closed: 'no session',
-  paused: 'paused',
-  down: 'down',
-  'not-started': 'not started',
-};
-
 const quote = (text: string): string => `“${truncateText(text, 48)}”`;
 export const workloadTitle = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
-export const cardTitle = ({ names: [first = '', ...others] }: ApplicationCard): string =>
-  others.length === 0 ? first : `${first} +${others.length}`;
 
 /** Drops the prefix and the padding of a sequential znode's name. */
-const shortPath = (path: string): string =>
+export const shortPath = (path: string): string =>
   shortenMiddle(
     path.replace(/[^/]*(\d{10})$/, (_, n: string) => `…${Number(n)}`),
     32,
   );
-
-/** What's wrong with the process, or else what it owns; '' for neither. */
-export function cardState({ status, isExpired, owns }: ApplicationCard): string {
-  const [first] = owns;
-  const isImplied = status === null || status === 'connected' || (status === 'closed' && isExpired);
-  return [
-    ...(isImplied ? [] : [STATUS_TEXT[status]]),
-    ...(isExpired ? [APPLICATION_TEXT.expired] : []),
-    ...(first === undefined ? [] : [`owns ${shortPath(first)}${owns.length > 1 ? ` +${owns.length - 1}` : ''}`]),
-  ].join(' · ');
-}
-
-export const cardReport = ({ report }: ApplicationCard): string =>
-  report.map(([name, value]) => `${name} ${value === '' ? '""' : value}`).join(' · ');
-
-export function callText({ from, to, outcome, text }: ApplicationCall): string {
-  return outcome === 'refused' ? `${to} refused ${from}: ${text}` : `${from} called ${to} with ${text}`;
-}
-
-export function repairLabel({ kind, title, detail }: ActiveFault): string {
-  if (kind === 'paused') return `Resume ${detail}`;
-  if (kind === 'down' || kind === 'off') return `Restart ${detail}`;
-  return kind === 'partition' || kind === 'cut' || kind === 'isolated' ? `Reconnect ${detail}` : `Clear ${title}: ${detail}`;
-}
 
 /** Labels for a span of the timeline, from longest to shortest. */
 export function spanLabels(span: ApplicationSpan): readonly string[] {
@@ -80,7 +40,7 @@ export function spanLabels(span: ApplicationSpan): readonly string[] {
   if (kind === 'stall') return stallLabels(to - from, span.hasResumed).toSpliced(1, 0, 'No writes');
   if (kind === 'outage') return [`${name} waited ${timeSpanText(to - from)}`, timeSpanText(to - from)];
   if (kind === 'leader') return [`${name} leads epoch ${span.epoch}`, `${name} leads`, name];
-  return [kind === 'down' ? STATUS_TEXT.down : truncateText(name)];
+  return [kind === 'down' ? 'down' : truncateText(name)];
 }
 
 export function applicationStepText(facts: ApplicationFacts): string {

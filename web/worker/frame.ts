@@ -1,4 +1,5 @@
 /** Derives the page's view models from the run at the cursor. */
+import { listSwitches } from '../../src/scenario/programs/options.ts';
 import { isDemonstration, isRepairDemonstration } from '../../src/scenario/demonstration.ts';
 import { forkEnsemble, type Ensemble } from '../../src/ensemble/ensemble.ts';
 import type { Scenario } from '../../src/scenario/parse-scenario.ts';
@@ -103,6 +104,7 @@ export function runInfo(session: Session): RunInfo {
     name: scenario.document.name,
     about: (scenario.document.about ?? '').trim(),
     hasPrograms: runsPrograms(scenario.document),
+    switches: runsPrograms(scenario.document) ? listSwitches(scenario.source) : [],
     isDemonstration: isDemonstration(scenario.document),
     isAboutRepair: isRepairDemonstration(scenario.document),
     ask: scenario.document.ask ?? null,

@@ -112,7 +112,7 @@ export function hasApplication(ensemble: Ensemble, { gains }: ApplicationHistory
 }
 
 /** The last entry at or before event `id`. */
-export function latestAt<T extends Moment>(list: readonly T[] | undefined, id: number): T | undefined {
+export function latestAt<T extends Pick<Moment, 'event'>>(list: readonly T[] | undefined, id: number): T | undefined {
   return list?.[countUpToEvent(list, id) - 1];
 }
 

@@ -38,9 +38,9 @@ export function recipeRoleAfter(role: Role | null, note: EventNote): Role | null
 }
 
 /** The server whose tree stands for ZooKeeper's: the leader, or else the one that has applied the most. */
-export function bestInformedServer(ensemble: Ensemble): ServerHandle | undefined {
+export function bestInformedServer(ensemble: Ensemble, among = ensemble.servers): ServerHandle | undefined {
   const applied = ({ refs }: ServerHandle): number => peek(ensemble.world.parts, refs.database).lastProcessedZxid;
-  return findCurrentLeader(ensemble) ?? ensemble.servers.toSorted((a, b) => applied(b) - applied(a))[0];
+  return findCurrentLeader(ensemble) ?? among.toSorted((a, b) => applied(b) - applied(a))[0];
 }
 
 export function ownedZnodes({ world }: Ensemble, server: ServerHandle | undefined, node: number): readonly string[] {

@@ -185,7 +185,8 @@ export function stageViewModelAt(eventLog: EventLog, ensemble: Ensemble, path: s
   const committed = committedUpTo(eventLog, events);
   const subject = path === null ? null : znodeSubject({ ensemble, eventLog, committed }, path);
   const stage = withoutSpareClients(stageViewModel(ensemble, committed), liveViewModel(ensemble, eventLog, now));
-  return { ...stage, subject, application: applicationStage(ensemble, eventLog.live.application) };
+  const step = { event: events, at: now, node: ensemble.world.record.node };
+  return { ...stage, subject, application: applicationStage(ensemble, eventLog, now, step) };
 }
 
 function lastResultOf({ eventLog }: CompareSide): FaultResult | null {

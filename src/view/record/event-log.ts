@@ -24,6 +24,8 @@ import { isOffCourse } from '../live/steps.ts';
 import { isLeftoverNote } from '../live/takeover.ts';
 import { isLoopEvent } from '../live/loops.ts';
 import { isLastEvent } from '../live/fault-results.ts';
+import { hasApplication } from '../application/history.ts';
+import { exchangesUpTo, recordExchanges, type ExchangeHistory } from '../application/picture/exchanges.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -61,6 +63,8 @@ export interface EventLog extends CauseEvidence {
   readonly withStat: Call[];
   readonly reconfigResults: ReconfigResult[];
   readonly commits: CommitRecord;
+  /** Empty in a run without an application. */
+  readonly exchanges: ExchangeHistory;
   /** Last event recorded. Events replayed up to here are ignored. */
   upTo: number;
 }
@@ -95,6 +99,7 @@ export function makeEventLog(): EventLog {
     withStat: [],
     reconfigResults: [],
     commits: makeCommitRecord(),
+    exchanges: new Map(),
     upTo: 0,
   };
 }
@@ -120,6 +125,7 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     withStat: eventLog.withStat.slice(0, countUpToEvent(eventLog.withStat, id)),
     reconfigResults: eventLog.reconfigResults.slice(0, countUpToEvent(eventLog.reconfigResults, id)),
     commits: commitRecordUpTo(eventLog.commits, id),
+    exchanges: exchangesUpTo(eventLog.exchanges, id),
     upTo: id,
   };
 }
@@ -145,6 +151,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordQuorumRounds(eventLog.agreementEvents, ensemble);
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });
+  if (hasApplication(ensemble, eventLog.live.application)) recordExchanges(eventLog.exchanges, ensemble);
   recordHighlights(eventLog.highlights, ensemble);
   const [committed] = recordCommits(eventLog.commits, ensemble);
   const said = notesOf(record);

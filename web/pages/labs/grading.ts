@@ -28,7 +28,7 @@ import { loadProgram } from '../../store/saved-program.ts';
 import { programOf } from './program.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';
-import { showPage } from '../../run/navigate.ts';
+import { showPage, showPane } from '../../run/navigate.ts';
 import { embedApplication } from '../../../src/lab/application/files.ts';
 
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
@@ -127,9 +127,11 @@ export function stopGrading(): void {
 }
 
 /** Opens a run paused at an event, or else plays it from its beginning. */
-function showRun(lab: LoadedLab, text: string, event: number | null = null): Promise<OpenRunOutcome> {
+async function showRun(lab: LoadedLab, text: string, event: number | null = null): Promise<OpenRunOutcome> {
   labRunStore.set({ lab: lab.name, text });
-  return replaceOpenRun({ id: null, text, seed: null, event, clicks: [], plays: event === null });
+  const outcome = await replaceOpenRun({ id: null, text, seed: null, event, clicks: [], plays: event === null });
+  if (outcome === 'open' && isApplicationLab(lab) && event === null) showPane('code');
+  return outcome;
 }
 
 /** Opens a failing run, paused where it goes wrong. */

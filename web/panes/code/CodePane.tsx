@@ -2,9 +2,7 @@
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import { mainFileOf, type ProgramFiles } from '../../../src/programs/program.ts';
 import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
-import { listSwitches, withOption } from '../../../src/scenario/programs/options.ts';
 import { Button } from '../../browser/ui/Button.tsx';
-import { Switch } from '../../browser/ui/Switch.tsx';
 import { openedRunCount } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
@@ -25,7 +23,7 @@ import { NewFileForm } from './NewFileForm.tsx';
 const editor = new CodeEditor(() => void replayWithEdits(), completeClient);
 
 export function CodePane(): ReactElement {
-  const { text, isEdited, files, edited, isReadable } = useFiles();
+  const { isEdited, files, edited, isReadable } = useFiles();
   const [isAdding, setAdding] = useState(false);
   const { message, error } = useStatus();
   const marks = useQuery('codeMarks', null);
@@ -64,7 +62,6 @@ export function CodePane(): ReactElement {
           <MenuSeparator />
           <MenuItem icon="plus" label={CODE_TEXT.addFile} onAction={() => setAdding(true)} />
         </FileMenu>
-        {isReadable && <OptionSwitches text={text} />}
         <FindBugButton />
       </div>
       {isAdding && <NewFileForm taken={Object.keys(edited)} onClose={closeForm} />}
@@ -89,16 +86,11 @@ function useFiles() {
   const files = useMemo(() => listFiles(running), [running]);
   const drafted = useMemo(() => listFiles(text), [text]);
   const isReadable = mainFileOf(drafted) !== HELPERS_FILE;
-  return { text, files, isReadable, edited: isReadable ? drafted : files, isEdited: text !== ran };
+  return { files, isReadable, edited: isReadable ? drafted : files, isEdited: text !== ran };
 }
 
 function listFiles(text: string): ProgramFiles {
   return { ...readProgramFiles(text), [HELPERS_FILE]: HELPERS_SOURCE };
-}
-
-function switchOption(name: string, isOn: boolean): void {
-  editDraft((text) => withOption(text, name, String(isOn)));
-  void replayWithEdits();
 }
 
 /** "No violation so far" stops being true when playback reaches one, and every message does when another run opens. */
@@ -106,14 +98,6 @@ function useStatus(): Pick<ReturnType<typeof statusStore.get>, 'message' | 'erro
   const status = statusStore.use();
   const isCurrent = useStore((state) => status.run === openedRunCount() && status.verdict === verdictOf(state));
   return isCurrent ? status : { message: '', error: null };
-}
-
-function OptionSwitches({ text }: { readonly text: string }): ReactElement[] {
-  return useMemo(() => listSwitches(text), [text]).map(({ name, isOn }) => (
-    <Switch key={name} className="btn" isSelected={isOn} onChange={(on) => switchOption(name, on)}>
-      {name}
-    </Switch>
-  ));
 }
 
 interface WaitingListProps {

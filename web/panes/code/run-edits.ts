@@ -1,5 +1,7 @@
 /** Runs the edited application: with the open run's faults, or with random ones until it breaks. Back returns to the run that it replaces. */
 import { replaceClicksSection, type ManualAction } from '../../../src/scenario/click.ts';
+import { hasPrograms } from '../../../src/scenario/programs/embed.ts';
+import { withOption } from '../../../src/scenario/programs/options.ts';
 import { withCurrentClient } from '../../../src/scenario/trace-version.ts';
 import { createStore } from '../../browser/create-store.ts';
 import type { SourceError } from '../../protocol/assist.ts';
@@ -7,6 +9,7 @@ import { openedRunCount, pause, sendRequest } from '../../run/controller.ts';
 import { searchInWorkers, type FaultSearchEnd } from '../../run/fault-search-workers.ts';
 import { buildFrameRequest } from '../../run/frame-request.ts';
 import { runJobInput } from '../../run/job-input.ts';
+import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
@@ -14,7 +17,7 @@ import { showViolation } from '../../run/violation.ts';
 import { getState } from '../../store/store.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { checkScenarioText, seedForEditedText } from '../editor/worker-requests.ts';
-import { getDraft, openFromDraft } from '../editor/draft.ts';
+import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/draft.ts';
 import type { State } from '../../store/state.ts';
 import { describeFindings, mergeFindings, type ProgramFindings } from '../../../src/search/hunt/program-findings.ts';
 
@@ -83,6 +86,18 @@ export async function replayWithEdits(): Promise<void> {
   if (verdict === 'violated') await showViolation();
   // An edit shifts the timing a little, so a violation may come just after the old one's time.
   else if (isPlaying || invariants.first !== null || clicks.length > 0) play();
+}
+
+/** Replays the run with an option switched. If an edit keeps it from running, Code comes to the front to say why. */
+export async function switchOption(name: string, isOn: boolean): Promise<void> {
+  // Only an open editor keeps the draft up to date.
+  syncDraftWithRun(getState());
+  const isReadable = hasPrograms(getDraft().text);
+  if (isReadable) {
+    editDraft((text) => withOption(text, name, String(isOn)));
+    await replayWithEdits();
+  }
+  if (!isReadable || statusStore.get().error !== null) showPane('code');
 }
 
 /** A distant time takes several requests. */

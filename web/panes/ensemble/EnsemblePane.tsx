@@ -1,7 +1,9 @@
 /** The Ensemble pane: the stage, and below it the active faults. */
 import { lazy, Suspense, useRef, type ReactElement } from 'react';
+import { flushSync } from 'react-dom';
 import { Button } from '../../browser/ui/Button.tsx';
 import { PaneControls, PaneNote } from '../../browser/ui/Pane.tsx';
+import { refreshFrame } from '../../run/controller.ts';
 import { update, useStore } from '../../store/store.ts';
 import { hasSettingsInRunBar } from '../../store/visible-panes.ts';
 import { quorumNote } from '../../text/ensemble.ts';
@@ -30,7 +32,7 @@ export function EnsemblePane(): ReactElement {
         <>
           <PaneNote>{note}</PaneNote>
           <PaneControls>
-            <SceneToggle />
+            <SceneToggle isCompact />
             <EnsembleSettings />
           </PaneControls>
         </>
@@ -46,22 +48,30 @@ export function EnsemblePane(): ReactElement {
             {note}
           </p>
         )}
-        {!hasHeader && <SceneToggle />}
+        {!hasHeader && <SceneToggle isCompact={!hasPrograms} />}
       </div>
       <Suspense fallback={null}>{isNetworkOpen && <NetworkPopover triggerRef={besideNetwork} />}</Suspense>
     </div>
   );
 }
 
-function SceneToggle(): ReactElement | null {
+function SceneToggle({ isCompact }: { readonly isCompact: boolean }): ReactElement | null {
   const hasApplication = useStore(({ stage }) => stage.application !== null);
   const showsServers = useStore((state) => state.showsServers);
   if (!hasApplication) return null;
+
+  const label = showsServers ? APPLICATION_TEXT.showApplication : APPLICATION_TEXT.showServers;
+  if (isCompact) return <Button className="scene-toggle" icon="eye" label={label} onPress={toggleScene} />;
   return (
-    <Button
-      icon="eye"
-      label={showsServers ? APPLICATION_TEXT.showApplication : APPLICATION_TEXT.showServers}
-      onPress={() => update((draft) => void (draft.showsServers = !showsServers))}
-    />
+    <Button className="scene-toggle" onPress={toggleScene}>
+      {label}
+    </Button>
   );
+}
+
+/** The servers come with other panes, so the button is replaced, and its successor needs the focus. */
+function toggleScene(): void {
+  flushSync(() => update((draft) => void (draft.showsServers = !draft.showsServers)));
+  document.querySelector<HTMLElement>('.scene-toggle')?.focus();
+  refreshFrame();
 }

@@ -1,11 +1,13 @@
 /** The scene of the open run, with its menus, its selection, and the marks of a violation. */
-import { useCallback, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
+import { lazy, Suspense, useCallback, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
 import { zxidText } from '../../../src/base/zxid.ts';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { useMediaQuery } from '../../browser/use-media.ts';
 import { onTick, shownTime } from '../../run/clock.ts';
 import { stepFocus } from '../../run/highlight.ts';
 import { showPane } from '../../run/navigate.ts';
+import { setSelection } from '../../run/select.ts';
+import { isEmbedded } from '../../store/embed.ts';
 import { visibleMarks, type MenuTarget, countLabeledSteps } from '../../store/state.ts';
 import { mayPerform } from '../../store/current-step.ts';
 import { getState, update, useStore } from '../../store/store.ts';
@@ -17,7 +19,13 @@ import { elementId, HealContext } from './scene/context.tsx';
 import { EnsembleScene } from './Scene.tsx';
 import { runMenuShortcut, EnsembleContextMenu } from './SubjectMenu.tsx';
 import { useBoxSelection } from './use-box-selection.ts';
-import { ApplicationScene } from './application/ApplicationScene.tsx';
+
+const ApplicationScene = lazy(async () => ({ default: (await import('./application/ApplicationScene.tsx')).ApplicationScene }));
+
+function inspectZnode(path: string): void {
+  setSelection({ kind: 'znode', path });
+  showPane('inspect');
+}
 
 function onPress(subject: MenuTarget, isShifted: boolean): void {
   if (isShifted && 'node' in subject) return toggleNodeSelection(subject.node);
@@ -80,8 +88,18 @@ function CurrentScene(): ReactElement {
   const showsServers = useStore((state) => state.showsServers);
   const shared = { stage, time: clock, marks: useStore(visibleMarks), hasPulses: pace?.step === null && !isStill, onPress };
   if (stage.application !== null && !showsServers) {
-    const selected = selection?.kind === 'client' || selection?.kind === 'server' ? [...marked, selection.node] : marked;
-    return <ApplicationScene {...shared} application={stage.application} selected={selected} />;
+    const selected = chosen.kind === 'client' || chosen.kind === 'server' ? [...group, chosen.node] : group;
+    return (
+      <Suspense fallback={null}>
+        <ApplicationScene
+          {...shared}
+          application={stage.application}
+          selected={selected}
+          selectedPath={chosen.kind === 'znode' ? chosen.path : null}
+          onPressZnode={isEmbedded('inspect') ? inspectZnode : undefined}
+        />
+      </Suspense>
+    );
   }
   return (
     <EnsembleScene

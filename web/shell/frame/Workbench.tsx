@@ -52,7 +52,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const tabs = panes.map((each) => ({ id: each, label: PANES[each].title }));
   return (
     <Pane
-      label={id === 'outcome' ? PANES[pane].title : regionOf(pane)}
+      label={regionOf(pane)}
       className={`pane-${id}${isBare ? ' is-bare' : ''}`}
       tabs={tabs}
       value={pane}

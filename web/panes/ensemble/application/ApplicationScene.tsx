@@ -1,22 +1,21 @@
-/** Draws an application above a small ZooKeeper. Like the ensemble's scene, it reads only its props and fills its positioned ancestor. */
+/** Draws an application beside its znodes. Like the ensemble's scene, it reads only its props and fills its positioned ancestor. */
 import { useRef, type ReactElement } from 'react';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import type { ApplicationStage } from '../../../../src/view/application/stage.ts';
 import type { StageViewModel } from '../../../../src/view/stage/stage.ts';
 import { useSize } from '../../../browser/use-size.ts';
-import { boxStyle } from '../../../robots/geometry.ts';
-import { APPLICATION_TEXT, STATUS_TEXT } from '../../../text/application.ts';
-import { roleName } from '../../../text/ensemble.ts';
-import { isStopped } from '../lookups.ts';
-import { classNames, Pressable, PressContext, scaleStyle, type PressHandler } from '../scene/context.tsx';
-import { RobotHead } from '../scene/ServerCard.tsx';
+import { classNames, PressContext, scaleStyle, type PressHandler } from '../scene/context.tsx';
 import type { AnimationClock } from '../scene/Traffic.tsx';
 import { Calls } from './Calls.tsx';
-import { layOutApplication, type ApplicationLayout } from './layout.ts';
+import { layOutApplication } from './layout.ts';
 import { ProcessCard } from './ProcessCard.tsx';
+import { boxAt, findPlaces } from './routes.ts';
+import { Ties } from './Ties.tsx';
+import { ZnodeRows } from './ZnodeRows.tsx';
+import { ZooKeeperPanel } from './ZooKeeperPanel.tsx';
 import '../scene/scene.css';
-import '../scene/live.css';
 import './application.css';
+import './lines.css';
 
 interface Props {
   readonly stage: StageViewModel;
@@ -24,88 +23,46 @@ interface Props {
   readonly time: number | AnimationClock;
   readonly marks: readonly ViolationMark[];
   readonly selected?: readonly number[];
+  readonly selectedPath?: string | null;
   readonly hasPulses?: boolean;
   readonly onPress?: PressHandler;
+  readonly onPressZnode?: ((path: string) => void) | undefined;
 }
 
 const NONE = [] as const;
 
-export function ApplicationScene({ stage, application, time, marks, selected = NONE, hasPulses = false, onPress }: Props): ReactElement {
+export function ApplicationScene(props: Props): ReactElement {
+  const { stage, application, time, marks, selected = NONE, selectedPath = null, hasPulses = false, onPress, onPressZnode } = props;
   const root = useRef<HTMLDivElement>(null);
   const frame = useSize(root);
   if (frame.width === 0 || frame.height === 0) return <div ref={root} className="scene-frame" />;
-  const layout = layOutApplication(
-    application.rows.map((row) => row.length),
-    stage.servers.length,
-    frame,
-  );
-  const boxes = layout.rows.flat();
-  const placed = application.rows.flat().flatMap((card, i) => (boxes[i] === undefined ? [] : { card, box: boxes[i] }));
+
+  const { cards, znodes, ties, pulses, calls, service } = application;
+  const near = cards.filter(({ isNear }) => isNear).length;
+  const layout = layOutApplication({ far: cards.length - near, near, znodes: znodes.length, servers: stage.servers.length }, frame);
+  const places = findPlaces(application, layout);
+  const style = { width: layout.width, height: layout.height, ...scaleStyle(layout.scale) };
   return (
     <div ref={root} className="scene-frame">
-      <div className="scene app-scene" style={{ width: layout.width, height: layout.height, ...scaleStyle(layout.scale) }}>
+      <div className={classNames('scene app-scene', layout.isSlim && 'is-slim')} style={style}>
         <PressContext value={onPress ?? null}>
-          <Calls calls={application.calls} placed={placed} layout={layout} hasPulses={hasPulses} />
-          {placed.map(({ card, box }) => (
+          <Calls calls={calls} cards={cards} places={places} hasPulses={hasPulses} />
+          {cards.map((card) => (
             <ProcessCard
-              key={card.names[0]}
+              key={card.key}
               card={card}
-              box={box}
+              ties={ties.filter((tie) => tie.card === card.key)}
+              box={boxAt(places.cards, card.key)}
               time={time}
               marks={marks}
               isSelected={card.nodes.some((node) => selected.includes(node))}
             />
           ))}
-          <Servers stage={stage} layout={layout} selected={selected} />
+          <ZooKeeperPanel stage={stage} service={service} layout={layout} selected={selected} />
+          <ZnodeRows znodes={znodes} places={places} marks={marks} selectedPath={selectedPath} onPress={onPressZnode} />
+          <Ties ties={ties} pulses={hasPulses ? pulses : NONE} places={places} time={time} />
         </PressContext>
       </div>
     </div>
-  );
-}
-
-/** Narrower servers show only their names. */
-const STATE_WIDTH_MIN = 78;
-
-function Servers({
-  stage,
-  layout,
-  selected,
-}: Required<Pick<Props, 'stage' | 'selected'>> & { readonly layout: ApplicationLayout }): ReactElement {
-  const { servers, islands, sides } = stage;
-  return (
-    <>
-      <b className="app-band" style={boxStyle(layout.band)}>
-        {APPLICATION_TEXT.zooKeeper}
-      </b>
-      {layout.servers.map((box, i) => {
-        const server = servers[i];
-        if (server === undefined) return null;
-        const { node, name, role, paused } = server;
-        const side = islands.findIndex((island) => island.includes(node));
-        const isCutOff =
-          !isStopped(server) && sides[side]?.hasQuorum === false && servers.some((other) => islands[side]?.includes(other.node) === false);
-        const state = paused ? STATUS_TEXT.paused : isCutOff ? STATUS_TEXT['cut-off'] : roleName(server);
-        return (
-          <Pressable
-            key={node}
-            subject={{ node }}
-            label={`${name} ${state}`}
-            className={classNames(
-              'app-server',
-              `is-${role}`,
-              !layout.isRoomy && 'is-bare',
-              (paused || isCutOff || isStopped(server)) && 'is-away',
-              selected.includes(node) && 'is-chosen',
-            )}
-            style={boxStyle(box)}
-          >
-            {layout.isRoomy && <RobotHead server={server} />}
-            <span>
-              <b>{name}</b> {box.width >= STATE_WIDTH_MIN && state}
-            </span>
-          </Pressable>
-        );
-      })}
-    </>
   );
 }

@@ -1,68 +1,62 @@
-/** The calls between an application's processes, and a line to ZooKeeper from each process that owns a znode. */
-import type { ReactElement } from 'react';
-import type { ApplicationCall, ApplicationCard } from '../../../../src/view/application/stage.ts';
+/** The calls between an application's processes. They stay left of the cards, clear of the lines to ZooKeeper. */
+import { useId, type ReactElement } from 'react';
+import type { ApplicationCall } from '../../../../src/view/application/picture/calls.ts';
+import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
 import { Icon } from '../../../browser/icons.tsx';
-import { boxStyle, curveAround, leastOverlapping, pointOnCurve, type Box, type Point } from '../../../robots/geometry.ts';
-import { callText } from '../../../text/application.ts';
-import type { ApplicationLayout } from './layout.ts';
+import { boxStyle, leastOverlapping, type Box, type Size } from '../../../robots/geometry.ts';
+import { callLabel, describeCall } from '../../../text/application-picture.ts';
+import { measureText } from '../layout/text-fit.ts';
+import { arrowhead, Arrowheads } from './Arrowheads.tsx';
+import { leftOf, rightOf } from './layout.ts';
+import { boxAt, type Places } from './routes.ts';
 
 interface Props {
   readonly calls: readonly ApplicationCall[];
-  readonly placed: readonly { readonly card: ApplicationCard; readonly box: Box }[];
-  readonly layout: ApplicationLayout;
+  readonly cards: readonly ApplicationCard[];
+  readonly places: Places;
   readonly hasPulses: boolean;
 }
 
-const LABEL = { height: 19, character: 6.6, padding: 30, widthMax: 250 } as const;
+const LABEL = { height: 16, padding: 22, widthMax: 220 } as const;
+/** Calls leave a card this far below the place where they arrive. */
+const EXIT_DROP = 12;
 
-export function Calls({ calls, placed, layout, hasPulses }: Props): ReactElement {
-  const boxes = placed.map(({ box }) => box);
-  const taken = [...boxes];
-  const routes = calls.flatMap((call) => {
-    const [from, to] = [call.from, call.to].map((name) => placed.find(({ card }) => card.names[0] === name)?.box);
-    if (from === undefined || to === undefined) return [];
-    const [start, end] = [edgeToward(from, to), edgeToward(to, from)];
-    const control = curveAround(
-      start,
-      end,
-      boxes.filter((box) => isBetween(box, from, to)),
-    );
-    const size = { width: Math.min(LABEL.widthMax, LABEL.padding + LABEL.character * call.text.length), height: LABEL.height };
-    const middle = { ...size, ...pointOnCurve(start, control, end, 0.5) };
-    const spots = [
-      middle,
-      ...[-1, 1].flatMap((side) => [
-        { ...middle, x: middle.x + (side * size.width) / 2 },
-        { ...middle, y: middle.y + (side * (from.height + size.height)) / 2 },
-      ]),
-    ];
-    const label = call.text === '' ? null : leastOverlapping(spots, taken, layout);
+export function Calls({ calls, cards, places, hasPulses }: Props): ReactElement {
+  const id = useId();
+  const { layout } = places;
+  const boxes = new Map(cards.flatMap(({ key, names }) => names.map((name) => [name, boxAt(places.cards, key)])));
+  const taken = [...layout.cards, layout.panel];
+  const routes = calls.map((call) => {
+    const [from, to] = [boxAt(boxes, call.from), boxAt(boxes, call.to)];
+    // A label stands where fewer calls meet, so that it's clear which one it's about.
+    const isPeerBusier = calls.filter((each) => each.to === call.to).length > calls.filter((each) => each.from === call.from).length;
+    const isAtCaller = from.x === to.x ? isPeerBusier : from.x > to.x;
+    const text = callLabel(call);
+    const label = text === '' ? null : placeLabel(text, isAtCaller ? from : to, isAtCaller ? 1 : -1, taken, layout);
     if (label !== null) taken.push(label);
-    return { call, label, key: `${call.from} ${call.to}`, path: `M${start.x} ${start.y}Q${control.x} ${control.y} ${end.x} ${end.y}` };
+    return { call, text, label, key: `${call.from} ${call.to}`, path: drawCall(from, to) };
   });
-  const sessions = placed.map(({ card, box }) =>
-    card.owns.length > 0 && card.status === 'connected' ? pathToBand(box, boxes, layout.band) : '',
-  );
+
   return (
     <>
       <svg className="scene-ground" width={layout.width} height={layout.height} aria-hidden="true">
-        <path className="scene-wire is-client" d={sessions.join('')} />
+        <Arrowheads id={id} />
         {routes.map(({ key, call, path }) => (
-          <path key={key} className="app-call" data-call={call.outcome} d={path} />
+          <path key={key} className="app-call" data-call={call.outcome} d={path} markerEnd={arrowhead(id, 'thin')} />
         ))}
       </svg>
+      {routes
+        .filter(({ call }) => hasPulses && call.outcome === 'answered')
+        .map(({ key, call, path }) => (
+          <i key={`${key} ${call.event}`} className="app-pulse is-call" style={{ offsetPath: `path('${path}')` }} />
+        ))}
       {routes.map(
-        ({ key, call, path }) =>
-          hasPulses &&
-          call.outcome === 'answered' && <i key={`${key} ${call.event}`} className="app-pulse" style={{ offsetPath: `path('${path}')` }} />,
-      )}
-      {routes.map(
-        ({ key, call, label }) =>
+        ({ key, call, text, label }) =>
           label !== null && (
-            <p key={key} className="app-call-label" data-call={call.outcome} style={boxStyle(label)} title={callText(call)}>
-              <Icon name={call.outcome === 'refused' ? 'x' : 'bolt'} size={11} />
-              <span aria-hidden="true">{call.text}</span>
-              <span className="hidden">{callText(call)}</span>
+            <p key={key} className="app-call-label" data-call={call.outcome} style={boxStyle(label)} title={describeCall(call)}>
+              <Icon name={call.outcome === 'harmful' ? 'bolt' : 'x'} size={11} />
+              <span aria-hidden="true">{text}</span>
+              <span className="hidden">{describeCall(call)}</span>
             </p>
           ),
       )}
@@ -70,21 +64,21 @@ export function Calls({ calls, placed, layout, hasPulses }: Props): ReactElement
   );
 }
 
-function edgeToward({ x, y, width, height }: Box, other: Box): Point {
-  if (other.y === y) return { x: x + (Math.sign(other.x - x) * width) / 2, y };
-  return {
-    x: x + Math.sign(Math.round(other.x - x)) * Math.min(width / 4, Math.abs(other.x - x) / 5),
-    y: y + (Math.sign(other.y - y) * height) / 2,
-  };
+function drawCall(from: Box, to: Box): string {
+  const start = from.x < to.x ? { x: rightOf(from), y: from.y } : { x: leftOf(from), y: from.y + EXIT_DROP };
+  const end = to.x < from.x ? { x: rightOf(to) + 2, y: to.y + EXIT_DROP } : { x: leftOf(to) - 2, y: to.y };
+  const bow = from.x === to.x ? Math.max(-4, start.x - 28 - Math.abs(from.y - to.y) / 4) : (start.x + end.x) / 2;
+  return `M${start.x} ${start.y}C${bow} ${start.y} ${bow} ${end.y} ${end.x} ${end.y}`;
 }
 
-function isBetween({ x, y }: Box, from: Box, to: Box): boolean {
-  return from.y === to.y ? y === from.y && (x - from.x) * (x - to.x) < 0 : (y - from.y) * (y - to.y) < 0;
-}
-
-/** Returns '' if other cards are in the way, because a line behind a card would look like a call. */
-function pathToBand(box: Box, boxes: readonly Box[], band: Box): string {
-  const isClear = (x: number): boolean => boxes.every((other) => other.y <= box.y || Math.abs(other.x - x) > other.width / 2 + 6);
-  const x = [0, -0.4, 0.4].map((part) => box.x + part * box.width).find(isClear);
-  return x === undefined ? '' : `M${x} ${box.y + box.height / 2}V${band.y - band.height / 2}`;
+/** `side` is 1 for below the call's line, and -1 for above it. Without room beside the card, the label goes along its edge. */
+function placeLabel(text: string, card: Box, side: number, taken: readonly Box[], stage: Size): Box {
+  const size = { width: Math.min(LABEL.widthMax, LABEL.padding + measureText(text)), height: LABEL.height };
+  const beside = { ...size, x: leftOf(card) - 4 - size.width / 2, y: card.y + (side > 0 ? EXIT_DROP + 12 : -14) };
+  const alongEdges = [side, -side].map((edge) => ({
+    ...size,
+    x: Math.max(size.width / 2, leftOf(card) - 8),
+    y: card.y + (edge * (card.height + size.height)) / 2,
+  }));
+  return leastOverlapping([beside, ...alongEdges], taken, stage);
 }

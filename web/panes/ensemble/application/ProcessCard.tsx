@@ -1,16 +1,18 @@
-/** What a process believes, what it owns, and how long its session has left. */
-import { useSyncExternalStore, type ReactElement } from 'react';
+/** What a process believes, and what's wrong with it. */
+import type { ReactElement } from 'react';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
-import type { ApplicationCard } from '../../../../src/view/application/stage.ts';
+import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
+import type { Tie } from '../../../../src/view/application/picture/ties.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
-import { APPLICATION_TEXT, cardReport, cardState, cardTitle, STATUS_TEXT } from '../../../text/application.ts';
+import { cardReport, cardState, cardTitle, countdownLabel, describeTie, PICTURE_TEXT } from '../../../text/application-picture.ts';
+import { measureText } from '../layout/text-fit.ts';
 import { classNames, Pressable } from '../scene/context.tsx';
-import { BarContent } from '../scene/Countdowns.tsx';
-import { clockOf, type AnimationClock } from '../scene/Traffic.tsx';
-import { tenthsText } from '../../../../src/text/time.ts';
+import type { AnimationClock } from '../scene/Traffic.tsx';
+import { TimeLeft } from './TimeLeft.tsx';
 
 interface Props {
   readonly card: ApplicationCard;
+  readonly ties: readonly Tie[];
   readonly box: Box;
   readonly time: number | AnimationClock;
   readonly marks: readonly ViolationMark[];
@@ -18,62 +20,59 @@ interface Props {
 }
 
 /** A lower card has one line below its name. */
-const TWO_LINES_HEIGHT = 60;
-const BADGE_BESIDE_WIDTH = 160;
-const STEP_US = 100_000;
+const TWO_LINES_HEIGHT = 56;
+const PADDING = 22;
+const BADGE_PADDING = 18;
 
-export function ProcessCard({ card, box, time, marks, isSelected }: Props): ReactElement {
-  const { names, nodes, role, status, timeout } = card;
-  const mark = marks.find(
-    (each) => (each.on === 'node' && nodes.includes(each.node)) || (each.on === 'znode' && names.includes(each.path)),
-  );
+export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props): ReactElement {
+  const { nodes, role, status, countdown, server } = card;
+  const title = cardTitle(card);
+  const mark = marks.find((each) => each.on === 'node' && nodes.includes(each.node));
   const wrong = card.failure ?? mark?.label ?? '';
-  const statusText = status === null ? '' : STATUS_TEXT[status];
-  const [first = statusText, ...others] = [wrong, cardState(card), cardReport(card)].filter((text) => text !== '');
-  const room = (box.height >= TWO_LINES_HEIGHT ? 2 : 1) - Number(timeout !== null);
-  const lines = room === 2 ? [first, others.join(' · ')] : [[first, ...others].join(' · ')].slice(0, room);
-  const isAway = status !== null && status !== 'connected' && status !== 'connecting';
-  const look = {
-    className: classNames(
-      'app-card',
-      box.width < BADGE_BESIDE_WIDTH && 'is-slim',
-      isAway && 'is-away',
-      wrong !== '' && 'is-wrong',
-      isSelected && 'is-chosen',
-    ),
-    style: boxStyle(box),
-  };
-  const content = (
-    <>
-      <span className="app-name">
-        <b>{cardTitle(card)}</b>{' '}
-        {role !== null && <span className={classNames('app-role', role.isHolder && 'is-holder')}>{role.name}</span>}
-      </span>{' '}
-      {lines.map((line, i) => line !== '' && <small key={i}>{line} </small>)}
-      {timeout !== null && <SessionTimeout {...timeout} label={room === 0 ? statusText : APPLICATION_TEXT.session} time={time} />}
-    </>
+  const facts = [wrong, ...cardState(card), cardReport(card)].filter((text) => text !== '');
+  const connection = server === null || !card.isNear ? [] : [PICTURE_TEXT.connectedTo(server)];
+
+  const room = box.width - PADDING;
+  const lineCount = (box.height >= TWO_LINES_HEIGHT ? 2 : 1) - Number(countdown !== null);
+  const lines = wrapFacts(facts, connection, room, lineCount);
+  const hasBadgeOnEdge = role !== null && measureText(title, 15) + measureText(role.name) + BADGE_PADDING > room;
+  const className = classNames(
+    'app-card',
+    hasBadgeOnEdge && 'has-badge-on-edge',
+    status !== null && status !== 'connected' && status !== 'connecting' && 'is-away',
+    card.isActing && 'is-acting',
+    wrong !== '' && 'is-wrong',
+    isSelected && 'is-chosen',
   );
-  const [node] = nodes;
-  if (node === undefined) return <div {...look}>{content}</div>;
-  const label = [cardTitle(card), ...(role === null ? [] : [role.name]), first, ...others].join(', ');
+
+  const [node = -1] = nodes;
+  const label = [title, ...(role === null ? [] : [role.name]), ...facts, ...ties.map(describeTie), ...connection].join(', ');
+  const badge = classNames('app-role', role?.isHolder === true && 'is-holder', card.isExpired && 'is-stale');
   return (
-    <Pressable subject={nodes.length === 1 ? { node } : { clients: [...nodes] }} label={label} {...look}>
-      {content}
+    <Pressable subject={nodes.length === 1 ? { node } : { clients: [...nodes] }} label={label} className={className} style={boxStyle(box)}>
+      <span className="app-name">
+        <b>{title}</b> {role !== null && <span className={badge}>{role.name}</span>}
+      </span>{' '}
+      {lines.map((line, i) => (
+        <small key={i}>{line} </small>
+      ))}
+      {countdown !== null && (
+        <small className="app-card-countdown" aria-hidden="true">
+          <span>{lineCount === 0 ? facts[0] : countdownLabel(countdown)}</span> <TimeLeft {...countdown} time={time} />
+        </small>
+      )}
     </Pressable>
   );
 }
 
-function SessionTimeout({
-  endsAt,
-  lengthUs,
-  label,
-  time,
-}: NonNullable<ApplicationCard['timeout']> & Pick<Props, 'time'> & { readonly label: string }): ReactElement {
-  const clock = clockOf(time);
-  const leftUs = endsAt - useSyncExternalStore(clock.subscribe, () => Math.round(clock.now() / STEP_US) * STEP_US);
-  return (
-    <span className="countdown" aria-hidden="true">
-      <BarContent label={label} part={leftUs / lengthUs} value={tenthsText(leftUs)} />
-    </span>
-  );
+/** Returns at most `count` lines. The `extras` are left out unless everything fits on one. */
+function wrapFacts(facts: readonly string[], extras: readonly string[], room: number, count: number): string[] {
+  const join = (texts: readonly string[]): string => texts.join(' · ');
+  const fits = (texts: readonly string[]): boolean => measureText(join(texts), 11.5) <= room;
+  if (count === 0) return [];
+  if (fits([...facts, ...extras])) return [join([...facts, ...extras])];
+  if (count === 1) return [join(facts)];
+
+  const onFirst = Math.max(1, facts.filter((_, i) => fits(facts.slice(0, i + 1))).length);
+  return [join(facts.slice(0, onFirst)), join(facts.slice(onFirst))];
 }

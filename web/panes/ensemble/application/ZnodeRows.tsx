@@ -1,0 +1,62 @@
+/** The znodes inside ZooKeeper's panel. */
+import type { ReactElement } from 'react';
+import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
+import type { ZnodeRow, ZnodeSeats } from '../../../../src/view/application/picture/tree.ts';
+import { boxStyle } from '../../../robots/geometry.ts';
+import { describeRow, rowName, rowNote } from '../../../text/application-picture.ts';
+import { classNames } from '../scene/context.tsx';
+import { leftOf } from './layout.ts';
+import { boxAt, type Places } from './routes.ts';
+
+interface Props {
+  readonly znodes: ZnodeSeats;
+  readonly places: Places;
+  readonly marks: readonly ViolationMark[];
+  readonly selectedPath: string | null;
+  readonly onPress: ((path: string) => void) | undefined;
+}
+
+export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Props): ReactElement {
+  const { layout } = places;
+  const rows = znodes.flatMap((row) => (row === null ? [] : { row, box: boxAt(places.rows, row.key) }));
+  const branches = rows.map(({ row, box }, i) => {
+    const parent = rows.slice(0, i).findLast((other) => other.row.depth < row.depth)?.box;
+    return parent === undefined ? '' : `M${leftOf(box) - (layout.isSlim ? 4 : 8)} ${parent.y}V${box.y}H${leftOf(box)}`;
+  });
+
+  return (
+    <>
+      <svg className="scene-ground" width={layout.width} height={layout.height} aria-hidden="true">
+        <path className="app-branch" d={branches.join('')} />
+      </svg>
+      {rows.map(({ row, box }) => {
+        const wrong = marks.find((mark) => mark.on === 'znode' && mark.path === row.key)?.label;
+        const look = {
+          className: classNames('app-znode', `is-${row.kind}`, wrong !== undefined && 'is-wrong', row.key === selectedPath && 'is-chosen'),
+          style: boxStyle(box),
+          title: wrong === undefined ? describeRow(row) : `${describeRow(row)}, ${wrong}`,
+          children: <RowContent row={row} note={wrong ?? rowNote(row)} />,
+        };
+        if (onPress === undefined) return <div key={row.key} {...look} />;
+        return <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />;
+      })}
+    </>
+  );
+}
+
+function RowContent({ row, note }: { readonly row: ZnodeRow; readonly note: string }): ReactElement {
+  if (row.kind === 'more') return <small>{note}</small>;
+  const znode = row.kind === 'znode' ? row : null;
+  return (
+    <>
+      <span className="app-znode-name">
+        <i className={znode?.isEphemeral === true ? 'is-ephemeral' : undefined} />
+        <span>{rowName(row)}</span>
+      </span>{' '}
+      <span className="app-znode-value">
+        {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s>{znode.oldValue}</s>}{' '}
+        {znode !== null && znode.value !== '' && <b className={znode.isFresh ? 'is-fresh' : undefined}>{znode.value}</b>}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+/** The buttons that end an application's faults. */
+import type { FaultKind } from '../../src/text/narration/network.ts';
+
+const REPAIRS: Readonly<Record<FaultKind, (subject: string) => string>> = {
+  partition: (subject) => (subject === '' ? 'Heal the partition' : `Reconnect ${subject}`),
+  cut: (subject) => `Reconnect ${subject}`,
+  isolated: (subject) => `Reconnect ${subject}`,
+  lossy: (subject) => `Repair ${subject}`,
+  link: (subject) => `Restore ${subject}`,
+  network: () => 'Restore all links',
+  held: (subject) => `Release ${subject}`,
+  down: (subject) => `Restart ${subject}`,
+  off: (subject) => `Power on ${subject}`,
+  paused: (subject) => `Resume ${subject}`,
+  stalled: (subject) => `Unfreeze ${subject}`,
+  disk: (subject) => `Repair the disk on ${subject}`,
+  clock: (subject) => `Fix the clock on ${subject}`,
+  dns: (subject) => `Restore DNS for ${subject}`,
+};
+
+export function repairLabel(kind: FaultKind, [first = '', ...others]: readonly string[]): string {
+  return REPAIRS[kind](others.length === 0 ? first : `${first} and ${others.length} more`);
+}
