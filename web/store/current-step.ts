@@ -55,7 +55,7 @@ export function consoleStart({ lessonProgress, run }: LessonState): number {
   return start === undefined || run?.beats[0]?.panes.includes('console') === true ? 0 : start.event;
 }
 
-/** Whether Next goes by steps. Lessons have their own narration, and programs and real clients have few steps, so those go by key events. */
+/** Whether Next goes by steps. Lessons have their own narration, and real clients have few steps, so those go by key events. */
 export function followsSteps({ lessonProgress, run }: State): boolean {
-  return lessonProgress === null && run?.hasPrograms === false && run.recorded === null;
+  return lessonProgress === null && run?.recorded === null;
 }

@@ -1,12 +1,11 @@
 /** Text about an application. Roles, workloads, and errors are the program's own words, so no sentence relies on their meaning or number. */
 import { formatCount, joinFirstFew, pluralize } from '../../src/base/english.ts';
 import { shortenMiddle, truncateText } from '../../src/base/text.ts';
-import { describeProgramFailure } from '../../src/text/narration/programs.ts';
 import { timeSpanText } from '../../src/text/time.ts';
 import type { OldSession } from '../../src/view/live/expiry-steps.ts';
 import type { ApplicationCost, ClientWait, Handover, WorkloadCost } from '../../src/view/application/cost.ts';
 import type { ApplicationStatus, RoleHolder } from '../../src/view/application/status.ts';
-import type { ApplicationFacts } from '../../src/view/application/steps.ts';
+import type { RoleFacts } from '../../src/view/application/recipe-steps.ts';
 import type { ApplicationSpan } from '../../src/view/timeline/application-lanes.ts';
 import { breakageText, healthItemText } from './application-health.ts';
 import { stallLabels } from './timeline.ts';
@@ -24,7 +23,7 @@ export const APPLICATION_TEXT = {
 /** A sentence with a figure to emphasize. */
 export type Emphasized = readonly [before: string, figure: string, after: string];
 
-const quote = (text: string): string => `“${truncateText(text, 48)}”`;
+export const quote = (text: string): string => `“${truncateText(text, 48)}”`;
 export const workloadTitle = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
 /** Drops the prefix and the padding of a sequential znode's name. */
@@ -43,18 +42,8 @@ export function spanLabels(span: ApplicationSpan): readonly string[] {
   return [kind === 'down' ? 'down' : truncateText(name)];
 }
 
-export function applicationStepText(facts: ApplicationFacts): string {
-  const { client } = facts;
-  switch (facts.kind) {
-    case 'expiry':
-      return `${expiryText(client, facts.deleted)}.`;
-    case 'role':
-      return `${client} ${facts.after === 'watch' ? 'got a watch event' : 'lost its session'}, and now ${roleClause(facts)}.`;
-    case 'refusal':
-      return `${client} lost its session, and ${facts.peer} refuses its call: ${quote(facts.error)}.`;
-    default:
-      return `${client} ${describeProgramFailure(facts.failure.kind, truncateText(facts.failure.message, 100), facts.failure.place)}.`;
-  }
+export function roleStepText(facts: RoleFacts): string {
+  return `${facts.client} ${facts.after === 'watch' ? 'got a watch event' : 'lost its session'}, and now ${roleClause(facts)}.`;
 }
 
 export const sessionText = (client: string, old: OldSession): string => `${client}’s ${old === null ? '' : 'old '}session`;

@@ -3,10 +3,11 @@ import { describeLeftRole } from '../../src/text/narration/zab.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { Step, StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
-import { applicationStepText } from './application.ts';
+import { roleStepText } from './application.ts';
 import { asSentence, listText, voteText, type Caption } from './captions.ts';
 import { clientStepText } from './client-steps.ts';
 import { clauseText, faultsText } from './injected-faults.ts';
+import { pathsText, processStepText } from './process-steps.ts';
 import { logReportText, syncChoiceText, syncEndText, upToDateText } from './sync.ts';
 
 /** `isSlow` is set when the earlier steps of a brief sequence have been shown. */
@@ -20,13 +21,15 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
     case 'event':
       return asSentence(facts.sentence, run);
     case 'fault':
-      return facts.sentence ?? actionsText(facts.actions, run);
+      return facts.sentence ?? actionsText(facts.actions, run) + ownedText(facts);
     case 'added':
       return `A new server, ${facts.server}, starts.${facts.isOutsider ? ' It isn’t a voter yet, so its acks won’t count.' : ''}`;
     case 'called-off':
       return `${facts.leader} has a quorum again, so it stays the leader.`;
-    case 'application':
-      return applicationStepText(facts.what);
+    case 'process':
+      return processStepText(facts);
+    case 'role':
+      return roleStepText(facts);
     case 'off-course':
       return `The script has gone off course: “${facts.line}” ${facts.hasTimedOut ? 'timed out' : 'was skipped'}.`;
     case 'trigger':
@@ -63,6 +66,13 @@ export function actionsText(actions: readonly [FaultAction, ...FaultAction[]], r
   if (!isRepair) return faultsText({ faults: actions, faultCount: actions.length });
   const clause = clauseText(actions, isByUser ? 'active' : 'past');
   return asSentence(clause === null ? text : `${isByUser ? 'you ' : ''}${clause}`, run);
+}
+
+function ownedText({ actions, owned }: Extract<StepFacts, { readonly kind: 'fault' }>): string {
+  if (owned.length === 0) return '';
+
+  const isOne = new Set(actions.flatMap(({ targets }) => targets)).size === 1;
+  return ` ${isOne ? 'Its session still owns' : 'Their sessions still own'} ${pathsText(owned)}.`;
 }
 
 function triggerText({ server, leader, why }: Extract<StepFacts, { readonly kind: 'trigger' }>): string {

@@ -201,7 +201,7 @@ function recordActivity({ calls, failures, watchEvents }: ApplicationHistory, { 
   }
 }
 
-function append<Key, T>(lists: Map<Key, T[]>, key: Key, item: T): void {
+export function append<Key, T>(lists: Map<Key, T[]>, key: Key, item: T): void {
   const list = lists.get(key) ?? [];
   list.push(item);
   lists.set(key, list);

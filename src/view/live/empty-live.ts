@@ -14,7 +14,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   loop: null,
   isLossy: false,
   step: null,
-  progress: { current: null, phase: null, syncs: [], rows: [], earlier: 0, failedLines: [] },
+  progress: { current: null, phase: null, syncs: [], rows: [], earlier: 0, failedLines: [], prints: [] },
   vote: null,
   action: null,
   lastCommit: 0,

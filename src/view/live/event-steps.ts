@@ -1,6 +1,6 @@
 /** The steps that come from the event log: faults, and the important key events that no other step tells. */
 import { faultEffectOf } from '../../actions/action-effect.ts';
-import type { EventNote } from '../../actions/note.ts';
+import { notesOf, type EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
@@ -8,34 +8,64 @@ import { isServer } from '../../ensemble/views.ts';
 import { beginnerSentence } from '../../text/narration/beginner.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
+import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { hasPrograms } from '../application/history.ts';
+import { bestInformedServer } from '../application/roles.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog, KeyEvent } from '../record/event-log.ts';
 import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { stageViewModel } from '../stage/stage.ts';
 import { isElectionOpen } from './election-steps.ts';
+import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
 import type { LiveHistory } from './history.ts';
 import { addStep, singleStep, type NextStep } from './steps.ts';
 
 /** Records the step of the latest event's fault or repair. A line with several targets is one row, and playback pauses for it once. */
-export function recordFaultStep(live: LiveHistory, ensemble: Ensemble): void {
+export function recordFaultStep(eventLog: EventLog, ensemble: Ensemble): void {
+  const { live } = eventLog;
   const { id, at, actor } = ensemble.world.record;
-  const action = live.faults.actions.at(-1);
+  const action = findAction(eventLog, ensemble);
   // A reconfiguration has the steps of a request.
-  if (action?.event !== id || action.verb === 'reconfig' || at === 0) return;
+  if (action === null || action.verb === 'reconfig') return;
+  if (at === 0 && (action.isRepair || !hasPrograms(ensemble))) return;
   const isClientStart = action.verb === 'start' && action.isOnClients;
   const isStaggeredStart = action.verb === 'start' && actor === 'driver' && ensemble.spec.staggerUs > 0;
   if ((isClientStart || isStaggeredStart) && action.ends.length === 0) return;
   const last = live.steps.findLast((step) => step.at < at || step.facts.kind === 'fault');
-  const earlier = last?.at === at && last.facts.kind === 'fault' ? { sequence: last.sequence, actions: last.facts.actions } : null;
+  const earlier = last?.at === at && last.facts.kind === 'fault' ? { sequence: last.sequence, ...last.facts } : null;
+  const owned = listOutlastingZnodes(eventLog, ensemble, action);
   if (earlier?.actions[0].verb === action.verb) {
-    const facts = { kind: 'fault', actions: [...earlier.actions, action], sentence: null } as const;
+    const facts = { kind: 'fault', actions: [...earlier.actions, action], sentence: null, owned: [...earlier.owned, ...owned] } as const;
     return addStep(live, ensemble, { sequence: earlier.sequence, index: 1, facts, isQuiet: true });
   }
   const isQuiet = earlier !== null || live.isChaosOn || isClientStart || faultEffectOf(action.action) === null;
-  const step = singleStep(id, { kind: 'fault', actions: [action], sentence: actor === 'driver' ? describeScriptedFault(ensemble) : null });
+  const isOnProcess = action.isOnClients && hasPrograms(ensemble);
+  const sentence = actor === 'driver' && !isOnProcess ? describeScriptedFault(ensemble) : null;
+  const step = singleStep(id, { kind: 'fault', actions: [action], sentence, owned });
   addStep(live, ensemble, isQuiet ? { ...step, isQuiet } : step);
+}
+
+/** A script's `disconnect` gets no result card, but to a program it's a fault like any other. */
+function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null {
+  const { record } = ensemble.world;
+  const action = eventLog.live.faults.actions.at(-1);
+  if (action?.event === record.id) return action;
+
+  const note = notesOf(record).find((each) => each.type === 'acted');
+  const isFault = note?.applied === true && RECONNECTING_VERBS.includes(note.action.type) && hasPrograms(ensemble);
+  return isFault ? describeAction(eventLog, ensemble, note) : null;
+}
+
+/** The ephemeral znodes of the process that the action has just halted. */
+function listOutlastingZnodes({ sessionOwners, live }: EventLog, ensemble: Ensemble, { isOnClients }: FaultAction): string[] {
+  const { record, parts } = ensemble.world;
+  const change = live.application.processes.get(record.node)?.at(-1);
+  const isHalted = isOnClients && change?.event === record.id && change.status !== 'running';
+  const server = isHalted && hasPrograms(ensemble) ? bestInformedServer(ensemble) : undefined;
+  if (server === undefined) return [];
+
+  return [...sessionOwners].flatMap(([session, owner]) => (owner === record.node ? ephemeralsOf(parts, server.refs, session) : []));
 }
 
 /** Nobody chose a script's fault just now, so its sentence also says whether a quorum is left. */

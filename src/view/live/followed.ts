@@ -14,6 +14,8 @@ import { isClientPacket } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
+import { hasPrograms } from '../application/history.ts';
+import { identifyMessage } from '../application/story/remote-acts.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { messageCategory } from '../stage/messages.ts';
 import type { MessageView } from '../stage/network.ts';
@@ -110,7 +112,8 @@ export function recordFollowed(history: StepHistory, ensemble: Ensemble): Follow
   // A thread may still write to a connection that's gone.
   const to = linkOf(ensemble.world, link)?.ends.find(({ node }) => node !== record.node)?.node ?? -1;
   const owner = findOwner(history, ensemble, packet, to);
-  if (owner !== undefined || isJoining(history, ensemble, packet, to)) history.followed.sends.push({ event: record.id });
+  const isPrograms = identifyMessage(packet) !== null && hasPrograms(ensemble);
+  if (owner !== undefined || isPrograms || isJoining(history, ensemble, packet, to)) history.followed.sends.push({ event: record.id });
   if (owner === undefined) return null;
   if (packet.type === 'ACK' && packet.zxid !== undefined)
     history.followed.acks.push({ event: record.id, zxid: packet.zxid, node: record.node, state: 'sent' });

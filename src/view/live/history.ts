@@ -9,7 +9,7 @@ import { recordFaultStep } from './event-steps.ts';
 import { followedHistoryUpTo, makeFollowedHistory } from './followed.ts';
 import { foldLastStep, makeStepHistory, recordSteps, type StepHistory } from './steps.ts';
 import { applicationHistoryUpTo, makeApplicationHistory, recordApplication, type ApplicationHistory } from '../application/history.ts';
-import { applicationFacts, type ApplicationFacts } from '../application/steps.ts';
+import { makeStoryRecord, storyRecordUpTo, type StoryRecord } from '../application/story/record.ts';
 import { isLoopEvent, recordDeparture, type Departure } from './loops.ts';
 import { recordTakeover } from './takeover.ts';
 import { syncsUpTo } from './syncs.ts';
@@ -29,6 +29,7 @@ export interface LiveHistory extends StepHistory {
   readonly requests: RequestHistory;
   readonly faults: FaultHistory;
   readonly application: ApplicationHistory;
+  readonly story: StoryRecord;
   /** By server. */
   readonly departures: Map<number, Departure[]>;
   /** Chaos and links enter their faults just as a user does, so only this and `isChaosOn` tell them apart. */
@@ -49,6 +50,7 @@ export function makeLiveHistory(): LiveHistory {
     ...makeStepHistory({ steps: [], followed: makeFollowedHistory(), reports: [], syncs: [], begin: 0 }),
     faults: makeFaultHistory(),
     application: makeApplicationHistory(),
+    story: makeStoryRecord(),
     departures: new Map(),
     isUserActing: false,
     isDemonstration: false,
@@ -72,6 +74,7 @@ export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
     }),
     faults: faultHistoryUpTo(faults, id),
     application: applicationHistoryUpTo(application, id),
+    story: storyRecordUpTo(live.story, id),
     departures: new Map([...departures].map(([node, own]) => [node, own.slice(0, countUpToEvent(own, id))])),
     isUserActing: false,
     isDemonstration,
@@ -84,21 +87,21 @@ export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
 
 /** Records the latest event, once the lanes have. Returns the requests that it ended. */
 export function recordLiveHistory(eventLog: EventLog, ensemble: Ensemble, checks: RunChecks): RequestRecord[] {
-  const { requests, application } = eventLog.live;
+  const { requests } = eventLog.live;
   recordTakeover(eventLog.live, ensemble);
   const ended = recordRequests(requests, ensemble, checks.measurements);
   recordApplication(eventLog, ensemble, ended);
   recordHealth(eventLog, ensemble, checks.checker);
   recordDeparture(eventLog.live, ensemble);
-  recordPlayback(eventLog, ensemble, applicationFacts(application, ensemble));
+  recordPlayback(eventLog, ensemble);
   recordFaults(eventLog, ensemble, checks, ended);
-  recordFaultStep(eventLog.live, ensemble);
+  recordFaultStep(eventLog, ensemble);
   return ended;
 }
 
-/** Records the latest event's step. An event without notes can have one too, if it sends a packet. */
-export function recordPlayback(eventLog: EventLog, ensemble: Ensemble, what: ApplicationFacts | null): void {
+/** Records the latest event's step. An event without notes can have one too, if it sends a packet or runs a program. */
+export function recordPlayback(eventLog: EventLog, ensemble: Ensemble): void {
   const { live } = eventLog;
-  recordSteps(eventLog, ensemble, what);
+  recordSteps(eventLog, ensemble);
   if (live.steps.at(-1)?.event === ensemble.world.record.id && isLoopEvent(live, ensemble)) foldLastStep(live);
 }

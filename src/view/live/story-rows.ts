@@ -5,21 +5,25 @@ import type { Step } from './steps.ts';
 export interface StoryRow extends StepRow {
   /** Stays the same while the row grows. */
   readonly key: string;
-  /** The step that sums up the row, and gives it its time. A request is listed where it was made. */
+  /** Where it's listed: at the quoted step, or for a process's acts, at the first. */
+  readonly event: number;
+  readonly at: number;
+  /** The step that sums up the row. For a request, that's where it was made. */
   readonly quoted: Step;
   readonly last: Step;
 }
 
 export function listStoryRows(rows: readonly StepRow[]): StoryRow[] {
+  const hasProcesses = rows.some(({ steps }) => steps[0].facts.kind === 'process');
   return rows
-    .filter((row) => !isSetupDetail(row))
+    .filter((row) => !isSetupDetail(row, hasProcesses))
     .flatMap((row) => divide(row.steps).map((steps, i) => describeRow({ ...row, steps }, i)))
-    .sort((a, b) => a.quoted.event - b.quoted.event);
+    .sort((a, b) => a.event - b.event);
 }
 
-/** The setup is background, so it leaves out reconnections and the like. */
-function isSetupDetail({ isSetup, steps: [{ facts, isQuiet }] }: StepRow): boolean {
-  return isSetup && isQuiet === true && facts.kind === 'event';
+/** The setup is background, so it leaves out reconnections and the like. An application's story begins with its processes. */
+function isSetupDetail({ isSetup, steps: [{ facts, isQuiet, sequence }] }: StepRow, hasProcesses: boolean): boolean {
+  return isSetup && ((isQuiet === true && facts.kind === 'event') || (hasProcesses && sequence.topic === 'election'));
 }
 
 /** The loss of a leader or a connection is a fact of its own, which may come long before what it leads to. */
@@ -32,7 +36,9 @@ function divide(steps: StepRow['steps']): StepRow['steps'][] {
 function describeRow(row: StepRow, part: number): StoryRow {
   const { first, steps } = row;
   const last = steps.at(-1) ?? steps[0];
-  return { ...row, key: `${first} ${part}`, quoted: findQuotedStep(steps, last), last };
+  const quoted = findQuotedStep(steps, last);
+  const { event, at } = quoted.facts.kind === 'process' ? { event: first, at: quoted.facts.since } : quoted;
+  return { ...row, key: `${first} ${part}`, event, at, quoted, last };
 }
 
 function findQuotedStep(steps: StepRow['steps'], last: Step): Step {

@@ -2,6 +2,7 @@
 import type { EventNote } from '../../actions/note.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
+import type { ErrorCode, Operation } from '../../zookeeper/server/protocol.ts';
 import type { NextStep, Step } from './steps.ts';
 
 type Notification = Extract<EventNote, { readonly type: 'client-event' }>;
@@ -24,7 +25,7 @@ export interface NotifyingFacts extends Pick<Notification, 'event' | 'path'> {
   readonly client: string;
 }
 
-export function watchSetBy({ operation, error }: Extract<EventNote, { readonly type: 'client-returned' }>): Watch | null {
+export function watchSetBy({ operation, error }: { readonly operation: Operation; readonly error: ErrorCode }): Watch | null {
   // Only `exists` can watch a znode that's missing.
   if (error !== 'OK' && !(error === 'NONODE' && operation.op === 'exists')) return null;
   if (operation.op === 'addWatch') return { path: operation.path, mode: operation.mode === 0 ? 'persistent' : 'recursive' };

@@ -24,8 +24,9 @@ import { isOffCourse } from '../live/steps.ts';
 import { isLeftoverNote } from '../live/takeover.ts';
 import { isLoopEvent } from '../live/loops.ts';
 import { isLastEvent } from '../live/fault-results.ts';
-import { hasApplication } from '../application/history.ts';
+import { hasApplication, hasPrograms } from '../application/history.ts';
 import { exchangesUpTo, recordExchanges, type ExchangeHistory } from '../application/picture/exchanges.ts';
+import { isDelivery } from '../application/story/process-acts.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -145,7 +146,8 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordConnectivity(eventLog, ensemble);
   recordMetrics(eventLog.figures, ensemble);
   if (record.notes.length === 0 && !record.isExit && !isLastEvent(ensemble)) {
-    if (record.effect?.type === 'send' || eventLog.live.unsettled.size > 0) recordPlayback(eventLog, ensemble, null);
+    const mayHaveStep = record.effect?.type === 'send' || (isDelivery(record.input) && hasPrograms(ensemble));
+    if (mayHaveStep || eventLog.live.unsettled.size > 0) recordPlayback(eventLog, ensemble);
     return;
   }
   recordQuorumRounds(eventLog.agreementEvents, ensemble);

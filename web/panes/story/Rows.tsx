@@ -1,6 +1,7 @@
 /** The kinds of row in Story. A click on one goes to its moment. */
-import { lazy, memo, type ReactElement, type ReactNode } from 'react';
+import { lazy, memo, Suspense, type ReactElement, type ReactNode } from 'react';
 import { tenthsText } from '../../../src/text/time.ts';
+import type { Print } from '../../../src/view/application/story/record.ts';
 import type { FailedLine } from '../../../src/view/live/history.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import type { StoryRow } from '../../../src/view/live/story-rows.ts';
@@ -11,6 +12,7 @@ import { goTo } from '../../run/controller.ts';
 import { goToStep } from '../../run/next-step.ts';
 import { useStore } from '../../store/store.ts';
 import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
+import { foldedText, printText } from '../../text/process-steps.ts';
 import { stepText } from '../../text/steps.ts';
 import { rowText, rowTitle, STORY_TEXT, summarizeRequest, upcomingFaultText, type RequestSummary } from '../../text/story.ts';
 import type { ResultCause } from '../../worker/live/result-causes.ts';
@@ -18,6 +20,7 @@ import { performEnsembleActions } from '../ensemble/actions.ts';
 import { isSending, trafficLines } from '../ensemble/traffic.ts';
 import { useNames } from './use-names.ts';
 
+const CodeLink = lazy(async () => ({ default: (await import('./CodeLink.tsx')).CodeLink }));
 const LineWhy = lazy(async () => ({ default: (await import('./LineWhy.tsx')).LineWhy }));
 
 /** An answer that takes this long gets a time of its own. */
@@ -65,19 +68,22 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
   const isOpen = isCurrent && (steps.length > 1 || request !== null);
   const isBlocked = steps.some(({ facts }) => facts.kind === 'blocked' && facts.blocker.isBackground);
   const sentence = isCurrent ? stepText(last.facts, false, run) : rowText(row, run);
+  const remark = `${foldedText(row)} ${reason}`.trim();
+  const place = isCurrent && last.facts.kind === 'process' ? last.facts.place : null;
 
   return (
     <li className="story-row" data-present={isCurrent || undefined}>
       <Summary
-        margin={timeOf(quoted)}
+        margin={timeOf(row)}
         isStop={isStop}
         isCurrent={isCurrent && !isOpen}
         onClick={() => goToStep((request === null ? quoted : last).event)}
       >
         {faultMark(quoted)}
-        {request === null ? isOpen ? rowTitle(row) : sentence : <Request row={row} request={request} isOpen={isOpen} />}
-        {reason !== '' && <small> {reason}</small>}
+        {request === null ? isOpen ? rowTitle(row) : <Sentence text={sentence} step={last} /> : <Request row={row} request={request} isOpen={isOpen} />}
+        {remark !== '' && <small> {remark}</small>}
       </Summary>
+      <Suspense>{place !== null && <CodeLink place={place} />}</Suspense>
       {isOpen && (
         <ol className="story-steps">
           {steps.map((step) => (
@@ -93,6 +99,17 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
     </li>
   );
 });
+
+/** A process's name stands out, so that its rows are easy to follow among the others'. */
+function Sentence({ text, step: { facts } }: { readonly text: string; readonly step: Step }): ReactNode {
+  if (facts.kind !== 'process' || !text.startsWith(facts.client)) return text;
+  return (
+    <>
+      <b>{facts.client}</b>
+      {text.slice(facts.client.length)}
+    </>
+  );
+}
 
 function Request({
   row,
@@ -150,6 +167,16 @@ export function CauseRow({ cause }: { readonly cause: ResultCause }): ReactEleme
     <li className="story-row">
       <Summary margin={timeOf(cause)} onClick={() => goTo(cause.event)}>
         {cause.subject} {cause.text}.{cause.reason !== '' && <small> {cause.reason}</small>}
+      </Summary>
+    </li>
+  );
+}
+
+export function PrintRow({ print }: { readonly print: Print }): ReactElement {
+  return (
+    <li className="story-row">
+      <Summary margin={timeOf(print)} onClick={() => goTo(print.event)}>
+        {printText(print.client, print.text)}
       </Summary>
     </li>
   );

@@ -17,7 +17,7 @@ import { lastNumberedEvent, openStep, shownPhase } from './contents.ts';
 import { DemonstrationOffer } from './Demonstrations.tsx';
 import { EndRow, GuideConclusion } from './EndRow.tsx';
 import { listEntries, type Entry, type StoryContents } from './entries.ts';
-import { CauseRow, FailureRow, PastRow, PointRow, UpcomingRow } from './Rows.tsx';
+import { CauseRow, FailureRow, PastRow, PointRow, PrintRow, UpcomingRow } from './Rows.tsx';
 import { usePresentInView } from './use-present-in-view.ts';
 import { ViolationSteps } from './violation-parts.ts';
 
@@ -82,14 +82,15 @@ function useContents(): Omit<StoryContents, 'causes'> {
   const rows = useMemo(() => listStoryRows(all).filter(({ first }) => first > since), [all, since]);
   const phase = useStore(shownPhase);
   const failedLines = useStore(({ live }) => live.progress.failedLines).filter(({ event }) => event > since);
+  const prints = useStore(({ live }) => live.progress.prints);
   const results = useStore(({ live }) => live.results).filter(({ event }) => event > since);
   const upcoming = useStore(({ outlook }) => outlook.upcoming);
   const points = useStore(({ outline }) => outline?.points)?.map(({ event }) => event) ?? [];
   const end = useStore(({ outlook }) => (outlook.hasEnd ? (outlook.end?.event ?? Infinity) : null));
   const reached = useStore(lastReachedMark);
 
-  if (since > 0) return { rows, phase, failedLines, results, upcoming: [], points: [], end: null, reached };
-  return { rows, phase, failedLines, results, upcoming, points, end, reached };
+  if (since > 0) return { rows, phase, failedLines, prints, results, upcoming: [], points: [], end: null, reached };
+  return { rows, phase, failedLines, prints, results, upcoming, points, end, reached };
 }
 
 /** Unlike the cursor, this rarely changes, so the list doesn't render with every frame. */
@@ -117,6 +118,8 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
       return <CauseRow cause={entry.cause} />;
     case 'failure':
       return <FailureRow failure={entry.failure} isFirst={entry.isFirst} />;
+    case 'print':
+      return <PrintRow print={entry.print} />;
     case 'upcoming':
       return <UpcomingRow step={entry.step} isStop={isStop} />;
     case 'point':

@@ -1,4 +1,5 @@
 /** Merges everything that Story lists into one order: that of the run's events. */
+import type { Print } from '../../../src/view/application/story/record.ts';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import type { FailedLine } from '../../../src/view/live/history.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
@@ -11,6 +12,7 @@ export type Entry = { readonly key: string; readonly event: number } & (
   | { readonly kind: 'phase'; readonly step: Step }
   | { readonly kind: 'cause'; readonly cause: ResultCause }
   | { readonly kind: 'failure'; readonly failure: FailedLine; readonly isFirst: boolean }
+  | { readonly kind: 'print'; readonly print: Print }
   | { readonly kind: 'result'; readonly result: FaultResult }
   | { readonly kind: 'upcoming'; readonly step: Step }
   /** One of the things that the scenario's guide says to watch for. */
@@ -22,6 +24,7 @@ export interface StoryContents {
   readonly rows: readonly StoryRow[];
   readonly phase: Step | null;
   readonly failedLines: readonly FailedLine[];
+  readonly prints: readonly Print[];
   readonly results: readonly FaultResult[];
   /** What Why? has to say about the open result. */
   readonly causes: readonly ResultCause[];
@@ -34,12 +37,15 @@ export interface StoryContents {
   readonly reached: number;
 }
 
-export function listEntries({ rows, phase, failedLines, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
+export function listEntries({ rows, phase, failedLines, prints, results, causes, upcoming, points, end, reached }: StoryContents): Entry[] {
   const marks: Entry[] = [
     ...points.flatMap((event, index) => (event === null ? [] : ({ kind: 'point', key: `point ${index}`, event, index } as const))),
     ...(end === null ? [] : [{ kind: 'end', key: 'end', event: end } as const]),
   ];
   const past: Entry[] = [
+    ...prints
+      .filter((print) => !rows.some((row) => hasPrint(row, print)))
+      .map((print, i) => ({ kind: 'print', key: `print ${i}`, event: print.event, print }) as const),
     ...rows.flatMap((row) => rowEntries(row, phase, causes)),
     ...causes
       .filter((cause) => !rows.some((row) => isToldBy(row, cause)))
@@ -60,12 +66,16 @@ export function listEntries({ rows, phase, failedLines, results, causes, upcomin
 }
 
 function rowEntries(row: StoryRow, phase: Step | null, causes: readonly ResultCause[]): Entry[] {
-  const { event } = row.quoted;
+  const { event } = row;
   const reason = causes.flatMap((cause) => (isToldBy(row, cause) ? reasonOf(row, cause) : [])).join(' ');
   const own: Entry = { kind: 'row', key: row.key, event, row, reason: reason.trim() };
 
   const hasPhase = phase !== null && row.first === phase.sequence.first && row.steps.some((step) => step.event === phase.event);
   return hasPhase ? [own, { kind: 'phase', key: 'phase', event, step: phase }] : [own];
+}
+
+function hasPrint({ last: { event, facts } }: StoryRow, print: Print): boolean {
+  return event === print.event && facts.kind === 'process' && facts.acts.some((act) => act.kind === 'print' && act.text === print.text);
 }
 
 /** A server's step comes with its first vote, a moment after the event in which it left its role. */

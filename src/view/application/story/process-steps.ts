@@ -1,0 +1,132 @@
+/**
+ * Decides which acts become steps. Programs loop forever, so Story tells an act only if its pattern is new since the last disturbance, or
+ * if it follows such an act at once. That tells each routine round once, and again after each fault. The repeats are only counted.
+ */
+import type { Ensemble } from '../../../ensemble/ensemble.ts';
+import { isSimulatedClient } from '../../../ensemble/memory.ts';
+import { nodeOf } from '../../../kernel/node-index.ts';
+import type { LiveHistory } from '../../live/history.ts';
+import type { NextStep, Step } from '../../live/steps.ts';
+import { countUpToEvent } from '../../record/binary-search.ts';
+import type { EventLog } from '../../record/event-log.ts';
+import { append } from '../history.ts';
+import type { Act, Activity, ProcessFacts } from './acts.ts';
+import { likenessOf, patternOf } from './patterns.ts';
+import { listProcessActs, recordProcess } from './process-acts.ts';
+import { findExpiry, findStrike, findWrite } from './remote-acts.ts';
+import { areAlike, CONNECTION_ACTS, isProcessStep, joinRow, ROUND_US, type ProcessStep } from './rows.ts';
+
+/** A loop within one round is told this many times. */
+const LOOPS_MAX = 3;
+/** After a disturbance, playback pauses for this many of the steps that ZooKeeper's API makes. */
+const HOLDS_MAX = 6;
+/** A caller that fails with several peers within this time is looking for one that works. */
+const RETRY_US = 2_000_000;
+
+/** Records the latest event of a run with programs, and returns its step. */
+export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
+  const activity = recordActivity(eventLog, ensemble);
+  if (activity === null) return null;
+
+  const { live } = eventLog;
+  const { id, at } = ensemble.world.record;
+  const { node, acts } = activity;
+  const pattern = patternOf(activity);
+  const recent = listStepsSinceDisturbance(live, acts[0]);
+  const earlier = recent.filter(({ facts }) => facts.pattern === pattern);
+  const original = earlier.at(-1);
+  if (original !== undefined && !isWorthRepeating(activity, recent, earlier, at)) {
+    append(live.story.repeats, original.event, { event: id, at });
+    return null;
+  }
+
+  const previous = live.steps.findLast((step) => at - step.at > ROUND_US || step.focus?.node === node || step.facts.kind === 'fault');
+  const open = previous !== undefined && isProcessStep(previous) && at - previous.at <= ROUND_US ? previous : null;
+  const joined = open && joinRow(open.facts.acts, acts);
+  if (joined !== null && joined.length === open?.facts.acts.length) return null;
+
+  const row = joined === null ? null : open;
+  const client = nodeOf(ensemble.world, node).name;
+  const facts: ProcessFacts = {
+    kind: 'process',
+    client,
+    acts: joined ?? acts,
+    since: row?.facts.since ?? at,
+    place: acts[0].place,
+    pattern,
+    likeness: likenessOf(client, joined ?? acts),
+    isNew: original === undefined,
+  };
+  const isAside = (row === null || row.isAside === true) && isMinor(live, facts);
+  const path = facts.acts.flatMap(pathsOf).at(-1);
+  return {
+    sequence: row?.sequence ?? { topic: 'process', first: id, count: 1, isBrief: false },
+    index: 1,
+    facts,
+    focus: { node, ...(path !== undefined && { path }) },
+    ...(isAside && { isAside }),
+    ...((isAside || !deservesHold(live, activity, recent)) && { isQuiet: true }),
+  };
+}
+
+function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null {
+  const { world } = ensemble;
+  const { node } = world.record;
+  if (node === -1) return null;
+
+  const strike = findStrike(eventLog, ensemble);
+  if (!isSimulatedClient(world, node)) return findExpiry(eventLog, ensemble) ?? findWrite(eventLog, ensemble) ?? strike;
+
+  recordProcess(eventLog.live.story, ensemble);
+  const [first, ...rest] = listProcessActs(eventLog, ensemble);
+  return first === undefined ? strike : { node, acts: [first, ...rest] };
+}
+
+/** Failing calls and struck messages last as long as their fault, so only another fault or a repair makes them new. */
+function listStepsSinceDisturbance({ steps, story }: LiveHistory, act: Act): ProcessStep[] {
+  const isLasting = act.kind === 'call' || act.kind === 'strike';
+  const last = steps.findLastIndex((step) => step.facts.kind === 'fault' || (!isLasting && isDisturbance(step)));
+  const start = isLasting ? 0 : (story.connections.findLast(({ isStart }) => isStart)?.event ?? 0);
+  return steps.slice(Math.max(last + 1, countUpToEvent(steps, start - 1))).filter(isProcessStep);
+}
+
+function isDisturbance({ facts }: Step): boolean {
+  if (facts.kind !== 'process') return facts.kind === 'request' || facts.kind === 'established';
+  return facts.acts[0].kind === 'expiry' || facts.acts[0].kind === 'strike';
+}
+
+function isWorthRepeating({ node, acts: [act] }: Activity, recent: readonly ProcessStep[], earlier: readonly ProcessStep[], at: number): boolean {
+  if (act.kind === 'call' || act.kind === 'strike' || act.kind === 'failure') return false;
+
+  const news = recent.findLast(({ facts }) => facts.isNew && facts.acts[0].kind !== 'call');
+  const loops = earlier.filter((step) => step.focus?.node === node && at - step.at <= ROUND_US).length;
+  return news !== undefined && at - news.at <= ROUND_US && loops < LOOPS_MAX;
+}
+
+/** Whether Next passes it, because another process has just done the same, or because it only continues a series of failed calls. */
+function isMinor({ steps }: LiveHistory, facts: ProcessFacts): boolean {
+  const start = steps.findLastIndex((step) => facts.since - step.at > RETRY_US || step.facts.kind === 'fault');
+  const latest = steps.slice(start + 1).filter(isProcessStep);
+  const [act, ...others] = facts.acts;
+  if (act.kind !== 'call' || others.length > 0) return latest.some((step) => areAlike(step.facts, facts));
+
+  const isRetry = ({ facts: { client, acts } }: ProcessStep): boolean => client === facts.client && acts[0].kind === 'call';
+  return act.outcome !== 'answered' && latest.some((step) => isRetry(step) || areAlike(step.facts, facts));
+}
+
+/** Playback pauses only for what follows from a fault, so an undisturbed application runs in real time. */
+function deservesHold({ faults, isChaosOn }: LiveHistory, { acts }: Activity, recent: readonly ProcessStep[]): boolean {
+  const [act] = acts;
+  if (acts.some(({ kind }) => kind === 'failure')) return true;
+  if (isChaosOn || act.kind === 'print') return false;
+  if (act.kind === 'expiry' || act.kind === 'strike') return true;
+  if (faults.actions.every(({ isRepair }) => isRepair)) return false;
+  if (act.kind === 'call') return act.outcome === 'refused';
+  if (act.kind === 'read' && act.outdated !== null) return true;
+  return CONNECTION_ACTS.includes(act.kind) || recent.filter(({ isQuiet }) => isQuiet !== true).length < HOLDS_MAX;
+}
+
+function pathsOf(act: Act): string[] {
+  if (act.kind === 'write') return [act.changes[0].path];
+  return 'path' in act && act.path !== '' ? [act.path] : [];
+}

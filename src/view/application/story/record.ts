@@ -1,0 +1,57 @@
+/** What Story remembers about programs besides its steps: their requests, their prints, and the repeats that it left out. */
+import type { Zxid } from '../../../base/zxid.ts';
+import type { SourceLine } from '../../../programs/program.ts';
+import { countUpToEvent, firstIndexBeyond } from '../../record/binary-search.ts';
+
+/** A request to ZooKeeper, or a call to another process. */
+export interface ProgramRequest {
+  readonly event: number;
+  readonly call: number;
+  readonly place: SourceLine | null;
+  /** Whether only reads have come between it and a watch event or a lost connection. */
+  readonly isReaction: boolean;
+  /** The `get` on whose answer the program made it. */
+  readonly after: { readonly path: string; readonly value: string; readonly mzxid: Zxid } | null;
+  /** The znode on which it asks for a watch. */
+  readonly watched: string | null;
+}
+
+export interface Print {
+  readonly event: number;
+  readonly at: number;
+  readonly client: string;
+  readonly text: string;
+}
+
+export interface StoryRecord {
+  /** By process. */
+  readonly requests: Map<number, ProgramRequest[]>;
+  /** By the event of the step that stands for them. */
+  readonly repeats: Map<number, { readonly event: number; readonly at: number }[]>;
+  readonly prints: Print[];
+  /** The events in which a program started, or its connection changed. */
+  readonly connections: { readonly event: number; readonly node: number; readonly isStart: boolean }[];
+}
+
+export function makeStoryRecord(): StoryRecord {
+  return { requests: new Map(), repeats: new Map(), prints: [], connections: [] };
+}
+
+export function storyRecordUpTo({ requests, repeats, prints, connections }: StoryRecord, id: number): StoryRecord {
+  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
+  return {
+    requests: new Map([...requests].map(([node, list]) => [node, cut(list)])),
+    repeats: new Map([...repeats].map(([event, list]) => [event, cut(list)])),
+    prints: cut(prints),
+    connections: cut(connections),
+  };
+}
+
+/** Returns undefined for a script's request. A process's call numbers only rise, even across restarts. */
+export function findRequest({ requests }: StoryRecord, node: number, call: number | undefined): ProgramRequest | undefined {
+  if (call === undefined) return undefined;
+
+  const own = requests.get(node) ?? [];
+  const found = own[firstIndexBeyond(own.length, (i) => (own[i]?.call ?? Infinity) >= call)];
+  return found?.call === call ? found : undefined;
+}

@@ -1,0 +1,111 @@
+/**
+ * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the leader applies it, because the watch events
+ * that it causes can overtake its reply, and the reply may never arrive.
+ */
+import { notesOf } from '../../../actions/note.ts';
+import { peek } from '../../../base/parts.ts';
+import type { Item } from '../../../base/step.ts';
+import type { Ensemble } from '../../../ensemble/ensemble.ts';
+import { clientRefAt, isSimulatedClient } from '../../../ensemble/memory.ts';
+import { listTreeChanges } from '../../../ensemble/txn-view.ts';
+import { serverAt } from '../../../ensemble/views.ts';
+import { linkOf } from '../../../kernel/link-index.ts';
+import type { CallPacket } from '../../../zookeeper/client/client-state.ts';
+import { isServerPacket } from '../../../zookeeper/client/read-thread.ts';
+import { isClientPacket, NO_SESSION } from '../../../zookeeper/server/protocol.ts';
+import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
+import type { EventLog } from '../../record/event-log.ts';
+import { messageViews } from '../../stage/network.ts';
+import type { Act, Activity, WrittenChange } from './acts.ts';
+import { findRequest } from './record.ts';
+import { nameRequest, shortValue } from './replies.ts';
+
+type Strike = Extract<Act, { readonly kind: 'strike' }>;
+
+export function findExpiry({ live }: EventLog, { world }: Ensemble): Activity | null {
+  const expiry = live.application.expiries.at(-1);
+  if (expiry?.event !== world.record.id) return null;
+
+  const { node, session, deleted } = expiry;
+  const isOld = ![session, NO_SESSION].includes(peek(world.parts, clientRefAt(world, node)).session);
+  return { node, acts: [{ kind: 'expiry', deleted, isOld, place: null }] };
+}
+
+export function findWrite({ live, sessionOwners }: EventLog, ensemble: Ensemble): Activity | null {
+  const { record, parts } = ensemble.world;
+  const note = notesOf(record).find((each) => each.type === 'delivered');
+  if (note?.via !== 'commit') return null;
+
+  const { txn } = note;
+  const node = sessionOwners.get(txn.session);
+  const isLeader = ensemble.servers.length === 1 || peek(parts, serverAt(ensemble, record.node).refs.peer).state === 'LEADING';
+  // A request that the user typed has steps of its own.
+  if (node === undefined || !isLeader || live.followed.callIndex.has(`${txn.session} ${txn.cxid}`)) return null;
+
+  const [first, ...rest] = listTreeChanges(txn).map(
+    ({ kind, path, body }): WrittenChange => ({
+      kind,
+      path,
+      value: body !== null && 'data' in body ? shortValue(body.data) : '',
+      isEphemeral: body !== null && 'ephemeral' in body && body.ephemeral,
+    }),
+  );
+  if (first === undefined) return null;
+
+  const place = findRequest(live.story, node, findPending(ensemble, node, txn.cxid)?.call)?.place ?? null;
+  if (bodyOf(txn).type !== 'closeSession') return { node, acts: [{ kind: 'write', changes: [first, ...rest], place }] };
+
+  const hasExpired = live.application.expiries.some(({ session }) => session === txn.session);
+  return hasExpired ? null : { node, acts: [{ kind: 'closed', deleted: [first, ...rest].map(({ path }) => path), place }] };
+}
+
+/** Returns what a message rule did to the request, reply, or watch event that the latest event sent. */
+export function findStrike(eventLog: EventLog, ensemble: Ensemble): Activity | null {
+  const { world } = ensemble;
+  const { effect } = world.record;
+  if (effect?.type !== 'send') return null;
+
+  const message = identifyMessage(effect.packet);
+  const fate = message && findFate(eventLog, ensemble);
+  if (message === null || fate === null) return null;
+
+  const drop = notesOf(world.record).find((note) => note.type === 'packet-dropped');
+  const ends = drop === undefined ? linkOf(world, effect.link)?.ends.map((end) => end.node) : [drop.sender, drop.receiver];
+  const node = ends?.find((each) => isSimulatedClient(world, each));
+  if (node === undefined) return null;
+  if (message.leg === 'event') return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', place: null }] };
+
+  const sent = findPending(ensemble, node, message.xid);
+  if (sent === undefined) return null;
+
+  const place = findRequest(eventLog.live.story, node, sent.call)?.place ?? null;
+  return { node, acts: [{ kind: 'strike', leg: message.leg, ...fate, ...nameRequest(sent.operation), place }] };
+}
+
+/** Returns null for heartbeats, and for anything else that a program doesn't see. */
+export function identifyMessage(packet: Item): { leg: 'event'; path: string } | { leg: 'request' | 'reply'; xid: number } | null {
+  if (isClientPacket(packet)) return packet.type === 'OP' && packet.xid > 0 ? { leg: 'request', xid: packet.xid } : null;
+  if (!isServerPacket(packet)) return null;
+  if (packet.type === 'EVENT') return { leg: 'event', path: packet.path };
+  return packet.type === 'REPLY' && packet.xid > 0 ? { leg: 'reply', xid: packet.xid } : null;
+}
+
+function findFate({ live }: EventLog, ensemble: Ensemble): Pick<Strike, 'fate' | 'delayUs'> | null {
+  const { record } = ensemble.world;
+  const rules = live.faults.actions.flatMap(({ action }) => (action.type === 'message-rule' ? action : []));
+  if (rules.length === 0) return null;
+
+  const drop = notesOf(record).find((note) => note.type === 'packet-dropped');
+  if (drop !== undefined) return drop.why === 'rule' || drop.why === 'reset' ? { fate: 'lost', delayUs: 0 } : null;
+
+  // Holding or delaying a packet leaves no note.
+  const message = messageViews(ensemble).find(({ cause }) => cause === record.id);
+  if (message?.held === 'rule') return { fate: 'held', delayUs: 0 };
+
+  const delayUs = (message?.arriveAt ?? 0) - record.at;
+  return rules.some((rule) => rule.action === 'delay' && rule.delayUs <= delayUs) ? { fate: 'delayed', delayUs } : null;
+}
+
+function findPending({ world }: Ensemble, node: number, xid: number): CallPacket | undefined {
+  return peek(world.parts, clientRefAt(world, node)).pending.items.findLast((each) => each?.xid === xid);
+}

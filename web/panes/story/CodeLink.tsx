@@ -1,0 +1,28 @@
+/** The line of the program behind the current step. */
+import { useMemo, type ReactElement } from 'react';
+import { mainFileOf, type SourceLine } from '../../../src/programs/program.ts';
+import { readProgramFiles } from '../../../src/scenario/programs/embed.ts';
+import { pause } from '../../run/controller.ts';
+import { showPane } from '../../run/navigate.ts';
+import { isEmbedded } from '../../store/embed.ts';
+import { useStore } from '../../store/store.ts';
+import { STORY_TEXT } from '../../text/story.ts';
+
+export function CodeLink({ place: { file, line } }: { readonly place: SourceLine }): ReactElement {
+  const text = useStore(({ scenario }) => scenario.text);
+  const files = useMemo(() => readProgramFiles(text), [text]);
+  return (
+    <p className="story-code">
+      <button type="button" className="link" disabled={!isEmbedded('code')} onClick={showCode}>
+        {STORY_TEXT.line(line, file === mainFileOf(files) ? null : file)}
+      </button>
+      <code>{files[file]?.split('\n')[line - 1]?.trim()}</code>
+    </p>
+  );
+}
+
+/** Code marks the current step's line while the run is paused. */
+function showCode(): void {
+  pause();
+  showPane('code');
+}
