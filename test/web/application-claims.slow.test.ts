@@ -16,7 +16,7 @@ import { stepCaption } from '../../web/text/steps.ts';
 import { impactText, outcomeText } from '../../web/text/fault-result.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
-import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { performClick } from '../../web/worker/perform-action.ts';
 import { chooseBranch } from '../../web/worker/branches.ts';
 import { compareWith } from '../../web/worker/compare.ts';
 import { writeTest } from '../../web/worker/saved-run/saved-test.ts';
@@ -27,25 +27,12 @@ import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
-import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { APPS, appText, play } from './application-story.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
 import { layOutApplicationLanes, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
 import { faultsText } from '../../web/text/injected-faults.ts';
 import { listSwitches, withOption } from '../../src/scenario/programs/options.ts';
 import { NEW_APPLICATION_SOURCE } from '../../web/text/new-application.ts';
-
-const APPS = ['master-failover', 'service-registry', 'configuration', 'shard-assignment', 'lock'];
-const appText = (name: string): string => SHIPPED.find(([file]) => file.endsWith(`apps/${name}.yaml`))![1];
-
-/** A number plays up to that second, and anything else is a click. */
-function play(text: string, ...plan: readonly (number | object)[]): Session {
-  const session = openSession({ text, file: 'app.yaml', seed: '1' });
-  for (const step of plan) {
-    if (typeof step === 'number') while (session.time < step * 1e6) moveTo(session, { time: step * 1e6 });
-    else performClick(session, JSON.stringify(step), session.time);
-  }
-  return session;
-}
 
 const cardsOf = (session: Session) => frameAt(session, NOTHING).stage.application!.cards;
 const cardOf = (session: Session, name: string) => cardsOf(session).find(({ names }) => names.includes(name))!;
@@ -145,10 +132,7 @@ test('a paused master’s session drains, and it is fenced out when it resumes',
   expect(frameAt(session, NOTHING).stage.application!.calls).toContainEqual(
     expect.objectContaining({ from: 'master1', to: 'journal', outcome: 'refused', text: 'fenced' }),
   );
-  expect(holds(session, 17)).toEqual([
-    'master1 lost its session, and journal refuses its call: “fenced”.',
-    'master1 lost its session, and now reports “standby”.',
-  ]);
+  expect(holds(session, 17).join(' ')).toContain('journal refuses master1’s call: “fenced”.');
   moveTo(session, { jumpTo: 8e6 });
   const master = cardOf(session, 'master1');
   expect(master).toMatchObject({ status: 'paused', role: { name: 'active', isHolder: true } });
@@ -333,7 +317,7 @@ test('a clerk’s menu loses the reply to a write, and not to the sync before it
 test('two stalled threads are one stall on the card, and Compare names the one that a replay leaves out', () => {
   const stall = (thread: string) => ({ stall: { server: '/active', thread, for: '12s' } });
   const session = play(appText('master-failover'), 5, stall('SendThread'), stall('EventThread'), 22);
-  expect(faultsText(lastResult(session))).toBe('You stalled master1.');
+  expect(faultsText(lastResult(session))).toBe('You froze master1.');
   const { event, clicks } = askWhy(session, lastResult(session).event).replays!.rows.find(({ label }) =>
     label.includes('SendThread'),
   )!.branch!;

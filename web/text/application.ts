@@ -83,7 +83,7 @@ export function applicationStateText({ workloads, holder, overdue, paused, down,
     ...(overdue === null ? [] : [`${overdue.client} is still waiting for ${overdue.workload}.`]),
     ...(failing === undefined ? [] : [`${workloadTitle(failing.name)} failed a moment ago.`]),
     ...(holder === null ? [] : [`${holder.name} ${roleClause(holder)}.`]),
-    ...health.items.filter(({ state }) => state === 'lapsed').map(healthItemText),
+    ...health.items.filter(({ state }) => state === 'lapsed' && health.excuse !== 'fault').map(healthItemText),
   ];
   return sentences.length === 0 ? 'Click a process to break something.' : sentences.slice(0, 2).join(' ');
 }

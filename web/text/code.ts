@@ -32,5 +32,7 @@ export const CODE_TEXT = {
   waitsAt: (names: string, line: number) => `${names} at ${line === 0 ? 'an edited line' : `line ${line}`}`,
   warning: 'warning',
   waitsHere: 'Waiting at this line',
+  step: 'this step',
+  stepHere: 'The current step comes from this line',
   failedHere: 'The violation happened at this line',
 } as const;

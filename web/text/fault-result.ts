@@ -146,8 +146,11 @@ export function listRemarks(result: FaultResult): string[] {
   const spared = faults
     .flatMap(({ action, targets }) => (action.type === 'expire' && 'node' in action.client ? targets : []))
     .filter((name) => !expired.includes(name));
+  // While a fault excuses an application, a rule that only has to hold eventually isn't news.
+  const isExcused = result.application?.hasPrograms === true && result.application.broken === null;
+  const rules = end.brokenRules.filter(({ kind }) => kind !== 'eventually' || !isExcused);
   const remarks = [
-    ...end.brokenRules.map((rule) =>
+    ...rules.map((rule) =>
       rule.text === result.application?.broken?.subject ? `The last check found that ${rule.found}.` : describeBrokenRule(rule, 'past'),
     ),
     loop !== null && `${loop.name} kept dropping out and trying again.`,
@@ -253,7 +256,7 @@ export function headlineText(result: FaultResult, violated: string | null): stri
 }
 
 export function periodText({ faults: [first], at }: FaultResult): string {
-  return `From ${shortTimeText(first.at)} to ${shortTimeText(at)}`;
+  return `Measured from ${shortTimeText(first.at)} to ${shortTimeText(at)}`;
 }
 
 const latencyText = (us: number | null): string => (us === null ? 'none' : timeSpanText(us));

@@ -75,6 +75,8 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
       return { sentence: `${client}’s watch on ${shortPath(act.path)} ${WATCH_EVENTS[act.change]}` };
     case 'strike':
       return { sentence: strikeText(client, act) };
+    case 'unfrozen':
+      return { predicate: 'wakes up from its freeze' };
     case 'disconnected':
       return { predicate: 'loses its connection to ZooKeeper' };
     case 'reconnected':
@@ -82,16 +84,24 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
     case 'new-session':
       return { predicate: 'connects with a new session' };
     case 'session-lost':
-      return { predicate: act.isAssumed ? 'gives up on its session after too long without ZooKeeper' : 'learns that its session has expired' };
-    case 'expiry':
-      return { sentence: expiryText(client, act.deleted, act.isOld ? 'replaced' : null) };
+      return {
+        predicate: act.isAssumed
+          ? 'concludes from the silence that its session has expired'
+          : 'learns that its session has expired',
+      };
+    case 'expiry': {
+      const unnoticed = act.deleted.length === 0 || act.isWatched ? '' : '. Nobody is watching';
+      return { sentence: expiryText(client, act.deleted, act.isOld ? 'replaced' : null) + unnoticed };
+    }
     case 'closed':
       return { sentence: `${client} closes its session, so ZooKeeper deletes ${pathsText(act.deleted)}` };
     case 'call':
       if (act.outcome === 'refused') return { sentence: `${act.peer} refuses ${client}’s call: ${quote(act.error)}` };
       return { sentence: `${client}’s call to ${act.peer || quote('')} ${act.outcome === 'answered' ? 'now succeeds' : 'gets no answer'}` };
     case 'report':
-      return { predicate: `reports ${joinFirstFew(act.values.map(([name, value]) => quote(name === 'role' ? value : `${name} ${value}`)))}` };
+      return {
+        predicate: `reports ${joinFirstFew(act.values.map(([name, value]) => quote(name === 'role' ? value : `${name} ${value}`)))}`,
+      };
     case 'print':
       return { predicate: `prints ${act.count === 1 ? '' : `${formatCount(act.count)} lines, ending with `}“${act.text}”` };
     default:
@@ -105,7 +115,10 @@ function writeText(client: string, changes: ActOf<'write'>['changes']): string {
     return change.kind === changes[i - 1]?.kind ? object : `${VERBS[change.kind]} ${object}`;
   });
   const rest = changes.length - parts.length;
-  if (rest > 0) parts.push(changes.every(({ kind }) => kind === changes[0].kind) ? `${formatCount(rest)} more` : `makes ${pluralize(rest, 'more change')}`);
+  if (rest > 0)
+    parts.push(
+      changes.every(({ kind }) => kind === changes[0].kind) ? `${formatCount(rest)} more` : `makes ${pluralize(rest, 'more change')}`,
+    );
   return `${joinWithAnd(parts)}${changes.length > 1 ? ' in one transaction' : ''}`;
 }
 
@@ -159,9 +172,10 @@ function wordRejection(client: string, act: ActOf<'rejected'>): Wording {
 function strikeText(client: string, act: ActOf<'strike'>): string {
   const message = {
     request: `${client}’s ${requestText(act)}`,
-    reply: `the reply to ${client}’s ${requestText(act)}`,
+    reply: act.isApplied ? 'the reply' : `the reply to ${client}’s ${requestText(act)}`,
     event: `${client}’s watch event for ${shortPath(act.path)}`,
   }[act.leg];
-  if (act.fate === 'delayed') return `The network delays ${message} by ${timeSpanText(act.delayUs)}`;
-  return `The network ${act.fate === 'lost' ? 'loses' : 'holds back'} ${message}`;
+  const subject = act.isApplied ? `${client}’s ${requestText(act)} succeeds, but the network` : 'The network';
+  if (act.fate === 'delayed') return `${subject} delays ${message} by ${timeSpanText(act.delayUs)}`;
+  return `${subject} ${act.fate === 'lost' ? 'loses' : 'holds back'} ${message}`;
 }

@@ -25,6 +25,9 @@ const EARLY = 'A connection delivers in order, so this changes only the timing.'
 const RESET = 'The connection is reset, and its messages in flight are lost.';
 const TORN = 'Only a record that wasn’t fsynced yet can be left half-written.';
 
+/** For the stalls of both of a client's threads. */
+export const FREEZE_WORDING: Wording = { command: 'freeze', active: 'froze', passive: 'frozen', mechanism: SESSION };
+
 /** Null for a verb that's neither a fault nor a repair, or that always appears under another name. */
 export const WORDINGS: Readonly<Record<FaultAction['verb'], Wording | null>> = {
   isolate: { command: 'isolate', active: 'isolated', mechanism: SILENT },

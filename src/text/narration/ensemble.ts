@@ -33,13 +33,17 @@ function describeMessageMatch(match: MessageMatch, w: NameLookup): string {
   return parts.join(' ');
 }
 
-function describeMessageRule({ action, match, skip, times, lastsUs }: Extract<Action, { type: 'message-rule' }>, w: NameLookup): string {
+/** What the rule has the network do, such as `delay the next packet from s1`. */
+export function describeMessageRule(
+  { action, match, skip, times, lastsUs }: Extract<Action, { type: 'message-rule' }>,
+  w: NameLookup,
+): string {
   const isEvery = lastsUs !== undefined && times === EVERY_PACKET;
   const which = isEvery ? 'every' : 'the next';
-  if (action !== 'reset') return `the network will ${action} ${which} ${describeMessageMatch(match, w)}`;
+  if (action !== 'reset') return `${action} ${which} ${describeMessageMatch(match, w)}`;
   const packet = describeMessageMatch(match, w).replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
   const counts = [...(skip === 0 ? [] : [`after letting ${skip} through`]), ...(times === 1 || isEvery ? [] : [`${times} times`])];
-  return `the network will lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
+  return `lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;
 }
 
 function describeRuleEnd({ fault }: Extract<Action, { type: 'remove-rule' }>, w: NameLookup): string {
@@ -90,7 +94,7 @@ export function describeAction(action: Action, w: NameLookup): string {
   if (isVerbDefinedAction(action)) return withActionRecord(action, (record, own) => record.sentence(own, w));
   switch (action.type) {
     case 'message-rule':
-      return describeMessageRule(action, w);
+      return `the network will ${describeMessageRule(action, w)}`;
     case 'app-process':
       return `${describeAction({ type: action.change, node: action.endpoint }, w)}${action.keepsRunning === true ? ' (its connections freeze, but its own timers keep running)' : ''}`;
     case 'move-session':

@@ -4,6 +4,7 @@ import { isRunning } from '../../ensemble/health.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { hasApplication, hasPrograms, isSessionExpired, latestAt, type ApplicationHistory } from './history.ts';
+import { isFrozen } from './picture/stalls.ts';
 import type { Role } from './roles.ts';
 import type { ApplicationHealth } from './health.ts';
 
@@ -75,7 +76,7 @@ export function applicationStatus(
         ? null
         : { name: stale.name, role: stale.role, rival: rivals.length === 1 ? (rivals.find(isSteady)?.name ?? null) : null },
     overdue: overdue === undefined ? null : { client: nodeOf(world, overdue.node).name, workload: overdue.workload },
-    paused: processes.flatMap(({ name, status }) => (status === 'paused' ? name : [])),
+    paused: processes.flatMap(({ name, node, status }) => (status === 'paused' || isFrozen(world, node) ? name : [])),
     down: processes.flatMap(({ name, status }) => (status === 'down' ? name : [])),
   };
 }

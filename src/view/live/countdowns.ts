@@ -8,10 +8,12 @@ import { localTimeAt, worldTimeOf, type Clock } from '../../kernel/clock.ts';
 import { nodeOf, threadRef } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 import { timesOutAt } from '../../zookeeper/client/client-cnxn.ts';
+import { SEND_THREAD } from '../../zookeeper/client/thread-kinds.ts';
 import type { LeaderState, LearnerHandlerState } from '../../zookeeper/zab/leader-state.ts';
 import { isWithinLimit } from '../../zookeeper/zab/sync-limit-check.ts';
 import { LEARNER_HANDLER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import { isQuorum, isRunning, type WorkingQuorum } from '../../ensemble/health.ts';
+import { isThreadStalled } from '../application/picture/stalls.ts';
 import { isMeasured, type RequestRecord } from './requests.ts';
 
 /**
@@ -137,11 +139,16 @@ function firstFailedCheck(
   }
 }
 
+/** That thread both sends a client's heartbeats and notices its timeouts. */
+function isSendThreadRunning(world: World, node: number): boolean {
+  return isRunning(world, node) && !isThreadStalled(world, node, SEND_THREAD);
+}
+
 function connectionCountdown(ensemble: Ensemble, handle: ClientHandle, waiting: readonly RequestRecord[], time: number): Countdown | null {
   const { world } = ensemble;
   const { node, name } = handle;
   const client = peek(world.parts, handle.client);
-  if (!isRunning(world, node) || client.phase !== 'ESTABLISHED') return null;
+  if (!isSendThreadRunning(world, node) || client.phase !== 'ESTABLISHED') return null;
   const clock = clockOf(world, node);
   const lengthUs = timesOutAt(client) - client.lastHeardAt;
   const silenceUs = localTimeAt(clock, time) - client.lastHeardAt;
@@ -166,7 +173,7 @@ function sessionCountdown(ensemble: Ensemble, handle: ClientHandle, quorum: Work
   const { world } = ensemble;
   const { node, name } = handle;
   const { phase, timeoutMs } = peek(world.parts, handle.client);
-  if (quorum === null || (isRunning(world, node) && phase === 'ESTABLISHED')) return null;
+  if (quorum === null || (isSendThreadRunning(world, node) && phase === 'ESTABLISHED')) return null;
   const endsAt = sessionDeadline(ensemble, handle, quorum);
   const lengthUs = timeoutMs * 1000;
   // A follower reports its clients' heartbeats with its next ping, so a recent deadline may still move.

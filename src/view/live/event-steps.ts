@@ -58,10 +58,10 @@ function findAction(eventLog: EventLog, ensemble: Ensemble): FaultAction | null 
 }
 
 /** The ephemeral znodes of the process that the action has just halted. */
-function listOutlastingZnodes({ sessionOwners, live }: EventLog, ensemble: Ensemble, { isOnClients }: FaultAction): string[] {
+function listOutlastingZnodes({ sessionOwners, live }: EventLog, ensemble: Ensemble, { isOnClients, freezes }: FaultAction): string[] {
   const { record, parts } = ensemble.world;
   const change = live.application.processes.get(record.node)?.at(-1);
-  const isHalted = isOnClients && change?.event === record.id && change.status !== 'running';
+  const isHalted = freezes === true || (isOnClients && change?.event === record.id && change.status !== 'running');
   const server = isHalted && hasPrograms(ensemble) ? bestInformedServer(ensemble) : undefined;
   if (server === undefined) return [];
 

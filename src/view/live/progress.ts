@@ -65,7 +65,11 @@ export function progressViewModel({ steps, syncs, begin, failedLines, story }: L
   const known = phase === null ? [] : syncsUpTo(syncs, id, RECENT_SYNCS_MAX);
   const latest = new Map(known.filter(({ epoch }) => epoch === known.at(-1)?.epoch).map((sync) => [sync.node, sync]));
   const failed = failedLines.slice(0, Math.min(FAILED_LINES_MAX, countUpToEvent(failedLines, id)));
-  const rows = listRows(recent, current).map((row) => ({ ...row, isSetup: isSetup(row.steps.at(-1) ?? row.steps[0]), repeats: countRepeats(story, row, id) }));
+  const rows = listRows(recent, current).map((row) => ({
+    ...row,
+    isSetup: isSetup(row.steps.at(-1) ?? row.steps[0]),
+    repeats: countRepeats(story, row, id),
+  }));
   const printed = countUpToEvent(story.prints, id);
   const prints = story.prints.slice(Math.max(0, printed - PRINTS_MAX), printed);
   const earlier = rows.length < ROWS_MAX ? undefined : recent.findLast(({ event }) => event < (rows[0]?.first ?? 0));
@@ -104,9 +108,10 @@ function addRow(rows: GrowingRow[], row: GrowingRow, current: Step | null): void
   const [step] = row.steps;
   for (const [i, other] of rows.entries()) {
     const [twin] = other.steps;
-    if (!isProcessStep(step) || !isProcessStep(twin) || !areAlike(step.facts, twin.facts) || other.others.includes(step.facts.client)) continue;
+    if (!isProcessStep(step) || !isProcessStep(twin) || !areAlike(step.facts, twin.facts) || other.others.includes(step.facts.client))
+      continue;
 
-    const isLeading = step === current || (twin !== current && row.first < other.first);
+    const isLeading = step.sequence === current?.sequence || (twin.sequence !== current?.sequence && row.first < other.first);
     const others = [(isLeading ? twin : step).facts.client, ...other.others].sort(compareText);
     rows[i] = { ...(isLeading ? row : other), others, firsts: [...other.firsts, row.first] };
     return;
@@ -114,10 +119,7 @@ function addRow(rows: GrowingRow[], row: GrowingRow, current: Step | null): void
   rows.push(row);
 }
 
-/** A round's reads and watch events follow from its writes, so counting them too would only add noise. */
-function countRepeats({ repeats }: StoryRecord, { steps: [step], firsts }: GrowingRow, id: number): StepRow['repeats'] {
-  if (!isProcessStep(step) || ['read', 'watch', 'report'].includes(step.facts.acts[0].kind)) return null;
-
+function countRepeats({ repeats }: StoryRecord, { firsts }: GrowingRow, id: number): StepRow['repeats'] {
   let [count, lastAt] = [0, 0];
   for (const first of firsts) {
     const list = repeats.get(first) ?? [];

@@ -4,6 +4,7 @@ import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { realClients } from '../../ensemble/real-clients.ts';
 import { currentServers, processStatus } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
+import { isFrozen } from '../application/picture/stalls.ts';
 import { doTreesDiffer } from '../logs/gap.ts';
 import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import { findRollback } from '../record/commits.ts';
@@ -89,7 +90,7 @@ export function findCondition(
     const traffic = clientTraffic(own, world.now);
     // A workload opens a new session at its next request.
     const willReopen = own.state === 'CLOSED' && traffic !== null && traffic.rate !== 0;
-    return isRunning(world, node) && (willReopen || (own.state === 'CONNECTING' && own.hasSeenReadWrite));
+    return isRunning(world, node) && !isFrozen(world, node) && (willReopen || (own.state === 'CONNECTING' && own.hasSeenReadWrite));
   });
   // Reconnecting routinely takes a second or two, so the session is worth a mention only once half of its time is gone.
   const isRoutine = ({ kind, node, endsAt, lengthUs }: Countdown): boolean =>

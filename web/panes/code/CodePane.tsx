@@ -1,16 +1,18 @@
 /** An application's code: where each process waits, and buttons that run it with the reader's edits. */
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
-import { mainFileOf, type ProgramFiles } from '../../../src/programs/program.ts';
+import { mainFileOf, type ProgramFiles, type SourceLine } from '../../../src/programs/program.ts';
 import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { openedRunCount } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
+import type { State } from '../../store/state.ts';
+import { openStep } from '../story/contents.ts';
 import { useStore } from '../../store/store.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { completeClient } from './client-completion.ts';
 import { CodeEditor } from './code-editor.ts';
 import { editDraft, revertDraft, useDraft } from '../editor/draft.ts';
-import { placeMarks } from './line-marks.ts';
+import { placeMarks, withStepMark } from './line-marks.ts';
 import { findBug, replayWithEdits, showStatus, statusStore, stopSearching, verdictOf } from './run-edits.ts';
 import type { CodeMark } from '../../worker/code-marks.ts';
 import { CodeView, FileMenu, useFocusedFile } from './CodeView.tsx';
@@ -28,12 +30,14 @@ export function CodePane(): ReactElement {
   const { message, error } = useStatus();
   const marks = useQuery('codeMarks', null);
   const step = useStore(({ explanation, cursor }) => explanation?.steps.find(({ event }) => event === cursor.event)?.place);
-  const focus = error ?? step ?? marks?.find(({ isViolation }) => isViolation) ?? null;
+  const acted = useStore(actedLine);
+  const focus = error ?? step ?? marks?.find(({ isViolation }) => isViolation) ?? (isEdited ? null : acted);
   const [wanted, chooseFile] = useFocusedFile(focus);
   const file = Object.hasOwn(edited, wanted) ? wanted : mainFileOf(edited);
   const [original = '', source = ''] = [files[file], edited[file]];
   const inFile = useMemo(() => (marks ?? []).filter((mark) => mark.file === file), [marks, file]);
   const focusedLine = focus?.file === file ? focus.line : 0;
+  const stepLine = focus === acted ? focusedLine : 0;
 
   const shown = useMemo(() => {
     const onChange = (changed: string): void => {
@@ -44,8 +48,10 @@ export function CodePane(): ReactElement {
   }, [file, isReadable, source]);
   const lineMarks = useMemo(
     () =>
-      error?.file === file ? [{ line: error.line, label: '', title: error.message, isBad: true }] : placeMarks(inFile, original, source),
-    [inFile, error, file, original, source],
+      error?.file === file
+        ? [{ line: error.line, label: '', title: error.message, isBad: true }]
+        : withStepMark(placeMarks(inFile, original, source), stepLine),
+    [inFile, error, file, original, source, stepLine],
   );
   useEffect(() => editor.reveal(focusedLine), [focusedLine]);
 
@@ -77,6 +83,12 @@ export function CodePane(): ReactElement {
       <ScenarioSync />
     </div>
   );
+}
+
+/** The line behind Story's open row. Playback doesn't follow it, because that would scroll the code away from its reader. */
+function actedLine(state: State): SourceLine | null {
+  const facts = state.isPlaying ? undefined : openStep(state)?.facts;
+  return facts?.kind === 'process' ? facts.place : null;
 }
 
 /** The files that are running, and those in the draft. While the draft's YAML is broken, the running ones stand in. */

@@ -16,6 +16,12 @@ export function placeMarks(marks: readonly CodeMark[], original: string, edited:
   });
 }
 
+/** Adds the current step's line, which is 0 for none. A violation or a warning there matters more. */
+export function withStepMark(marks: readonly LineMark[], line: number): readonly LineMark[] {
+  if (line === 0 || marks.some((mark) => mark.line === line && mark.isBad)) return marks;
+  return [...marks.filter((mark) => mark.line !== line), { line, label: CODE_TEXT.step, title: CODE_TEXT.stepHere, isBad: false }];
+}
+
 /** Returns a line's new number; 0 if it was changed, or if a line just like it was added or removed. */
 export function followLine(before: readonly string[], after: readonly string[], line: number): number {
   const findCopies = (lines: readonly string[]): number[] => lines.flatMap((text, i) => (text === before[line - 1] ? [i + 1] : []));

@@ -34,8 +34,8 @@ export function ResultFigures({ result }: { readonly result: FaultResult }): Rea
   const rows = application === null ? [] : costRows(application, faults[0].at);
   return (
     <>
-      {isRunning && <p className="muted">{words.periodText(result)}</p>}
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
+      {isRunning && <p className="muted">{words.periodText(result)}</p>}
       {comparison !== null && <Comparison {...comparison} />}
       {rows.length > 0 && (
         <ul className="result-ledger is-plain">

@@ -1,5 +1,6 @@
 /** The line of the program behind the current step. */
 import { useMemo, type ReactElement } from 'react';
+import { HELPERS_FILE, HELPERS_SOURCE } from '../../../src/library/sandbox/package-files.ts';
 import { mainFileOf, type SourceLine } from '../../../src/programs/program.ts';
 import { readProgramFiles } from '../../../src/scenario/programs/embed.ts';
 import { pause } from '../../run/controller.ts';
@@ -11,12 +12,13 @@ import { STORY_TEXT } from '../../text/story.ts';
 export function CodeLink({ place: { file, line } }: { readonly place: SourceLine }): ReactElement {
   const text = useStore(({ scenario }) => scenario.text);
   const files = useMemo(() => readProgramFiles(text), [text]);
+  const source = file === HELPERS_FILE ? HELPERS_SOURCE : files[file];
   return (
     <p className="story-code">
       <button type="button" className="link" disabled={!isEmbedded('code')} onClick={showCode}>
         {STORY_TEXT.line(line, file === mainFileOf(files) ? null : file)}
       </button>
-      <code>{files[file]?.split('\n')[line - 1]?.trim()}</code>
+      <code>{source?.split('\n')[line - 1]?.trim()}</code>
     </p>
   );
 }

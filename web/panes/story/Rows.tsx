@@ -80,7 +80,15 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
         onClick={() => goToStep((request === null ? quoted : last).event)}
       >
         {faultMark(quoted)}
-        {request === null ? isOpen ? rowTitle(row) : <Sentence text={sentence} step={last} /> : <Request row={row} request={request} isOpen={isOpen} />}
+        {request === null ? (
+          isOpen ? (
+            rowTitle(row)
+          ) : (
+            <Sentence text={sentence} step={last} />
+          )
+        ) : (
+          <Request row={row} request={request} isOpen={isOpen} />
+        )}
         {remark !== '' && <small> {remark}</small>}
       </Summary>
       <Suspense>{place !== null && <CodeLink place={place} />}</Suspense>

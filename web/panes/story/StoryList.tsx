@@ -109,7 +109,8 @@ interface EntryProps {
 function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
   switch (entry.kind) {
     case 'row': {
-      const isCurrent = entry.row.first === current?.sequence.first && entry.row.last.event === current.event;
+      const { first, last } = entry.row;
+      const isCurrent = first === current?.sequence.first && (last.event === current.event || last.isAside === true);
       return <PastRow row={entry.row} reason={entry.reason} isCurrent={isCurrent} isStop={isStop} />;
     }
     case 'phase':

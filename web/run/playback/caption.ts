@@ -33,7 +33,7 @@ export function currentCaption(state: State): string {
   const isAtNarration = narration?.event === cursor.event && cursor.time === cursor.at && step?.focus === undefined;
   const aboutEvent = isAtNarration ? eventCaption(state) : null;
   const quietUs = cursor.time - (live.step?.at ?? cursor.time);
-  if (run.isDemonstration && step === null && quietUs >= QUIET_MIN_US)
+  if ((run.isDemonstration || run.hasPrograms) && step === null && quietUs >= QUIET_MIN_US)
     return `${CAPTION_TEXT.quiet(quietUs)} ${statusCaptions(state)[0].text}`;
   return (aboutEvent ?? (step === null ? statusCaptions(state)[0] : stepCaption(step, state, true))).text;
 }

@@ -48,13 +48,16 @@ export type Act =
       readonly leg: 'request' | 'reply' | 'event';
       readonly fate: 'lost' | 'held' | 'delayed';
       readonly delayUs: number;
+      /** Set for the reply to a write that ZooKeeper has applied. */
+      readonly isApplied: boolean;
     } & RequestName)
+  | { readonly kind: 'unfrozen' }
   | { readonly kind: 'disconnected' }
   | { readonly kind: 'reconnected'; readonly owned: readonly string[] }
   | { readonly kind: 'new-session' }
   /** The process learns of the expiry from a server, or assumes it. */
   | { readonly kind: 'session-lost'; readonly isAssumed: boolean }
-  | { readonly kind: 'expiry'; readonly deleted: readonly string[]; readonly isOld: boolean }
+  | { readonly kind: 'expiry'; readonly deleted: readonly string[]; readonly isOld: boolean; readonly isWatched: boolean }
   | { readonly kind: 'closed'; readonly deleted: readonly string[] }
   /** An answered call is an act only after one that failed. */
   | { readonly kind: 'call'; readonly peer: string; readonly outcome: 'answered' | 'refused' | 'unanswered'; readonly error: string }

@@ -9,6 +9,7 @@ import type { EventThreadItem } from '../../../zookeeper/client/items.ts';
 import { isWrite } from '../../../zookeeper/server/protocol.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { append } from '../history.ts';
+import { isFrozen } from '../picture/stalls.ts';
 import { bestInformedServer, ownedZnodes } from '../roles.ts';
 import type { Act, PlacedAct } from './acts.ts';
 import { findRequest, type StoryRecord } from './record.ts';
@@ -19,7 +20,7 @@ type Delivery = Extract<EventThreadItem, { readonly type: 'finished' | 'watched'
 const PRINT_LENGTH_MAX = 200;
 
 /** Whether an event with this input hands a reply or a watch event to a program. It may have no notes. */
-export function isDelivery(input: Item | null): input is Delivery {
+export function isDelivery(input: Item | null): input is Item & Delivery {
   return input?.type === 'finished' || input?.type === 'watched';
 }
 
@@ -30,13 +31,17 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
   const reply = isDelivery(input) && input.type === 'finished' ? input : null;
   const read = reply?.result?.op === 'getData' ? { ...nameRequest(reply.operation), ...reply.result } : null;
   const after = read && { path: read.path, value: shortValue(read.data), mzxid: read.stat.mzxid };
-  const isReacting = reply !== null && !isWrite(reply.operation) && findRequest(story, node, reply.call)?.isReaction === true;
+  const answered = reply === null || isWrite(reply.operation) ? undefined : findRequest(story, node, reply.call);
+  const isReacting = answered !== undefined && (answered.isReaction || answered.watched !== null);
+
+  const wasFrozen = story.milestones.get(node)?.findLast(({ kind }) => kind !== 'disconnect')?.kind === 'freeze';
+  if (wasFrozen !== isFrozen(world, node)) append(story.milestones, node, { event, kind: wasFrozen ? 'unfreeze' : 'freeze' });
 
   for (const [i, note] of notes.entries()) {
     if (note.type === 'program-logged') {
       story.prints.push({ event, at, client: nodeOf(world, node).name, text: truncateText(note.text, PRINT_LENGTH_MAX) });
     } else if (note.type === 'program-started' || isConnectionLoss(note)) {
-      story.connections.push({ event, node, isStart: note.type === 'program-started' });
+      append(story.milestones, node, { event, kind: note.type === 'program-started' ? 'start' : 'disconnect' });
     } else if (note.type === 'program-requested' || note.type === 'call-sent') {
       const isReaction = isReacting || input?.type === 'watched' || isFirstSinceLoss(story, node);
       append(story.requests, node, { event, call: note.call, place: note.place, isReaction, after, watched: watchedPath(notes[i + 1]) });
@@ -46,13 +51,22 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
 
 /** Returns the acts in the latest event, which is a client's. */
 export function listProcessActs(eventLog: EventLog, ensemble: Ensemble): PlacedAct[] {
-  const notes = notesOf(ensemble.world.record);
+  const { world } = ensemble;
+  const { id, node, actor } = world.record;
+  // Its socket may close meanwhile, but the process can't notice that.
+  if (isFrozen(world, node)) return [];
+
+  const notes = notesOf(world.record);
   const outputs = listOutputs(notes);
   const causes = [...deliveryActs(eventLog, ensemble, outputs.length > 0), ...notes.flatMap((note) => noteActs(eventLog, ensemble, note))];
 
+  // A freeze that runs out has no action to tell of its end.
+  const isUnfrozen = eventLog.live.story.milestones.get(node)?.some(({ event, kind }) => event === id && kind === 'unfreeze') === true;
+  if (isUnfrozen && actor === 'thread') causes.unshift({ kind: 'unfrozen', place: null });
+
   // Counters are on the process's card, and so is the role that it starts with.
   const isStart = notes.some(({ type }) => type === 'program-started');
-  const isReply = isDelivery(ensemble.world.record.input);
+  const isReply = isDelivery(world.record.input);
   const isTold = (act: Act): boolean => act.kind !== 'report' || isReply || (!isStart && reportedValue(act.values, 'role') !== undefined);
   return [...causes, ...outputs.filter(isTold)];
 }
@@ -61,9 +75,9 @@ function isConnectionLoss(note: EventNote): boolean {
   return note.type === 'client-state' && note.state === 'CONNECTING' && note.why !== 'opened';
 }
 
-function isFirstSinceLoss({ connections, requests }: StoryRecord, node: number): boolean {
-  const change = connections.findLast((each) => each.node === node);
-  return change?.isStart === false && change.event > (requests.get(node)?.at(-1)?.event ?? 0);
+function isFirstSinceLoss({ milestones, requests }: StoryRecord, node: number): boolean {
+  const change = milestones.get(node)?.at(-1);
+  return change?.kind === 'disconnect' && change.event > (requests.get(node)?.at(-1)?.event ?? 0);
 }
 
 function watchedPath(note: EventNote | undefined): string | null {
@@ -104,7 +118,7 @@ function noteActs({ live }: EventLog, ensemble: Ensemble, note: EventNote): Plac
     const owned = ownedZnodes(ensemble, bestInformedServer(ensemble), node);
     if (note.how === 'reattached') return [{ kind: 'reconnected', owned: [...owned], place: null }];
 
-    const isFirst = !live.story.connections.some((each) => each.node === node);
+    const isFirst = !live.story.milestones.has(node);
     return isFirst ? [] : [{ kind: 'new-session', place: null }];
   }
 
@@ -125,8 +139,10 @@ function listOutputs(notes: readonly EventNote[]): PlacedAct[] {
   const [report, print] = [reports.at(-1), prints.at(-1)];
 
   const acts: PlacedAct[] = [];
-  if (report !== undefined) acts.push({ kind: 'report', values: reports.map(({ values }) => values).reduce(mergeReport), place: report.place });
-  if (print !== undefined) acts.push({ kind: 'print', text: truncateText(print.text, PRINT_LENGTH_MAX), count: prints.length, place: print.place });
+  if (report !== undefined)
+    acts.push({ kind: 'report', values: reports.map(({ values }) => values).reduce(mergeReport), place: report.place });
+  if (print !== undefined)
+    acts.push({ kind: 'print', text: truncateText(print.text, PRINT_LENGTH_MAX), count: prints.length, place: print.place });
   if (failure !== undefined) acts.push({ kind: 'failure', failure: failure.kind, message: failure.message, place: failure.place });
   return acts;
 }

@@ -5,21 +5,23 @@
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { isSimulatedClient } from '../../../ensemble/memory.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
+import { reportedValue } from '../../../programs/state.ts';
 import type { LiveHistory } from '../../live/history.ts';
 import type { NextStep, Step } from '../../live/steps.ts';
 import { countUpToEvent } from '../../record/binary-search.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { append } from '../history.ts';
-import type { Act, Activity, ProcessFacts } from './acts.ts';
+import type { Act, Activity, PlacedAct, ProcessFacts } from './acts.ts';
 import { likenessOf, patternOf } from './patterns.ts';
 import { listProcessActs, recordProcess } from './process-acts.ts';
-import { findExpiry, findStrike, findWrite } from './remote-acts.ts';
+import { findExpiry, findStrike, recordWrite } from './remote-acts.ts';
 import { areAlike, CONNECTION_ACTS, isProcessStep, joinRow, ROUND_US, type ProcessStep } from './rows.ts';
 
-/** A loop within one round is told this many times. */
+/** A loop within one round is told this many times. Its last read matters more than its last write, because the process acts on it. */
 const LOOPS_MAX = 3;
-/** After a disturbance, playback pauses for this many of the steps that ZooKeeper's API makes. */
-const HOLDS_MAX = 6;
+const READ_LOOPS_MAX = 6;
+/** After a disturbance, playback pauses for at most this many requests and watch events. */
+const HOLDS_MAX = 10;
 /** A caller that fails with several peers within this time is looking for one that works. */
 const RETRY_US = 2_000_000;
 
@@ -36,7 +38,7 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
   const earlier = recent.filter(({ facts }) => facts.pattern === pattern);
   const original = earlier.at(-1);
   if (original !== undefined && !isWorthRepeating(activity, recent, earlier, at)) {
-    append(live.story.repeats, original.event, { event: id, at });
+    if (isCounted(acts[0], original, recent, at)) append(live.story.repeats, original.sequence.first, { event: id, at });
     return null;
   }
 
@@ -57,7 +59,10 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
     likeness: likenessOf(client, joined ?? acts),
     isNew: original === undefined,
   };
-  const isAside = (row === null || row.isAside === true) && isMinor(live, facts);
+  // A role that's reported just before a request is told with that request.
+  const isPrelude = facts.acts.every(({ kind }) => kind === 'report') && live.story.requests.get(node)?.at(-1)?.event === id;
+  const isCounter = acts.every((act) => act.kind === 'report' && reportedValue(act.values, 'role') === undefined);
+  const isAside = isPrelude || isCounter || ((row === null || row.isAside === true) && isMinor(live, facts));
   const path = facts.acts.flatMap(pathsOf).at(-1);
   return {
     sequence: row?.sequence ?? { topic: 'process', first: id, count: 1, isBrief: false },
@@ -65,7 +70,7 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
     facts,
     focus: { node, ...(path !== undefined && { path }) },
     ...(isAside && { isAside }),
-    ...((isAside || !deservesHold(live, activity, recent)) && { isQuiet: true }),
+    ...((isAside || !deservesHold(live, activity, recent, at)) && { isQuiet: true }),
   };
 }
 
@@ -75,7 +80,7 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
   if (node === -1) return null;
 
   const strike = findStrike(eventLog, ensemble);
-  if (!isSimulatedClient(world, node)) return findExpiry(eventLog, ensemble) ?? findWrite(eventLog, ensemble) ?? strike;
+  if (!isSimulatedClient(world, node)) return recordWrite(eventLog, ensemble) ?? findExpiry(eventLog, ensemble) ?? strike;
 
   recordProcess(eventLog.live.story, ensemble);
   const [first, ...rest] = listProcessActs(eventLog, ensemble);
@@ -86,7 +91,8 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
 function listStepsSinceDisturbance({ steps, story }: LiveHistory, act: Act): ProcessStep[] {
   const isLasting = act.kind === 'call' || act.kind === 'strike';
   const last = steps.findLastIndex((step) => step.facts.kind === 'fault' || (!isLasting && isDisturbance(step)));
-  const start = isLasting ? 0 : (story.connections.findLast(({ isStart }) => isStart)?.event ?? 0);
+  const starts = [...story.milestones.values()].map((own) => own.findLast(({ kind }) => kind === 'start')?.event ?? 0);
+  const start = isLasting ? 0 : Math.max(0, ...starts);
   return steps.slice(Math.max(last + 1, countUpToEvent(steps, start - 1))).filter(isProcessStep);
 }
 
@@ -95,12 +101,28 @@ function isDisturbance({ facts }: Step): boolean {
   return facts.acts[0].kind === 'expiry' || facts.acts[0].kind === 'strike';
 }
 
-function isWorthRepeating({ node, acts: [act] }: Activity, recent: readonly ProcessStep[], earlier: readonly ProcessStep[], at: number): boolean {
+function isWorthRepeating(
+  { node, acts: [act] }: Activity,
+  recent: readonly ProcessStep[],
+  earlier: readonly ProcessStep[],
+  at: number,
+): boolean {
   if (act.kind === 'call' || act.kind === 'strike' || act.kind === 'failure') return false;
+  if (CONNECTION_ACTS.includes(act.kind)) return earlier.length < LOOPS_MAX;
 
   const news = recent.findLast(({ facts }) => facts.isNew && facts.acts[0].kind !== 'call');
   const loops = earlier.filter((step) => step.focus?.node === node && at - step.at <= ROUND_US).length;
-  return news !== undefined && at - news.at <= ROUND_US && loops < LOOPS_MAX;
+  return (
+    news !== undefined && at - news.at <= ROUND_US && loops < (act.kind === 'read' || act.kind === 'watch' ? READ_LOOPS_MAX : LOOPS_MAX)
+  );
+}
+
+/** A row counts the repeats of its main act. A later round's reads and watch events follow from its writes, so counting them would only add noise. */
+function isCounted(act: PlacedAct, original: ProcessStep, recent: readonly ProcessStep[], at: number): boolean {
+  const { acts } = (recent.findLast(({ sequence }) => sequence === original.sequence) ?? original).facts;
+  const main = acts.find(({ kind }) => kind !== 'report') ?? acts[0];
+  if (act.kind !== main.kind || act.place?.line !== main.place?.line) return false;
+  return (act.kind !== 'read' && act.kind !== 'watch') || at - original.at <= ROUND_US;
 }
 
 /** Whether Next passes it, because another process has just done the same, or because it only continues a series of failed calls. */
@@ -114,16 +136,19 @@ function isMinor({ steps }: LiveHistory, facts: ProcessFacts): boolean {
   return act.outcome !== 'answered' && latest.some((step) => isRetry(step) || areAlike(step.facts, facts));
 }
 
-/** Playback pauses only for what follows from a fault, so an undisturbed application runs in real time. */
-function deservesHold({ faults, isChaosOn }: LiveHistory, { acts }: Activity, recent: readonly ProcessStep[]): boolean {
+/** Playback pauses only for what follows from a fault, so routine rounds run in real time. */
+function deservesHold({ steps, faults, isChaosOn }: LiveHistory, { acts }: Activity, recent: readonly ProcessStep[], at: number): boolean {
   const [act] = acts;
   if (acts.some(({ kind }) => kind === 'failure')) return true;
   if (isChaosOn || act.kind === 'print') return false;
   if (act.kind === 'expiry' || act.kind === 'strike') return true;
   if (faults.actions.every(({ isRepair }) => isRepair)) return false;
   if (act.kind === 'call') return act.outcome === 'refused';
-  if (act.kind === 'read' && act.outdated !== null) return true;
-  return CONNECTION_ACTS.includes(act.kind) || recent.filter(({ isQuiet }) => isQuiet !== true).length < HOLDS_MAX;
+  if (CONNECTION_ACTS.includes(act.kind) || (act.kind === 'read' && act.outdated !== null)) return true;
+
+  const holds = ({ isQuiet }: Step): boolean => isQuiet !== true;
+  const isReaction = at - (steps.findLast(holds)?.at ?? -Infinity) <= ROUND_US;
+  return isReaction && recent.filter(holds).length < HOLDS_MAX;
 }
 
 function pathsOf(act: Act): string[] {

@@ -8,7 +8,7 @@ export interface ProgramRequest {
   readonly event: number;
   readonly call: number;
   readonly place: SourceLine | null;
-  /** Whether only reads have come between it and a watch event or a lost connection. */
+  /** Whether only reads have come between it and a watch or a lost connection. */
   readonly isReaction: boolean;
   /** The `get` on whose answer the program made it. */
   readonly after: { readonly path: string; readonly value: string; readonly mzxid: Zxid } | null;
@@ -26,24 +26,27 @@ export interface Print {
 export interface StoryRecord {
   /** By process. */
   readonly requests: Map<number, ProgramRequest[]>;
-  /** By the event of the step that stands for them. */
+  /** By the first event of the row that stands for them. */
   readonly repeats: Map<number, { readonly event: number; readonly at: number }[]>;
   readonly prints: Print[];
-  /** The events in which a program started, or its connection changed. */
-  readonly connections: { readonly event: number; readonly node: number; readonly isStart: boolean }[];
+  /** By process. */
+  readonly milestones: Map<number, { readonly event: number; readonly kind: 'start' | 'disconnect' | 'freeze' | 'unfreeze' }[]>;
+  /** The events in which a server was the first to apply a transaction. */
+  readonly applied: { readonly event: number; readonly zxid: Zxid }[];
 }
 
 export function makeStoryRecord(): StoryRecord {
-  return { requests: new Map(), repeats: new Map(), prints: [], connections: [] };
+  return { requests: new Map(), repeats: new Map(), prints: [], milestones: new Map(), applied: [] };
 }
 
-export function storyRecordUpTo({ requests, repeats, prints, connections }: StoryRecord, id: number): StoryRecord {
+export function storyRecordUpTo({ requests, repeats, prints, milestones, applied }: StoryRecord, id: number): StoryRecord {
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
   return {
     requests: new Map([...requests].map(([node, list]) => [node, cut(list)])),
     repeats: new Map([...repeats].map(([event, list]) => [event, cut(list)])),
     prints: cut(prints),
-    connections: cut(connections),
+    milestones: new Map([...milestones].map(([node, list]) => [node, cut(list)])),
+    applied: cut(applied),
   };
 }
 

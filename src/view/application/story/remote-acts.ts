@@ -1,5 +1,5 @@
 /**
- * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the leader applies it, because the watch events
+ * A process's acts that happen elsewhere: on a server, or in the network. A write counts when the first server applies it, because the watch events
  * that it causes can overtake its reply, and the reply may never arrive.
  */
 import { notesOf } from '../../../actions/note.ts';
@@ -8,48 +8,54 @@ import type { Item } from '../../../base/step.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../../ensemble/memory.ts';
 import { listTreeChanges } from '../../../ensemble/txn-view.ts';
-import { serverAt } from '../../../ensemble/views.ts';
 import { linkOf } from '../../../kernel/link-index.ts';
+import { nodeOf } from '../../../kernel/node-index.ts';
+import { parentPath } from '../../../zookeeper/server/tree/path.ts';
+import { hasPersistentWatch } from '../../../zookeeper/client/watch-manager.ts';
 import type { CallPacket } from '../../../zookeeper/client/client-state.ts';
 import { isServerPacket } from '../../../zookeeper/client/read-thread.ts';
-import { isClientPacket, NO_SESSION } from '../../../zookeeper/server/protocol.ts';
+import { isClientPacket, isWrite, NO_SESSION } from '../../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../../zookeeper/server/tree/txn-body.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { messageViews } from '../../stage/network.ts';
 import type { Act, Activity, WrittenChange } from './acts.ts';
 import { findRequest } from './record.ts';
-import { nameRequest, shortValue } from './replies.ts';
+import { firstError, nameRequest, shortValue } from './replies.ts';
 
 type Strike = Extract<Act, { readonly kind: 'strike' }>;
 
-export function findExpiry({ live }: EventLog, { world }: Ensemble): Activity | null {
+export function findExpiry({ live }: EventLog, ensemble: Ensemble): Activity | null {
+  const { world } = ensemble;
   const expiry = live.application.expiries.at(-1);
   if (expiry?.event !== world.record.id) return null;
 
   const { node, session, deleted } = expiry;
   const isOld = ![session, NO_SESSION].includes(peek(world.parts, clientRefAt(world, node)).session);
-  return { node, acts: [{ kind: 'expiry', deleted, isOld, place: null }] };
+  const isWatched = deleted.some((path) => isDeletionWatched(ensemble, path));
+  return { node, acts: [{ kind: 'expiry', deleted, isOld, isWatched, place: null }] };
 }
 
-export function findWrite({ live, sessionOwners }: EventLog, ensemble: Ensemble): Activity | null {
-  const { record, parts } = ensemble.world;
+/** Records the transaction that the latest event applied, and returns its write if no other server has applied it yet. */
+export function recordWrite({ live, sessionOwners, commits }: EventLog, ensemble: Ensemble): Activity | null {
+  const { record } = ensemble.world;
   const note = notesOf(record).find((each) => each.type === 'delivered');
   if (note?.via !== 'commit') return null;
 
   const { txn } = note;
-  const node = sessionOwners.get(txn.session);
-  const isLeader = ensemble.servers.length === 1 || peek(parts, serverAt(ensemble, record.node).refs.peer).state === 'LEADING';
-  // A request that the user typed has steps of its own.
-  if (node === undefined || !isLeader || live.followed.callIndex.has(`${txn.session} ${txn.cxid}`)) return null;
+  const last = live.story.applied.at(-1);
+  if (last !== undefined && txn.zxid <= last.zxid && last.event > (commits.rollbacks.at(-1)?.event ?? 0)) return null;
+  live.story.applied.push({ event: record.id, zxid: txn.zxid });
 
-  const [first, ...rest] = listTreeChanges(txn).map(
-    ({ kind, path, body }): WrittenChange => ({
-      kind,
-      path,
-      value: body !== null && 'data' in body ? shortValue(body.data) : '',
-      isEphemeral: body !== null && 'ephemeral' in body && body.ephemeral,
-    }),
-  );
+  const node = sessionOwners.get(txn.session);
+  // A request that the user typed has steps of its own.
+  if (node === undefined || live.followed.callIndex.has(`${txn.session} ${txn.cxid}`)) return null;
+
+  const [first, ...rest] = listTreeChanges(txn).map(({ kind, path, body }): WrittenChange => ({
+    kind,
+    path,
+    value: body !== null && 'data' in body ? shortValue(body.data) : '',
+    isEphemeral: body !== null && 'ephemeral' in body && body.ephemeral,
+  }));
   if (first === undefined) return null;
 
   const place = findRequest(live.story, node, findPending(ensemble, node, txn.cxid)?.call)?.place ?? null;
@@ -73,13 +79,18 @@ export function findStrike(eventLog: EventLog, ensemble: Ensemble): Activity | n
   const ends = drop === undefined ? linkOf(world, effect.link)?.ends.map((end) => end.node) : [drop.sender, drop.receiver];
   const node = ends?.find((each) => isSimulatedClient(world, each));
   if (node === undefined) return null;
-  if (message.leg === 'event') return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', place: null }] };
+  if (message.leg === 'event') return { node, acts: [{ kind: 'strike', ...message, ...fate, op: '', isApplied: false, place: null }] };
 
   const sent = findPending(ensemble, node, message.xid);
   if (sent === undefined) return null;
 
   const place = findRequest(eventLog.live.story, node, sent.call)?.place ?? null;
-  return { node, acts: [{ kind: 'strike', leg: message.leg, ...fate, ...nameRequest(sent.operation), place }] };
+  const { packet } = effect;
+  const reply = isServerPacket(packet) && packet.type === 'REPLY' ? packet : null;
+  const isApplied = reply !== null && isWrite(sent.operation) && firstError(reply) === 'OK';
+  const { op, path } = nameRequest(sent.operation);
+  const created = isApplied && reply.result !== null && 'path' in reply.result ? reply.result.path : null;
+  return { node, acts: [{ kind: 'strike', leg: message.leg, ...fate, op, path: created ?? path, isApplied, place }] };
 }
 
 /** Returns null for heartbeats, and for anything else that a program doesn't see. */
@@ -104,6 +115,18 @@ function findFate({ live }: EventLog, ensemble: Ensemble): Pick<Strike, 'fate' |
 
   const delayUs = (message?.arriveAt ?? 0) - record.at;
   return rules.some((rule) => rule.action === 'delay' && rule.delayUs <= delayUs) ? { fate: 'delayed', delayUs } : null;
+}
+
+/** Whether some process that's still up, if only paused, has a watch that the deletion fires. */
+function isDeletionWatched({ world, clients }: Ensemble, path: string): boolean {
+  const parent = parentPath(path);
+  return clients.some(({ node, client }) => {
+    const { watches } = peek(world.parts, client);
+    const isOnParent = watches.child.has(parent) || watches.persistent.has(parent);
+    const isOnZnode = [watches.data, watches.exist, watches.child].some((table) => table.has(path));
+    const isUp = peek(world.parts, nodeOf(world, node).part).power === 'up';
+    return isUp && (isOnParent || isOnZnode || hasPersistentWatch(watches, 'NodeDeleted', path, false));
+  });
 }
 
 function findPending({ world }: Ensemble, node: number, xid: number): CallPacket | undefined {

@@ -67,9 +67,9 @@ export function describeRead(eventLog: EventLog, ensemble: Ensemble, reply: Repl
 }
 
 /** Returns null if the request succeeded, or is a read whose failure the lost connection explains. */
-export function describeRejection(eventLog: EventLog, ensemble: Ensemble, { operation, error: overall, result }: Reply): Act | null {
-  const parts = result?.op === 'multi' ? result.results : [];
-  const error = parts.find((part) => part.error !== 'OK')?.error ?? overall;
+export function describeRejection(eventLog: EventLog, ensemble: Ensemble, reply: Reply): Act | null {
+  const { operation } = reply;
+  const error = firstError(reply);
   const isCutOff = error === 'CONNECTIONLOSS' || error === 'SESSIONEXPIRED';
   if (error === 'OK' || (!isWrite(operation) && (isCutOff || error === 'NONODE'))) return null;
 
@@ -77,6 +77,12 @@ export function describeRejection(eventLog: EventLog, ensemble: Ensemble, { oper
   const session = error === 'NODEEXISTS' ? findZnode(ensemble, request.path)?.ephemeralOwner : undefined;
   const owner = session === undefined ? null : describeOwner(eventLog, ensemble, session);
   return { kind: 'rejected', ...request, error, owner, isUnknown: error === 'CONNECTIONLOSS' };
+}
+
+/** A failed multi has its error in one of its parts. */
+export function firstError({ error, result }: Pick<Reply, 'error' | 'result'>): Reply['error'] {
+  const parts = result?.op === 'multi' ? result.results : [];
+  return parts.find((part) => part.error !== 'OK')?.error ?? error;
 }
 
 function findZnode(ensemble: Ensemble, path: string): ReturnType<typeof nodeAt> {

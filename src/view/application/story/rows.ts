@@ -6,17 +6,18 @@ export type ProcessStep = Step & { readonly facts: ProcessFacts };
 
 /** Acts this close together belong to one round. It's longer than the pauses of `eachSession` and `retry`. */
 export const ROUND_US = 250_000;
+const TOGETHER_US = 100_000;
 /** Clients wait for a random time before they reconnect. */
 const RECONNECT_US = 2_000_000;
 const ROW_ACTS_MAX = 4;
 
-export const CONNECTION_ACTS: readonly Act['kind'][] = ['disconnected', 'reconnected', 'new-session', 'session-lost'];
+export const CONNECTION_ACTS: readonly Act['kind'][] = ['unfrozen', 'disconnected', 'reconnected', 'new-session', 'session-lost'];
 
 export const isProcessStep = (step: Step): step is ProcessStep => step.facts.kind === 'process';
 
 /** Whether two processes did the same at about the same time. */
 export function areAlike(a: ProcessFacts, b: ProcessFacts): boolean {
-  const withinUs = CONNECTION_ACTS.includes(a.acts[0].kind) ? RECONNECT_US : ROUND_US;
+  const withinUs = a.acts[0].kind === 'reconnected' ? RECONNECT_US : TOGETHER_US;
   return a.client !== b.client && Math.abs(a.since - b.since) <= withinUs && a.likeness === b.likeness;
 }
 
@@ -26,7 +27,9 @@ export function joinRow(row: Activity['acts'], acts: Activity['acts']): Activity
   const added = acts.filter((act) => !isConfirmation(last, act));
   const [next] = added;
   if (next === undefined) return row;
-  return row.length + added.length <= ROW_ACTS_MAX && continues(last, next) ? [...row, ...added] : null;
+
+  const isAnnounced = row.length === 1 && last.kind === 'report' && next.kind === 'write';
+  return row.length + added.length <= ROW_ACTS_MAX && (isAnnounced || continues(last, next)) ? [...row, ...added] : null;
 }
 
 /** Whether the act only finds what the process's create has just shown. */
@@ -43,5 +46,5 @@ function continues(last: Act, next: Act): boolean {
   if (next.kind === 'report' || next.kind === 'print') return !['expiry', 'strike', 'call', 'report', 'print'].includes(last.kind);
   if (next.kind !== 'read') return false;
   if (last.kind === 'write') return last.changes[0].kind === 'create';
-  return isTaken(last) || (last.kind === 'read' && last.outdated === null);
+  return isTaken(last) || (last.kind === 'read' && last.outdated === null && (last.op !== 'list' || next.op === 'exists'));
 }
