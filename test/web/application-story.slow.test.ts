@@ -44,7 +44,7 @@ test.for([...APPS, 'work-queue'])('every sentence about %s is true under random 
     const pick = <T>(options: readonly T[]): T => options[drawBelow(makeKey(name), streamOf(`${options.length}`), second, options.length)]!;
     const client = pick(clients);
     const faults = [
-      ...['kill', 'pause', 'cut-off', 'expire', 'restart', 'lose-reply', 'lose-request'].map((verb) => ({ [verb]: client })),
+      ...['kill', 'pause', 'cut-off', 'expire', 'disconnect', 'lose-reply', 'lose-request'].map((verb) => ({ [verb]: client })),
       { restart: 's3' },
       { delay: { from: client, op: 'write', by: '1s' } },
     ];
@@ -64,7 +64,9 @@ test.for([...APPS, 'work-queue'])('every sentence about %s is true under random 
 test.for(['lock', 'configuration'])('the rows and counts of %s add up to its writes', (name) => {
   const session = play(appText(name), 4, { kill: 'worker1' }, 16);
   const writes = activeBranch(session).eventLog.commits.txns.filter(({ txn }) => !bodyOf(txn).type.endsWith('Session'));
-  const counts = readStory(session).flatMap((row) => (/(?<!ZooKeeper) (creates|sets|deletes) /.test(row) ? 1 + Number(/(\d+) more like/.exec(row)?.[1] ?? 0) : []));
+  const counts = readStory(session).flatMap((row) =>
+    /(?<!ZooKeeper) (creates|sets|deletes) /.test(row) ? 1 + Number(/(\d+) more like/.exec(row)?.[1] ?? 0) : [],
+  );
   expect(counts.reduce((a, b) => a + b)).toBe(writes.length);
 });
 

@@ -85,9 +85,7 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
       return { predicate: 'connects with a new session' };
     case 'session-lost':
       return {
-        predicate: act.isAssumed
-          ? 'concludes from the silence that its session has expired'
-          : 'learns that its session has expired',
+        predicate: act.isAssumed ? 'concludes from the silence that its session has expired' : 'learns that its session has expired',
       };
     case 'expiry': {
       const unnoticed = act.deleted.length === 0 || act.isWatched ? '' : '. Nobody is watching';
