@@ -4,8 +4,9 @@ import { parentPort } from 'node:worker_threads';
 import { notesOf } from '../../src/actions/note.ts';
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import type { World } from '../../src/kernel/world.ts';
-import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
-import { DEFAULT_STRATEGY, listHuntPlans } from '../../src/search/strategies/strategy.ts';
+import { huntedProperties, runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
+import { DEFAULT_STRATEGY, listHuntPlans, recoveryCheckOf, takesWalks } from '../../src/search/strategies/strategy.ts';
+import { runWalkBatch } from '../../src/search/walk/batch.ts';
 import { CLIENT_RESULTS } from '../../src/search/effect/run-hash.ts';
 import { mutantSwitch } from './switch.ts';
 import type { MutantRunResult, MutantTask } from './trial.ts';
@@ -19,6 +20,11 @@ function run({ seed, mutant }: MutantTask): MutantRunResult {
   };
   try {
     const runs = listHuntPlans(DEFAULT_STRATEGY, seed).map((plan) => runHuntPlan(plan, BUG_FREE_DECISIONS, { stops: true, onEvent }));
+    if (takesWalks(DEFAULT_STRATEGY, seed)) {
+      const properties = huntedProperties(recoveryCheckOf(DEFAULT_STRATEGY));
+      runs.push(...runWalkBatch(seed, BUG_FREE_DECISIONS, { ensemble: null, properties, onEvent }).walks);
+    }
+
     const violation = runs.flatMap(({ violations }) => violations)[0]?.violation ?? null;
     const failure = violation === null ? null : `${violation.property} ${violation.kind}`;
     const lengths = runs.map(({ events, virtualUs }) => `${events} ${virtualUs}`).join(' ');

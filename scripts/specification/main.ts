@@ -36,6 +36,8 @@ function checkModel(servers: number, epochs: number, transactions: number, mode:
 function checkSeeds(first: number, last: number, options: Budget & { readonly strategy: string }): void {
   const strategy = findStrategy(options.strategy);
   if (strategy === null) throw new InvalidArgumentError(`There is no strategy named "${options.strategy}".`);
+  if (strategy === 'walks') throw new InvalidArgumentError('To check walks, run: zablab hunt --strategy walks --invariant I-SPEC');
+
   const counts = new Map<string, number>();
   const report = (seed: number): void =>
     console.log(`Seeds ${first} to ${seed}, ${Math.round(cpuSeconds())} CPU seconds:`, Object.fromEntries(counts));

@@ -2,7 +2,7 @@
 import { BUG_FREE_DECISIONS } from '../../src/ensemble/spec.ts';
 import { FAULT_SEARCH_PROPERTIES } from '../../src/properties/catalog.ts';
 import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
-import { makeHuntPlan, type StrategyName } from '../../src/search/strategies/strategy.ts';
+import { makeHuntPlan, type PlannedStrategy } from '../../src/search/strategies/strategy.ts';
 
 export function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
@@ -10,7 +10,7 @@ export function cpuSeconds(): number {
 }
 
 /** Returns "conforms", "rejected: …", or the reason for leaving the scope. */
-export function verdictOfSeed(strategy: StrategyName, seed: number): string {
+export function verdictOfSeed(strategy: PlannedStrategy, seed: number): string {
   const [report] = runHuntPlan(makeHuntPlan(strategy, String(seed)), BUG_FREE_DECISIONS, {
     stops: true,
     properties: ['I-SPEC'],

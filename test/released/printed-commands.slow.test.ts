@@ -10,7 +10,7 @@ import { memoryTerminal, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { summarizeSeed } from './strategy-seeds.ts';
 
-const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0'].flatMap((version) =>
+const PINNED: ReturnType<typeof summarizeSeed>[] = ['0.8.0', '0.10.0', '0.11.0'].flatMap((version) =>
   JSON.parse(readFileSync(`test/kept/strategy-seeds-${version}.json`, 'utf8')),
 );
 

@@ -1,12 +1,17 @@
 // Sums up what a strategy makes of a seed. Users keep their seeds, so that must never change.
 
 import { hashString } from '../../src/base/hash.ts';
-import { runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
+import { huntedProperties, runHuntPlan } from '../../src/search/hunt/hunt-run.ts';
 import { decisionsForBugs } from '../../src/search/hunt/required-mutations.ts';
 import { makeHuntPlan, type StrategyName } from '../../src/search/strategies/strategy.ts';
+import { runWalkBatch } from '../../src/search/walk/batch.ts';
 
 export function summarizeSeed(strategy: StrategyName, seed: number) {
   const decisions = decisionsForBugs({ preset: 'fixed', mutations: [], without: [] });
-  const { events, virtualUs, acts } = runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {});
+  // A batch's last walk depends on all the others.
+  const { events, virtualUs, acts } =
+    strategy === 'walks'
+      ? runWalkBatch(seed, decisions, { ensemble: null, properties: huntedProperties('all sessions') }).last.result
+      : runHuntPlan(makeHuntPlan(strategy, String(seed)), decisions, {});
   return { strategy, seed, events, virtualUs, actionTimes: hashString(acts.map(({ at }) => at).join()) };
 }

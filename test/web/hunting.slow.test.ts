@@ -1,7 +1,7 @@
 // The page's hunt with fake workers: what it waits for, and how it reports a failed worker.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { makeHuntTotals } from '../../src/search/hunt/campaign.ts';
 import type { ChunkTask } from '../../src/search/hunt/chunk.ts';
 import { CANARY_MUTATION } from '../../src/search/hunt/hunt-state.ts';
@@ -10,6 +10,7 @@ import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts
 import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
 import { addCards } from '../../web/pages/hunt/refine-cards.ts';
 import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
+import { getState, update } from '../../web/store/store.ts';
 import { refinementText } from '../../web/text/hunt.ts';
 import type { Jobs } from '../../web/worker/jobs/jobs.ts';
 
@@ -76,6 +77,15 @@ test('a hunt with few seeds waits for its canary', async () => {
   expect(await submitHuntForm()).toBe('');
   await isOver();
   expect(huntStore.get()).toMatchObject({ canary: { mutation: CANARY_MUTATION, found: false }, problem: '' });
+});
+
+test('a hunt from a script refuses to take walks', async () => {
+  const { run } = getState();
+  onTestFinished(() => update((state) => void Object.assign(state, { run })));
+  update((state) => void Object.assign(state, { run: { hasPrograms: true, breaks: [] } }));
+
+  chooseTarget('scenario', { strategy: 'walks' });
+  expect(await submitHuntForm()).toContain("can't continue a script");
 });
 
 test('a seed at which the worker falls silent is reported as a hang, and the hunt continues', async () => {

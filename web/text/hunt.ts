@@ -10,9 +10,10 @@ import { invariantLabel } from '../../src/properties/names.ts';
 import { assumedReleaseSuffix } from '../../src/mutations/releases.ts';
 
 export const STRATEGY_TEXT: Readonly<Record<StrategyName, string>> = {
-  thorough: 'Thorough: varied and lasting runs',
+  thorough: 'Thorough: varied, lasting, walks',
   varied: 'Varied: any settings and load',
   lasting: 'Lasting: faults that outlast the timeouts',
+  walks: 'Walks: a fault at any step',
   full: 'Full: every kind of run',
   all: 'All: mixed, dense, generated, and steady',
   mixed: 'Mixed: episodes, themes, random, and members',
@@ -116,6 +117,7 @@ export const HUNT_TEXT = {
   noBug: 'Add a bug to hunt for. To test servers without any, choose the release "All fixes".',
   badSeed: 'The seeds under Advanced must be whole numbers of up to nine digits, such as 1 and 500.',
   noScenario: 'No scenario is open. Open or write one, and then come back here.',
+  noWalksFromScript: "Walks can't continue a script. Choose another strategy under Advanced.",
   openFile: 'Open a file',
   openWorkbench: 'Go to the workbench',
   openScenario: (name: string): string => `"${name}" is open.`,

@@ -22,13 +22,16 @@ export interface OtherCheckout {
 }
 
 /** The strategies that came after `--against`. */
-const NEWER_STRATEGIES: readonly StrategyName[] = ['thorough', 'lasting'];
+const NEWER_STRATEGIES: readonly StrategyName[] = ['thorough', 'lasting', 'walks'];
 
 /** The default of the builds that lack those. */
 export const OLDER_DEFAULT = 'varied' satisfies StrategyName;
 
 /** The other checkout could repeat the hunt with OLDER_DEFAULT. */
 export class MissingStrategyError extends InputError {}
+
+/** The other checkout has the default strategy, but from before it took walks. */
+export class MissingWalksError extends Error {}
 
 const hashedReport = z.looseObject({ hashes: z.array(z.string()).min(1) });
 
@@ -67,6 +70,9 @@ export async function openOtherCheckout(folder: string, { settings, jobs }: Hunt
       );
       throw new MissingStrategyError(place, what);
     }
+
+    const addsWalks = settings.strategy === 'thorough' && settings.skipsWalks !== true;
+    if (addsWalks && (await crashes('walks')) && !(await crashes(settings.strategy))) throw new MissingWalksError();
   } catch (error) {
     await pool.close();
     throw error;

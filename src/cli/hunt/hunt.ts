@@ -24,7 +24,7 @@ import { readHuntTarget } from './target.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { HuntRequest } from './request.ts';
 import { sweepCommand } from './sweep.ts';
-import { MissingStrategyError, OLDER_DEFAULT, openOtherCheckout, type OtherCheckout } from './against.ts';
+import { MissingStrategyError, MissingWalksError, OLDER_DEFAULT, openOtherCheckout, type OtherCheckout } from './against.ts';
 
 /** Through 0.7.0, a printed command named no strategy, and meant this one. */
 const FORMER_DEFAULT_STRATEGY = 'full';
@@ -49,6 +49,11 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
 
   const settings = inheritSettings(options, flags, earlier);
   const outcome = await runWholeHunt({ ...options, settings }, target.code, folder, terminal).catch((error: unknown) => {
+    if (error instanceof MissingWalksError) {
+      terminal.err("The other checkout doesn't take walks, so this hunt leaves them out.\n");
+      return runWholeHunt({ ...options, settings: { ...settings, skipsWalks: true } }, target.code, folder, terminal);
+    }
+
     const isStrategyChosen = flags.strategy !== undefined || earlier !== null;
     if (!(error instanceof MissingStrategyError) || isStrategyChosen) throw error;
 
@@ -59,6 +64,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
     flags.seed !== undefined &&
     flags.strategy === undefined &&
     earlier === null &&
+    settings.strategy !== 'walks' &&
     strategyForSeed(settings.strategy, options.first) !== FORMER_DEFAULT_STRATEGY;
   const triesFormerDefault = isSeedAmbiguous && !hasFailures(outcome.json) && !outcome.isInterrupted;
   const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;

@@ -1,5 +1,5 @@
 /** Reports the result of a hunt as text, JSON and JUnit XML. */
-import { formatCount } from '../../base/english.ts';
+import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { checkedProperties } from '../../search/hunt/campaign.ts';
 import { PROPERTY_IDS, PROPERTIES_BY_ID } from '../../properties/catalog.ts';
@@ -21,7 +21,7 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
+import { ADDED_WALKS, DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
 import { formatFindings } from './findings.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
@@ -245,11 +245,16 @@ function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal):
   return `${lines.join('\n')}\n`;
 }
 
-/** `runs` counts seeds, and some of those have a second run. */
-function extraRunsText({ rareStates }: HuntJson): string {
-  const { [DISTURBED_START]: starts, [LASTING_RUN]: lasting } = rareStates;
+/** `runs` counts seeds, and some of those have more runs. */
+function extraRunsText({ rareStates, strategy }: HuntJson): string {
+  if (strategy === 'walks') return ' (each a batch of walks)';
+
+  const { [DISTURBED_START]: starts, [LASTING_RUN]: lasting, [ADDED_WALKS]: batches } = rareStates;
   if (starts !== undefined) return ` (and ${formatCount(starts)} more with faults during the first start)`;
-  return lasting === undefined ? '' : ` (and ${formatCount(lasting)} more with lasting faults)`;
+
+  // Every seed with walks also has a lasting run.
+  const walks = batches === undefined ? '' : `, plus walks for ${pluralize(batches, 'seed')}`;
+  return lasting === undefined ? '' : ` (and ${formatCount(lasting)} more with lasting faults${walks})`;
 }
 
 function formatHuntTotals(json: HuntJson, request: HuntRequest, terminal: Terminal): string {

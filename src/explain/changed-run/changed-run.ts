@@ -94,9 +94,9 @@ function* pickRun(search: Search): Generator<void> {
     if (isBestPossible || search.events > PICKING_EVENTS_MAX) break;
   }
 
-  // A change to recovery may show only in the forks that crash a server.
+  // A change may show only in a walk, or in the forks that crash a server.
   for (const [seed, scenarios] of listed) {
-    for (const write of scenarios?.probes ?? []) {
+    for (const write of scenarios?.forks ?? []) {
       if (search.best !== null || search.events > EVENTS_MAX) return;
       yield tryRun(search, seed, write);
     }

@@ -8,20 +8,21 @@ import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { continueAtRandom } from '../from-script/random-continuation.ts';
 import { scriptRunOptions } from '../from-script/script-seeds.ts';
 import { playScript } from '../from-script/starting-point.ts';
-import { checkedProperties, type HuntSettings } from '../hunt/campaign.ts';
+import { checkedProperties, hasWalks, type HuntSettings } from '../hunt/campaign.ts';
 import { actionsToScriptLines, runWithoutFailedLines, scenarioHeader } from '../hunt/counterexample.ts';
-import { runHuntPlan } from '../hunt/hunt-run.ts';
+import { runHuntPlan, type HuntRunResult } from '../hunt/hunt-run.ts';
 import { decisionsForBugs, selectedMutations } from '../hunt/required-mutations.ts';
 import { clicksOf, readRunKeys, withKey, withoutEmptyLists, type PlainMapping } from '../shrink/document.ts';
 import { withMutations } from '../shrink/mutations.ts';
 import type { HuntPlan, TimedAction } from '../strategies/plan.ts';
 import { listHuntPlans, strategyForScript } from '../strategies/strategy.ts';
+import { runWalkBatch } from '../walk/batch.ts';
 
 /** Each scenario is written on demand, because that takes a run. */
 export interface SeedScenarios {
   readonly runs: readonly (() => PlainMapping)[];
-  /** Forks of those runs in which a server crashes and reads its disk (crash-probe.ts). */
-  readonly probes: readonly (() => PlainMapping)[];
+  /** The seed's many short runs: its crash probes (crash-probe.ts), and its walks. */
+  readonly forks: readonly (() => PlainMapping)[];
 }
 
 interface Probe {
@@ -32,11 +33,20 @@ interface Probe {
 
 export function listSeedScenarios(settings: HuntSettings, seed: number): SeedScenarios {
   const { script } = settings;
-  if (script !== undefined) return { runs: [() => continuedScenario(script, settings, seed)], probes: [] };
+  if (script !== undefined) return { runs: [() => continuedScenario(script, settings, seed)], forks: [] };
 
   const plans = listHuntPlans(settings.strategy, seed, settings.ensemble);
   const all = plans.map((plan) => listPlanScenarios(plan, settings));
-  return { runs: all.flatMap(({ runs }) => runs), probes: all.flatMap(({ probes }) => probes) };
+  const walks = hasWalks(settings, seed) ? listWalkScenarios(settings, seed) : [];
+  return { runs: all.flatMap(({ runs }) => runs), forks: [...all.flatMap(({ forks }) => forks), ...walks] };
+}
+
+function listWalkScenarios(settings: HuntSettings, seed: number): SeedScenarios['forks'] {
+  const { walks } = runWalkBatch(seed, decisionsForBugs(settings), {
+    ensemble: settings.ensemble,
+    properties: checkedProperties(settings),
+  });
+  return walks.map((walk) => () => writeScenario(walk, settings));
 }
 
 function listPlanScenarios(plan: HuntPlan, settings: HuntSettings): SeedScenarios {
@@ -48,22 +58,22 @@ function listPlanScenarios(plan: HuntPlan, settings: HuntSettings): SeedScenario
   };
   const hunted = runHuntPlan(plan, decisionsForBugs(settings), { stops: true, properties: checkedProperties(settings), onProbeEvent });
 
+  const writeProbe = ({ world, firstEvent, acts }: Probe): PlainMapping => {
+    const before = hunted.acts.filter(({ event }) => event < firstEvent);
+    return writeScenario({ ...hunted, acts: [...before, ...acts], virtualUs: world.now }, settings);
+  };
+  return { runs: [() => writeScenario(hunted, settings)], forks: probes.map((probe) => () => writeProbe(probe)) };
+}
+
+function writeScenario(run: HuntRunResult, settings: HuntSettings): PlainMapping {
   const bugs = selectedMutations(settings).map(({ id }) => id);
-  const write = (acts: readonly TimedAction[], endUs: number) => (): PlainMapping => {
-    const head = {
-      ...scenarioHeader(plan, settings, bugs),
-      name: `seed ${plan.seed}`,
-      until: formatDuration(endUs),
-      script: actionsToScriptLines({ acts, names: hunted.names }),
-    };
-    return toPlainValues({ ...head, script: runWithoutFailedLines(head).script });
+  const head = {
+    ...scenarioHeader(run.plan, settings, bugs),
+    name: `seed ${run.plan.seed}`,
+    until: formatDuration(run.virtualUs),
+    script: actionsToScriptLines(run),
   };
-  return {
-    runs: [write(hunted.acts, hunted.virtualUs)],
-    probes: probes.map(({ world, firstEvent, acts }) =>
-      write([...hunted.acts.filter(({ event }) => event < firstEvent), ...acts], world.now),
-    ),
-  };
+  return toPlainValues({ ...head, script: runWithoutFailedLines(head).script });
 }
 
 function continuedScenario(script: string, settings: HuntSettings, seed: number): PlainMapping {

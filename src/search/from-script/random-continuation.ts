@@ -4,7 +4,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import { currentPropertyReports, finalPropertyReports } from '../../properties/checker.ts';
 import { EVENTS_MAX, type RunSummary } from '../hunt/observations.ts';
 import { fixedEnsembleOf } from '../strategies/base-scenario.ts';
-import { APPLICATION_STRATEGY, makeHuntPlan, type StrategyName } from '../strategies/strategy.ts';
+import { APPLICATION_STRATEGY, makeHuntPlan, type PlannedStrategy } from '../strategies/strategy.ts';
 import { isOver, isSought, openContinuation, type Continuation, type ContinuationOptions } from './continuation.ts';
 import { followStrategy } from './follow-strategy.ts';
 import type { StartingPoint } from './starting-point.ts';
@@ -23,7 +23,7 @@ export interface ContinuedRun extends RunSummary {
 }
 
 export interface RandomContinuationOptions extends ContinuationOptions {
-  readonly strategy: StrategyName;
+  readonly strategy: PlannedStrategy;
 }
 
 export function continueAtRandom(start: StartingPoint, seed: number, options: RandomContinuationOptions): ContinuedRun {
@@ -57,7 +57,7 @@ export function summarizeRun(run: Continuation, strategy: string): ContinuedRun 
 }
 
 /** Returns the name of the strategy that it used. */
-function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: StrategyName): string {
+function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: PlannedStrategy): string {
   // The strategies need a client for their requests.
   if (isApplication(scenario.document) || run.simulation.ensemble.clients.length === 0) {
     disturbApplication(run, seed);

@@ -4,6 +4,7 @@ import { minimizeBlame } from './blame.ts';
 import {
   addEffectCounts,
   addRunToTotals,
+  hasWalks,
   makeHuntTotals,
   makeSeedRunner,
   type Counterexample,
@@ -61,9 +62,9 @@ export interface ChunkHost {
 
 export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTask, { now, supervise, onRun }: ChunkHost): ChunkReport {
   const start = now();
-  const expectedMs = settings.script === undefined ? undefined : SCRIPT_RUN_MS;
+  const isLong = (seed: number): boolean => settings.script !== undefined || hasWalks(settings, seed);
   const attempt = (run: () => FinishedRun, seed: number): FinishedRun | AbortedRun =>
-    runCatchingCrash(seed, () => supervise(run, seed, expectedMs));
+    runCatchingCrash(seed, () => supervise(run, seed, isLong(seed) ? LONG_RUN_MS : undefined));
   const { recorder, count } = makeEffectCounter(settings, wantsHashes, (run, seed) => 'result' in attempt(run, seed));
   const runSeed = makeSeedRunner(settings, recorder);
 
@@ -91,7 +92,7 @@ export function runChunk({ settings, first, last, wantsHashes = false }: ChunkTa
   return { settings, first, last: done, wallMs: now() - start, totals, find, aborted, ...(wantsHashes && { hashes }) };
 }
 
-const SCRIPT_RUN_MS = 15_000;
+const LONG_RUN_MS = 15_000;
 const MINIMIZING_MS = 120_000;
 
 /** Returns the counterexample unchanged if a smaller script crashes or hangs. */

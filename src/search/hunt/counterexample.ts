@@ -60,7 +60,7 @@ function runDocument(document: Readonly<Record<string, unknown>>) {
 const LIVENESS_SLACK_US = 1_000_000;
 
 export function counterexampleEndUs(id: PropertyReport['id'], violatedAt: number): number {
-  return violatedAt + (id === 'I-LIVE' || id === 'I-WORK' ? LIVENESS_SLACK_US : 1000);
+  return violatedAt + (id === 'I-LIVE' || id === 'I-WORK' || id === 'I-STUCK' ? LIVENESS_SLACK_US : 1000);
 }
 
 /** Returns the file's header. If some of a preset's bugs are left out, the header lists the remaining mutations instead of the preset. */

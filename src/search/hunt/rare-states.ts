@@ -51,6 +51,9 @@ export const DISTURBED_START = 'first start disturbed';
 /** Counts the seeds that got a second run, of the strategy `lasting`. */
 export const LASTING_RUN = 'lasting run added';
 
+/** Counts the seeds that got a batch of walks after their other runs. */
+export const ADDED_WALKS = 'walks added';
+
 export const RARE_STATE_NAMES: readonly string[] = [...RARE_STATES.map(({ name }) => name), ACCEPTED];
 
 const STATES_BY_TYPE = new Map(RARE_STATES.map(({ type }) => [type, RARE_STATES.filter((state) => state.type === type)]));

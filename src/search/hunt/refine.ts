@@ -1,7 +1,7 @@
 /** Turns a hunt's find into what its user sees: it extends a broken rule into harm, and minimizes the counterexample. */
 import { countSteps } from '../shrink/document.ts';
 import { currentShrinkResult } from '../shrink/shrink.ts';
-import { strategyForSeed } from '../strategies/strategy.ts';
+import { strategyForSeed, type StrategyName } from '../strategies/strategy.ts';
 import { unreproducedRun } from './aborted-runs.ts';
 import type { HuntSettings } from './campaign.ts';
 import { runCatchingCrash, type AbortedRun } from './chunk.ts';
@@ -45,10 +45,14 @@ export function startRefinement(
     extended: found,
     result: () => found,
   };
-  // A bug that a plain run has shown needs no load or settings, and its other runs are quicker without them.
-  const strategy = found.strategy === 'lasting' ? 'lasting' : strategyForSeed(settings.strategy, found.seed);
-  const own: HuntSettings = { ...settings, strategy };
+  const own: HuntSettings = { ...settings, strategy: strategyThatFound(found, settings) };
   return { refinement, steps: refine(refinement, found, own, { minimizes, isLate }) };
+}
+
+function strategyThatFound(found: HuntCounterexample, { strategy }: HuntSettings): StrategyName {
+  if (found.strategy === 'lasting' || found.strategy === 'walks') return found.strategy;
+  // A bug that a plain run has shown needs no load or settings, and its other runs are quicker without them.
+  return strategy === 'walks' ? strategy : strategyForSeed(strategy, found.seed);
 }
 
 function* refine(

@@ -5,8 +5,7 @@ import { BUG_FREE_DECISIONS, type Decisions } from '../../ensemble/spec.ts';
 import { findMutation, sortMutations } from '../../mutations/catalog.ts';
 import { applyMutations, MutationConflict, type Mutation } from '../../mutations/mutation.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { runHuntPlan, type HuntRunOptions } from './hunt-run.ts';
-import type { HuntPlan } from '../strategies/plan.ts';
+import type { RepeatableRun } from './hunt-run.ts';
 
 /** Bugs of the ensemble under test. Mutations are given by id. */
 export interface BugSelection {
@@ -32,24 +31,24 @@ export function decisionsForBugs(selection: BugSelection): Decisions {
 }
 
 /**
- * Returns a minimal list of mutation ids, in catalog order, with which the plan still violates the property. Removes large groups first,
+ * Returns a minimal list of mutation ids, in catalog order, with which the run still violates the property. Removes large groups first,
  * then single mutations.
  */
-export function findMinimalMutations(plan: HuntPlan, selection: BugSelection, property: PropertyId, options: HuntRunOptions): string[] {
+export function findMinimalMutations(repeat: RepeatableRun['repeat'], selection: BugSelection, property: PropertyId): string[] {
   let needed = selectedMutations(selection);
   for (let size = Math.ceil(needed.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
     for (let at = 0; at < needed.length;) {
       const fewer = [...needed.slice(0, at), ...needed.slice(at + size)];
-      if (violates(plan, fewer, property, options)) needed = fewer;
+      if (violates(repeat, fewer, property)) needed = fewer;
       else at += size;
     }
   }
   return needed.map(({ id }) => id);
 }
 
-function violates(plan: HuntPlan, mutations: readonly Mutation[], property: PropertyId, options: HuntRunOptions): boolean {
+function violates(repeat: RepeatableRun['repeat'], mutations: readonly Mutation[], property: PropertyId): boolean {
   const decisions = combineBugs(mutations);
-  return decisions !== null && runHuntPlan(plan, decisions, options).violations.some(({ id }) => id === property);
+  return decisions !== null && repeat(decisions).violations.some(({ id }) => id === property);
 }
 
 /** Returns null if the mutations can't be applied together, because one may edit what another inserts. */

@@ -1,28 +1,33 @@
-/** Combines the two runs of one seed, because a hunt's totals count seeds. */
+/** Combines the runs of one seed, because a hunt's totals count seeds. */
 import type { PropertyReport } from '../../properties/checker.ts';
 import { makeStateCoverage, mergeCoverage } from './coverage.ts';
 import { addTally, type RunSummary, type Tally } from './observations.ts';
-import { LASTING_RUN } from './rare-states.ts';
+import { ADDED_WALKS, LASTING_RUN } from './rare-states.ts';
 
-/** Returns what a seed adds to the totals. Its strategy is that of the run with a violation, which can only be the second. */
-export function withLastingRun(first: RunSummary, lasting: RunSummary): RunSummary {
+/** Returns what a seed adds to the totals. Its strategy is that of the run with a violation, which can only be the added one. */
+export function withAddedRun(first: RunSummary, added: RunSummary): RunSummary {
   const coverage = makeStateCoverage();
   mergeCoverage(coverage, first.coverage);
-  mergeCoverage(coverage, lasting.coverage);
-  const isViolated = lasting.properties.some(({ status }) => status === 'violated');
+  mergeCoverage(coverage, added.coverage);
+  const isViolated = added.properties.some(({ status }) => status === 'violated');
 
   return {
-    strategy: isViolated ? lasting.strategy : first.strategy,
-    events: first.events + lasting.events,
-    properties: first.properties.map((report) => moreTelling(report, lasting.properties)),
-    faults: sumTallies(first.faults, lasting.faults),
-    syncs: sumTallies(first.syncs, lasting.syncs),
-    eventsToSync: Math.min(first.eventsToSync, first.events + lasting.eventsToSync),
+    strategy: isViolated ? added.strategy : first.strategy,
+    events: first.events + added.events,
+    properties: mergeReports(first.properties, added.properties),
+    faults: sumTallies(first.faults, added.faults),
+    syncs: sumTallies(first.syncs, added.syncs),
+    eventsToSync: Math.min(first.eventsToSync, first.events + added.eventsToSync),
     coverage,
-    rareStates: new Set([...first.rareStates, ...lasting.rareStates, LASTING_RUN]),
-    situations: new Set([...first.situations, ...lasting.situations]),
-    isUndecided: first.isUndecided || lasting.isUndecided,
+    rareStates: new Set([...first.rareStates, ...added.rareStates, added.strategy === 'walks' ? ADDED_WALKS : LASTING_RUN]),
+    situations: new Set([...first.situations, ...added.situations]),
+    isUndecided: first.isUndecided || added.isUndecided,
   };
+}
+
+/** Returns each invariant's more telling verdict. */
+export function mergeReports(first: readonly PropertyReport[], second: readonly PropertyReport[]): readonly PropertyReport[] {
+  return first.map((report) => moreTelling(report, second));
 }
 
 const STATUS_RANKS: Readonly<Record<PropertyReport['status'], number>> = { 'not-exercised': 0, held: 1, unknown: 2, violated: 3 };

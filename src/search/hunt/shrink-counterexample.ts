@@ -4,7 +4,7 @@
  */
 import { makeSeedRunner, type Counterexample, type HuntSettings } from './campaign.ts';
 import { runCatchingCrash } from './chunk.ts';
-import { findStrategy, makeHuntPlan, type StrategyName } from '../strategies/strategy.ts';
+import { findStrategy, makeHuntPlan, type PlannedStrategy, type StrategyName } from '../strategies/strategy.ts';
 import { countSteps } from '../shrink/document.ts';
 import { activeMutationIds } from '../shrink/mutations.ts';
 import { prepareShrinkJob, type ShrinkJob } from '../shrink/shrink.ts';
@@ -67,6 +67,9 @@ const OTHER_COUNTEREXAMPLES = 4;
 /** Number of other runs to try for a lost write, if the counterexample loses only a session or a reconfiguration. */
 const RUNS_FOR_A_WRITE = 150;
 
+/** Toward those limits, a batch of walks counts as this many runs. */
+const WALKS_PER_SEED = 50;
+
 /** Number of seeds to try before minimizing a long script, and how many times shorter one has to be to replace it. */
 const SEEDS_FOR_A_SHORT_START = 12;
 const SHORT_START_FACTOR = 3;
@@ -80,9 +83,9 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
   }
 
   // The strategy that found the bug is the only one known to reach it. Its part of `full` has no acceptance phase.
-  const part = (property === 'I-WORK' && foundBy !== 'lasting' ? null : findStrategy(foundBy)) ?? 'full';
+  const part = (property === 'I-WORK' && foundBy !== 'lasting' && foundBy !== 'walks' ? null : findStrategy(foundBy)) ?? 'full';
   const isVaried = settings.strategy === 'varied' && settings.script === undefined;
-  const needsVaried = isVaried && !(yield* switchToPlainRun(smallest, settings, part));
+  const needsVaried = isVaried && part !== 'walks' && !(yield* switchToPlainRun(smallest, settings, part));
   yield* smallest.open.passes;
 
   const runOther = makeFinder(smallest.find, settings, needsVaried ? 'varied' : part);
@@ -90,18 +93,22 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
   const lacksWrite = (): boolean => property === 'I-LOSS' && smallest.find.kind !== 'stray' && !losesWrite(smallest.open);
   const isWorthMore = (runs: number): boolean =>
     runs < OTHER_RUNS.many && sizeOf(smallest.open) > (runs < OTHER_RUNS.few ? few : MEDIUM_LINES_MAX);
-  for (let runs = 0; runs < RUNS_FOR_A_WRITE && lacksWrite(); runs++) {
+  for (let runs = 0; runs * runsPerSeed(settings.strategy) < RUNS_FOR_A_WRITE && lacksWrite(); runs++) {
     const other = runForWrite(seed + 1 + runs);
     yield;
     if (other !== null && losesWrite(other.open)) yield* keepIfBetter(smallest, other);
   }
-  for (let counterexamples = 0, runs = 0; counterexamples < OTHER_COUNTEREXAMPLES && isWorthMore(runs); runs++) {
+  for (let counterexamples = 0, runs = 0; counterexamples < OTHER_COUNTEREXAMPLES && isWorthMore(runs * runsPerSeed(part)); runs++) {
     const other = runOther(seed + 1 + runs);
     yield;
     if (other === null) continue;
     counterexamples += 1;
     yield* keepIfBetter(smallest, other);
   }
+}
+
+function runsPerSeed(strategy: StrategyName): number {
+  return strategy === 'walks' ? WALKS_PER_SEED : 1;
 }
 
 /** Returns a function that runs a seed, and returns its counterexample if the same bugs violate the same invariant. */
@@ -131,7 +138,7 @@ function makeFinder(
  * Looks for the same violation in a run without `varied`'s load and settings, and makes that the one to minimize. Returns whether any such plain
  * run shows it. Minimizing takes dozens of runs per line, so a long script is worth trying a few other seeds first.
  */
-function* switchToPlainRun(smallest: SmallestCounterexample, settings: HuntSettings, part: StrategyName): Generator<void, boolean> {
+function* switchToPlainRun(smallest: SmallestCounterexample, settings: HuntSettings, part: PlannedStrategy): Generator<void, boolean> {
   const { find } = smallest;
   const switchTo = (strategy: StrategyName, seed: number): boolean => {
     const plain = makeFinder(find, settings, strategy)(seed);

@@ -99,6 +99,18 @@ test('--against says so if the other checkout has the edit too', async () => {
   expect(out).not.toContain('SCENARIO');
 });
 
+test("--against leaves out walks if the other checkout has none, because they'd pass for the edit's effect", async () => {
+  const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
+  const withoutWalks = `import { parentPort } from 'node:worker_threads';
+    parentPort.on('message', ({ settings }) => parentPort.postMessage({ hashes: [settings.strategy === 'walks' ? 'crash' : '1 1'] }));`;
+  writeFileSync(join(folder, 'dist/cli/hunt-worker.js'), withoutWalks);
+
+  const { out, err } = await hunt('--against', folder, '--seeds', '33..33', '--strategy', 'thorough', '--no-shrink', '--json');
+  expect(err).toContain("doesn't take walks");
+  expect(JSON.parse(out).rareStates).toHaveProperty('lasting run added');
+  expect(JSON.parse(out).rareStates).not.toHaveProperty('walks added');
+});
+
 test("--against refuses a folder that can't repeat the runs", async () => {
   const { folder } = buildWith('zab/sync-with-leader.ts', 'ctx.decide.zab.exitsWhenNotTruncated', 'false');
   const withoutHashes = "import { parentPort } from 'node:worker_threads'; parentPort.on('message', () => parentPort.postMessage({}));";

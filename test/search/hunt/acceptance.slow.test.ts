@@ -38,9 +38,12 @@ test('the strategy `full` reaches every rare state, and its runs end with a work
 test('only `full` and the later strategies have an acceptance phase and check I-WORK, and only the later ones check I-STUCK', () => {
   const later = ['thorough', 'varied', 'lasting'];
   const checking = (id: PropertyId) => HUNT_STRATEGIES.filter((strategy) => checkedProperties({ ...FIXED, strategy }).includes(id));
-  expect(checking('I-WORK')).toEqual([...later, 'full']);
-  expect(checking('I-STUCK')).toEqual(later);
-  expect(HUNT_STRATEGIES.filter((strategy) => makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual([...later, 'full']);
+  expect(checking('I-WORK')).toEqual([...later, 'walks', 'full']);
+  expect(checking('I-STUCK')).toEqual([...later, 'walks']);
+  expect(HUNT_STRATEGIES.filter((strategy) => strategy !== 'walks' && makeHuntPlan(strategy, '1').recoveryCheck !== undefined)).toEqual([
+    ...later,
+    'full',
+  ]);
 });
 
 test('packet loss ends with the other faults', () => {

@@ -5,7 +5,7 @@ import { BUG_FREE_DECISIONS } from '../../../src/ensemble/spec.ts';
 import { writeCounterexample } from '../../../src/search/hunt/counterexample.ts';
 import { findMinimalMutations, decisionsForBugs, type BugSelection } from '../../../src/search/hunt/required-mutations.ts';
 import { runHuntPlan } from '../../../src/search/hunt/hunt-run.ts';
-import { makeHuntPlan, HUNT_STRATEGIES, type StrategyName } from '../../../src/search/strategies/strategy.ts';
+import { makeHuntPlan, HUNT_STRATEGIES, type PlannedStrategy } from '../../../src/search/strategies/strategy.ts';
 import { parseLiveLine } from '../../../src/simulation/parse-line.ts';
 import { actionsForLine, actionToScriptLine } from '../../../src/actions/line.ts';
 import { parseScenario } from '../../../src/scenario/parse-scenario.ts';
@@ -16,7 +16,7 @@ import { repeats } from '../../support/sample.ts';
 
 const selectionOf = (...mutations: string[]): BugSelection => ({ preset: 'fixed', mutations, without: [] });
 
-test.each(['episodes', 'themes', 'random'] as StrategyName[])(
+test.each(['episodes', 'themes', 'random'] as PlannedStrategy[])(
   '%s: the file of a found run violates the same property at the same time, and replays to its hash',
   (strategy) => {
     const selection = selectionOf('ZOOKEEPER-2845');
@@ -104,7 +104,7 @@ test('every hunt action survives a round trip through a script line', () => {
 test('every strategy makes the same choices with and without mutations until the runs diverge', () => {
   const mutated = decisionsForBugs(selectionOf('ZOOKEEPER-3911', 'ack-before-fsync', 'no-lastzxid-check'));
   let diverged = 0;
-  for (const strategy of HUNT_STRATEGIES) {
+  for (const strategy of HUNT_STRATEGIES.filter((name) => name !== 'walks')) {
     for (let seed = 1; seed <= repeats(6, 2); seed++) {
       const [plain, other] = [BUG_FREE_DECISIONS, mutated].map((decisions) => {
         const hashes: string[] = [];
@@ -133,7 +133,7 @@ test('a hunt identifies which of several mutations caused a violation', () => {
     const plan = makeHuntPlan('episodes', String(seed));
     const [violated] = runHuntPlan(plan, decisions, { stops: true }).violations;
     if (violated === undefined) continue;
-    const needed = findMinimalMutations(plan, selection, violated.id, { stops: true });
+    const needed = findMinimalMutations((other) => runHuntPlan(plan, other, { stops: true }), selection, violated.id);
     culprits.add(needed.join());
     expect(runHuntPlan(plan, decisionsForBugs(selectionOf(...needed)), { stops: true }).violations.map(({ id }) => id)).toContain(
       violated.id,

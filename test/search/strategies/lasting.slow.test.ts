@@ -33,7 +33,7 @@ test('the default adds a lasting run to every fourth seed from 33, and `varied` 
 
 test('every seed keeps its varied run, and the totals count seeds', () => {
   const [thorough, varied] = [totalsOf('thorough', 31, 36), totalsOf('varied', 31, 36)];
-  expect(thorough.events).toBe(varied.events + totalsOf('lasting', 33, 33).events);
+  expect(thorough.events).toBe(varied.events + totalsOf('lasting', 33, 33).events + totalsOf('walks', 33, 33).events);
   expect(thorough.runs).toBe(6);
   expect(Math.max(...thorough.exercised.values())).toBe(6);
   expect(thorough.exercised.get('I-STUCK')).toBeGreaterThanOrEqual(varied.exercised.get('I-STUCK')!);
@@ -99,7 +99,7 @@ test("the default hunt finds a session's oversized close in a lasting run, and s
 });
 
 test('the report counts the lasting runs beside the seeds', async () => {
-  expect((await hunt('--seeds 33..37')).out).toContain('5 runs (and 2 more with lasting faults), ');
+  expect((await hunt('--seeds 33..37')).out).toContain('5 runs (and 2 more with lasting faults, plus walks for 1 seed), ');
   expect((await hunt('--seeds 33..37 --strategy varied')).out).toContain('5 runs, ');
 });
 

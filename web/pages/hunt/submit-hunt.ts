@@ -42,6 +42,10 @@ export async function submitHuntForm(): Promise<string> {
   const { run } = getState();
   const isSweep = run !== null && wantsSweep(values, run);
   if (target === 'scenario' && run === null) return HUNT_TEXT.noScenario;
+
+  const isFromScript = target === 'scenario' && run !== null && methodFor(values, run) === 'script';
+  if (isFromScript && strategy === 'walks') return HUNT_TEXT.noWalksFromScript;
+
   const problem = isSweep ? '' : validateHuntForm(values);
   if (problem !== '') return problem;
   restart({ target });
