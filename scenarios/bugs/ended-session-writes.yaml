@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Leader accepts an expired session's write when local sessions are enabled
 about: >
-  Alice holds a lock, and her write is delayed on its way to the leader. Her session expires, and Bob takes the lock and writes. The leader no longer knows
+  Alice's write is delayed on its way to the leader. Her session expires, so Bob takes over her ephemeral znode and writes. The leader no longer knows
   Alice's session, so it takes it for a local session of s2, and her write overwrites Bob's. The fix is to tell the leader which requests come from global sessions.
 mutations: ended-session-writes
 ensemble: { localSessionsEnabled: true, localSessionsUpgradingEnabled: true }

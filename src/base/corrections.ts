@@ -41,7 +41,7 @@ const CORRECTIONS = {
   /** A reconfig request waits while the leader writes the previous configuration's file. */
   'config-lock': { release: '0.10.0', sign: /reconfigEnabled/ },
   /** In `fixed`, a leader that steps down ahead of its log reloads its database. Something must have held up a thread or the log. */
-  'unlogged-write': { release: '0.11.0', sign: /stall|pause|chaos|schedule|hardware|disk|mutations/ },
+  'unlogged-write': { release: '0.11.0', sign: /stall|chaos|schedule|hardware|disk|mutations|^(?=[^]*pause)(?=[^]*\bfine\b)/ },
   /** In `fixed`, an observer that's about to vote logs its DIFF. */
   'promoted-observer': { release: '0.11.0', sign: MEMBERS_CHANGE },
   /** In `fixed`, the leader refuses an ended session's writes, and an upgrade leaves the session's owner alone. */

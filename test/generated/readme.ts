@@ -32,8 +32,8 @@ function realServersLine(fidelity: string): string {
 function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
-    `Of ${MUTATIONS.length} cataloged bugs, ${catalog.hunts.length} violate an invariant. In a CPU minute per bug, [hunts find](docs/benchmarks.md#hunts) ` +
-    `${findingSeeds(catalog).length} of those, and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. ` +
+    `The catalog has ${MUTATIONS.length} bugs. In a CPU minute per bug, ${catalog.version}'s [hunts found](docs/benchmarks.md#hunts) ` +
+    `${findingSeeds(catalog).length} of its ${catalog.hunts.length} that violate an invariant, and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. ` +
     'Those bugs shaped the hunts, so expect them to miss more of yours. No hunt can prove that no bug is left.'
   );
 }
@@ -44,6 +44,6 @@ function alarmsLine({ speed, alarms }: Measurements): string {
   const seeds = widest!.last - widest!.first + 1;
   return (
     `A default hunt tries about ${firstMinuteSeeds(speed)} seeds in its minute on ${speed.machine.cores} cores. ` +
-    `On \`fixed\`, ${formatCount(seeds)} fresh seeds raised ${pluralize(widest!.alarms, 'alarm')} that no known bug explains.`
+    `On ${alarms.version}'s \`fixed\`, ${formatCount(seeds)} fresh seeds raised ${pluralize(widest!.alarms, 'alarm')} that no known bug explains.`
   );
 }

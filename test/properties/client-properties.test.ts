@@ -228,6 +228,36 @@ describe('I-SESS', () => {
     expect(violatedOperands(run, 'I-SESS')).toEqual({ session: 'S', zxid: z(1, 3), opened: z(1, 1) });
   });
 
+  test("is violated by a write that commits after its session's close", () => {
+    const run = running();
+    for (const txn of [open(1), makeTxn(z(1, 2)), close(3), close(4)]) write(run, 0, txn, [1, 2]);
+    expect(verdictOf(run, 'I-SESS')).toBe('held');
+    write(run, 0, makeTxn(z(1, 5)), [1, 2]);
+    expect(violatedOperands(run, 'I-SESS')).toEqual({ sid: 1, session: 'S', zxid: z(1, 5), closed: z(1, 3) });
+  });
+
+  test("is violated when a new leader's history commits a close and a later write", () => {
+    const run = running();
+    write(run, 0, open(1), [1, 2]);
+    for (const txn of [close(2), makeTxn(z(1, 3))]) say(run, 1, { type: 'delivered', zxid: txn.zxid, txn, via: 'sync' });
+    establish(run, 1, 2, z(1, 3));
+    expect(verdictOf(run, 'I-SESS')).toBe('write-after-close');
+  });
+
+  test('is violated by a reconnection only if it began after the close committed', () => {
+    const run = running();
+    write(run, 0, open(1), [1, 2]);
+    connect(run, C1, 1);
+    say(run, C1, { type: 'client-dials', server: 2, attempt: 2 });
+    write(run, 0, close(2), [1]);
+    connect(run, C1, 2, 'reattached');
+    expect(verdictOf(run, 'I-SESS')).toBe('held');
+
+    say(run, C1, { type: 'client-dials', server: 2, attempt: 3 });
+    connect(run, C1, 2, 'reattached');
+    expect(violatedOperands(run, 'I-SESS')).toEqual({ sid: 3, session: 'S', closed: z(1, 2) });
+  });
+
   test('only a leader expires a session [SESS-14]', () => {
     const run = running();
     say(run, 0, { type: 'session-expired', session: 'S' });

@@ -159,6 +159,13 @@ export const EXCEPTIONS: readonly Exception[] = [
     change('session-expired', () => ({ isLate: false })),
   ],
   [
+    'I-SESS',
+    'A reconnection to a session that has ended',
+    "It began before the close committed, or before its server had joined the close's epoch",
+    falseAlarm('session-resumed-at-a-deposed-leader'),
+    change('current-epoch', () => ({ epoch: 2 })),
+  ],
+  [
     'I-EXP',
     'The expiry of a connected client',
     "It comes within 2 × `syncLimit` ticks and one session timeout of a fault, or the client's server has a deposed leader",

@@ -124,6 +124,7 @@ const disk = (faults: { slow: number } | { full: true }): Step =>
   by(1, { type: 'acted', action: { type: 'disk', node: 1, faults }, applied: true, upshot: 'done' });
 const exits = by(1, { type: 'node-down', how: 'exit', why: '' });
 const slowReply = [calls, wait(1_000_000), fails('OK')];
+const refusedWhilePaused = [act('pause', CLIENT), ...slowReply.slice(0, -1), fails('RECONFIGINPROGRESS')];
 const answered = [calls, fails('OK')];
 const SECONDS = 1_000_000;
 
@@ -175,6 +176,12 @@ test.for<[what: string, kind: string, outside: readonly Step[], inside: readonly
     'refused',
     [by(0, broadcast(reconfig(1))), fault, wait(2 * MINUTE), fails('RECONFIGINPROGRESS')],
     [by(0, broadcast(reconfig(1))), fault, wait(SECONDS), fails('RECONFIGINPROGRESS')],
+  ],
+  [
+    "a client's pause for RECONFIGINPROGRESS, if it called after the reconfiguration",
+    'refused',
+    [by(0, broadcast(reconfig(1))), wait(SECONDS), ...refusedWhilePaused],
+    [by(0, broadcast(reconfig(1))), ...refusedWhilePaused],
   ],
 ])("I-CAUSE doesn't blame %s", ([, kind, outside, inside]) => {
   expect([outcome('I-CAUSE', outside), outcome('I-CAUSE', inside)]).toEqual([kind, null]);

@@ -34,6 +34,7 @@ export const NEWLEADER: Item = { type: 'NEWLEADER', zxid: z(2, 0) };
 export const UPTODATE: Item = { type: 'UPTODATE', zxid: -1 };
 
 interface Options {
+  readonly isVoter?: boolean;
   readonly role?: 'follower' | 'observer';
   readonly decisions?: Partial<ZabDecisions>;
   readonly log?: readonly number[];
@@ -43,8 +44,13 @@ interface Options {
  * Makes server 3, which has accepted epoch 2 and waits for the first packet of its synchronization. By default its log and tree hold zxid
  * (1,1).
  */
-export function makeLearner({ role = 'follower', decisions = {}, log = [z(1, 1)] }: Options = {}): SingleServer {
-  const server = makeServer(makePeerConfig(3, [1, 2, 3]), decisions);
+export function makeLearner({
+  role = 'follower',
+  decisions = {},
+  log = [z(1, 1)],
+  isVoter = role === 'follower',
+}: Options = {}): SingleServer {
+  const server = makeServer(isVoter ? makePeerConfig(3, [1, 2, 3]) : makePeerConfig(3, [1, 2], [3]), decisions);
   storeSnapshot(server, 'snapshot.0', []);
   if (log.length > 0) storeLog(server, 'log.100000001', log);
   storeEpoch(server, 'currentEpoch', 1);

@@ -4,6 +4,7 @@ import { counterOf, epochOf, makeZxid } from '../../src/base/zxid.ts';
 import { isSameTxn, type Txn } from '../../src/properties/fact.ts';
 import type { PropertyId } from '../../src/properties/catalog.ts';
 import { classifyTxn, forEachZnodeChange } from '../../src/ensemble/txn-view.ts';
+import { doesEndedSessionAct } from './ended-session-oracle.ts';
 import { isExpiredAlive, livenessOf } from './liveness-oracle.ts';
 import { recipeOracles } from './recipe-oracles.ts';
 import { watchOracles } from './watch-oracles.ts';
@@ -322,7 +323,10 @@ const ORACLES: Readonly<
     return makesEphemeral && own.findLastIndex((each) => classifyTxn(each) === 'closes-session') > opened;
   },
 
-  'I-SESS': (history, { note, where: { node } }) => {
+  'I-SESS': (history, { note, where }) => {
+    if (doesEndedSessionAct(history, { note, where })) return true;
+
+    const { node } = where;
     const { before, committed } = history;
     if (note.type === 'session-expired') return stateOf(history, node) !== 'LEADING' && note.isLate !== true;
     if (note.type === 'committed') {

@@ -315,6 +315,7 @@ function attach(scene: Scene, client: number): void {
       server,
       why: below(6) === 0 ? 'opened' : below(30) === 0 ? 'read-timeout' : 'eof',
     });
+  say(run, client, { type: 'client-dials', server, attempt: 1 });
   say(run, server, { type: 'session-attached', session, link: 1, how: 'reattached' });
   say(run, client, { type: 'client-session', session, timeoutMs: 1000, how: 'reattached' });
   say(run, client, { type: 'client-state', state: 'CONNECTED', session, server, why: 'established' });

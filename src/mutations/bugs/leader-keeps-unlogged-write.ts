@@ -8,7 +8,7 @@ export const leaderKeepsUnloggedWrite = {
   id: 'leader-keeps-unlogged-write',
   slug: 'leader-keeps-unlogged-write',
   letter: 'H32',
-  issues: [4882],
+  issues: [],
   edits: [{ layer: 'zab', set: 'keepsUnloggedWrite', to: true }],
   properties: ['I-LOG'],
   harm: 'lost-data',

@@ -40,6 +40,23 @@ export function findWorkingServers(ghost: GhostState, ensemble: Ensemble, leader
 }
 
 /**
+ * Whether the oldest proposal needs the ack of a follower that's held up. One that was made during a reconfiguration needs the old voters
+ * even after that has committed (RCFG-15). Once the leader has dropped the follower, there's nothing left to wait for.
+ */
+export function awaitsHinderedOldVoter(ensemble: Ensemble, leader: ServerGhost, working: readonly ServerGhost[]): boolean {
+  const { parts, refs } = serverContextOf(ensemble, leader.node);
+  const { outstandingProposals, handlers, forwardingFollowers } = peek(parts, refs.leader);
+  const [oldest] = outstandingProposals;
+  if (oldest === undefined || oldest.joint === null) return false;
+
+  const { old } = oldest.joint;
+  const isEnough = (sids: readonly number[]): boolean => formsQuorum(old, [...new Set([leader.sid, ...oldest.acks, ...sids])]);
+  const followers = handlers.filter(({ key }) => forwardingFollowers.includes(key)).map(({ ref }) => peek(parts, ref).sid);
+  const unhindered = followers.filter((sid) => working.some((server) => server.sid === sid));
+  return isEnough(followers) && !isEnough(unhindered);
+}
+
+/**
  * Returns the running servers if nothing holds up any of them or the network, and they're a quorum of every configuration that one of them
  * knows. Otherwise null. A single server that's hindered can upset an election, for example by winning it.
  */

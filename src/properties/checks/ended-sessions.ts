@@ -9,6 +9,7 @@ import type { NoteOf, NoteOrigin, Txn } from '../fact.ts';
 import { latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import { lastCommittedZxid, sidOfNode, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
+import { findCreatedEphemeral } from './ephemerals.ts';
 
 export type EndedSessionFinding =
   | {
@@ -47,7 +48,9 @@ export function checkEndedSessions(
   if (note.type === 'established') return checkCommits(ghost, server, server.line.tail);
 
   const proposal = note.type === 'committed' ? latestBroadcastBy(ghost.book, note.zxid, node) : null;
-  return proposal === null ? null : checkCommits(ghost, server, [proposal.txn]);
+  if (proposal === null || findClose(ghost, proposal.txn.session) === null) return null;
+  // I-EPH reports this very commit if it creates an ephemeral znode.
+  return findCreatedEphemeral(proposal.txn) === null ? checkCommits(ghost, server, [proposal.txn]) : null;
 }
 
 function checkCommits(ghost: GhostState, { sid }: ServerGhost, txns: readonly Txn[]): EndedSessionFinding | null {

@@ -14,7 +14,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { classifyTxn, forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
 import { firstBroadcastAt, latestBroadcastBy } from '../ghost/broadcast-index.ts';
 import type { CheckState } from '../check-state.ts';
-import type { NoteOf, NoteOrigin } from '../fact.ts';
+import type { NoteOf, NoteOrigin, Txn } from '../fact.ts';
 import { committedTree, type GhostState, type ServerGhost } from '../ghost/ghost.ts';
 import { isCommitted, absorbCommittedTail } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
@@ -90,14 +90,20 @@ function checkServingStart(ghost: GhostState, server: ServerGhost): Finding | nu
 function checkCommit({ ghost, counts }: CheckState, { node }: ServerGhost, zxid: number): Finding | null {
   const txn = latestBroadcastBy(ghost.book, zxid, node)?.txn;
   if (txn === undefined || classifyTxn(txn) !== 'changes-nodes') return null;
-  const first: FirstEphemeral = { path: '' };
-  forEachZnodeChange(txn, first, rememberEphemeral);
-  if (first.path === '') return null;
+  const path = findCreatedEphemeral(txn);
+  if (path === null) return null;
   counts['I-EPH'] += 1;
   const { session } = txn;
   const known = ghost.sessions.get(session);
   if (known === undefined || known.closed === Infinity || isCommitted(ghost.committed, txn)) return null;
-  return { property: 'I-EPH', kind: 'created-after-close', operands: { session, path: first.path, zxid, closed: known.closedZxid } };
+  return { property: 'I-EPH', kind: 'created-after-close', operands: { session, path, zxid, closed: known.closedZxid } };
+}
+
+/** Returns the path of the first ephemeral znode that the transaction creates, or null. */
+export function findCreatedEphemeral(txn: Txn): string | null {
+  const first: FirstEphemeral = { path: '' };
+  forEachZnodeChange(txn, first, rememberEphemeral);
+  return first.path === '' ? null : first.path;
 }
 
 interface FirstEphemeral {

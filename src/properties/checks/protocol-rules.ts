@@ -167,13 +167,16 @@ function checkReconfig(
 }
 
 function checkObligations(moment: FailureContext): Finding | null {
-  const { ghost } = moment;
+  const { ghost, past } = moment;
   for (const server of ghost.servers) {
     if (server === undefined) continue;
-    const { sid, node, state, up } = server;
+    const { sid, node } = server;
     const duty = findOverdueObligation(moment, server);
     if (duty !== null) return { property: 'I-RULE', kind: duty, operands: { sid } };
-    const leader = up && state === 'LOOKING' && ghost.reader !== null ? findIgnoredLeader(ghost.reader.election(node), sid) : null;
+
+    // Until a restarted server begins its first election, the reader shows the votes of its previous process.
+    const isLooking = serverFaultHistory(past, node).lookingAt !== Infinity;
+    const leader = isLooking && ghost.reader !== null ? findIgnoredLeader(ghost.reader.election(node), sid) : null;
     if (leader !== null) return { property: 'I-RULE', kind: 'leader-ignored', operands: { sid, leader } };
   }
   const deaf = ghost.clients.find((client) => client !== undefined && hasMissedDisconnect(moment, client));

@@ -13,7 +13,13 @@ import { clientRefAt } from '../../ensemble/memory.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { limitsRequests } from '../causes/client-failures.ts';
 import { hangLimitUs } from '../causes/fresh-sessions.ts';
-import { findUnhinderedServers, findWorkingServers, hasWorkingConnection, runningServers } from '../causes/hindrances.ts';
+import {
+  awaitsHinderedOldVoter,
+  findUnhinderedServers,
+  findWorkingServers,
+  hasWorkingConnection,
+  runningServers,
+} from '../causes/hindrances.ts';
 import { canAskWorkingServers, maxConnectingUs } from '../causes/joining.ts';
 import { canSettingsCauseTimeouts } from '../causes/recent-faults.ts';
 import type { CheckState } from '../check-state.ts';
@@ -151,7 +157,7 @@ function checkRequests({ ghost, counts }: CheckState, ensemble: Ensemble, leader
     (client): client is ClientGhost => client !== undefined && client.server !== -1 && client.calls.size > 0,
   );
   const working = waiting.length === 0 ? null : findWorkingServers(ghost, ensemble, leader);
-  if (working === null) return null;
+  if (working === null || awaitsHinderedOldVoter(ensemble, leader, working)) return null;
   // A leader looks for a failed thread of its own every half tick.
   const limitUs = hangLimitUs(spec) + 500 * specOfServer(world, leader.node).zoo.tickTimeMs;
   // Behind RequestThrottler, a request also waits for those of other clients.

@@ -6,6 +6,7 @@ export async function withLinkedVersion(text: string, link: RunLink): Promise<st
   const { engine, clicks, choices } = link;
   const lines = [text, ...clicks.map(({ line }) => line)];
   // These choices stand in for the scenario's keys.
+  if (choices.mode !== undefined) lines.push(choices.mode);
   if (choices.preset !== undefined) lines.push('preset');
   if (choices.mutate !== undefined) lines.push('mutations');
   if (engine === null || isBuiltInAsShipped(link) || !mayHaveRunDifferently(engine, lines.join('\n'))) return text;

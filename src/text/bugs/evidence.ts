@@ -97,7 +97,7 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
   'leader-keeps-unlogged-write': {
     on: ['3.8.0', '3.9.4'],
     isInSource: true,
-    note: "scenarios/real/leader-keeps-unlogged-write.py shows it by suspending the leader's thread with a debugger. The other releases are known only from their source.",
+    note: "It's a second way into ZOOKEEPER-4882. scenarios/real/leader-keeps-unlogged-write.py shows it by suspending the leader's thread with a debugger. The other releases are known only from their source.",
   },
   'log-behind-partial-record': {
     confirmedAs: 's1',

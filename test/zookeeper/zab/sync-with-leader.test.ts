@@ -305,6 +305,13 @@ describe('TRUNC', () => {
 });
 
 describe('observers', () => {
+  test('that are listed as voters take the same steps at NEWLEADER as a follower', () => {
+    const [observer, follower] = [makeLearner({ role: 'observer', isVoter: true }), makeLearner()];
+    for (const server of [observer, follower]) receiveAll(server, DIFF(z(1, 2)), proposal(z(1, 2)), commit(z(1, 2)), NEWLEADER);
+    expect(allLogged(observer)).toEqual([z(1, 1), z(1, 2)]);
+    expect(qp(observer)).toEqual(qp(follower));
+  });
+
   test('queue each INFORM until UPTODATE, then log and commit it in parallel [SYNC-43, SYNC-45, SYNC-50, PIPE-04]', () => {
     const server = makeLearner({ role: 'observer' });
     receiveAll(server, DIFF(z(1, 2)), proposal(z(1, 2)), commit(z(1, 2)), inform(z(1, 3)), proposal(z(2, 1)), NEWLEADER);

@@ -1,0 +1,45 @@
+// Runs that 0.10.0 saved on `fixed`, which then still had several of ZooKeeper's bugs.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
+import { zablab } from '../support/command-line.ts';
+
+const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8');
+const asCurrent = (text: string): string => text.replace('traceVersion: 0.10.0', '');
+
+function play(text: string) {
+  const { traceHash, violation } = runToEnd(openRun(parseScenario(text, 'run')));
+  return { traceHash, violated: violation?.id ?? null };
+}
+
+test.for([
+  ['unlogged-write', 'I-LOG'],
+  ['promoted-observer', 'I-LOSS'],
+])('the counterexample %s violates %s only because of its version', ([name, property]) => {
+  const text = kept(`${name}-0.10.0.yaml`);
+  const { traceHash, violated } = play(text);
+  expect(text).toContain(traceHash);
+  expect([violated, play(asCurrent(text)).violated]).toEqual([property, null]);
+});
+
+test.for([
+  ['unlogged-write', 'I-LOG'],
+  ['promoted-observer', 'I-LOSS'],
+  ['moved-during-upgrade', 'I-CAUSE'],
+  ['ended-session', null],
+])('the link %s keeps its trace and its verdict, and its script passes today', async ([name, violated]) => {
+  const { link } = (await readFragment(kept(`${name}-0.10.0.fragment`).trim()))!;
+  const text = 'text' in link.scenario ? link.scenario.text : '';
+  expect(play(text)).toEqual({ traceHash: link.hash, violated });
+
+  const today = play(asCurrent(text));
+  expect(today.traceHash).not.toBe(link.hash);
+  expect(today.violated).toBeNull();
+});
+
+test("a recording of an ended session's write replays without an objection", async () => {
+  expect(await zablab(['replay', 'test/kept/ended-session-0.10.0.ndjson'])).toMatchObject({ code: 0 });
+});
