@@ -41,13 +41,16 @@ const CORRECTIONS = {
   /** A reconfig request waits while the leader writes the previous configuration's file. */
   'config-lock': { release: '0.10.0', sign: /reconfigEnabled/ },
   /** In `fixed`, a leader that steps down ahead of its log reloads its database. Something must have held up a thread or the log. */
-  'unlogged-write': { release: '0.11.0', sign: /stall|chaos|schedule|hardware|disk|mutations|^(?=[^]*pause)(?=[^]*\bfine\b)/ },
+  'unlogged-write': {
+    release: '0.11.0',
+    sign: /\bstall\b|chaos|mutations|\b(schedule|hardware|disk)\W{0,3}:|^(?=[^]*pause)(?=[^]*\bfine\b)/,
+  },
   /** In `fixed`, an observer that's about to vote logs its DIFF. */
   'promoted-observer': { release: '0.11.0', sign: MEMBERS_CHANGE },
   /** In `fixed`, the leader refuses an ended session's writes, and an upgrade leaves the session's owner alone. */
   'upgraded-sessions': { release: '0.11.0', sign: /localSessions/ },
   /** I-SESS objects if an ended session writes or reconnects. That takes local sessions, a bug, or a lost close. */
-  'ended-session-check': { release: '0.11.0', sign: /localSessions|mutations|preset|upgrade|wipe|disk|tear-tail|forceSync/ },
+  'ended-session-check': { release: '0.11.0', sign: /localSessions|mutations|preset|wipe|tear-tail|forceSync|\b(upgrade|disk)\W{0,3}:/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

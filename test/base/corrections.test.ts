@@ -38,3 +38,13 @@ test('a built-in scenario as it was shipped keeps its text, and so does a curren
   expect(await withLinkedVersion(TEXT, LINK)).toBe(TEXT);
   expect(await withLinkedVersion(TEXT, { ...LINK, scenario: { text: TEXT }, engine: VERSION })).toBe(TEXT);
 });
+
+test.for([
+  [{ seed: '2' }, false],
+  [{ preset: '3.9.4' }, true],
+  [{ mutate: ['ZOOKEEPER-1496'] }, true],
+] as const)("a link's choices count like its scenario's keys: %j", async ([choices, isVersioned]) => {
+  const text = 'about: Each server has a disk.\n';
+  const opened = await withLinkedVersion(text, { ...LINK, scenario: { text }, clicks: [], choices, engine: '0.10.0' });
+  expect(opened.includes('traceVersion')).toBe(isVersioned);
+});
