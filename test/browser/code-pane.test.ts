@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
-import { atEvent, runCommand, saveScreenshot, titled, workbench } from './workbench.ts';
+import { atEvent, openPanel, runCommand, saveScreenshot, titled, workbench } from './workbench.ts';
 
 const FAILOVER = '#s=apps/master-failover&seed=1&e=900';
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
@@ -15,6 +15,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('deleting the fencing line survives a reload, and Find a bug marks the assertion that then fails', async () => {
     const page = await bench.open(FAILOVER, LAPTOP);
+    await openPanel(page, 'Code');
     await page.getByRole('button', { name: 'master2 at line' }).click();
     expect(await line(page, 'await own').and(page.locator('[data-who]')).getAttribute('data-who')).toBe('master2');
     await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTo(0, 0));
@@ -26,7 +27,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Find a bug').click();
     await status(page, 'This run shows it');
     expect(await page.locator('.cm-failed[data-who=journal]').textContent()).toContain('was overwritten');
-    await page.locator('.violation-steps').waitFor();
+    await page.locator('.app-card.is-wrong').waitFor();
     await saveScreenshot(page, 'code-violation');
 
     await line(page, 'Fencing:').click();
@@ -34,7 +35,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.insertText('\nif (fencing && token < newest) throw 1;');
     await button(page, 'Replay with my changes').click();
     await status(page, 'Replayed with the same faults: no violation');
-    await page.locator('.code-tools .ui-switch').click();
+    await page.locator('.try-bar .ui-switch').click();
     await page.locator('.cm-failed').waitFor();
     expect(bench.problems).toEqual([]);
   });
@@ -88,12 +89,14 @@ suite('browser', findChromium(), (chromium) => {
       await button(page, 'Replay with my changes').click();
       await page.locator('.cm-failed', { hasText: body }).waitFor();
     }
+    await openPanel(page, 'Story');
     await page.locator('.violation-steps', { hasText: /second'? is not defined/ }).waitFor();
   });
 
   test('the bar says since when an application has been broken', async () => {
     const page = await bench.open('#s=apps/lock&seed=1&e=900', { ...LAPTOP, colorScheme: 'dark' });
-    await page.locator('.code-tools .ui-switch').click();
+    await openPanel(page, 'Code');
+    await page.locator('.try-bar .ui-switch').click();
     await status(page, 'Replayed');
     await button(page, 'Lose the reply to a create').click();
     await runCommand(page, '30s');
@@ -109,6 +112,7 @@ suite('browser', findChromium(), (chromium) => {
   test("the manual's application opens with its program", async () => {
     const page = await bench.openWindow('#docs=applications', LAPTOP);
     await button(page, 'Open in workbench').click();
+    await openPanel(page, 'Code');
     await line(page, 'function clerk').waitFor();
   });
 

@@ -67,8 +67,8 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
       await page.getByRole('menuitem', { name: /New application/ }).click();
       await page.getByRole('button', { name: 'Delay a write' }).click();
       await runCommand(page, '10s');
-      await page.locator('.code-tools .ui-switch').click();
-      await page.locator('.violation-steps').waitFor();
+      await page.locator('.try-bar .ui-switch').click();
+      await page.locator('.cm-failed').waitFor();
     },
   ],
   [

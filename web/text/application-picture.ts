@@ -52,7 +52,7 @@ const ERRORS: Partial<Record<ErrorCode, string>> = {
 };
 
 /** A longer prefix of a sequential znode is usually an ID that nobody reads. */
-const PREFIX_MAX = 12;
+const PREFIX_MAX = 7;
 
 export function cardTitle({ names: [first = '', ...others] }: ApplicationCard): string {
   return others.length === 0 ? first : `${first} +${others.length}`;
@@ -131,7 +131,7 @@ function ownLabels(tie: Tie): readonly string[] {
     case 'step':
       return exchangeLabels(tie.exchange);
     case 'earlier':
-      return 'answer' in tie.exchange ? [`read ${tie.exchange.answer} before`, `read ${tie.exchange.answer}`] : [];
+      return [`read ${valueText(tie.value)} before`, `read ${valueText(tie.value)}`];
     case 'waits':
       return [`${tie.verb}: no reply yet`, 'no reply yet'];
     case 'refused':
@@ -143,6 +143,7 @@ function ownLabels(tie: Tie): readonly string[] {
 
 function exchangeLabels(exchange: Exchange): readonly string[] {
   const { paths } = exchange;
+  if (exchange.verb === 'strike') return [`${exchange.leg} ${exchange.fate}`, exchange.fate];
   if (exchange.verb === 'notify') return [`watch fires: ${CHANGES[exchange.change]}`, CHANGES[exchange.change]];
 
   const { verb, error, answer } = exchange;

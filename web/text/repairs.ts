@@ -19,5 +19,5 @@ const REPAIRS: Readonly<Record<FaultKind, (subject: string) => string>> = {
 };
 
 export function repairLabel(kind: FaultKind, [first = '', ...others]: readonly string[]): string {
-  return REPAIRS[kind](others.length === 0 ? first : `${first} and ${others.length} more`);
+  return REPAIRS[kind](others.length < 2 ? [first, ...others].join(' and ') : `${first} and ${others.length} more`);
 }

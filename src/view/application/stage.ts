@@ -2,14 +2,14 @@
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum, isQuorumPossible } from '../../ensemble/health.ts';
 import { processStatus } from '../../ensemble/views.ts';
-import type { Step } from '../live/steps.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { hasApplication, hasPrograms } from './history.ts';
 import { listCalls, type ApplicationCall } from './picture/calls.ts';
 import { seatColumn, type ApplicationCard } from './picture/cards.ts';
 import type { PictureMoment } from './picture/moment.ts';
 import { listProcesses } from './picture/processes.ts';
-import { attachTies, listPulses, standingTies, stepTies, writeTies, type Pulse, type StepPlace, type Tie } from './picture/ties.ts';
+import type { PictureStep } from './picture/step.ts';
+import { attachTies, listPulses, standingTies, stepTies, writeTies, type Pulse, type Tie } from './picture/ties.ts';
 import { seatZnodes, type ZnodeSeats } from './picture/tree.ts';
 import { indexZnodes } from './picture/znode-index.ts';
 import { bestInformedServer } from './roles.ts';
@@ -27,7 +27,7 @@ export interface ApplicationStage {
   readonly calls: readonly ApplicationCall[];
 }
 
-export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: number, step: StepPlace | null): ApplicationStage | null {
+export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: number, step: PictureStep | null): ApplicationStage | null {
   if (!hasApplication(ensemble, eventLog.live.application)) return null;
   const moment = makeMoment(ensemble, eventLog, time);
 
@@ -38,7 +38,7 @@ export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: n
   const nearCards = seatColumn(near, actor);
   const cards = [...seatColumn(far, actor), ...nearCards];
 
-  const ofStep = step === null ? [] : stepTies(moment, step);
+  const ofStep = step === null ? [] : stepTies(step);
   const znodes = seatZnodes(moment, {
     ofStep: ofStep[0]?.paths ?? [],
     urgent: near.flatMap(({ ownerships }) => ownerships.flatMap(({ countdown, paths }) => (countdown === null ? [] : paths))),
@@ -56,12 +56,6 @@ export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: n
     pulses: nearCards.flatMap((card) => listPulses(moment, card, znodes)),
     calls: listCalls(moment, cards),
   };
-}
-
-/** Returns who acts in a step, and when; null if nobody does. A fault's victim doesn't act. */
-export function locateStep(step: Step | null): StepPlace | null {
-  if (step?.focus === undefined || step.facts.kind === 'fault') return null;
-  return { event: step.event, at: step.at, node: step.focus.node };
 }
 
 function makeMoment(ensemble: Ensemble, eventLog: EventLog, time: number): PictureMoment {

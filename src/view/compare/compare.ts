@@ -16,6 +16,7 @@ import { committedUpTo } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { znodeSubject } from '../stage/subject.ts';
+import { stepOfEvent } from '../application/picture/step.ts';
 import { applicationStage } from '../application/stage.ts';
 import { withoutSpareClients } from '../frame.ts';
 import type { FaultResult } from '../live/fault-results.ts';
@@ -185,7 +186,7 @@ export function stageViewModelAt(eventLog: EventLog, ensemble: Ensemble, path: s
   const committed = committedUpTo(eventLog, events);
   const subject = path === null ? null : znodeSubject({ ensemble, eventLog, committed }, path);
   const stage = withoutSpareClients(stageViewModel(ensemble, committed), liveViewModel(ensemble, eventLog, now));
-  const step = { event: events, at: now, node: ensemble.world.record.node };
+  const step = stepOfEvent(eventLog, events, ensemble.world.record.node);
   return { ...stage, subject, application: applicationStage(ensemble, eventLog, now, step) };
 }
 

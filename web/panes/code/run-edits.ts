@@ -13,8 +13,9 @@ import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
-import { showViolation } from '../../run/violation.ts';
+import { goToViolation, showViolation } from '../../run/violation.ts';
 import { getState } from '../../store/store.ts';
+import { isPaneVisible } from '../../store/visible-panes.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { checkScenarioText, seedForEditedText } from '../editor/worker-requests.ts';
 import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/draft.ts';
@@ -83,7 +84,7 @@ export async function replayWithEdits(): Promise<void> {
   if (run !== openedRunCount()) return;
   const verdict = verdictOf(getState());
   showStatus(CODE_TEXT.replayed(clicks.length > 0, verdict));
-  if (verdict === 'violated') await showViolation();
+  if (verdict === 'violated') await revealViolation();
   // An edit shifts the timing a little, so a violation may come just after the old one's time.
   else if (isPlaying || invariants.first !== null || clicks.length > 0) play();
 }
@@ -98,6 +99,12 @@ export async function switchOption(name: string, isOn: boolean): Promise<void> {
     await replayWithEdits();
   }
   if (!isReadable || statusStore.get().error !== null) showPane('code');
+}
+
+/** Beside the picture, Code stays in front, because it marks the failed line and the next edit goes there. */
+async function revealViolation(): Promise<void> {
+  const isBesidePicture = isPaneVisible(getState(), 'code') && !getState().isNarrow;
+  await (isBesidePicture ? goToViolation() : showViolation());
 }
 
 /** A distant time takes several requests. */
@@ -119,7 +126,7 @@ export async function findBug(): Promise<void> {
   const onEnd = async ({ found, problem }: FaultSearchEnd): Promise<void> => {
     stopSearching(problem);
     if (found === null || run !== openedRunCount() || !(await openEdited(draft, text, found.clicks, found.event))) return;
-    await showViolation();
+    await revealViolation();
     showStatus(CODE_TEXT.found(runs));
   };
   const stopSearch = searchInWorkers(

@@ -40,7 +40,7 @@ export interface LaneLayout {
 const AXIS_HEIGHT = 17;
 const STRIP = { pitch: 15, bar: 13, margin: 10 } as const;
 /** A lane needs `named` pixels for its name. Thinner lanes are a last resort, to keep every server in view. */
-const PITCH = { least: 3, named: 11, most: 28 } as const;
+const PITCH = { least: 3, named: 11, labeled: 15, most: 28 } as const;
 /** Larger ensembles merge the lanes of servers that went through the same roles. Smaller ones do so only if they lack the room. */
 const SEPARATE_LANES_MAX = 9;
 const CLIENTS_HEIGHT = { least: 20, most: 90 } as const;
@@ -127,7 +127,7 @@ export function layOutApplicationLanes(
   { lanes }: NonNullable<TimelineViewModel['application']>,
   room: { readonly width: number; readonly height: number },
 ): LaneLayout {
-  const pitch = Math.max(PITCH.named, Math.min(PITCH.most, Math.floor((room.height - AXIS_HEIGHT - 5) / (lanes.length + 1))));
+  const pitch = Math.max(PITCH.labeled, Math.min(PITCH.most, Math.floor((room.height - AXIS_HEIGHT - 5) / (lanes.length + 1))));
   const top = AXIS_HEIGHT + Math.max(14, pitch);
   const left = 88;
   const width = Math.max(1, room.width - left - 16);

@@ -1,14 +1,17 @@
 /** Predicts when a silent session will end. The leader's own deadline isn't enough, because a last heartbeat may still be on its way there. */
 import { peek } from '../../../base/parts.ts';
 import type { ServerHandle } from '../../../ensemble/ensemble.ts';
+import { clientRefAt } from '../../../ensemble/memory.ts';
 import { serverContextOf } from '../../../ensemble/views.ts';
 import { localTimeAt, worldTimeOf, type Clock } from '../../../kernel/clock.ts';
 import { nodeOf } from '../../../kernel/node-index.ts';
 import { connectionOfSession } from '../../../zookeeper/server/connections.ts';
 import { bucketOf, trackerInCharge } from '../../../zookeeper/server/session-tracker.ts';
+import type { Countdown } from '../../live/countdowns.ts';
 import { countUpToEvent } from '../../record/binary-search.ts';
 import { isAbout, type SessionContact } from '../../record/session-contacts.ts';
 import { messageViews } from '../../stage/network.ts';
+import { hasApplication } from '../history.ts';
 import type { PictureMoment } from './moment.ts';
 
 export interface SessionCountdown {
@@ -18,8 +21,19 @@ export interface SessionCountdown {
   readonly isRestarted: boolean;
 }
 
+type RunMoment = Pick<PictureMoment, 'ensemble' | 'eventLog' | 'quorum'>;
+
+/** Leaves out each session's countdown that a heartbeat on its way will still extend, so that the caption agrees with the picture. */
+export function withoutEarlyDeadlines(moment: RunMoment, countdowns: readonly Countdown[]): readonly Countdown[] {
+  const { ensemble, eventLog } = moment;
+  if (!hasApplication(ensemble, eventLog.live.application)) return countdowns;
+
+  const sessionOf = (node: number): string => peek(ensemble.world.parts, clientRefAt(ensemble.world, node)).session;
+  return countdowns.filter(({ kind, node, endsAt }) => kind !== 'session' || predictExpiry(moment, sessionOf(node))?.endsAt === endsAt);
+}
+
 /** Returns null while no leader can expire the session. */
-export function predictExpiry(moment: PictureMoment, session: string): SessionCountdown | null {
+export function predictExpiry(moment: RunMoment, session: string): SessionCountdown | null {
   const { ensemble, quorum } = moment;
   if (quorum === null) return null;
   const { leader, members } = quorum;
@@ -42,7 +56,7 @@ export function predictExpiry(moment: PictureMoment, session: string): SessionCo
 
 /** Returns when the leader will last hear of the session through this server; null if it has heard everything. */
 function predictRenewal(
-  moment: PictureMoment,
+  moment: RunMoment,
   leader: ServerHandle,
   server: ServerHandle,
   session: string,
@@ -70,7 +84,7 @@ function predictRenewal(
 }
 
 /** Returns the contacts since the client's own last one, newest first. */
-function latestContacts({ eventLog: { hearings }, ensemble }: PictureMoment, session: string): SessionContact[] {
+function latestContacts({ eventLog: { hearings }, ensemble }: RunMoment, session: string): SessionContact[] {
   const contacts: SessionContact[] = [];
   for (let i = countUpToEvent(hearings, ensemble.world.events) - 1; i >= 0 && contacts.at(-1)?.learner !== -1; i--) {
     const contact = hearings[i];
@@ -79,6 +93,6 @@ function latestContacts({ eventLog: { hearings }, ensemble }: PictureMoment, ses
   return contacts;
 }
 
-function clockOf({ ensemble: { world } }: PictureMoment, { node }: ServerHandle): Clock | null {
+function clockOf({ ensemble: { world } }: RunMoment, { node }: ServerHandle): Clock | null {
   return peek(world.parts, nodeOf(world, node).part).clock;
 }

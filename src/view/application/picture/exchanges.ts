@@ -5,6 +5,7 @@ import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from '../../../zookeeper/server/protocol.ts';
 import { countUpToEvent } from '../../record/binary-search.ts';
 import { znodeDataText } from '../../record/znode-changes.ts';
+import type { Act } from '../story/acts.ts';
 
 /** write: a multi with several kinds of changes. */
 export type RequestVerb = 'create' | 'set' | 'delete' | 'write' | 'read' | 'list' | 'check';
@@ -16,6 +17,8 @@ export interface ZnodeRequest {
 
 export type Exchange = { readonly event: number; readonly at: number; readonly paths: readonly string[] } & (
   | { readonly verb: 'notify'; readonly change: WatchEventType }
+  /** A fault has met the message. Only steps have these. */
+  | ({ readonly verb: 'strike' } & Pick<Extract<Act, { readonly kind: 'strike' }>, 'leg' | 'fate'>)
   /** `answer` is the value that it read, or the number of children that it listed. */
   | { readonly verb: RequestVerb; readonly error: ErrorCode; readonly answer: string | number | null }
 );
@@ -32,7 +35,7 @@ export type ExchangeHistory = Map<number, ProcessExchanges>;
 
 export const TEXT_MAX = 120;
 
-const WATCH_EVENTS: readonly WatchEventType[] = ['NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged'];
+export const WATCH_EVENTS: readonly WatchEventType[] = ['NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged'];
 const WRITES: readonly Exchange['verb'][] = ['create', 'set', 'delete', 'write'];
 const VERBS: Partial<Record<Operation['op'], RequestVerb>> = {
   create: 'create',

@@ -6,14 +6,16 @@ import type { ApplicationCard } from './cards.ts';
 import { describeRequest, isWrite, latestExchanges, type Exchange, type RequestVerb } from './exchanges.ts';
 import type { PictureMoment } from './moment.ts';
 import type { Ownership, Process } from './processes.ts';
+import type { PictureStep } from './step.ts';
 import { findRowKey, type ZnodeSeats } from './tree.ts';
 
 type TieFacts =
   | ({ readonly kind: 'owns' } & Omit<Ownership, 'paths'>)
   /** unheard: no event can reach the program for now. lost: the session has expired, though the process doesn't know. */
   | { readonly kind: 'watches'; readonly state: 'live' | 'unheard' | 'lost' }
-  /** earlier: what led to the step. */
-  | { readonly kind: 'step' | 'earlier'; readonly exchange: Exchange; readonly isInbound: boolean }
+  /** The read before the step's, if the two disagree. */
+  | { readonly kind: 'earlier'; readonly value: string }
+  | { readonly kind: 'step'; readonly exchange: Exchange; readonly isInbound: boolean }
   | { readonly kind: 'waits'; readonly verb: RequestVerb }
   /** ZooKeeper rejected a write that a recipe guards. */
   | { readonly kind: 'refused'; readonly error: string }
@@ -45,34 +47,18 @@ export interface Pulse {
   readonly isInbound: boolean;
 }
 
-export interface StepPlace {
-  readonly event: number;
-  readonly at: number;
-  readonly node: number;
-}
-
 /** A card has room for this many labels. Owners, watches, and the step are drawn regardless. */
 const LABELS_MAX = 3;
 const ESSENTIAL: readonly Tie['kind'][] = ['owns', 'watches', 'step'];
 const PATHS_MAX = 4;
-/** A step can be a report that follows its request by this much. */
-const STEP_LAG_US = 1000;
 const SLOW_REQUEST_US = 250_000;
 const PULSE_US = 400_000;
 const PULSE_EXCHANGES = 6;
 
-/** Returns the exchange that the step tells. Two reads in a row come together, because they may disagree. */
-export function stepTies({ eventLog }: PictureMoment, { event, at, node }: StepPlace): ProcessTie[] {
-  const [last, before] = latestExchanges(eventLog.exchanges, node, event, 2).reverse();
-  if (last === undefined || at - last.at > STEP_LAG_US) return [];
-
-  const tie = (kind: 'step' | 'earlier', exchange: Exchange): ProcessTie => ({
-    facts: { kind, exchange, isInbound: !isWrite(exchange) },
-    node,
-    paths: exchange.paths,
-  });
-  const isSecondRead = last.verb === 'read' && before?.verb === 'read' && before.answer !== null && before.paths[0] !== last.paths[0];
-  return isSecondRead ? [tie('step', last), tie('earlier', before)] : [tie('step', last)];
+export function stepTies({ node, exchange, outdated }: PictureStep): ProcessTie[] {
+  if (exchange === null) return [];
+  const arrow: ProcessTie = { facts: { kind: 'step', exchange, isInbound: !isWrite(exchange) }, node, paths: exchange.paths };
+  return outdated === null ? [arrow] : [arrow, { facts: { kind: 'earlier', value: outdated.value }, node, paths: [outdated.path] }];
 }
 
 export function standingTies(moment: PictureMoment, process: Process): ProcessTie[] {
@@ -120,7 +106,7 @@ export function attachTies(card: ApplicationCard, all: readonly ProcessTie[], se
 export function listPulses({ eventLog, ensemble, time }: PictureMoment, card: ApplicationCard, seats: ZnodeSeats): Pulse[] {
   const recent = card.nodes
     .flatMap((node) => latestExchanges(eventLog.exchanges, node, ensemble.world.events, PULSE_EXCHANGES))
-    .filter((each) => time - each.at < PULSE_US && (each.verb === 'notify' || each.error === 'OK'));
+    .filter((each) => time - each.at < PULSE_US && (!('error' in each) || each.error === 'OK'));
   const watchEvent = recent.findLast(({ verb }) => verb === 'notify');
   const request = recent.findLast(isWrite) ?? recent.findLast(({ verb }) => verb !== 'notify');
 

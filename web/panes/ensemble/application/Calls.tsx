@@ -25,7 +25,8 @@ export function Calls({ calls, cards, places, hasPulses }: Props): ReactElement 
   const id = useId();
   const { layout } = places;
   const boxes = new Map(cards.flatMap(({ key, names }) => names.map((name) => [name, boxAt(places.cards, key)])));
-  const taken = [...layout.cards, layout.panel];
+  // On a phone, roles stick out above their cards.
+  const taken = [...layout.cards.map((box) => (layout.isSlim ? { ...box, y: box.y - 4, height: box.height + 8 } : box)), layout.panel];
   const routes = calls.map((call) => {
     const [from, to] = [boxAt(boxes, call.from), boxAt(boxes, call.to)];
     // A label stands where fewer calls meet, so that it's clear which one it's about.

@@ -83,7 +83,7 @@ function TieLabel({ tie, port, layout, time }: RoutedTie & Pick<Props, 'time'> &
   );
 }
 
-function stepPulses(tie: Extract<Tie, { readonly exchange: unknown }>): Pulse[] {
+function stepPulses(tie: Extract<Tie, { readonly kind: 'step' }>): Pulse[] {
   const { card, rows, exchange, isInbound } = tie;
   return isBroken(tie)
     ? []
@@ -97,12 +97,14 @@ function lookOf(tie: Tie): string {
 function isBroken(tie: Tie): boolean {
   if (tie.kind === 'owns') return tie.session !== 'live';
   if (tie.kind === 'watches') return tie.state !== 'live';
+  if (tie.kind === 'step' && tie.exchange.verb === 'strike') return true;
   if (tie.kind === 'step') return 'error' in tie.exchange && ['CONNECTIONLOSS', 'SESSIONEXPIRED'].includes(tie.exchange.error);
   return tie.kind === 'waits' || tie.kind === 'refused';
 }
 
 function headOf(tie: Tie, id: string): { readonly markerStart?: string; readonly markerEnd?: string } {
   if (tie.kind === 'owns' || tie.kind === 'watches' || isBroken(tie)) return {};
+  const isInbound = tie.kind === 'step' ? tie.isInbound : tie.kind === 'earlier';
   const head = arrowhead(id, tie.kind === 'step' ? 'heavy' : 'thin');
-  return 'isInbound' in tie && tie.isInbound ? { markerStart: head } : { markerEnd: head };
+  return isInbound ? { markerStart: head } : { markerEnd: head };
 }

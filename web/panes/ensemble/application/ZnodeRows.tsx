@@ -1,5 +1,6 @@
 /** The znodes inside ZooKeeper's panel. */
 import type { ReactElement } from 'react';
+import { shortenMiddle } from '../../../../src/base/text.ts';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
 import type { ZnodeRow, ZnodeSeats } from '../../../../src/view/application/picture/tree.ts';
 import { boxStyle } from '../../../robots/geometry.ts';
@@ -15,6 +16,8 @@ interface Props {
   readonly selectedPath: string | null;
   readonly onPress: ((path: string) => void) | undefined;
 }
+
+const NAME = { padding: 34, character: 7.9, slimPadding: 24, slimCharacter: 6.7, share: 0.6 } as const;
 
 export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Props): ReactElement {
   const { layout } = places;
@@ -35,7 +38,7 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
           className: classNames('app-znode', `is-${row.kind}`, wrong !== undefined && 'is-wrong', row.key === selectedPath && 'is-chosen'),
           style: boxStyle(box),
           title: wrong === undefined ? describeRow(row) : `${describeRow(row)}, ${wrong}`,
-          children: <RowContent row={row} note={wrong ?? rowNote(row)} />,
+          children: <RowContent row={row} wrong={wrong} nameLength={countNameCharacters(row, box.width, layout.isSlim)} />,
         };
         if (onPress === undefined) return <div key={row.key} {...look} />;
         return <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />;
@@ -44,19 +47,36 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
   );
 }
 
-function RowContent({ row, note }: { readonly row: ZnodeRow; readonly note: string }): ReactElement {
+/** Siblings often differ only at the end, so a long name loses its middle. It shares its line with the value, except on a phone. */
+function countNameCharacters(row: ZnodeRow, width: number, isSlim: boolean): number {
+  if (isSlim) return Math.floor((width - NAME.slimPadding) / NAME.slimCharacter);
+
+  const total = Math.floor((width - NAME.padding) / NAME.character);
+  const beside = rowNote(row).length + (row.kind === 'znode' ? row.value.length : 0);
+  return Math.max(total - beside - 2, Math.floor(total * NAME.share));
+}
+
+interface ContentProps {
+  readonly row: ZnodeRow;
+  readonly wrong: string | undefined;
+  readonly nameLength: number;
+}
+
+function RowContent({ row, wrong, nameLength }: ContentProps): ReactElement {
+  const note = rowNote(row);
   if (row.kind === 'more') return <small>{note}</small>;
   const znode = row.kind === 'znode' ? row : null;
   return (
     <>
       <span className="app-znode-name">
         <i className={znode?.isEphemeral === true ? 'is-ephemeral' : undefined} />
-        <span>{rowName(row)}</span>
+        <span>{shortenMiddle(rowName(row), nameLength)}</span>
       </span>{' '}
       <span className="app-znode-value">
         {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s>{znode.oldValue}</s>}{' '}
         {znode !== null && znode.value !== '' && <b className={znode.isFresh ? 'is-fresh' : undefined}>{znode.value}</b>}
       </span>
+      {wrong !== undefined && <strong>{wrong}</strong>}
     </>
   );
 }

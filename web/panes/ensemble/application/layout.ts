@@ -59,7 +59,7 @@ function neededHeight(counts: SeatCounts, width: number): number {
 
 function measurePanel({ servers }: SeatCounts, stageWidth: number) {
   const isSlim = stageWidth < WIDTH.slim;
-  const width = clamp(146, stageWidth * 0.36, 340);
+  const width = clamp(146, stageWidth * 0.34, 340);
   const inner = width - (isSlim ? 12 : 28);
   const isBeside = HEADING.width + servers * SERVER.width <= inner;
   const perLine = clamp(1, servers, Math.floor(inner / SERVER.width));
@@ -100,9 +100,9 @@ function placeCards({ far, near }: SeatCounts, stage: Size, room: number): Pick<
       height: clamp(44, pitchOf(count) - 14, CARD.height),
     }));
 
-  const width = isSlim ? clamp(92, room * 0.4, 130) : clamp(136, room * 0.29, 184);
-  const farWidth = clamp(92, room * 0.18, 124);
-  const callsWidth = clamp(22, (room - 300) * (hasTwoColumns ? 0.28 : 0.42), 150);
+  const width = isSlim ? clamp(92, room * 0.4, 130) : clamp(136, room * 0.275, 184);
+  const farWidth = clamp(96, room * 0.19, 124);
+  const callsWidth = clamp(22, (room - 300) * (hasTwoColumns ? 0.25 : 0.42), 150);
   const left = hasTwoColumns ? 16 + farWidth + callsWidth : callsWidth;
   const count = hasTwoColumns ? near : far + near;
   return {

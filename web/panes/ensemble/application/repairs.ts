@@ -9,7 +9,7 @@ export interface Repair {
   readonly ends: readonly FaultEndingLine[];
 }
 
-/** With more subjects, the faults of one kind share a button. */
+/** With more subjects, the faults of one kind share a button. ZooKeeper's servers always do. */
 const SUBJECTS_MAX = 2;
 
 export function listRepairs(stage: StageViewModel): Repair[] {
@@ -17,7 +17,11 @@ export function listRepairs(stage: StageViewModel): Repair[] {
   return [...new Set(faults.map(({ kind }) => kind))].flatMap((kind) => {
     const alike = faults.filter((fault) => fault.kind === kind);
     const subjects = [...new Set(alike.map(({ subject }) => subject))];
-    const groups = subjects.length > SUBJECTS_MAX ? [subjects] : subjects.map((subject) => [subject]);
+    const servers = subjects.filter((subject) => stage.servers.some(({ name }) => name === subject));
+    const others = subjects.filter((subject) => !servers.includes(subject));
+    const ofOthers = others.length > SUBJECTS_MAX ? [others] : others.map((subject) => [subject]);
+    const groups = servers.length === 0 ? ofOthers : [servers, ...ofOthers];
+
     return groups.map((group) => ({
       label: repairLabel(kind, group),
       ends: alike.filter(({ subject }) => group.includes(subject)).flatMap(({ ends }) => ends),
