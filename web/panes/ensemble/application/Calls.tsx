@@ -40,7 +40,7 @@ export function Calls({ calls, cards, places, hasPulses }: Props): ReactElement 
 
   return (
     <>
-      <svg className="scene-ground" width={layout.width} height={layout.height} aria-hidden="true">
+      <svg className="app-lines" width={layout.width} height={layout.height} aria-hidden="true">
         <Arrowheads id={id} />
         {routes.map(({ key, call, path }) => (
           <path key={key} className="app-call" data-call={call.outcome} d={path} markerEnd={arrowhead(id, 'thin')} />

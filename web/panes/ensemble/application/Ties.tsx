@@ -33,7 +33,7 @@ export function Ties({ ties, pulses, places, time }: Props): ReactElement {
   }));
   return (
     <>
-      <svg className="scene-ground" width={layout.width} height={layout.height} aria-hidden="true">
+      <svg className="app-lines" width={layout.width} height={layout.height} aria-hidden="true">
         <Arrowheads id={id} />
         {moving.map(({ key, path }) => (
           <path key={key} className="app-trail" d={path} />

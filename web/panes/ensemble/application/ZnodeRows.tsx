@@ -29,7 +29,7 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
 
   return (
     <>
-      <svg className="scene-ground" width={layout.width} height={layout.height} aria-hidden="true">
+      <svg className="app-lines" width={layout.width} height={layout.height} aria-hidden="true">
         <path className="app-branch" d={branches.join('')} />
       </svg>
       {rows.map(({ row, box }) => {
