@@ -27,20 +27,14 @@ import { applyFaultSearchResult } from '../../web/worker/apply-fault-search.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
-import { APPS, appText, play } from './application-story.ts';
+import { APPS, appText, cardOf, ownershipsOf, pictureOf, play } from './play-application.ts';
 import { ALL, NOTHING, scenarioText } from './moment.ts';
 import { layOutApplicationLanes, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
 import { faultsText } from '../../web/text/injected-faults.ts';
 import { listSwitches, withOption } from '../../src/scenario/programs/options.ts';
 import { NEW_APPLICATION_SOURCE } from '../../web/text/new-application.ts';
 
-const cardsOf = (session: Session) => frameAt(session, NOTHING).stage.application!.cards;
-const cardOf = (session: Session, name: string) => cardsOf(session).find(({ names }) => names.includes(name))!;
-
-function ownershipsOf(session: Session, name: string) {
-  const { ties } = frameAt(session, NOTHING).stage.application!;
-  return ties.flatMap((tie) => (tie.kind === 'owns' && tie.card === cardOf(session, name).key ? tie : []));
-}
+const cardsOf = (session: Session) => pictureOf(session).cards;
 
 function resultText(session: Session): string {
   const result = frameAt(session, NOTHING).live.results.at(-1)!;

@@ -15,7 +15,8 @@ import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, eventCount, forkBranchAt, type Session } from '../../web/worker/session.ts';
 import { scenarioWith } from '../programs/run-program.ts';
-import { APPS, appText, play, readStory } from './application-story.ts';
+import { APPS, appText, play } from './play-application.ts';
+import { readStory } from './application-story.ts';
 import { NOTHING } from './moment.ts';
 import { listFalseClaims } from './process-claims.ts';
 

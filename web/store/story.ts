@@ -32,8 +32,13 @@ export function showsEventList(state: State): boolean {
   return isPaneVisible(state, 'events') || (isPaneVisible(state, 'story') && state.storyDetail === 'events');
 }
 
-/** Puts Story's rows in front, without leaving a page or a maximized pane. */
+/** Beside the picture, Code stays in front at a violation, because it marks the failed line and the next edit goes there. */
+export function keepsCodeInFront(state: State): boolean {
+  return isPaneVisible(state, 'code') && !state.isNarrow;
+}
+
+/** Puts Story's rows in front, without leaving a page, a maximized pane, or Code. */
 export function bringStoryForward(draft: Draft<State>): void {
-  draft.recentPanes = withPaneFirst(draft.recentPanes, 'story');
+  if (!keepsCodeInFront(draft)) draft.recentPanes = withPaneFirst(draft.recentPanes, 'story');
   draft.storyDetail = 'violation';
 }

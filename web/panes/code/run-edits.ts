@@ -15,7 +15,7 @@ import { play } from '../../run/play.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
 import { goToViolation, showViolation } from '../../run/violation.ts';
 import { getState } from '../../store/store.ts';
-import { isPaneVisible } from '../../store/visible-panes.ts';
+import { keepsCodeInFront } from '../../store/story.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { checkScenarioText, seedForEditedText } from '../editor/worker-requests.ts';
 import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/draft.ts';
@@ -101,10 +101,8 @@ export async function switchOption(name: string, isOn: boolean): Promise<void> {
   if (!isReadable || statusStore.get().error !== null) showPane('code');
 }
 
-/** Beside the picture, Code stays in front, because it marks the failed line and the next edit goes there. */
 async function revealViolation(): Promise<void> {
-  const isBesidePicture = isPaneVisible(getState(), 'code') && !getState().isNarrow;
-  await (isBesidePicture ? goToViolation() : showViolation());
+  await (keepsCodeInFront(getState()) ? goToViolation() : showViolation());
 }
 
 /** A distant time takes several requests. */
