@@ -1,7 +1,7 @@
 /** Everything but the home page: the site header, the run bar, and the current page. */
 import { lazy, Suspense, useEffect, type ReactElement, type ReactNode } from 'react';
 import { Modal } from './browser/ui/Modal.tsx';
-import { replaceOpenRun, openDefaultScenario } from './run/open-run.ts';
+import { replaceOpenRun, defaultRun } from './run/open-run.ts';
 import { PAGE_COMPONENTS } from './shell/catalog.ts';
 import { EmbedBar } from './shell/frame/EmbedBar.tsx';
 import { SiteHeader } from './shell/frame/SiteHeader.tsx';
@@ -112,7 +112,7 @@ function NoRun(): ReactElement {
     <div className="no-run">
       <h2>{NO_RUN_TEXT.title}</h2>
       <p>{NO_RUN_TEXT.text}</p>
-      <button type="button" className="primary" onClick={() => openDefaultScenario(replaceOpenRun)}>
+      <button type="button" className="primary" onClick={() => void replaceOpenRun(defaultRun())}>
         {NOTICE_ACTION_LABELS['open-default']}
       </button>
     </div>

@@ -4,7 +4,7 @@
  */
 import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
@@ -78,7 +78,9 @@ export async function pageCommand(
   terminal.out(`${url}${quiet ? '' : ` (${hint})`}\n`);
   if (taken !== DEFAULT_PORT && !quiet) terminal.err(`${STORED_BY_PORT}\n`);
 
+  const stopReporting = followed?.hasFile === true && !quiet ? followed.reportSaves() : null;
   await terminal.untilInterrupted();
+  stopReporting?.();
   server.close();
   server.closeAllConnections();
   return EXIT_CODE.interrupted;
@@ -105,8 +107,21 @@ function makeServer(built: string, index: string | null, followed: FollowRoute |
 
     if (index !== null && /^\/(index\.html)?(\?|$)/.test(request.url ?? ''))
       response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(index);
-    else files(request, response, () => void response.writeHead(404).end('Not found.\n'));
+    else sendBuiltFile(files, request, response);
   });
+}
+
+/** sirv throws on some ranges, and doesn't expect a file to vanish, as it does during a rebuild. Either would end the command. */
+function sendBuiltFile(files: ReturnType<typeof sirv>, request: IncomingMessage, response: ServerResponse): void {
+  // The page asks for no ranges, and a server may answer one with the whole file.
+  delete request.headers.range;
+  response.on('pipe', (file) => file.on('error', () => response.destroy()));
+
+  try {
+    files(request, response, () => void response.writeHead(404).end('Not found.\n'));
+  } catch {
+    response.destroy();
+  }
 }
 
 /** Resolves to the port that the server took. It tries up to `spare` further ones. */

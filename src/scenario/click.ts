@@ -9,6 +9,14 @@ export interface ManualAction {
   readonly line: string;
 }
 
+/** Who made a run's clicks. That changes how the page tells them, but not the run. */
+export interface ActionOrigins {
+  /** The indexes of those that were made by hand, among the run's inputs. */
+  readonly own: readonly number[];
+  /** The periods in which the chaos switch was on, in virtual microseconds. */
+  readonly chaos: readonly (readonly [from: number, to: number])[];
+}
+
 /** Replaces the `clicks` section of a scenario file. The rest of the text stays unchanged, even if it has syntax errors. */
 export function replaceClicksSection(text: string, clicks: readonly ManualAction[]): string {
   const start = contentStart(text);

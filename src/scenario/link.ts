@@ -6,12 +6,14 @@
  * `do` holds packed clicks. `seed`, `preset`, `mutate`, `mode` and `until` override the head of the file.
  *
  * `e` is the selected event, and `h` the hash of the trace there. `m` holds shortened hashes at earlier events. `lesson` is the position in a lesson.
+ * `at` is the clock's time if it's after the event's, and `head` is a later event that the run has reached. `by` lists the clicks that
+ * were made by hand and the periods of chaos, as in `0.1.4000000-9000000`.
  *
  * Packed text is base64url of UTF-8, usually after a raw deflate. The caller must unpack it, because browsers inflate asynchronously and this layer
  * is synchronous.
  */
 import { hashString } from '../base/hash.ts';
-import type { ManualAction } from './click.ts';
+import type { ManualAction, ActionOrigins } from './click.ts';
 import { InputError } from './input-error.ts';
 import { resolveLinkedName } from './legacy-names.ts';
 import { findDivergence, type Divergence } from './divergence.ts';
@@ -40,6 +42,10 @@ interface LinkViewState {
   readonly choices: LinkOverrides;
   /** Number of the selected event; null for none. */
   readonly event: number | null;
+  /** Virtual microseconds. */
+  readonly time?: number;
+  readonly head?: number;
+  readonly origins?: ActionOrigins | undefined;
   /** Hash of the trace at `event`; null if unknown. */
   readonly hash: string | null;
   /** First digits of the trace's hash at each event of `checkpointEvents`. They show where another run diverges. */
@@ -75,11 +81,16 @@ export function readPackedLink(fragment: string): PackedLink | null {
   if (seed !== undefined && seed.length > SEED_MAX)
     throw invalidLinkError(`its seed has ${seed.length} characters, but the limit is ${SEED_MAX}`, isChanged);
   const hash = fields.get('h')?.[0] ?? null;
+  const time = parseNumberField(fields, 'at', isChanged);
+  const head = parseNumberField(fields, 'head', isChanged);
   return {
     engine,
     scenario: parseScenarioField(fields, engine, isChanged),
     choices: parseOverrides(fields),
-    event: parseEventField(fields, isChanged),
+    event: parseNumberField(fields, 'e', isChanged),
+    ...(time !== null && { time }),
+    ...(head !== null && { head }),
+    ...parseOrigins(fields),
     hash: hash !== null && /^[0-9a-f]{16}$/.test(hash) ? hash : null,
     marks: (fields.get('m')?.[0] ?? '').match(/[0-9a-f]{4}/g) ?? [],
     lesson: fields.get('lesson')?.[0] ?? null,
@@ -108,7 +119,7 @@ export function partsToPack({ scenario, clicks }: RunLink): { readonly text: str
 }
 
 export function formatLinkFragment(link: RunLink, packed: { readonly text: string | null; readonly clicks: string | null }): string {
-  const { scenario, choices, event, hash, marks, lesson, engine } = link;
+  const { scenario, choices, event, hash, marks, origins, lesson, engine } = link;
   const { seed, preset, mutate, mode, until } = choices;
   const fields: (readonly [string, string | null | undefined])[] = [
     ['v', `${FORMAT}-${encodeURIComponent(engine ?? '')}`],
@@ -121,6 +132,9 @@ export function formatLinkFragment(link: RunLink, packed: { readonly text: strin
     ['e', event === null ? null : String(event)],
     ['h', hash],
     ['m', marks.length === 0 ? null : marks.join('')],
+    ['at', link.time?.toString()],
+    ['head', link.head?.toString()],
+    ['by', origins && [...origins.own, ...origins.chaos.map((period) => period.join('-'))].join('.')],
     ['lesson', encoded(lesson ?? undefined)],
     ['do', packed.clicks],
   ];
@@ -221,11 +235,27 @@ function parseOverrides(fields: Fields): LinkOverrides {
   };
 }
 
-function parseEventField(fields: Fields, isChanged: boolean): number | null {
-  const event = fields.get('e')?.[0];
-  if (event === undefined) return null;
-  if (/^\d{1,9}$/.test(event) && Number(event) <= EVENT_MAX) return Number(event);
-  throw invalidLinkError(`its event must be a number up to ${EVENT_MAX}, but got "${event.slice(0, 40)}"`, isChanged);
+const NUMBER_FIELDS = {
+  e: { name: 'event', max: EVENT_MAX },
+  head: { name: 'last event', max: EVENT_MAX },
+  at: { name: 'time', max: Number.MAX_SAFE_INTEGER },
+} as const;
+
+function parseNumberField(fields: Fields, key: keyof typeof NUMBER_FIELDS, isChanged: boolean): number | null {
+  const text = fields.get(key)?.[0];
+  if (text === undefined) return null;
+
+  const { name, max } = NUMBER_FIELDS[key];
+  if (/^\d+$/.test(text) && Number(text) <= max) return Number(text);
+  throw invalidLinkError(`its ${name} must be a number up to ${max}, but got "${text.slice(0, 40)}"`, isChanged);
+}
+
+/** They only change the page's wording, so a damaged list is no reason to refuse the link. */
+function parseOrigins(fields: Fields): Pick<LinkViewState, 'origins'> {
+  const items = [...(fields.get('by')?.[0] ?? '').matchAll(/(\d+)(?:-(\d+))?/g)];
+  const own = items.flatMap(([, index, to]) => (to === undefined ? [Number(index)] : []));
+  const chaos = items.flatMap(([, from, to]) => (to === undefined ? [] : [[Number(from), Number(to)] as const]));
+  return items.length === 0 ? {} : { origins: { own, chaos } };
 }
 
 /** Parses a click in the form `<after> <at> <line>`. */

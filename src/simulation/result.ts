@@ -11,7 +11,7 @@ import { failsRun, unperformedLineResult, type ExpectationResult } from './outco
 import type { Run } from './run-scenario.ts';
 import type { ScenarioSimulation } from './scenario-checker.ts';
 import { measureReadings } from './readings.ts';
-import { hasPendingWork, nextEventTime, hasEnded } from './simulation.ts';
+import { hasPendingWork, nextEventTime, hasEnded, advanceSimulation } from './simulation.ts';
 import { describeTimingCaveat } from './timing-caveat.ts';
 import { finalExpectationResults, unexpectedViolations, hasOwnMutations } from './verdict.ts';
 import { listWarnings } from './warnings/list-warnings.ts';
@@ -67,6 +67,30 @@ export function listFinalExpectations({ document, placeOf }: Scenario, { expecta
     const { line, column } = placeOf(['expect', i]);
     return expectations.find(({ place }) => place.line === line && place.column === column);
   });
+}
+
+/**
+ * Plays a run to its end, but for no more than `events` events, and yields after every `slice` of them. Returns its result, and the event at
+ * which a line first failed on the way.
+ */
+export function* playToResult(
+  run: Run,
+  simulation: ScenarioSimulation,
+  { events, slice }: { readonly events: number; readonly slice: number },
+): Generator<void, { readonly result: RunResult; readonly failedAt: number | null }> {
+  const { world } = simulation.ensemble;
+  const { decided } = simulation.monitor.outcome;
+  let failedAt: number | null = null;
+  let seen = 0;
+
+  const stops = (): boolean => {
+    if (failedAt === null && decided.length > seen && decided.slice(seen).some(failsRun)) failedAt = world.events;
+    seen = decided.length;
+    return world.events >= events;
+  };
+  while (advanceSimulation(simulation, { events: slice, stops }) === 'events') yield;
+
+  return { result: buildRunResult(run, simulation), failedAt };
 }
 
 /** Returns the result at the end of the run or at any earlier moment. */

@@ -1,6 +1,6 @@
 // `zablab page FILE`, and the commands that lead to it.
 
-import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
@@ -24,13 +24,14 @@ function write(name: string, text: string | Uint8Array, folder = newFolder()): s
 async function follow(named: string, flags: PageFlags = { port: '0' }) {
   const built = newFolder();
   write('index.html', `<head><meta content="default-src &#39;none&#39;"></head>`, built);
+  write('page.js', 'export {};', built);
   const served = await serveFile({ named, ...flags }, built);
   const route = served.url.replace('#file', FOLLOWED_FILE);
   const read = async (known?: string) => {
     const response = await fetch(known === undefined ? route : `${route}?known=${known}`);
     return response.status === 204 ? null : JSON.parse(await response.text());
   };
-  return { ...served, route, read };
+  return { ...served, route, read, built };
 }
 
 const runJson = async (...words: string[]) => JSON.parse((await zablab(['run', ...words, '--json'])).out);
@@ -113,12 +114,41 @@ test('the route answers only its own page, and reads nothing else', async () => 
   expect(await statusWith({ host: `localhost:${port}` })).toBe(200);
   expect(await statusWith({ host: `other.example:${port}` })).toBe(403);
   expect(await statusWith({ origin: 'http://other.example' })).toBe(403);
+  // Through a forwarded port.
+  expect(await statusWith({ host: 'localhost:8080', origin: 'http://localhost:8080' })).toBe(200);
+  expect(await statusWith({ origin: 'http://localhost:8080' })).toBe(403);
+  expect(await statusWith({ host: 'localhost.other.example:8080' })).toBe(403);
   expect(await statusWith({ origin: 'null' })).toBe(403);
   expect(await statusWith({ 'sec-fetch-site': 'same-site' })).toBe(403);
 
   expect((await fetch(route, { method: 'PUT', body: 'x' })).status).toBe(405);
   for (const path of ['secret.yaml', 'mine.yaml', `${FOLLOWED_FILE}/secret.yaml`])
     expect((await fetch(url.replace('#file', path))).status).toBe(404);
+});
+
+test('neither a bad range nor a file that has vanished ends the server', async () => {
+  const { url, built, read } = await follow(write('mine.yaml', GOOD));
+  const script = url.replace('#file', 'page.js');
+  for (const range of ['bytes=9-2', 'bytes=-', 'bytes=1-2,4-3', 'lines'])
+    expect(await (await fetch(script, { headers: { range } })).text()).toBe('export {};');
+  for (const path of ['%', '%00', '/']) expect((await fetch(url.replace('#file', path))).status).toBeLessThan(500);
+
+  rmSync(join(built, 'page.js'));
+  await expect(fetch(script)).rejects.toThrow('fetch failed');
+  expect((await read()).name).toBe('mine.yaml');
+});
+
+test('the terminal gets one verdict for each save, even without a page', async () => {
+  const file = write('mine.yaml', GOOD);
+  const { printed } = await follow(file);
+  const lines = () => printed.err.split('\n').filter((line) => line.startsWith('mine.yaml '));
+  for (const [i, text] of [FAILING, `${FAILING}# Not a fix\n`, GOOD.replace('kill', 'kil'), GOOD].entries()) {
+    await expect.poll(lines).toHaveLength(i + 1);
+    writeFileSync(file, text);
+  }
+
+  const [passes, fails] = ['mine.yaml passes with seed 1.', expect.stringMatching(/^mine.yaml fails with seed 1, on line 7: .*s1 serving/)];
+  await expect.poll(lines).toEqual([passes, fails, fails, expect.stringMatching(/has a mistake: .*:5:5/), passes]);
 });
 
 test('it takes the next port if the usual one is in use', async () => {

@@ -57,6 +57,7 @@ test('the page stops the run when it detects an election livelock', () => {
     time: 0,
     bug: null,
     arrival: null,
+    switchedFrom: null,
   };
   while (extendBranch(session, Infinity, 20_000) > 0) expect(run.ensemble.world.events).toBeLessThan(60_000);
   expect(branch.simulation.monitor.checker.circle).not.toBeNull();

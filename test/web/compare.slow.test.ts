@@ -2,9 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { findDecisiveEvent } from '../../src/explain/divergence/decisive-difference.ts';
+import { runAgain } from '../../web/worker/counterpart.ts';
 import { performClick } from '../../web/worker/perform-action.ts';
 import { branchInfo, clicksOf, describeLine, chooseBranch, deleteBranch, renameBranch } from '../../web/worker/branches.ts';
-import { compareWith, runAgain } from '../../web/worker/compare.ts';
+import { compareWith } from '../../web/worker/compare.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { frameAt } from '../../web/worker/frame.ts';

@@ -12,7 +12,7 @@ import { INITIAL_STATE, type State } from '../../web/store/state.ts';
 import { isAtEnd } from '../../web/store/story.ts';
 import { DEMONSTRATIONS, REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
 import { beginBranch } from '../../web/worker/branches.ts';
-import { currentFailedLines } from '../../web/worker/failed-lines.ts';
+import { listBranchFailures } from '../../web/worker/facts/branch-facts.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
@@ -21,6 +21,7 @@ import { currentWarnings } from '../../web/worker/warnings.ts';
 import { repeats } from '../support/sample.ts';
 import { click, flatten, type MenuFault } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
+import { verdictOf } from './verdict.ts';
 
 const OFFERED = [...DEMONSTRATIONS.keys(), ...REPAIR_DEMONSTRATIONS.keys()];
 const SEEDS = Array.from({ length: repeats(60, 4) }, (_, i) => i + 1);
@@ -73,7 +74,7 @@ function findBlemishes(session: Session): string[] {
   return [
     ...captions.filter((caption, i) => SCRIPT_WORDS.test(caption) || (caption === captions[i - 1] && caption === captions[i - 2])),
     ...notes.flatMap(({ type }) => (type === 'script' || type === 'said' ? `Events has a “${type}” note` : [])),
-    ...[...currentFailedLines(session), ...currentWarnings(session)].map(({ text }) => `reported: ${text}`),
+    ...[...listBranchFailures(activeBranch(session)), ...currentWarnings(session)].map(({ text }) => `reported: ${text}`),
     ...(session.bug === null ? [] : [session.bug.message]),
   ];
 }
@@ -121,7 +122,7 @@ test('a line that times out after a fault is no failure', () => {
 test('the best log also wins among five servers', () => {
   const session = open('basics/best-log-wins', 5);
   pressUntil(session, /The best log beat the highest ID/);
-  expect(currentFailedLines(session)).toEqual([]);
+  expect(verdictOf(session).failedLines).toBeNull();
 });
 
 test('a lost packet is retransmitted, so the write that needs it commits late, and losing it again doubles the wait', () => {

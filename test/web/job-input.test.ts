@@ -10,6 +10,7 @@ const RUN = {
   isAboutRepair: false,
   hasPrograms: false,
   switches: [],
+  hasGuide: false,
   ask: null,
   answer: null,
   preset: 'fixed',

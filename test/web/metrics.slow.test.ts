@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { leadingViolationOf } from '../../web/worker/facts/findings.ts';
 import { performClick, openSession } from '../../web/worker/perform-action.ts';
 import { QUERIES } from '../../web/worker/queries.ts';
 import { advanceSimulation } from '../../src/simulation/simulation.ts';
 import { impactText } from '../../web/text/fault-result.ts';
-import { leadingViolationOf } from '../../web/worker/violation.ts';
 import { currentMeasurements } from '../../src/measurements/measure.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { multipleLeadersText, summarizeRequests } from '../../web/text/metrics.ts';

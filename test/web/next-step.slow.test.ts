@@ -146,7 +146,7 @@ test('a commit names the observers that it informs', () => {
 test('a stale read marks its server, the write that it missed, and its znode', () => {
   const session = open('basics/stale-read');
   pressNext(session, 7);
-  expect(stepFocus({ ...stateOf(session), isPlaying: false })).toEqual({ node: 0, zxid: parseZxid('1.4'), path: '/flag' });
+  expect(stepFocus(stateOf(session))).toEqual({ node: 0, zxid: parseZxid('1.4'), path: '/flag' });
 });
 
 test.for(['create /alice x', 'multi { set /bob x; create /alice x; set /bob y }'])('the leader proposes the error of %s', (command) => {

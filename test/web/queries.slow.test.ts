@@ -14,8 +14,6 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   codeMarks: null,
   scriptPlace: null,
   eventAtScriptPlace: { index: 99, text: 'kill: s9', repeats: 3, offset: 5 },
-  failedLines: null,
-  expectations: null,
   timingCaveat: null,
   variedSetting: { event: 1 },
   lineExplanation: null,
@@ -38,7 +36,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   console: { node: 3 },
   completion: { node: 3, text: 'cr' },
   properties: null,
-  explanation: null,
+  study: null,
   protocol: null,
   nextFiring: { rule: 'commit', phase: 'Broadcast' },
   metrics: null,
@@ -49,9 +47,8 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   warnings: null,
   stopCondition: { text: 's1 is' },
   exportFile: { name: 'shiviz.log' },
-  outline: null,
   bindings: { begun: [] },
-  verdict: { begun: [] },
+  verdict: { begun: [], isOver: false },
   compare: { branch: 0, since: null },
 };
 

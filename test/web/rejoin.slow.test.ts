@@ -11,12 +11,12 @@ import { describeLogStatus, zxidRangeText } from '../../web/text/logs.ts';
 import { REPAIR_DEMONSTRATIONS } from '../../web/text/story.ts';
 import { gapText, rejoinStages, syncLabel } from '../../web/text/rejoin.ts';
 import { stepText } from '../../web/text/steps.ts';
-import { currentFailedLines } from '../../web/worker/failed-lines.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
 import { NOTHING, scenarioText, sessionAt, stepUntil } from './moment.ts';
+import { verdictOf } from './verdict.ts';
 
 const WITH_LOGS = { ...NOTHING, logs: { room: 8, limit: 60, cuts: [], pinned: [] } };
 const FOUR_STEPS = ['report', 'sync', 'synced', 'up-to-date'];
@@ -106,7 +106,7 @@ test.for([...REPAIR_DEMONSTRATIONS.keys()])('%s makes the same choice among five
   const session = open(id, resizeEnsemble(scenarioText(id), ['s1', 's2', 's3'], 5, 0));
   moveTo(session, { end: true });
   expect(id.toUpperCase()).toContain(activeBranch(session).eventLog.live.syncs.at(-1)!.mode);
-  expect(currentFailedLines(session)).toEqual([]);
+  expect(verdictOf(session).failedLines).toBeNull();
 });
 
 test.for([1, 2])('a crash after %i steps claims no repair, and the next attempt has all four', (presses) => {

@@ -1,9 +1,5 @@
 // Tabs of one browser, without the browser. Each page load gets its own copy of the modules that store work, and all share localStorage.
 
-import { readFileSync } from 'node:fs';
-import { posix } from 'node:path';
-import { compileFunction } from 'node:vm';
-import { transform } from 'sucrase';
 import * as hash from '../../src/base/hash.ts';
 import * as version from '../../src/base/version.ts';
 import * as files from '../../src/programs/files.ts';
@@ -16,6 +12,7 @@ import type * as Works from '../../web/store/saved-work.ts';
 import type * as SiteCourse from '../../web/store/site-course.ts';
 import * as courseOrder from '../../src/lab/course.ts';
 import courses from '../../web/store/courses.generated.json' with { type: 'json' };
+import { moduleLoader } from './module-copies.ts';
 
 type Values = Record<string, string>;
 
@@ -48,8 +45,6 @@ const STATELESS: Readonly<Record<string, object>> = {
   'src/lab/course.ts': courseOrder,
   'web/store/courses.generated.json': courses,
 };
-const GLOBALS = ['localStorage', 'sessionStorage', 'addEventListener', 'removeEventListener', 'Date'] as const;
-const compiled = new Map<string, Function>();
 
 export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
   const inboxes: StorageEvent[][] = [];
@@ -62,7 +57,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
     const inbox: StorageEvent[] = [];
     inboxes.push(inbox);
     let listener: (event: StorageEvent) => void = () => {};
-    const load = moduleLoader({
+    const load = moduleLoader(STATELESS, {
       localStorage: storageOf(stored, (event) => {
         if (browser.isFull && event.newValue !== null) throw new DOMException('full', 'QuotaExceededError');
         for (const other of inboxes) if (other !== inbox) other.push(event);
@@ -82,7 +77,7 @@ export function simulateBrowser(stored: Values = {}): SimulatedBrowser {
   return browser;
 }
 
-function storageOf(values: Values, beforeChange: (event: StorageEvent) => void): object {
+export function storageOf(values: Values, beforeChange: (event: StorageEvent) => void): object {
   const getItem = (key: string): string | null => values[key] ?? null;
   const methods: Record<string | symbol, unknown> = {
     getItem,
@@ -90,25 +85,4 @@ function storageOf(values: Values, beforeChange: (event: StorageEvent) => void):
     removeItem: (key: string) => (beforeChange({ key, oldValue: getItem(key), newValue: null }), delete values[key]),
   };
   return new Proxy(values, { get: (_, name) => methods[name] });
-}
-
-function moduleLoader(globals: Record<(typeof GLOBALS)[number], unknown>): (path: string) => object {
-  const loaded = new Map(Object.entries(STATELESS));
-  const load = (path: string): object => {
-    if (!loaded.has(path)) {
-      loaded.set(path, {});
-      const require = (name: string): object => load(posix.join(posix.dirname(path), name));
-      compile(path)(loaded.get(path), require, ...GLOBALS.map((name) => globals[name]));
-    }
-    return loaded.get(path)!;
-  };
-  return load;
-}
-
-function compile(path: string): Function {
-  if (!compiled.has(path)) {
-    const { code } = transform(readFileSync(path, 'utf8'), { transforms: ['typescript', 'imports'], disableESTransforms: true });
-    compiled.set(path, compileFunction(code, ['exports', 'require', ...GLOBALS], { filename: path }));
-  }
-  return compiled.get(path)!;
 }

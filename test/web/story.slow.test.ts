@@ -6,7 +6,6 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { listStoryRows } from '../../src/view/live/story-rows.ts';
 import { rowText } from '../../web/text/story.ts';
-import { findVerdict } from '../../web/worker/failed-lines.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { nameVariedSetting } from '../../web/worker/saved-run/varied-setting.ts';
@@ -16,6 +15,7 @@ import { currentTimingCaveat } from '../../web/worker/warnings.ts';
 import { repeats } from '../support/sample.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { NOTHING, scenarioText } from './moment.ts';
+import { verdictOf } from './verdict.ts';
 
 const PRESSES_MAX = 400;
 const SCENARIOS = ['basics', 'failures', 'services', 'sync'].flatMap((folder) =>
@@ -44,7 +44,7 @@ test.for(SAMPLE)('Next ends %s with the verdict of `run`, after every step', (id
   expect(cursorEvent(session)).toBe(event);
 
   const { expectations } = runToEnd(openRun(parseScenario(scenarioText(id), id)));
-  expect(findVerdict(session)).toMatchObject({ total: expectations.length, missed: expectations.filter(({ ok }) => !ok) });
+  expect(verdictOf(session).scripted).toMatchObject({ total: expectations.length, missed: expectations.filter(({ ok }) => !ok) });
   moveTo(session, { end: true });
   expect(kindsOf(session)).toEqual(told);
 });
@@ -75,7 +75,7 @@ test('a fault in the last line, and a failed line, are part of the story', () =>
   const session = openSession({ text: 'script: [{ until: all serving }, { check: s1 is LEADING }, { kill: leader }]', file: 'last.yaml' });
   pressToEnd(session);
   expect(kindsOf(session).filter((kind) => kind === 'established')).toHaveLength(2);
-  expect(findVerdict(session)?.missed.map(({ text }) => text)).toEqual(['check: s1 is LEADING']);
+  expect(verdictOf(session).scripted?.missed.map(({ text }) => text)).toEqual(['check: s1 is LEADING']);
 
   const [failure, other] = frameAt(session, NOTHING).live.progress.failedLines;
   expect([failure, other]).toMatchObject([
@@ -117,7 +117,7 @@ test.for([
 
   pressToEnd(session);
   expect(kindsOf(session).slice(before)).toContain(kind);
-  expect(findVerdict(session)).toBeNull();
+  expect(verdictOf(session).scripted).toBeNull();
 });
 
 test('a folded row has the time of the step that it quotes', () => {

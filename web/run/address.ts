@@ -1,14 +1,15 @@
 /** Opens the run that the page's address names, or the default scenario. */
 import { FILE_ADDRESS, FOLLOWED_FILE } from '../../src/scenario/followed-file.ts';
-import { isOpenRunFragment, readFragment, writeAddress } from './address-bar.ts';
-import { requestedRunCount } from './controller.ts';
+import { isOpenRunFragment, readFragment } from './address-bar.ts';
 import { loadLibrary } from './load-library.ts';
+import { loadRun } from './load-run.ts';
 import { showPage } from './navigate.ts';
-import { openDefaultScenario, openRun } from './open-run.ts';
 import { takeRunBeforeReload } from '../store/saved-run.ts';
 import { EMBEDDED } from '../store/embed.ts';
 import { DEFAULT_ADDRESS, routeOf, showsRun, WORKBENCH } from '../store/route.ts';
 import { getState, update } from '../store/store.ts';
+import { defaultRun, enqueueOpening } from './open-run.ts';
+import type { Turn } from './queue.ts';
 
 function namesDefault(fragment: string): boolean {
   return fragment.length <= 1 || (fragment === DEFAULT_ADDRESS && EMBEDDED === null);
@@ -28,39 +29,31 @@ async function openFile(): Promise<void> {
   await (await import('./follow-file.ts')).openFollowedFile();
 }
 
-/** A run that the user opens while the address is waiting for the library or for code takes precedence. */
 async function openNamedRun(): Promise<void> {
-  const before = requestedRunCount();
-  // Only the default scenario comes with the page, and an embedded page doesn't have that.
-  const hasScenario = location.hash === DEFAULT_ADDRESS && EMBEDDED === null;
-  if (!hasScenario && routeOf(location.hash) === null) await loadLibrary();
   const fragment = readFragment();
-  if (requestedRunCount() === before) await openFragment(fragment);
-  else writeAddress();
-}
-
-async function openFragment(fragment: string): Promise<void> {
   const route = routeOf(fragment);
   if (route !== null) {
     if (getState().run === null) update((draft) => void (draft.phase = 'empty'));
-    showPage(route.page, route.id);
-    return;
+    return showPage(route.page, route.id);
   }
+
   // Going back from another page returns to the open run, so its branches aren't lost.
-  if (!showsRun(getState().route.page) && isOpenRunFragment(fragment)) {
-    showPage('workbench');
-    return;
-  }
+  if (!showsRun(getState().route.page) && isOpenRunFragment(fragment)) return showPage('workbench');
+  await enqueueOpening((turn) => loadFragment(turn, fragment));
+}
+
+async function loadFragment(turn: Turn, fragment: string): Promise<void> {
+  const requested = getState();
   update((draft) => {
     draft.phase = 'opening';
     if (!showsRun(draft.route.page)) draft.route = WORKBENCH;
   });
+
+  // Only the default scenario comes with the page, and an embedded page doesn't have that.
+  if (fragment !== DEFAULT_ADDRESS || EMBEDDED !== null) await loadLibrary();
   const saved = takeRunBeforeReload(fragment);
-  if (saved !== null && (await openRun(saved)) !== 'refused') return;
-  if (namesDefault(fragment)) openDefaultScenario();
-  else {
-    const before = requestedRunCount();
-    const { openLink } = await import('./open-link.ts');
-    if (requestedRunCount() === before) await openLink(fragment);
-  }
+  if (saved !== null && (await loadRun(turn, saved, requested))) return;
+
+  if (namesDefault(fragment)) await loadRun(turn, defaultRun(), requested);
+  else await (await import('./open-link.ts')).openLink(turn, fragment, requested);
 }

@@ -3,19 +3,19 @@ import { copyText } from '../browser/clipboard.ts';
 import { update } from '../store/store.ts';
 import { COPIED_LABEL } from '../text/page.ts';
 import { replaceFragment } from './address-bar.ts';
-import { sendSideRequest, waitUntilIdle, pause } from './controller.ts';
+import { fetchHashes } from './connection.ts';
+import { enqueuePaused } from './controller.ts';
 import { currentLink } from './current-link.ts';
 
 /** Returns the address of the current moment and writes it to the address bar. */
 export async function currentUrl(): Promise<string> {
-  pause();
-  await waitUntilIdle();
-  const { withCheckpointHashes, writeFragment } = await import('../../src/scenario/share/fragment.ts');
-  const link = await withCheckpointHashes(currentLink(), async (events) => {
-    const reply = await sendSideRequest({ type: 'hashes', events });
-    return reply.type === 'hashes' ? reply.hashes : [];
+  // A long jump or search ends where it is, but Next reaches its step.
+  const fragment = await enqueuePaused(async () => {
+    const { withCheckpointHashes, writeFragment } = await import('../../src/scenario/share/fragment.ts');
+    return writeFragment(await withCheckpointHashes(currentLink(), fetchHashes));
   });
-  const fragment = await writeFragment(link);
+  if (fragment === undefined) return currentUrl();
+
   replaceFragment(fragment);
   return new URL(fragment, location.href).href;
 }

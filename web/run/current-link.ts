@@ -1,12 +1,14 @@
 /** Describes the shown run as a link. */
 import type { RunLink, LinkOverrides } from '../../src/scenario/link.ts';
 import type { Overrides } from '../protocol/protocol.ts';
+import { isRunPlaying } from '../store/playback.ts';
+import { clickOrigins, type State } from '../store/state.ts';
 import { getState } from '../store/store.ts';
 import { VERSION } from '../../src/base/version.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
 
 /** Returns the link to the shown moment. While a run plays outside a lesson, the link names no event, unless `isOnTheWay` is false. */
-export function currentLink(isOnTheWay = getState().isPlaying && getState().lessonProgress === null): RunLink {
+export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().lessonProgress === null): RunLink {
   const { scenario, run, cursor, clicks, internalError, lessonProgress } = getState();
   const { id, text, overrides } = scenario;
   return {
@@ -14,12 +16,22 @@ export function currentLink(isOnTheWay = getState().isPlaying && getState().less
     // The page starts with bugs off if a lesson introduces them later. The link records that, because the CLI would run the file with them.
     choices: choicesOf(run?.beats.some(({ bugs }) => bugs === true) === true ? { mutations: [], ...overrides } : overrides, run?.seed),
     clicks,
+    origins: clickOrigins(getState()),
     event: isOnTheWay ? null : (internalError?.event ?? cursor.event),
     hash: isOnTheWay || internalError !== null ? null : cursor.hash,
+    ...(!isOnTheWay && refineMoment(getState())),
     marks: [],
     lesson: run === null || run.beats.length === 0 ? null : formatLessonProgress(lessonProgress, scenario.id),
     engine: VERSION,
   };
+}
+
+/** What the event alone doesn't say: that the clock has moved on, or that the run has been to a failure further ahead. */
+function refineMoment({ cursor, verdict }: State): Pick<RunLink, 'time' | 'head'> {
+  const time = Math.floor(cursor.time);
+  const failedAt = (verdict.violation ?? verdict.failedLines)?.event ?? 0;
+  const isKnownFromPast = verdict.scope !== 'whole' && failedAt > cursor.event && failedAt <= cursor.head;
+  return { ...(time > cursor.at && { time }), ...(isKnownFromPast && { head: failedAt }) };
 }
 
 function choicesOf({ preset, mutations, mode }: Overrides, seed: string | undefined): LinkOverrides {

@@ -1,6 +1,6 @@
 /** The parts of a lesson's playback that are needed before the lesson's own code has loaded. */
 import type { BeatDestination, BeatInfo } from '../protocol/protocol.ts';
-import type { LessonProgress, State } from '../store/state.ts';
+import { currentPosition, type LessonProgress, type State, type RunPosition } from '../store/state.ts';
 
 /** Progress within a beat that hasn't been played. */
 export const UNPLAYED = {
@@ -13,12 +13,17 @@ export const UNPLAYED = {
 } as const satisfies Partial<LessonProgress>;
 
 /** State of a lesson at its first beat; null for a run without a lesson. */
-export function firstBeat({ run, cursor, branches }: State): LessonProgress | null {
-  const beat = run?.beats[0];
+export function firstBeat(state: State): LessonProgress | null {
+  const beat = state.run?.beats[0];
   if (beat === undefined) return null;
   const phase = beat.hasSetup ? 'setup' : isAutomaticBeat(beat) ? 'running' : 'told';
-  const branch = branches.branches[branches.active]?.id ?? 0;
-  return { beat: 0, phase, since: cursor.time, ...UNPLAYED, begun: [{ branch, event: cursor.event }], bound: [] };
+  return { beat: 0, phase, since: state.cursor.time, ...UNPLAYED, begun: [beatStart(state)], bound: [] };
+}
+
+/** A link holds only the event at which each beat began, so Back doesn't return to the time either. */
+export function beatStart(state: State): RunPosition {
+  const { branch, event } = currentPosition(state);
+  return { branch, event };
 }
 
 /** Whether the beat runs without any action or choice by the reader. */

@@ -3,18 +3,22 @@ import { replaceClicksSection } from '../../src/scenario/click.ts';
 import { FOLLOWED_FILE, type FollowedContent, type FollowedFile } from '../../src/scenario/followed-file.ts';
 import type { RunLink } from '../../src/scenario/link.ts';
 import { readTabStorage, writeTabStorage } from '../browser/tab-storage.ts';
+import { PAUSED } from '../store/playback.ts';
 import { showsRun } from '../store/route.ts';
 import { experimentKey, readDraft, scenarioKey } from '../store/saved-draft.ts';
 import { getState, update } from '../store/store.ts';
 import { FOLLOWED_FILE_TEXT as TEXT } from '../text/followed-file.ts';
-import { goTo, sendQuery, waitUntilIdle } from './controller.ts';
+import { ask } from './connection.ts';
+import { halt, move, setPlayback } from './controller.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
 import { loadLibrary } from './load-library.ts';
+import { loadOtherRun, loadRun } from './load-run.ts';
 import { dismiss, notify } from './notify.ts';
 import { experimentIdOf, openExperiment } from './open-experiment.ts';
-import { linkedScenarioText, openLinkedRun, overridesOf } from './open-link.ts';
-import { openRun, replaceOpenRun } from './open-run.ts';
-import { play } from './play.ts';
+import { linkedScenarioText, overridesOf, compareWithLink, linkedRun } from './open-link.ts';
+import { enqueueOpening } from './open-run.ts';
+import { resume } from './play.ts';
+import { enqueue, type Turn } from './queue.ts';
 
 type GoodContent = Exclude<FollowedContent, { readonly kind: 'mistake' }>;
 
@@ -45,7 +49,9 @@ export async function openFollowedFile(): Promise<void> {
   const file = await fetchFile(null);
   if (file !== null) {
     latest = file;
-    await (file.content.kind === 'mistake' ? showMistake(file.name, file.content) : open(file.content));
+    const { content } = file;
+    if (content.kind === 'mistake') showMistake(file.name, content);
+    else await enqueueOpening((turn) => open(turn, content));
     rememberForReload();
   }
   if (getState().run === null && getState().phase === 'opening') update((draft) => void (draft.phase = 'empty'));
@@ -76,13 +82,15 @@ async function poll(): Promise<void> {
 
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-    // A save has to wait for the run that's opening, because it's compared with that run.
-    const file = getState().phase === 'opening' ? null : await fetchFile(latest?.revision ?? '');
+    const file = await fetchFile(latest?.revision ?? '');
     if (file === null) continue;
 
     if (file.content.kind !== 'mistake') rememberForReload(file.content);
-    latest = file;
-    await onSave(file);
+    // If another run opens first, the next poll brings this save again.
+    await enqueue(async (turn) => {
+      await onSave(turn, file);
+      latest = file;
+    });
     rememberForReload();
   }
 }
@@ -91,20 +99,24 @@ async function poll(): Promise<void> {
 async function fetchFile(known: string | null): Promise<FollowedFile | null> {
   try {
     const response = await fetch(`/${FOLLOWED_FILE}${known === null ? '' : `?known=${known}`}`);
+    if (response.status === 403) return reportUnreachable(TEXT.refused, TEXT.howToReach);
     if (!response.ok) throw new Error(response.statusText);
 
     if (isUnreachable) dismiss('followed-server');
     isUnreachable = false;
     return response.status === 204 ? null : ((await response.json()) as FollowedFile);
   } catch {
-    const title = TEXT.stopped(latest?.name ?? 'the file');
-    if (!isUnreachable) notify({ ...NOTICE, id: 'followed-server', kind: 'info', title, text: TEXT.howToResume, offers: [] });
-    isUnreachable = true;
-    return null;
+    return reportUnreachable(TEXT.stopped(latest?.name ?? 'the file'), TEXT.howToResume);
   }
 }
 
-async function onSave({ name, content }: FollowedFile): Promise<void> {
+function reportUnreachable(title: string, text: string): null {
+  if (!isUnreachable) notify({ ...NOTICE, id: 'followed-server', kind: 'info', title, text, offers: [] });
+  isUnreachable = true;
+  return null;
+}
+
+async function onSave(turn: Turn, { name, content }: FollowedFile): Promise<void> {
   if (content.kind === 'mistake') return showMistake(name, content);
 
   const before = shown;
@@ -113,8 +125,8 @@ async function onSave({ name, content }: FollowedFile): Promise<void> {
   const mayReplace = isBlank || (before !== null && (await showsUntouched(before))) || (await showsUntouched(content));
   if (!mayReplace) return notify({ ...NOTICE, kind: 'info', title: TEXT.saved(name), text: TEXT.keptEdits, offers: ['open-followed'] });
 
-  if (before?.kind === 'run' && content.kind === 'run') await rerun(name, before.link, content);
-  else await open(content);
+  if (before?.kind === 'run' && content.kind === 'run') await rerun(turn, name, before.link, content);
+  else await open(turn, content);
 }
 
 function showMistake(name: string, { message, excerpt }: Extract<FollowedContent, { readonly kind: 'mistake' }>): void {
@@ -134,26 +146,28 @@ async function showsUntouched(content: GoodContent): Promise<boolean> {
   return showsRun(route.page) && isSameText && readDraft(scenarioKey(scenario))?.isEdited !== true;
 }
 
-async function open(content: GoodContent): Promise<void> {
+async function open(turn: Turn, content: GoodContent): Promise<void> {
   dismiss(NOTICE.id);
   shown = content;
   if (content.kind === 'experiment') return openExperiment(content.text);
 
-  await openLinkedRun(content.link, false, getState().run === null ? openRun : replaceOpenRun);
+  const load = getState().run === null ? loadRun : loadOtherRun;
+  if (await load(turn, await linkedRun(content.link))) await compareWithLink(turn, content.link);
   shownSeed = getState().run?.seed ?? null;
 }
 
 /** Keeps the place in the script, and a seed, a release, or bugs that were chosen here. */
-async function rerun(name: string, before: RunLink, content: Extract<GoodContent, { readonly kind: 'run' }>): Promise<void> {
+async function rerun(turn: Turn, name: string, before: RunLink, content: Extract<GoodContent, { readonly kind: 'run' }>): Promise<void> {
   const { link } = content;
-  const { scenario, run, lessonProgress, isPlaying, cursor } = getState();
-  const place = lessonProgress === null ? await sendQuery('scriptPlace', null) : null;
+  const wasPlaying = await halt(turn);
+  const { scenario, run, lessonProgress, cursor } = getState();
+  const place = lessonProgress === null ? await ask(turn, 'scriptPlace', null) : null;
   const hasOwnSeed = shownSeed !== null && run?.seed !== shownSeed;
   const hasOwnOverrides = JSON.stringify(scenario.overrides) !== JSON.stringify(overridesOf(before.choices));
   const hasOwnClicks = hasAddedActions(linkedScenarioText(before));
 
   dismiss(NOTICE.id);
-  const outcome = await (hasOwnClicks ? replaceOpenRun : openRun)({
+  const isOpen = await (hasOwnClicks ? loadOtherRun : loadRun)(turn, {
     id: null,
     text: linkedScenarioText(link),
     seed: (hasOwnSeed ? run?.seed : link.choices.seed) ?? null,
@@ -163,24 +177,23 @@ async function rerun(name: string, before: RunLink, content: Extract<GoodContent
     lesson: formatLessonProgress(lessonProgress, null),
     plays: false,
   });
-  if (outcome !== 'open') return;
+  if (!isOpen) return;
 
   shown = content;
   if (!hasOwnSeed) shownSeed = getState().run?.seed ?? null;
   if (hasOwnClicks) notify({ ...NOTICE, kind: 'confirmation', title: TEXT.saved(name), text: TEXT.leftClicks, offers: [] });
 
-  const event = place === null || place === undefined || cursor.event === 0 ? null : await sendQuery('eventAtScriptPlace', place);
-  if (typeof event === 'number') await seekTo(event);
-  if (isPlaying) play();
+  const event = place === null || place === undefined || cursor.event === 0 ? null : await ask(turn, 'eventAtScriptPlace', place);
+  if (lessonProgress === null) {
+    setPlayback(PAUSED);
+    await move(turn, { event: event ?? cursor.event });
+    if (getState().cursor.hash === cursor.hash) await move(turn, { rest: cursor });
+  }
+  if (wasPlaying) resume(turn);
 }
 
 /** Whether the run has clicks or branches that its file doesn't. */
 function hasAddedActions(text: string): boolean {
   const { clicks, branches } = getState();
   return branches.branches.length > 1 || (clicks.length > 0 && replaceClicksSection(text, clicks) !== text);
-}
-
-async function seekTo(event: number): Promise<void> {
-  goTo(event);
-  await waitUntilIdle();
 }

@@ -1,5 +1,6 @@
 /** Selects the parts of a frame to request: only the visible ones. */
 import type { FrameRequest } from '../../src/view/frame.ts';
+import { isRunPlaying } from '../store/playback.ts';
 import { selectedZxid } from './highlight.ts';
 import { isPaneVisible } from '../store/visible-panes.ts';
 import { showsEventList } from '../store/story.ts';
@@ -15,7 +16,7 @@ export function buildFrameRequest(state: State): FrameRequest {
     timeline: {
       view: state.timelineView,
       cells: state.timelineCells,
-      includesResult: !state.isPlaying && state.resultChoice?.open !== 0,
+      includesResult: !isRunPlaying(state) && state.resultChoice?.open !== 0,
       ...(zxid !== null && { pinned: zxid }),
     },
   };

@@ -38,9 +38,9 @@ export function selectedZxid(selection: State['selection']): Zxid | null {
 }
 
 /** What the current step is about. Playback marks only the steps that it pauses for, and the user's own selection comes first. */
-export function stepFocus({ isPlaying, pace, live, selection, lessonProgress }: State): StepFocus | undefined {
+export function stepFocus({ playback, pace, live, selection, lessonProgress }: State): StepFocus | undefined {
   if ((selection.kind !== 'event' && selection.kind !== 'invariants') || lessonProgress !== null) return undefined;
-  return (isPlaying ? pace.step : live.progress.current)?.focus;
+  return (playback.kind === 'playing' ? pace.step : live.progress.current)?.focus;
 }
 
 export function useHighlight(): Highlight {

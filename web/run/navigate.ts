@@ -3,6 +3,7 @@ import { takeFocus } from '../browser/focus.ts';
 import { EMBEDDED } from '../store/embed.ts';
 import type { PaneName } from '../store/panes.ts';
 import { isPaneVisible, paneExists, showsApplicationAlone, showsTreeFirst, tabGroups, withPaneFirst } from '../store/visible-panes.ts';
+import { STOPPED } from '../store/playback.ts';
 import { addressOf, showsRun, type PageName } from '../store/route.ts';
 import type { Popup, State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
@@ -12,7 +13,7 @@ import { pause, refreshFrame } from './controller.ts';
 import { play } from './play.ts';
 
 export function showPage(page: PageName, id = ''): void {
-  const { route, isPaused, isPlaying, live, lessonProgress } = getState();
+  const { route, playback, live, lessonProgress } = getState();
   if (showsRun(page)) leavePage();
   else {
     pause();
@@ -21,14 +22,14 @@ export function showPage(page: PageName, id = ''): void {
   update((draft) => {
     if (page !== route.page) draft.notices = draft.notices.filter(({ kind, of }) => kind !== 'confirmation' && of !== 'opening');
     draft.route = { page, id };
-    draft.isPaused = isPaused;
+    if (!showsRun(page) && (playback.kind === 'playing' || playback.kind === 'stopped')) draft.playback = STOPPED;
     draft.navigations += 1;
     if (page !== 'workbench') draft.isProjecting = false;
   });
   refreshFrame();
   // A run with background traffic stops while another page hides it, so resume it on return to the workbench.
   const hasTraffic = lessonProgress === null && live.clients.some(({ traffic }) => traffic !== null);
-  if (page === 'workbench' && !showsRun(route.page) && hasTraffic && !isPaused && !isPlaying && !prefersReducedMotion()) play();
+  if (page === 'workbench' && !showsRun(route.page) && hasTraffic && playback.kind === 'stopped' && !prefersReducedMotion()) play();
 }
 
 /** Brings a pane to the front, leaving any page, lesson, presentation, or maximized pane that hides it. */

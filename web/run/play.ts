@@ -1,5 +1,7 @@
 /** Plays the run: advances virtual time with real time, and requests whole frames as often as the machine can draw them. */
 import { currentStep } from '../store/current-step.ts';
+import { clampToStoppingPoint } from '../store/outline.ts';
+import { isRunPlaying, isRunning } from '../store/playback.ts';
 import { getState, update } from '../store/store.ts';
 import { shareUnchanged } from '../store/structural-sharing.ts';
 import type { Pace } from '../../src/view/live/shown-steps.ts';
@@ -9,13 +11,13 @@ import type { CursorDestination } from '../protocol/protocol.ts';
 import { eventCaption } from '../text/captions.ts';
 import { writeAddress } from './address-bar.ts';
 import { prefersReducedMotion, startPlaybackLoop, shownTime, showTime } from './clock.ts';
-import { sendExclusive, cancelSearch, isBusy, pause, sendQuery, sendRequest, stopFollowing } from './controller.ts';
+import { sendQuery } from './connection.ts';
+import { pause, enqueuePaused, halt, move, send } from './controller.ts';
 import { beatDestination } from './first-beat.ts';
-import { clampToStoppingPoint } from './outline.ts';
-import { buildFrameRequest } from './frame-request.ts';
 import { frameSubscribers } from './playback/frame-queries.ts';
 import { advancePlayback, shouldHoldPlayback } from './playback/pace.ts';
 import { isAtStep, isSlowReplay, leaveCourse, makePacer, nextClockMove, offerCaption, passUserAction } from './playback/pacer.ts';
+import { enqueue, isBusy, type Turn } from './queue.ts';
 
 /** Milliseconds between two frames at real time or faster. The clock, the cursor, and the pulses move in between. */
 const FRAME_EVERY_MS = 100;
@@ -35,19 +37,23 @@ let lastRequest = 0;
 let frameCostMs: number | null = 0;
 
 export function play(): void {
-  cancelSearch();
-  stopFollowing();
-  const { phase, cursor, lessonProgress, isPlaying } = getState();
-  if (phase !== 'ready') return;
-  if (!isPlaying) pacer = makePacer();
-  if (!isPlaying && lessonProgress === null && !isSlowReplay(getState())) passUserAction(pacer, getState());
+  void enqueue(resume);
+}
+
+/** Starts playback as part of an operation, unless the user has paused since they asked for that. */
+export function resume(turn: Turn): void {
+  const state = getState();
+  if (turn.isPaused || turn.signal.aborted || state.phase !== 'ready' || isRunPlaying(state)) return;
+
+  pacer = makePacer();
+  if (state.lessonProgress === null && !isSlowReplay(state)) passUserAction(pacer, state);
   owedMs = 0;
   frameCostMs = 0;
   lastTick = performance.now();
-  showTime(cursor.time);
+  showTime(state.cursor.time);
+
   update((draft) => {
-    draft.isPlaying = true;
-    draft.isPaused = false;
+    draft.playback = { kind: 'playing' };
     draft.isAnswered = false;
     draft.listFirst = null;
     draft.caption = pacer.caption;
@@ -57,26 +63,22 @@ export function play(): void {
 }
 
 /** Plays the story again from where it opens. */
-export async function replayStory(): Promise<void> {
-  const to = { event: getState().outlook.begin };
-  const reply = await sendRequest({ type: 'frame', to, frameRequest: buildFrameRequest(getState()) });
-  if (reply?.type === 'frame') play();
+export function replayStory(): void {
+  void enqueuePaused(async (turn) => (await move(turn, { event: getState().outlook.begin })) && resume(turn));
 }
 
 /** Resumes playback after the user's action, unless they paused. It doesn't stop for a caption about a fault that they injected. */
-export function playOutAction(): void {
-  const { isPlaying, isPaused, lessonProgress } = getState();
-  if (lessonProgress === null && !isPlaying && !isPaused) play();
+export function playOutAction(turn: Turn): void {
+  const { playback, lessonProgress } = getState();
+  if (lessonProgress === null && playback.kind === 'stopped') resume(turn);
   leaveCourse(pacer);
   if (lessonProgress === null) passUserAction(pacer, getState());
 }
 
-/** Whether there's something to pause. */
-export const isRunning = ({ isPlaying, catchingUpTo }: State): boolean => isPlaying || catchingUpTo !== null;
-
 export function togglePlay(): void {
   if (isRunning(getState())) pause();
-  else play();
+  // An operation that's still queued may start playback, such as the first half of a double click.
+  else void enqueue<unknown>((turn) => (isRunPlaying(getState()) ? halt(turn) : resume(turn)));
 }
 
 /** Steps through the speeds, starting from the usual one if the speed is Auto. */
@@ -89,7 +91,7 @@ export function changeSpeed(by: number): void {
 /** Returns whether the run still plays. */
 function onAnimationFrame(now: number): boolean {
   const state = getState();
-  if (!state.isPlaying) return false;
+  if (!isRunPlaying(state)) return false;
   const ms = Math.min(TICK_MAX_MS, Math.max(0, now - lastTick));
   lastTick = now;
   pacer.now += ms;
@@ -118,20 +120,20 @@ function publish(wanted: Pace): void {
 }
 
 function playPaced(state: State, now: number): void {
-  const move = nextClockMove(pacer, state, prefersReducedMotion());
-  publish(move.pace);
-  if (move.kind === 'run') return playSteadily(state, move.factor * REAL_TIME, now, isSlowReplay(state) ? 'all' : 'shown');
+  const next = nextClockMove(pacer, state, prefersReducedMotion());
+  publish(next.pace);
+  if (next.kind === 'run') return playSteadily(state, next.factor * REAL_TIME, now, isSlowReplay(state) ? 'all' : 'shown');
   owedMs = 0;
-  if (move.kind === 'plan') void sendQuery('course', move.target).then((course) => move.take(course ?? null));
-  else if (move.kind === 'glide') glideTo(move.time, now);
-  else if (move.kind === 'arrive') void requestFrame({ rest: move.end }, now);
+  if (next.kind === 'plan') void sendQuery('course', next.target).then((course) => next.take(course ?? null));
+  else if (next.kind === 'arrive') void enqueue((turn) => requestFrame(turn, { rest: next.end }, now), 'frame');
+  else if (next.kind === 'glide' && needsFrame(next.time, now)) playTo(next.time, now);
+  else if (next.kind === 'glide') showTime(next.time);
 }
 
-/** Shows a time on a course, while no request is running. Once it's past the next event, it takes a new frame. */
-export function glideTo(time: number, now: number): void {
+/** Whether a time on a course takes a new frame, because it's past the next event. */
+export function needsFrame(time: number, now: number): boolean {
   frameCostMs ??= now - lastRequest;
-  if (time >= (getState().cursor.nextAt ?? Infinity) && isFrameDue(now, 0)) void playTo(time, now);
-  else showTime(time);
+  return time >= (getState().cursor.nextAt ?? Infinity) && isFrameDue(now, 0);
 }
 
 function isFrameDue(now: number, everyMs: number): boolean {
@@ -142,7 +144,7 @@ function isFrameDue(now: number, everyMs: number): boolean {
 function playSteadily({ cursor, live }: State, speed: number, now: number, steps?: 'shown' | 'all'): void {
   const time = shownTime() + (speed * owedMs) / 1000;
   const isLeavingStep = live.step !== null && isAtStep(cursor, live.step);
-  if (isLeavingStep || isFrameDue(now, FRAME_EVERY_MS)) void playTo(time, now, steps);
+  if (isLeavingStep || isFrameDue(now, FRAME_EVERY_MS)) playTo(time, now, steps);
   else if (time < (cursor.nextAt ?? 0)) showTime(time);
   else return;
   owedMs = 0;
@@ -156,22 +158,21 @@ function playAtSpeed(state: State, speed: number, now: number): void {
   const view = { cursor, messages: stage.messages, figure: currentStep(state)?.figure ?? 'ensemble', actedAt: lessonProgress?.since ?? 0 };
   const { time, isFast } = advancePlayback(view, shownTime(), speed, owedMs);
   owedMs = 0;
-  if (time >= cursor.nextAt && (lessonProgress !== null || isFast || isFrameDue(now, 0))) void playTo(time, now);
+  if (time >= cursor.nextAt && (lessonProgress !== null || isFast || isFrameDue(now, 0))) playTo(time, now);
   else showTime(time);
 }
 
-function playTo(wanted: number, now: number, steps?: 'shown' | 'all'): Promise<void> {
-  return requestFrame(destinationOf(getState(), wanted, steps), now);
+function playTo(wanted: number, now: number, steps?: 'shown' | 'all'): void {
+  void enqueue((turn) => requestFrame(turn, destinationOf(getState(), wanted, steps), now), 'frame');
 }
 
-async function requestFrame(to: CursorDestination, now: number): Promise<void> {
-  const state = getState();
+export async function requestFrame(turn: Turn, to: CursorDestination, now: number): Promise<void> {
   const subscribers = frameSubscribers();
   lastRequest = now;
   frameCostMs = null;
   const queries = subscribers.map(({ query }) => query());
-  const reply = await sendExclusive({ type: 'frame', to, frameRequest: buildFrameRequest(state), queries }, false);
-  if (reply?.type === 'frame') for (const [i, result] of (reply.results ?? []).entries()) subscribers[i]?.onResult(result);
+  const reply = await send(turn, { type: 'frame', to, queries });
+  if (reply.type === 'frame') for (const [i, result] of (reply.results ?? []).entries()) subscribers[i]?.onResult(result);
 }
 
 function destinationOf(state: State, wanted: number, steps?: 'shown' | 'all'): CursorDestination {

@@ -1,14 +1,16 @@
 /** Plays the last part of a lesson again. The lesson itself stays where it is. */
+import { PAUSED } from '../store/playback.ts';
 import type { State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
 import { prefersReducedMotion } from './clock.ts';
-import { sendRequest } from './controller.ts';
-import { stepNarration } from './next-step.ts';
-import { play } from './play.ts';
-import { buildFrameRequest } from './frame-request.ts';
+import { enqueuePaused, move } from './controller.ts';
+import { resume } from './play.ts';
+import { enqueue, type Operation, type Turn } from './queue.ts';
 
 /** Milliseconds for which each moment is shown with reduced motion. */
-export const REDUCED_MOTION_STEP_MS = 1300;
+const STILL_MS = 1300;
+
+let stillTimer = 0;
 
 /** The events to replay: the current beat's if it has run, and otherwise the previous beat's. Null if there are none on this branch. */
 export function replayableRange({ lessonProgress, cursor, branches }: State): { readonly from: number; readonly to: number } | null {
@@ -19,30 +21,38 @@ export function replayableRange({ lessonProgress, cursor, branches }: State): { 
   return from === undefined || to === undefined || from >= to ? null : { from, to };
 }
 
-export async function startReplay(): Promise<void> {
-  const part = replayableRange(getState());
-  if (part === null) return;
-  await sendRequest({ type: 'frame', to: { event: part.to }, frameRequest: buildFrameRequest(getState()) });
-  const { event, at } = getState().cursor;
-  await sendRequest({ type: 'frame', to: { event: part.from }, frameRequest: buildFrameRequest(getState()) });
-  update((draft) => void (draft.lessonReplay = { event, at }));
-  if (prefersReducedMotion()) showNext();
-  else play();
+export function startReplay(): void {
+  void enqueuePaused(async (turn) => {
+    const part = replayableRange(getState());
+    if (part === null) return;
+
+    await move(turn, { event: part.to });
+    const { event, at } = getState().cursor;
+    await move(turn, { event: part.from });
+    update((draft) => void (draft.lessonReplay = { event, at }));
+    if (prefersReducedMotion()) scheduleStill(showNextStill);
+    else resume(turn);
+  });
 }
 
 /** Jumps to the end of the replayed range, where the lesson continues. */
-export async function endReplay(): Promise<void> {
+export async function endReplay(turn: Turn): Promise<void> {
   const { lessonReplay } = getState();
   if (lessonReplay === null) return;
-  update((draft) => void (draft.lessonReplay = null));
-  await sendRequest({ type: 'frame', to: { event: lessonReplay.event }, frameRequest: buildFrameRequest(getState()) });
+
+  update((draft) => void Object.assign(draft, { lessonReplay: null, playback: PAUSED }));
+  await move(turn, { event: lessonReplay.event });
 }
 
-/** Shows the moments of the replay one after the other, without any motion between them. */
-function showNext(): void {
-  setTimeout(() => {
-    if (getState().lessonReplay === null) return;
-    stepNarration(1);
-    showNext();
-  }, REDUCED_MOTION_STEP_MS);
+/** With reduced motion, a lesson shows one moment after the other instead of playing. */
+export function scheduleStill(showStill: Operation): void {
+  clearTimeout(stillTimer);
+  stillTimer = window.setTimeout(() => void enqueue(showStill), STILL_MS);
+}
+
+async function showNextStill(turn: Turn): Promise<void> {
+  if (getState().lessonReplay === null) return;
+
+  await move(turn, { keyEvent: 1 });
+  scheduleStill(showNextStill);
 }

@@ -1,35 +1,29 @@
 /** "Run until": searches forward or backward for an event that meets a stop condition. */
-import { getState, update } from '../store/store.ts';
+import { update } from '../store/store.ts';
+import { getWorkerClient } from './connection.ts';
+import { enqueuePaused, send } from './controller.ts';
+import { isUserWaiting, type Turn } from './queue.ts';
 import * as words from '../text/timeline.ts';
-import { sendRequest } from './controller.ts';
-import { buildFrameRequest } from './frame-request.ts';
 
-/** Number of searches so far. The result of an outdated search is dropped. */
-let searches = 0;
-
-/** Resolves to whether an event was found. */
+/** Resolves to whether an event was found. Pausing or any other command cancels a long search. */
 export async function runUntilCondition(text: string, direction: 1 | -1): Promise<boolean> {
-  const mine = ++searches;
+  return (await enqueuePaused((turn) => search(turn, text, direction))) ?? false;
+}
+
+async function search(turn: Turn, text: string, direction: 1 | -1): Promise<boolean> {
+  update((draft) => void Object.assign(draft, { runUntil: { text, direction, problem: '' }, progress: null }));
+  const request = send(turn, { type: 'find', watch: words.phraseToCondition(text), direction });
+  turn.onInterrupt = () => getWorkerClient().send({ type: 'cancel' });
+  if (turn.isPaused || isUserWaiting()) turn.onInterrupt();
+
+  const reply = await request.finally(() => update((draft) => void (draft.runUntil.direction = null)));
+  const result = reply.type === 'frame' ? reply.search : undefined;
   update((draft) => {
-    draft.runUntil = { text, direction, problem: '' };
-    draft.progress = null;
+    if (reply.type === 'refused') draft.runUntil.problem = reply.message;
+    if (result === undefined) return;
+
+    if (result.found) draft.announcement = words.foundAtText(text, draft.cursor.event);
+    else draft.runUntil.problem = result.isQuiet ? words.RUN_UNTIL_TEXT.nothingComes : words.notFoundText(result.looked, direction);
   });
-  const reply = await sendRequest({
-    type: 'find',
-    watch: words.phraseToCondition(text),
-    direction,
-    frameRequest: buildFrameRequest(getState()),
-  });
-  if (mine !== searches) return false;
-  update((draft) => {
-    draft.runUntil.direction = null;
-    draft.progress = null;
-    if (reply?.type === 'refused') draft.runUntil.problem = reply.message;
-    else if (reply?.type === 'frame' && reply.search?.found === false)
-      draft.runUntil.problem = reply.search.isQuiet
-        ? words.RUN_UNTIL_TEXT.nothingComes
-        : words.notFoundText(reply.search.looked, direction);
-    else if (reply?.type === 'frame') draft.announcement = words.foundAtText(text, reply.frame.cursor.event);
-  });
-  return reply?.type === 'frame' && reply.search?.found === true;
+  return result?.found === true;
 }

@@ -1,8 +1,10 @@
 /** The slides of presentation mode: the scenario's question, the run itself, its violation, and the answers. */
+import { scriptPhase } from '../store/outline.ts';
 import type { State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
-import { stepNarration } from './next-step.ts';
-import { scriptPhase } from './outline.ts';
+import { awaitSteps, halt } from './controller.ts';
+import { moveByStep } from './next-step.ts';
+import { enqueue } from './queue.ts';
 
 export type Slide = 'question' | 'run' | 'violation' | 'answers' | 'lesson';
 
@@ -19,10 +21,15 @@ export function currentSlide(state: State): Slide {
 
 /** Handles the presenter's keys. At the end of a run, the violation comes first and the answers follow with the next key. */
 export function stepSlide(direction: 1 | -1): void {
-  const state = getState();
-  const slide = currentSlide(state);
-  if (slide === 'lesson') void import('./lesson.ts').then(({ stepLesson }) => stepLesson(direction));
-  else if (direction === 1 && scriptPhase(state) === 'after' && slide === 'violation') update((draft) => void (draft.isAnswered = true));
-  else if (direction === -1 && state.isAnswered && slide === 'answers') update((draft) => void (draft.isAnswered = false));
-  else if (direction === -1 || slide !== 'answers') stepNarration(direction);
+  void enqueue(async (turn) => {
+    if (getState().lessonProgress !== null) return (await import('./lesson.ts')).stepLesson(turn, direction);
+
+    await halt(turn);
+    await awaitSteps(turn);
+    const state = getState();
+    const slide = currentSlide(state);
+    if (direction === 1 && scriptPhase(state) === 'after' && slide === 'violation') update((draft) => void (draft.isAnswered = true));
+    else if (direction === -1 && state.isAnswered && slide === 'answers') update((draft) => void (draft.isAnswered = false));
+    else if (direction === -1 || slide !== 'answers') await moveByStep(turn, direction);
+  }, 'press');
 }

@@ -1,10 +1,11 @@
 /** A hook that keeps a query's result up to date as the cursor moves. */
 import { useEffect, useRef, useState } from 'react';
 import { createStore, type Store } from '../browser/create-store.ts';
+import { isRunPlaying } from '../store/playback.ts';
 import { shareUnchanged } from '../store/structural-sharing.ts';
 import { getState, subscribe, useStore } from '../store/store.ts';
 import type { QueryArgs, QueryName, QueryResult } from '../worker/queries.ts';
-import { sendQuery, subscribeQuery } from './controller.ts';
+import { sendQuery, subscribeQuery } from './connection.ts';
 
 /** Minimum time between two queries while the cursor keeps moving. */
 const THROTTLE_MS = 200;
@@ -86,8 +87,7 @@ function isInFrames<Name extends QueryName>({ latest }: QueryState<Name>): boole
 }
 
 function hasCursorMoved<Name extends QueryName>(query: QueryState<Name>): boolean {
-  const { cursor, isPlaying } = getState();
-  return cursor.hash !== query.cursorHash && !(isPlaying && isInFrames(query));
+  return getState().cursor.hash !== query.cursorHash && !(isRunPlaying(getState()) && isInFrames(query));
 }
 
 function setResult<Name extends QueryName>({ store }: QueryState<Name>, fresh: QueryResult<Name>): void {
@@ -108,7 +108,7 @@ async function refetch<Name extends QueryName>(query: QueryState<Name>): Promise
     const fresh = await sendQuery(latest.name, latest.args);
     if (fresh !== undefined && !query.isUnmounted) setResult(query, fresh);
     isPartial = fresh !== undefined && latest.options.isPartial?.(fresh) === true;
-    if (hasMoved || getState().isPlaying) await new Promise((resolve) => setTimeout(resolve, THROTTLE_MS));
+    if (hasMoved || isRunPlaying(getState())) await new Promise((resolve) => setTimeout(resolve, THROTTLE_MS));
   }
   query.isBusy = false;
 }

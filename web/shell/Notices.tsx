@@ -3,9 +3,10 @@ import { useEffect, useState, type ReactElement } from 'react';
 import { Icon } from '../browser/icons.tsx';
 import { showPage } from '../run/navigate.ts';
 import { copyLink } from '../run/copy-link.ts';
-import { replaceOpenRun, openDefaultScenario, restart } from '../run/open-run.ts';
+import { replaceOpenRun, restart, defaultRun } from '../run/open-run.ts';
 import { openExperiment } from '../run/open-experiment.ts';
 import { dismiss } from '../run/notify.ts';
+import { enqueue } from '../run/queue.ts';
 import { showsRun } from '../store/route.ts';
 import type { Notice, NoticeAction } from '../store/state.ts';
 import { getState, useStore } from '../store/store.ts';
@@ -84,7 +85,7 @@ function performNoticeAction(offer: NoticeAction, id: string): void {
   switch (offer) {
     case 'open-default':
       dismiss(id);
-      openDefaultScenario(replaceOpenRun);
+      void replaceOpenRun(defaultRun());
       return;
     case 'compare-link':
       dismiss(id);
@@ -103,7 +104,7 @@ function performNoticeAction(offer: NoticeAction, id: string): void {
       return;
     case 'reconfigure':
       dismiss(id);
-      void import('../run/enable-reconfig.ts').then(({ rerunWithReconfig }) => rerunWithReconfig());
+      void import('../run/enable-reconfig.ts').then(({ rerunWithReconfig }) => enqueue(rerunWithReconfig));
       return;
     default:
       void copyLink();

@@ -56,7 +56,8 @@ function onKeyDown(event: KeyboardEvent): void {
   else if (!showsRun(state.route.page)) return;
   else if (event.ctrlKey || event.metaKey) {
     if (event.key.toLowerCase() !== 'z') return;
-    void (event.shiftKey ? redo() : undo());
+    if (event.shiftKey) redo();
+    else undo();
   } else if (!handleRunKey(event.key, event.shiftKey) && !(hasRunBar(state) && open(event.key))) return;
   event.preventDefault();
 }

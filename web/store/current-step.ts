@@ -1,5 +1,5 @@
 /** The step of the lesson that's on the screen. */
-import { isActionAllowed } from '../../src/scenario/lesson/beats.ts';
+import { isActionAllowed, type BoundNames } from '../../src/scenario/lesson/beats.ts';
 import type { BeatInfo } from '../protocol/protocol.ts';
 import { describeStepLimits, OBJECTION_TEXT } from '../text/lesson-objections.ts';
 import type { PaneName } from './panes.ts';
@@ -58,4 +58,10 @@ export function consoleStart({ lessonProgress, run }: LessonState): number {
 /** Whether Next goes by steps. Lessons have their own narration, and real clients have few steps, so those go by key events. */
 export function followsSteps({ lessonProgress, run }: State): boolean {
   return lessonProgress === null && run?.recorded === null;
+}
+
+/** The names that the lesson has defined so far, for use in its text and script lines. */
+export function boundNames({ lessonProgress, run }: LessonState): BoundNames {
+  const nameOf = (node: number): string => run?.nodes.find((each) => each.node === node)?.name ?? '';
+  return Object.fromEntries((lessonProgress?.bound ?? []).map(([name, nodes]) => [name, nodes.map(nameOf)]));
 }

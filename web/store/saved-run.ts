@@ -12,9 +12,11 @@ interface StoredRun extends SavedRun {
 const STORAGE_NAME = 'run';
 
 /** Null if no run is open, or if it's a lesson, whose address holds its progress. */
-export function saveRun({ scenario, branches, cursor, isPlaying, catchingUpTo, run, lessonProgress }: State): SavedRun | null {
+export function saveRun({ scenario, branches, cursor, playback, undone, run, lessonProgress }: State): SavedRun | null {
   if (run === null || lessonProgress !== null) return null;
-  return { ...scenario, seed: run.seed, event: cursor.event, clicks: [], branches, plays: isPlaying || catchingUpTo === 0 };
+
+  const plays = playback.kind === 'playing' || (playback.kind === 'catching-up' && playback.to === 0);
+  return { ...scenario, seed: run.seed, event: cursor.event, time: cursor.time, clicks: [], branches, undone, plays };
 }
 
 let beforeReload = EMBEDDED === null ? readStoredRun() : null;
@@ -44,7 +46,8 @@ export function saveRunWhenLeaving(): void {
     // A run that's still being restored has nothing to save yet.
     if (state.run === null && state.phase === 'opening') return;
     // While another run opens or catches up, the address is already that run's.
-    const saved = state.run === null ? beforeReload : state.phase === 'ready' && state.catchingUpTo === null ? saveRun(state) : null;
+    const saved =
+      state.run === null ? beforeReload : state.phase === 'ready' && state.playback.kind !== 'catching-up' ? saveRun(state) : null;
     writeTabStorage(STORAGE_NAME, saved === null ? null : { ...saved, fragment: location.hash });
   };
   addEventListener('pagehide', store);

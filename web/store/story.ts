@@ -1,6 +1,8 @@
 /** What Story tells, and where the cursor is in it. */
 import type { Draft } from 'immer';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
+import { REST_MAX_US } from '../../src/view/live/course.ts';
+import { followsSteps } from './current-step.ts';
 import type { State } from './state.ts';
 import { isPaneVisible, withPaneFirst } from './visible-panes.ts';
 
@@ -10,8 +12,20 @@ export function toldViolation({ explanation, storyDetail, isProjecting, route }:
 }
 
 /** Whether the run has stopped at the end of its story. */
-export function isAtEnd({ outlook: { end }, cursor, isPlaying }: State): boolean {
-  return !isPlaying && end?.event === cursor.event;
+export function isAtEnd({ outlook: { end }, cursor, playback }: State): boolean {
+  return playback.kind !== 'playing' && end?.event === cursor.event;
+}
+
+/** Whether the cursor is at a step or among its messages, where Next rests. The picture then leaves out background traffic. */
+export function isFollowingStep(state: State): boolean {
+  const { playback, live, cursor } = state;
+  const step = live.progress.current;
+  if (playback.kind === 'stepping') return true;
+  if (step === null || playback.kind === 'playing' || !followsSteps(state)) return false;
+
+  // Someone who steps through single events wants to see each one's message.
+  const isAtOtherEvent = cursor.event !== step.event && cursor.time === cursor.at;
+  return !isAtOtherEvent && cursor.time - step.at <= REST_MAX_US;
 }
 
 /** How many steps the cursor has reached, and how many there are; null if the story has no end, or the cursor is past it. */

@@ -7,4 +7,6 @@ export const FOLLOWED_FILE_TEXT = {
   leftClicks: 'It was rerun without the faults and requests that you added here. Undo brings that run back.',
   stopped: (name: string): string => `No longer following ${name}`,
   howToResume: 'The zablab page command has stopped. Start it again, and the page will continue.',
+  refused: "This address can't read the file",
+  howToReach: 'The zablab page command answers only to localhost and 127.0.0.1. Forward its port to your computer, and open it there.',
 } as const;

@@ -75,7 +75,6 @@ export const MEMBERSHIP_UNCHANGED_TITLE = 'The membership didn’t change';
 export const RECONFIG_NEEDS_CLIENT = 'Only a client can change the membership, and no client is running. Start one first.';
 export const NO_CLIENT_ERROR = 'Only a client can change the membership, and this scenario has none.';
 
-export const STILL_OPENING_ERROR = 'The new run was still starting. Try again.';
 export const NO_RUN_ERROR = 'no run is open';
 export const ACTION_FAILED_TITLE = 'That didn’t work';
 export const actionDoneText = (verb: string, value: string): string => `Done: ${verb} ${value}`;

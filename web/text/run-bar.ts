@@ -5,7 +5,6 @@ export const RUN_BAR_TEXT = {
   edit: 'Edit scenario',
   editInShort: 'Edit',
   present: 'Present',
-  violationAhead: 'Violation ahead',
   share: 'Share',
   release: 'Release',
   chooseRelease: 'ZooKeeper release…',
@@ -26,6 +25,15 @@ export const RUN_BAR_TEXT = {
 export const shortBugTitle = (title: string): string => /^(ZOOKEEPER-\d+|PR \d+): /.exec(title)?.[1] ?? title;
 export const invariantStatusText = (violated: number): string =>
   violated === 0 ? 'No violations' : violated === 1 ? '1 violation' : `${violated} violations`;
+export const RUN_STATUS_TEXT = {
+  'violation-ahead': 'Violation ahead',
+  'violation-missing': 'Expected a violation',
+  pending: 'Checking…',
+  partial: 'No violations so far',
+  past: 'No violations so far',
+  whole: 'No violations',
+  passed: 'Script passes',
+} as const;
 export const releaseName = (preset: string): string => (preset === 'fixed' ? 'All fixes' : preset);
 export const bugCountText = (bugs: number): string => `${bugs === 0 ? 'no' : bugs} simulated ${bugs === 1 ? 'bug' : 'bugs'}`;
 

@@ -9,6 +9,7 @@ import type { Pace } from '../../src/view/live/shown-steps.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 
 export const TIMELINE_TEXT = {
+  waiting: 'Finding the steps',
   jumping: (us: number): string => `Running to ${Math.round(us / 1000) / 1000} s`,
   catchingUp: (event: number): string => (event === 0 ? 'Starting the ensemble' : `Running to event ${event.toLocaleString('en')}`),
   computing: 'Computing…',

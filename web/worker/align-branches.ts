@@ -7,8 +7,8 @@ import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
 import type { RunInput } from '../../src/simulation/entry.ts';
 import { checkpointsOf, scheduleInputs } from '../../src/simulation/simulation.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
-import { describeLine, inputsOf } from './branches.ts';
-import { forkBranchAt, type Branch } from './session.ts';
+import { describeLine } from './branches.ts';
+import { forkBranchAt, inputsOf, type Branch } from './session.ts';
 
 export interface AlignedBranches {
   readonly mine: Branch;

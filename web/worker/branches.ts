@@ -1,8 +1,7 @@
 /** Branches of a run. An action in the past starts a new branch, and the original run is kept. */
 import type { ManualAction } from '../../src/scenario/click.ts';
-import type { RunInput } from '../../src/simulation/entry.ts';
 import type { BranchInfo } from '../protocol/protocol.ts';
-import { activeBranch, goTo, cursorEvent, eventCount, forkBranchAt, type Branch, type Session } from './session.ts';
+import { activeBranch, goTo, cursorEvent, eventCount, forkBranchAt, inputsOf, restAt, type Branch, type Session } from './session.ts';
 import { actionsOfClick } from '../../src/view/live/fault-actions.ts';
 import { scriptLineText } from '../text/branches.ts';
 import { clickText } from '../text/injected-faults.ts';
@@ -15,10 +14,6 @@ export function beginBranch(session: Session): void {
   session.nextId += 1;
   session.active = session.branches.length - 1;
   session.cursor = activeBranch(session).simulation;
-}
-
-export function inputsOf({ simulation: { log, coming, next } }: Branch): RunInput[] {
-  return [...log, ...coming.slice(next)];
 }
 
 /** Returns the clicks of a branch in the form that links and files store, including those that haven't been replayed yet. */
@@ -72,6 +67,7 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
         chaos: chaos?.settings ?? null,
         events: simulation.ensemble.world.events,
         clicks: clicksOf(each),
+        origins: each.origins,
       };
     }),
   };
@@ -79,7 +75,7 @@ export function branchInfo({ branches, active }: Session): BranchInfo {
 
 /** Names one of the branch's script lines. A menu item can have several. */
 export function describeLine(branch: Branch, { after, at, line }: ManualAction): string {
-  const next = branch.simulation.log.find((input) => input.written !== undefined && input.after > after)?.after ?? Infinity;
+  const next = branch.simulation.log.find((input) => input.written !== undefined && input.behind > after)?.behind ?? Infinity;
   return (
     clickText(actionsOfClick(branch.eventLog.live.faults.actions, after, at).filter(({ event }) => event <= next)) ?? scriptLineText(line)
   );
@@ -88,8 +84,31 @@ export function describeLine(branch: Branch, { after, at, line }: ManualAction):
 /** Names the last action before the cursor; null for none. */
 export function describeLastAction(session: Session): string | null {
   const branch = activeBranch(session);
-  const last = clicksOf(branch).findLast(({ after }) => after < cursorEvent(session));
+  const last = findLastAction(branch, cursorEvent(session));
   return last === undefined ? null : describeLine(branch, last);
+}
+
+/** Returns to just before the last action that precedes an event, in the parent branch or a new one. The undone branch is kept. */
+export function undoAction(session: Session, before: number): void {
+  const branch = activeBranch(session);
+  const last = findLastAction(branch, before);
+  if (last === undefined) return;
+
+  if (branch.parent !== -1 && branch.from === last.after) {
+    chooseBranch(session, branch.parent, last.after);
+  } else {
+    goTo(session, last.after);
+    beginBranch(session);
+    // Chaos would repeat a fault that was just undone.
+    activeBranch(session).chaos = null;
+  }
+  restAt(session, last.at);
+}
+
+/** An action that comes from another version of the run has that version's `after`, so this returns where it really happened. */
+function findLastAction({ simulation }: Branch, before: number): ManualAction | undefined {
+  const last = simulation.log.findLast(({ written, behind }) => written !== undefined && behind < before);
+  return last?.written === undefined ? undefined : { after: last.behind, at: last.at, line: last.written };
 }
 
 function describeFirstClick(branch: Branch): string {

@@ -1,7 +1,7 @@
 /** Compares the shown run with another branch, or with the same scenario run with another seed or other mutations. */
 import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
 import { findDivergingDecisions, type DifferingDecisions } from '../../src/explain/divergence/differing-decisions.ts';
-import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import type { RunOptions } from '../../src/simulation/run-scenario.ts';
 import { nextEventTime, checkpointsOf } from '../../src/simulation/simulation.ts';
 import { seek } from '../../src/simulation/timeline.ts';
 import {
@@ -16,17 +16,13 @@ import {
 import { DIVERGENCE_TEXT } from '../../src/text/decisions/questions.ts';
 import { shortTimeText } from '../../src/text/time.ts';
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
-import type { RerunOptions } from '../protocol/protocol.ts';
 import { alignBranches, type AlignedBranches } from './align-branches.ts';
 import { runWithFixFrom, type FixedBranch } from './fixed-branch.ts';
 import {
   activeBranch,
   EVENTS_PER_REQUEST,
-  eventCount,
-  openBranch,
   branchRunOptions,
   runHiddenBranch,
-  extendBranch,
   scenarioWithoutClicks,
   type Branch,
   type Session,
@@ -46,23 +42,6 @@ export interface ComparisonTarget {
   readonly keepsActions?: boolean;
   /** The znode that the shown run's cards have, so that the other's have it too. */
   readonly path?: string | null;
-}
-
-/** Runs the scenario again as a new branch, up to the same virtual time as the shown branch. Throws InputError for unknown names. */
-export function runAgain(session: Session, { seed, overrides: changed }: RerunOptions, progress: (events: number) => void): void {
-  const shown = activeBranch(session);
-  const { active, cursor, time } = session;
-  const overrides = { ...shown.overrides, ...changed };
-  const run = openRun(scenarioWithoutClicks(shown), {
-    ...branchRunOptions(session, { ...shown, overrides }),
-    seed: seed ?? shown.run.seed,
-  });
-  session.branches.push(openBranch(session.nextId, { ...run, scenario: shown.run.scenario }, overrides));
-  session.nextId += 1;
-  session.active = session.branches.length - 1;
-  const end = shown.simulation.ensemble.world.now;
-  while (extendBranch(session, end, EVENTS_PER_REQUEST) > 0) progress(eventCount(session));
-  Object.assign(session, { active, cursor, time });
 }
 
 /**

@@ -26,10 +26,11 @@ import { findMutation } from '../../src/mutations/catalog.ts';
 import { presetMutations } from '../../src/mutations/presets.ts';
 import { buildFrame, type Frame, type KnownRun, type FrameInput, type FrameRequest } from '../../src/view/frame.ts';
 import { EVENTS_MAX, type BeatInfo, type ScriptLineInfo, type NodeInfo, type RecordingInfo, type RunInfo } from '../protocol/protocol.ts';
+import { hasGuide } from './facts/branch-facts.ts';
 import { findEnding } from './live/ending.ts';
 import { previewBranch } from './preview.ts';
 import { activeBranch, isAtHead, isStuck, eventCount, type Session } from './session.ts';
-import { invariantReports } from './violation.ts';
+import { invariantReports } from './invariant-reports.ts';
 import { runsPrograms } from '../../src/scenario/programs/client-programs.ts';
 
 export function frameAt(session: Session, request: FrameRequest): Frame {
@@ -107,6 +108,7 @@ export function runInfo(session: Session): RunInfo {
     switches: runsPrograms(scenario.document) ? listSwitches(scenario.source) : [],
     isDemonstration: isDemonstration(scenario.document),
     isAboutRepair: isRepairDemonstration(scenario.document),
+    hasGuide: hasGuide(activeBranch(session)),
     ask: scenario.document.ask ?? null,
     answer: scenario.document.answer ?? null,
     seed,
@@ -144,11 +146,13 @@ function recordedInfo({ head, inputs }: RecordedSession): RecordingInfo {
   };
 }
 
-function bugsOf({ branches }: Session): Pick<RunInfo, 'bugs' | 'release' | 'change'> {
-  const run = branches[0]?.run;
-  const own = (run?.scenario.document.mutations ?? []).flatMap((name) => findMutation(name) ?? []);
-  const ofPreset = own.length > 0 ? [] : (presetMutations(run?.preset ?? 'fixed') ?? []);
-  const release = ofPreset.length === 0 ? '' : (run?.preset ?? '');
+/** A branch without a release's bugs names those of the first branch, so that it can get them back. */
+function bugsOf(session: Session): Pick<RunInfo, 'bugs' | 'release' | 'change'> {
+  const { run } = activeBranch(session);
+  const own = (run.scenario.document.mutations ?? []).flatMap((name) => findMutation(name) ?? []);
+  const preset = run.preset === 'fixed' ? (session.branches[0]?.run ?? run).preset : run.preset;
+  const ofPreset = own.length > 0 ? [] : (presetMutations(preset) ?? []);
+  const release = ofPreset.length === 0 ? '' : preset;
   return { bugs: [...own, ...ofPreset].map(({ id }) => id), release, change: own[0]?.change ?? null };
 }
 

@@ -14,8 +14,8 @@ import { countEntriesUpTo } from '../../src/view/record/event-log.ts';
 import type { BeatDestination, BeatStatus } from '../protocol/protocol.ts';
 import { beginBranch } from './branches.ts';
 import { performClick } from './perform-action.ts';
-import { moveTo, timeOfNextEvent } from './seek.ts';
-import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Session } from './session.ts';
+import { moveTo } from './seek.ts';
+import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, timeOfNextEvent, type Session } from './session.ts';
 
 /** A step's history up to event `upTo`. */
 interface KnownHistory {
@@ -62,10 +62,10 @@ export function moveInBeat(session: Session, to: BeatDestination): BeatStatus {
 }
 
 /** Checks the last beat in `begun` at the cursor, without playing it. Null outside a lesson. */
-export function verdictAt(session: Session, begun: readonly number[]): ChallengeVerdict | null {
+export function verdictAt(session: Session, begun: readonly number[], isOver = false): ChallengeVerdict | null {
   if (begun.length === 0) return null;
   const from = Math.min(begun.at(-1) ?? 0, cursorEvent(session));
-  return challengeVerdict(hostOf(session, beatAt(session, begun.length - 1), from, bindingsAt(session, begun)), false);
+  return challengeVerdict(hostOf(session, beatAt(session, begun.length - 1), from, bindingsAt(session, begun)), isOver);
 }
 
 /** Plays the setup of the beat that follows those in `begun`. */

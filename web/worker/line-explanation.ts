@@ -1,11 +1,11 @@
 /** Explains the shown branch's first failed line a slice at a time, so that the worker stays responsive. */
 import { explainLine, type LineHistory } from '../../src/explain/line/explain-line.ts';
 import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
-import { currentFailedLines } from './failed-lines.ts';
-import { activeBranch, branchRunOptions, scenarioWithoutClicks, type Session } from './session.ts';
+import { listBranchFailures } from './facts/branch-facts.ts';
+import { activeBranch, branchRunOptions, scenarioWithoutClicks, inputsOf, type Session } from './session.ts';
 
 interface Progress {
-  readonly failed: number;
+  readonly key: string;
   readonly work: Generator<void, LineHistory | null>;
   answer: LineAnswer;
 }
@@ -20,13 +20,14 @@ const inProgress = new WeakMap<ScenarioSimulation, Progress>();
 /** While `isDone` is false, calling this again continues the work. */
 export function continueLineExplanation(session: Session): LineAnswer {
   const branch = activeBranch(session);
-  const failed = currentFailedLines(session);
+  const failed = listBranchFailures(branch);
+  const key = `${failed.length} ${inputsOf(branch).length}`;
   const known = inProgress.get(branch.simulation);
   const progress =
-    known?.failed === failed.length
+    known?.key === key
       ? known
       : {
-          failed: failed.length,
+          key,
           work: explainLine(scenarioWithoutClicks(branch), branchRunOptions(session, branch), failed),
           answer: { why: null, isDone: false },
         };

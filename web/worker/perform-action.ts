@@ -1,6 +1,6 @@
 /** Opens a run from its text with earlier clicks, and performs new clicks on it. */
 import { startsWithoutBugs } from '../../src/scenario/lesson/beats.ts';
-import type { ManualAction } from '../../src/scenario/click.ts';
+import type { ManualAction, ActionOrigins } from '../../src/scenario/click.ts';
 import { advanceWithChaos } from '../../src/simulation/chaos.ts';
 import type { ChaosSettings } from '../../src/actions/chaos-faults.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
@@ -29,6 +29,7 @@ export interface OpenSessionOptions {
   readonly overrides?: Overrides;
   /** Clicks in addition to those in the file. */
   readonly clicks?: readonly ManualAction[];
+  readonly origins?: ActionOrigins | undefined;
   readonly event?: number | null;
   /** Event up to which to run, if that's later than the one to show. */
   readonly head?: number;
@@ -47,6 +48,7 @@ export function readSession(opening: OpenSessionOptions): Session {
   const { scenario, options, session: recorded } = readRun({ text, seed, overrides, clicks }, file);
   const hasNone = overrides.mutations === undefined && startsWithoutBugs(scenario.document.beats ?? []);
   const session = beginSession(scenario, hasNone ? { ...overrides, mutations: [] } : overrides, options, recorded);
+  Object.assign(activeBranch(session).origins, opening.origins);
   session.arrival = { event: opening.event ?? scenario.document.mark?.event ?? null, head };
   return session;
 }
@@ -60,10 +62,9 @@ export function performClick(session: Session, line: string, time: number): bool
   const isBranching = hasFuture(session);
   const what = parseLiveLine(session.cursor.ensemble, line, 'click'); // throws on invalid input before anything changes
   if (isBranching) beginBranch(session);
-  const { simulation, eventLog } = activeBranch(session);
-  eventLog.live.isUserActing = true;
+  const { simulation, origins } = activeBranch(session);
+  origins.own = [...origins.own, simulation.log.length];
   withCrashRecovery(session, () => void applyInput(simulation, what, { at: Math.floor(time), written: line }));
-  eventLog.live.isUserActing = false;
   if (session.bug === null) session.cursor = simulation;
   session.time = Math.max(session.time, headEnsemble(session).world.now);
   return isBranching;

@@ -16,18 +16,19 @@ interface SavedSource {
 
 /** A run with a single branch is left to catch up, as a link is. Throws InputError if the scenario or a click has an error. */
 export function restoreSession({ text, file, event }: SavedSource, { branches, active }: BranchInfo, progress: Progress): Session {
-  const openRoot = ({ seed, overrides, clicks, events }: BranchViewModel): Session =>
-    openSession({ text, file, seed, overrides, clicks, event: events }, progress);
+  const openRoot = ({ seed, overrides, clicks, origins, events }: BranchViewModel): Session =>
+    openSession({ text, file, seed, overrides, clicks, origins, event: events }, progress);
   const [first] = branches;
   if (first === undefined) throw new RangeError('a saved run has no branch');
   if (branches.length === 1 && first.chaos === null) {
-    const { seed, overrides, clicks, events, name } = first;
-    const single = readSession({ text, file, seed, overrides, clicks, event: event ?? 0, head: events });
+    const { seed, overrides, clicks, origins, events, name } = first;
+    const single = readSession({ text, file, seed, overrides, clicks, origins, event: event ?? 0, head: events });
     activeBranch(single).name = name;
     return single;
   }
   const session = openRoot(first);
   for (const [i, saved] of branches.entries()) {
+    session.nextId = Math.max(session.nextId, saved.id);
     if (saved.parent !== -1) growFromParent(session, saved, progress);
     else if (i > 0) session.branches.push({ ...activeBranch(openRoot(saved)), id: session.nextId++ });
     chooseBranch(session, i, Infinity);
@@ -42,10 +43,11 @@ export function restoreSession({ text, file, event }: SavedSource, { branches, a
   return session;
 }
 
-function growFromParent(session: Session, { parent, from, clicks, events }: BranchViewModel, progress: Progress): void {
+function growFromParent(session: Session, { parent, from, clicks, origins, events }: BranchViewModel, progress: Progress): void {
   chooseBranch(session, parent, from);
   beginBranch(session);
   const branch = activeBranch(session);
+  Object.assign(branch.origins, origins);
   scheduleInputs(branch.simulation, readClicks(clicks.slice(clicksOf(branch).length))(headEnsemble(session)));
   runScheduledEntries(session, () => progress(eventCount(session), events));
   runTo(session, events, events, progress);

@@ -13,12 +13,15 @@ import { statOf } from '../io/scenario-files.ts';
 import { readFileWithLimit } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { listBugFiles, readFollowedContent, type FollowRequest } from './followed-content.ts';
+import { reportSaves } from './save-report.ts';
 
 export interface FollowRoute {
   /** Whether there's a file whose saves the page will show. A built-in scenario, a link, or stdin has none. */
   readonly hasFile: boolean;
   /** Returns the page's HTML with what it needs to follow the file. */
   readonly addToPage: (html: string) => string;
+  /** Prints the file's verdict, and again after each save, until the returned function is called. */
+  readonly reportSaves: () => () => void;
   /** Returns false if the request is for another path. */
   readonly handle: (request: IncomingMessage, response: ServerResponse) => boolean;
 }
@@ -37,12 +40,15 @@ export async function openFollowRoute(request: FollowRequest, terminal: Terminal
   // Stdin can be read only once.
   let stdin: Promise<Uint8Array> | null = null;
   const rereading: Terminal = { ...terminal, readStdin: (limitOf) => (stdin ??= terminal.readStdin(limitOf)) };
+
+  const revisionNow = (): string => createHash('sha256').update(modificationFingerprint(paths)).digest('hex');
+  let reported = '';
   await readFollowedContent(request, false, rereading).catch((error: unknown) => {
     if (!(error instanceof InputError) || !hasFile || error.place.file.startsWith('--')) throw error;
     terminal.err(`zablab: ${describeInputError(error, rereading)}\n`);
+    reported = revisionNow();
   });
 
-  const revisionNow = (): string => createHash('sha256').update(modificationFingerprint(paths)).digest('hex');
   const answer = async (known: string | null): Promise<FollowedFile | null> => {
     if (revisionNow() === known) return null;
 
@@ -57,13 +63,19 @@ export async function openFollowRoute(request: FollowRequest, terminal: Terminal
   return {
     hasFile,
     addToPage,
+    reportSaves: () => reportSaves({ name, request, revisionNow, reported }, rereading),
     handle: (incoming, response) => {
       const [path, query] = (incoming.url ?? '').split('?');
       if (path !== `/${FOLLOWED_FILE}`) return false;
 
       if (!isFromOwnPage(incoming)) response.writeHead(403).end('Only the page on this address may read the file.\n');
       else if (incoming.method !== 'GET') response.writeHead(405, { allow: 'GET' }).end();
-      else void answer(new URLSearchParams(query).get('known')).then((file) => sendFile(response, file));
+      else {
+        answer(new URLSearchParams(query).get('known')).then(
+          (file) => sendFile(response, file),
+          () => response.writeHead(500).end(),
+        );
+      }
       return true;
     },
   };
@@ -78,10 +90,10 @@ function addToPage(html: string): string {
 }
 
 /** Another site can make a browser send a request here, even under that site's own name (DNS rebinding). */
-function isFromOwnPage({ headers, socket }: IncomingMessage): boolean {
-  const { host, origin, 'sec-fetch-site': site = 'none' } = headers;
-  const port = socket.localPort === 80 ? '' : `:${socket.localPort}`;
-  const isOwnHost = host === `127.0.0.1${port}` || host === `localhost${port}`;
+function isFromOwnPage({ headers }: IncomingMessage): boolean {
+  const { host = '', origin, 'sec-fetch-site': site = 'none' } = headers;
+  // A forwarded port has another number. A page on another local port still has another origin.
+  const isOwnHost = /^(?:127\.0\.0\.1|localhost|\[::1\])(?::\d+)?$/.test(host);
   return isOwnHost && (origin === undefined || origin === `http://${host}`) && (site === 'none' || site === 'same-origin');
 }
 

@@ -1,5 +1,6 @@
 /** Reads what `zablab page FILE` names, with its flags, as a run or an experiment that the page can open without any other file. */
 import { VERSION } from '../../base/version.ts';
+import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { prepareEmbeddedCode } from '../../lab/sandbox/embedded-code.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { withoutCustomMutations } from '../../mutations/custom-mutations.ts';
@@ -10,10 +11,9 @@ import type { LinkOverrides, RunLink } from '../../scenario/link.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { overrideVariables, withValues } from '../../scenario/variables.ts';
 import { readPlainOrNull, valueAt, isRecord } from '../../scenario/yaml-text.ts';
-import { failsRun } from '../../simulation/outcome.ts';
-import { buildRunResult } from '../../simulation/result.ts';
+import { playToResult } from '../../simulation/result.ts';
 import { openRun, type Run } from '../../simulation/run-scenario.ts';
-import { advanceSimulation, hasEnded, openSimulation } from '../../simulation/simulation.ts';
+import { hasEnded, openSimulation } from '../../simulation/simulation.ts';
 import { planExperiment } from '../experiment/options.ts';
 import { parseRunInput } from '../io/run-input.ts';
 import { flagName, type RunFlags } from '../io/run-options.ts';
@@ -52,7 +52,18 @@ export function listBugFiles({ mutate = [] }: RunFlags): BugFile[] {
 }
 
 /** With `seeksFailure`, a run that fails opens at that event. Throws InputError. */
-export async function readFollowedContent(request: FollowRequest, seeksFailure: boolean, terminal: Terminal): Promise<FollowedContent> {
+export function readFollowedContent(request: FollowRequest, seeksFailure: boolean, terminal: Terminal): Promise<FollowedContent> {
+  return withLatestInput(request, terminal, (input, flags) =>
+    planExperiment(input, flags, terminal) === null ? readRun(input, flags, seeksFailure, terminal) : readExperiment(input, flags),
+  );
+}
+
+/** Calls `read` with the file as it is now, while the latest code of its bugs is loaded. Throws InputError. */
+export async function withLatestInput<T>(
+  request: FollowRequest,
+  terminal: Terminal,
+  read: (input: ScenarioInput, flags: RunFlags) => T,
+): Promise<T> {
   const bugFiles = listBugFiles(request.flags);
   const mutate = request.flags.mutate?.map((id) => (typeof findMutation(id)?.file === 'string' ? id.replace(/@.*/, '') : id));
   const flags = { ...request.flags, ...(mutate !== undefined && { mutate }) };
@@ -60,14 +71,12 @@ export async function readFollowedContent(request: FollowRequest, seeksFailure: 
   const written = await readScenarioOrExperiment(request.named, terminal);
   const input = { ...written, text: withBugCode(written.text, bugFiles) };
   const registerBugs = bugFiles.length === 0 ? null : await prepareEmbeddedCode(input.text, input.file);
-  const read = (): FollowedContent =>
-    planExperiment(input, flags, terminal) === null ? readRun(input, flags, seeksFailure, terminal) : readExperiment(input, flags);
-  if (registerBugs === null) return read();
+  if (registerBugs === null) return read(input, flags);
 
   // The command loaded the bugs' files once, at its start. What counts is their latest text.
   return withoutCustomMutations(() => {
     placeInBugFile(registerBugs, bugFiles);
-    return read();
+    return read(input, flags);
   });
 }
 
@@ -160,17 +169,7 @@ function placeInBugFile(work: () => unknown, bugFiles: readonly BugFile[]): void
 /** Returns the event of the run's violation, or else of its first failed line; null if it passes. */
 function findFailure(run: Run): number | null {
   const simulation = openSimulation(run);
-  const { decided } = simulation.monitor.outcome;
-  let failedAt: number | null = null;
-  let seen = 0;
-
-  const stops = (): boolean => {
-    if (failedAt === null && decided.length > seen && decided.slice(seen).some(failsRun)) failedAt = run.ensemble.world.events;
-    seen = decided.length;
-    return false;
-  };
-  advanceSimulation(simulation, { events: FAILURE_EVENTS_MAX, stops });
-
-  const { violation, ok, events } = buildRunResult(run, simulation);
+  const { result, failedAt } = runToCompletion(playToResult(run, simulation, { events: FAILURE_EVENTS_MAX, slice: Infinity }));
+  const { violation, ok, events } = result;
   return violation?.violation?.event ?? failedAt ?? (!ok && hasEnded(simulation) ? events : null);
 }

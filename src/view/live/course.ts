@@ -4,6 +4,9 @@
  */
 import type { Step } from './steps.ts';
 
+/** The cursor rests at most this long after a step. */
+export const REST_MAX_US = 50_000;
+
 export interface Position {
   readonly event: number;
   /** Virtual time, at or after the event's. */

@@ -4,18 +4,13 @@ import { defaultScenario, findScenario, INTRODUCTION, type LibraryScenario } fro
 import { showPage, showPrompt } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
-import { isAboutViolation, openAtFirstStep } from '../../run/violation.ts';
-import { getState } from '../../store/store.ts';
 
-async function openBugScenario({ id, text }: LibraryScenario): Promise<boolean> {
-  return (await replaceOpenRun({ id, text, seed: null, event: null, clicks: [], plays: false })) === 'open';
+async function openBugScenario({ id, text }: LibraryScenario, opensAtStory = false): Promise<boolean> {
+  return (await replaceOpenRun({ id, text, seed: null, event: null, clicks: [], plays: false, opensAtStory })) === 'open';
 }
 
 export async function playBugScenario(scenario: LibraryScenario): Promise<void> {
-  if (!(await openBugScenario(scenario))) return;
-
-  if (isAboutViolation(getState())) await openAtFirstStep();
-  if (!prefersReducedMotion()) play();
+  if ((await openBugScenario(scenario, true)) && !prefersReducedMotion()) play();
 }
 
 export async function openBugComparison(scenario: LibraryScenario): Promise<void> {

@@ -5,8 +5,8 @@ import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import type { Overrides } from '../../protocol/protocol.ts';
-import { runAgain } from '../../run/compare.ts';
 import { hasBugsEnabled } from '../../run/bug-toggle.ts';
+import { compareWithRerun } from '../../run/compare.ts';
 import { update, useStore } from '../../store/store.ts';
 import { branchTitle } from '../../text/branches.ts';
 import { COMPARE_TEXT } from '../../text/compare.ts';
@@ -18,9 +18,7 @@ export function RunChooser({ place }: { readonly place: number }): ReactElement 
   const hasBug = useStore(hasBugsEnabled);
   const [problem, setProblem] = useState<string | null>(null);
   const again = async (next: string | null, overrides: Overrides): Promise<void> => {
-    const wrong = await runAgain(next, overrides);
-    setProblem(wrong);
-    if (wrong === null) update((draft) => void (draft.comparedBranch = draft.branches.branches.at(-1)?.id ?? -1));
+    setProblem(await compareWithRerun(next, overrides));
   };
   return (
     <>

@@ -1,9 +1,10 @@
 /** A lesson: its text beside the stage, and the timeline below them. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../browser/icons.tsx';
+import { leaveLesson } from '../../run/lesson.ts';
+import { enqueue } from '../../run/queue.ts';
 import { Lesson } from './lesson/Lesson.tsx';
 import { substituteNames } from './lesson/step.ts';
-import { openInWorkbench } from '../../run/lesson.ts';
 import { replayableRange, startReplay } from '../../run/replay.ts';
 import { mainPaneOf } from '../../store/current-step.ts';
 import { useStore } from '../../store/store.ts';
@@ -44,11 +45,11 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
       </div>
       {names.length > 0 && <LessonPanes names={names} Pane={Pane} beat={beat} run={run} />}
       <div className={run.nodes.filter(({ kind }) => kind === 'server').length > 3 ? 'lesson-foot is-taller' : 'lesson-foot'}>
-        <button type="button" className="btn plain" disabled={!canReplay} onClick={() => void startReplay()}>
+        <button type="button" className="btn plain" disabled={!canReplay} onClick={startReplay}>
           <Icon name="again" /> {GUIDE_TEXT.watchAgain}
         </button>
         <div className="lesson-lanes">{!isNarrow && <TimelineLanes />}</div>
-        <button type="button" className="btn lesson-exit" onClick={() => void openInWorkbench()}>
+        <button type="button" className="btn lesson-exit" onClick={() => void enqueue(leaveLesson)}>
           {GUIDE_TEXT.toWorkbench} <Icon name="out" />
         </button>
       </div>

@@ -2,11 +2,11 @@
 import { useRef, useState, type ComponentProps, type ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import { EnsembleContextMenu } from '../../panes/ensemble/SubjectMenu.tsx';
+import { chooseAnswer } from '../../run/lesson.ts';
 import type { LessonStepProps } from './lesson/step.ts';
 import type { PaneView } from './LessonPanes.tsx';
 import { StepFigure } from './StepFigure.tsx';
 import type { RunInfo } from '../../protocol/protocol.ts';
-import { beginBeat } from '../../run/lesson.ts';
 import { LessonDiagram } from '../../robots/LessonDiagram.tsx';
 import { computeStepFocus } from '../../robots/visible-details.ts';
 import { isInChallenge, mayChangeLinks } from '../../store/current-step.ts';
@@ -37,7 +37,7 @@ export function LessonStage({
   });
   const buttonOf = (name: string): ComponentProps<'button'> => {
     const answer = clickable.findIndex((names) => names.includes(name));
-    return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => void beginBeat(answer) };
+    return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => chooseAnswer(answer) };
   };
   const begun = progress.begun.map(({ event }) => event);
   const focus = { ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) };

@@ -3,8 +3,8 @@ import { useEffect, useMemo, useState, type ReactElement } from 'react';
 import { mainFileOf, type ProgramFiles, type SourceLine } from '../../../src/programs/program.ts';
 import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
 import { Button } from '../../browser/ui/Button.tsx';
-import { openedRunCount } from '../../run/controller.ts';
 import { useQuery } from '../../run/use-query.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { openStep } from '../story/contents.ts';
 import { useStore } from '../../store/store.ts';
@@ -87,7 +87,7 @@ export function CodePane(): ReactElement {
 
 /** The line behind Story's open row. Playback doesn't follow it, because that would scroll the code away from its reader. */
 function actedLine(state: State): SourceLine | null {
-  const facts = state.isPlaying ? undefined : openStep(state)?.facts;
+  const facts = isRunPlaying(state) ? undefined : openStep(state)?.facts;
   return facts?.kind === 'process' ? facts.place : null;
 }
 
@@ -108,7 +108,7 @@ function listFiles(text: string): ProgramFiles {
 /** "No violation so far" stops being true when playback reaches one, and every message does when another run opens. */
 function useStatus(): Pick<ReturnType<typeof statusStore.get>, 'message' | 'error'> {
   const status = statusStore.use();
-  const isCurrent = useStore((state) => status.run === openedRunCount() && status.verdict === verdictOf(state));
+  const isCurrent = useStore((state) => status.run === state.run && status.verdict === verdictOf(state));
   return isCurrent ? status : { message: '', error: null };
 }
 

@@ -5,15 +5,14 @@ import { withOption } from '../../../src/scenario/programs/options.ts';
 import { withCurrentClient } from '../../../src/scenario/trace-version.ts';
 import { createStore } from '../../browser/create-store.ts';
 import type { SourceError } from '../../protocol/assist.ts';
-import { openedRunCount, pause, sendRequest } from '../../run/controller.ts';
+import { pause, enqueuePaused, move } from '../../run/controller.ts';
 import { searchInWorkers, type FaultSearchEnd } from '../../run/fault-search-workers.ts';
-import { buildFrameRequest } from '../../run/frame-request.ts';
 import { runJobInput } from '../../run/job-input.ts';
 import { showPane } from '../../run/navigate.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
 import { play } from '../../run/play.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
-import { goToViolation, showViolation } from '../../run/violation.ts';
+import { showViolation } from '../../run/violation.ts';
 import { getState } from '../../store/store.ts';
 import { keepsCodeInFront } from '../../store/story.ts';
 import { CODE_TEXT } from '../../text/code.ts';
@@ -23,8 +22,8 @@ import type { State } from '../../store/state.ts';
 import { describeFindings, mergeFindings, type ProgramFindings } from '../../../src/search/hunt/program-findings.ts';
 
 interface EditStatus {
-  /** The number of the opened run that the message and the error are about. */
-  readonly run: number;
+  /** The run that the message and the error are about. */
+  readonly run: State['run'];
   readonly verdict: ReturnType<typeof verdictOf>;
   readonly message: string;
   readonly error: SourceError | null;
@@ -34,7 +33,7 @@ interface EditStatus {
 
 const RUNS_PER_SEARCH = 300;
 
-export const statusStore = createStore<EditStatus>({ run: 0, verdict: 'fine', message: '', error: null, stopSearch: null });
+export const statusStore = createStore<EditStatus>({ run: null, verdict: 'fine', message: '', error: null, stopSearch: null });
 
 /** Searching the same text again continues with new seeds. */
 let searched: { readonly text: string; readonly runs: number; readonly programs?: ProgramFindings | undefined } = { text: '', runs: 0 };
@@ -45,7 +44,7 @@ export function verdictOf({ invariants, live }: State): 'violated' | 'broken' | 
 }
 
 export function showStatus(message: string, error: SourceError | null = null): void {
-  statusStore.set({ run: openedRunCount(), verdict: verdictOf(getState()), message, error });
+  statusStore.set({ run: getState().run, verdict: verdictOf(getState()), message, error });
 }
 
 export function stopSearching(message = ''): void {
@@ -72,21 +71,22 @@ function openEdited(draft: string, text: string, clicks: readonly ManualAction[]
 
 /** Repeats the open run's actions up to the same time. */
 export async function replayWithEdits(): Promise<void> {
-  const { clicks, cursor, isPlaying, invariants } = getState();
+  const { clicks, cursor, playback, invariants } = getState();
   const { text: draft } = getDraft();
   const text = await checkEdits(draft);
   if (text === null) return;
   // The actions may have been edited too.
   const hasSameClicks = replaceClicksSection(text, clicks) === text;
   if (!(await openEdited(draft, hasSameClicks ? replaceClicksSection(text, []) : text, hasSameClicks ? clicks : [], null))) return;
-  const run = openedRunCount();
-  await runThrough(Math.max(cursor.time, clicks.at(-1)?.at ?? 0));
-  if (run !== openedRunCount()) return;
+
+  const jumpTo = Math.max(cursor.time, getState().cursor.time, clicks.at(-1)?.at ?? 0);
+  if ((await enqueuePaused((turn) => move(turn, { jumpTo }))) !== true) return;
+
   const verdict = verdictOf(getState());
   showStatus(CODE_TEXT.replayed(clicks.length > 0, verdict));
-  if (verdict === 'violated') await revealViolation();
+  if (verdict === 'violated') await showViolation(!keepsCodeInFront(getState()));
   // An edit shifts the timing a little, so a violation may come just after the old one's time.
-  else if (isPlaying || invariants.first !== null || clicks.length > 0) play();
+  else if (playback.kind === 'playing' || invariants.first !== null || clicks.length > 0) play();
 }
 
 /** Replays the run with an option switched. If an edit keeps it from running, Code comes to the front to say why. */
@@ -101,37 +101,25 @@ export async function switchOption(name: string, isOn: boolean): Promise<void> {
   if (!isReadable || statusStore.get().error !== null) showPane('code');
 }
 
-async function revealViolation(): Promise<void> {
-  await (keepsCodeInFront(getState()) ? goToViolation() : showViolation());
-}
-
-/** A distant time takes several requests. */
-async function runThrough(time: number): Promise<void> {
-  for (let event = -1; event !== getState().cursor.event && getState().cursor.time <= time;) {
-    ({ event } = getState().cursor);
-    if ((await sendRequest({ type: 'frame', to: { time }, frameRequest: buildFrameRequest(getState()) })) === null) return;
-  }
-}
-
 export async function findBug(): Promise<void> {
   const { text: draft } = getDraft();
   const text = await checkEdits(replaceClicksSection(draft, []));
   if (text === null) return;
   pause();
-  const run = openedRunCount();
+  const { run } = getState();
   const earlierRuns = searched.text === text ? searched.runs : 0;
   let runs = earlierRuns;
   const onEnd = async ({ found, problem }: FaultSearchEnd): Promise<void> => {
     stopSearching(problem);
-    if (found === null || run !== openedRunCount() || !(await openEdited(draft, text, found.clicks, found.event))) return;
-    await revealViolation();
+    if (found === null || run !== getState().run || !(await openEdited(draft, text, found.clicks, found.event))) return;
+    await showViolation(!keepsCodeInFront(getState()));
     showStatus(CODE_TEXT.found(runs));
   };
   const stopSearch = searchInWorkers(
     { ...runJobInput(getState()), text, seed: seedForEditedText(text), clicks: [], event: null, first: earlierRuns + 1 },
     ({ tries, isMinimizing, programs }) => {
       runs = earlierRuns + tries;
-      if (run !== openedRunCount()) return stopSearching();
+      if (run !== getState().run) return stopSearching();
       if (isMinimizing) return showStatus(CODE_TEXT.minimizing);
       if (tries < RUNS_PER_SEARCH) return showStatus(CODE_TEXT.searching(runs));
       searched = { text, runs, programs: mergeFindings(earlierRuns > 0 ? [searched.programs, programs] : [programs]) };

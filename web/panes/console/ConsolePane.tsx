@@ -4,12 +4,11 @@ import type { ConsoleEntry, ConsoleViewModel } from '../../../src/view/console/v
 import { EXAMPLE_COMMANDS } from '../../../src/zookeeper/client/zkcli-examples.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { moveFocusByArrows } from '../../browser/arrow-keys.ts';
-import { actOrNotify } from '../../run/perform-action.ts';
 import { goTo } from '../../run/controller.ts';
-import { play } from '../../run/play.ts';
+import { performSuggestion } from '../../run/perform-action.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { consoleStart } from '../../store/current-step.ts';
-import { getState, update, useStore } from '../../store/store.ts';
+import { update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
 import { CommandButtons, ConsolePrompt } from './Prompt.tsx';
 
@@ -56,9 +55,8 @@ function Console({ node, isFixed = false }: { readonly node: number; readonly is
 }
 
 /** Performs an action and starts playback, so that the reply can arrive. */
-async function actAndPlay(verb: string, value: unknown): Promise<void> {
-  await actOrNotify(verb, value);
-  if (!getState().isPlaying) play();
+function actAndPlay(verb: string, value: unknown): Promise<void> {
+  return performSuggestion({ lines: [{ verb, value }] });
 }
 
 interface ConnectionProps {

@@ -3,12 +3,15 @@ import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } fro
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { redo, undo } from '../../run/branches.ts';
-import { performAction } from '../../run/perform-action.ts';
-import { sendQuery, pause } from '../../run/controller.ts';
+import { ask, sendQuery } from '../../run/connection.ts';
+import { performAction, enqueueActions } from '../../run/perform-action.ts';
+import { pause } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
-import { play } from '../../run/play.ts';
+import { resume } from '../../run/play.ts';
+import type { Turn } from '../../run/queue.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { isInChallenge } from '../../store/current-step.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
 import { rewriteErrorForConsole } from './console-syntax.ts';
@@ -62,7 +65,7 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
     if (asksForHistory(event)) void recallHistory(node, event.key === 'ArrowUp' ? 1 : -1);
     else if (event.key === 'Enter' && !event.shiftKey && !event.nativeEvent.isComposing) void submit(name);
     else if (event.key === 'Tab' && !event.shiftKey && completed !== text) writeCommand(completed);
-    else if (asksForUndo(event)) void (event.shiftKey ? redo() : undo());
+    else if (asksForUndo(event)) (event.shiftKey ? redo : undo)();
     else return;
     event.preventDefault();
   };
@@ -154,7 +157,7 @@ function useCompletion(node: number, text: string): CommandCompletion | null {
 
 function PauseAtReply({ node, sentAt }: { readonly node: number; readonly sentAt: number }): null {
   const entries = useQuery('console', { node })?.entries ?? [];
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   const replies = entries.filter(({ kind }) => kind === 'answered' || kind === 'failed');
   // The reply to an earlier request of the script may come first.
   const isAnswered = replies.some(({ event }) => event > sentAt) && replies.length >= entries.filter(({ kind }) => kind === 'asked').length;
@@ -177,21 +180,25 @@ async function submit(client: string): Promise<void> {
   // A lesson has its own way forward.
   if (command === '') return getState().lessonProgress === null ? stepNarration(1) : undefined;
   writeCommand('');
+  await enqueueActions((turn) => runCommand(turn, client, command));
+}
+
+async function runCommand(turn: Turn, client: string, command: string): Promise<void> {
   const { selection, consoleNode, scenario } = getState();
   promptStore.set({ scenario });
   const selected = selection?.kind === 'server' ? selection.node : null;
   const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
-  const answer = mayBeWord ? await sendQuery('fourLetterWord', { text: command, selected, client: consoleNode }) : null;
+  const answer = mayBeWord ? await ask(turn, 'fourLetterWord', { text: command, selected, client: consoleNode }) : null;
   if (typeof answer === 'string') return promptStore.set({ answer });
   promptStore.set({ isJustSent: true });
   // `connect` belongs to zkCli itself, so it isn't an operation of the client.
   const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
-  const error = await (server === undefined ? performAction(client, command) : performAction('move', { client, to: server }));
+  const error = await (server === undefined ? performAction(turn, client, command) : performAction(turn, 'move', { client, to: server }));
   if (error !== null) promptStore.set({ error: rewriteErrorForConsole(error), text: promptStore.get().text || command });
   // A challenge has its own clock.
-  else if (!getState().isPlaying && !isInChallenge(getState())) {
+  else if (!isRunPlaying(getState()) && !isInChallenge(getState())) {
     const sentAt = getState().cursor.event;
-    play();
+    resume(turn);
     promptStore.set({ sentAt });
   }
 }

@@ -1,6 +1,6 @@
 /** Saves files from the page as downloads. Nothing is sent over the network. */
 import { SESSION_FILE } from '../../protocol/export-files.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { getState } from '../../store/store.ts';
 
 /** File name derived from the scenario's name. */

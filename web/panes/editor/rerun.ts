@@ -2,10 +2,11 @@
 import { findDivergence } from '../../../src/scenario/divergence.ts';
 import { countChangedLines } from '../../../src/view/compare/changed-lines.ts';
 import type { Cursor } from '../../../src/view/frame.ts';
-import { sendSideRequest, sendRequest, pause } from '../../run/controller.ts';
-import { openRun } from '../../run/open-run.ts';
+import { fetchHashes } from '../../run/connection.ts';
+import { enqueuePaused, halt, move } from '../../run/controller.ts';
 import { formatLessonProgress } from '../../run/lesson-progress.ts';
-import { buildFrameRequest } from '../../run/frame-request.ts';
+import { loadRun } from '../../run/load-run.ts';
+import type { Turn } from '../../run/queue.ts';
 import { getState } from '../../store/store.ts';
 import { describeChange, describeDivergence, SAME_RUN_TEXT } from '../../text/editor.ts';
 import { seedForEditedText } from './worker-requests.ts';
@@ -21,34 +22,42 @@ export interface RerunRequest {
 const COMPARED_EVENTS_MAX = 60;
 
 /** Resolves to the summary, or to null if the text can't run. */
-export async function rerunScenario({ text, before, keepsPlace }: RerunRequest): Promise<string | null> {
-  pause();
-  const { scenario, cursor, phase, lessonProgress } = getState();
-  const events = keepsPlace && phase === 'ready' ? comparedEvents(cursor.event) : [];
-  const old = await hashesAt(events);
-  const opened = await openRun({
-    id: text === before ? scenario.id : null,
+export async function rerunScenario(request: RerunRequest): Promise<string | null> {
+  return (await enqueuePaused((turn) => rerun(turn, request))) ?? null;
+}
+
+async function rerun(turn: Turn, { text, before, keepsPlace }: RerunRequest): Promise<string | null> {
+  const { scenario, cursor, lessonProgress } = getState();
+  const id = text === before ? scenario.id : null;
+  const events = keepsPlace ? comparedEvents(cursor.event) : [];
+  const old = await fetchHashes(events);
+
+  const isOpen = await loadRun(turn, {
+    id,
     text,
     seed: seedForEditedText(text),
     overrides: scenario.overrides,
     event: null,
     clicks: [],
-    lesson: keepsPlace ? formatLessonProgress(lessonProgress, text === before ? scenario.id : null) : null,
+    lesson: keepsPlace ? formatLessonProgress(lessonProgress, id) : null,
     plays: !keepsPlace,
   });
-  if (opened !== 'open') return null;
-  const said = describeChange(countChangedLines(before, text));
-  const divergence = keepsPlace ? await restoreCursor(cursor, events, old) : '';
-  return `${said} ${divergence}`.trim();
+  if (!isOpen) return null;
+
+  const divergence = keepsPlace ? await restoreCursor(turn, cursor, events, old) : '';
+  return `${describeChange(countChangedLines(before, text))} ${divergence}`.trim();
 }
 
 /** Returns to the same event if both runs are identical up to there, otherwise to the same time. Returns a sentence about where the runs diverge. */
-async function restoreCursor(cursor: Cursor, events: readonly number[], old: readonly string[]): Promise<string> {
-  await sendRequest({ type: 'frame', to: { time: cursor.time }, frameRequest: buildFrameRequest(getState()) });
-  const now = await hashesAt(events);
+async function restoreCursor(turn: Turn, cursor: Cursor, events: readonly number[], old: readonly string[]): Promise<string> {
+  await halt(turn);
+  if (!(await move(turn, { jumpTo: cursor.time }))) return '';
+
+  const now = await fetchHashes(events);
   const divergence = findDivergence(events, (i) => old[i] === now[i]);
   if (divergence !== null) return describeDivergence(divergence.after, divergence.upTo);
-  await sendRequest({ type: 'frame', to: { event: cursor.event }, frameRequest: buildFrameRequest(getState()) });
+
+  await move(turn, { rest: cursor });
   return events.length === 0 ? '' : SAME_RUN_TEXT;
 }
 
@@ -57,10 +66,4 @@ function comparedEvents(event: number): number[] {
   const events: number[] = [];
   for (let at = step; at < event; at += step) events.push(at);
   return event === 0 ? events : [...events, event];
-}
-
-async function hashesAt(events: readonly number[]): Promise<readonly string[]> {
-  if (events.length === 0) return [];
-  const reply = await sendSideRequest({ type: 'hashes', events });
-  return reply.type === 'hashes' ? reply.hashes : [];
 }

@@ -2,7 +2,7 @@
 import type { LineHistory } from '../../../src/explain/line/explain-line.ts';
 import type { EditorHint, SuggestionList } from '../../../src/scenario/completion.ts';
 import type { EditedRun, EditorRequest, EditorResult, ScenarioCheckResult } from '../../protocol/assist.ts';
-import { sendSideRequest } from '../../run/controller.ts';
+import { getWorkerClient } from '../../run/connection.ts';
 import { libraryScenarios } from '../../run/scenarios.ts';
 import { getState } from '../../store/store.ts';
 
@@ -41,6 +41,6 @@ export async function fetchHoverHint(text: string, offset: number): Promise<Edit
 }
 
 async function requestAssistance(requested: EditorRequest): Promise<EditorResult | null> {
-  const reply = await sendSideRequest({ type: 'assist', assist: requested });
+  const reply = await getWorkerClient().request({ type: 'assist', assist: requested });
   return reply.type === 'assisted' ? reply.assistance : null;
 }

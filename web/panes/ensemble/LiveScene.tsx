@@ -8,9 +8,11 @@ import { stepFocus } from '../../run/highlight.ts';
 import { showPane } from '../../run/navigate.ts';
 import { setSelection } from '../../run/select.ts';
 import { isEmbedded } from '../../store/embed.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { visibleMarks, type MenuTarget, countLabeledSteps } from '../../store/state.ts';
 import { mayPerform } from '../../store/current-step.ts';
 import { getState, update, useStore } from '../../store/store.ts';
+import { isFollowingStep } from '../../store/story.ts';
 import { COMMON_ACTIONS } from '../../text/menus.ts';
 import { healPartition, openMenu, selectNodes, toggleNodeSelection } from './actions.ts';
 import { boxStyle } from '../../robots/geometry.ts';
@@ -66,8 +68,8 @@ function CurrentScene(): ReactElement {
   const explanation = useStore((state) => state.explanation);
   const reached = useStore(countLabeledSteps);
   const whole = useStore((state) => state.stage);
-  const pace = useStore((state) => (state.isPlaying && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
-  const isFollowing = useStore((state) => state.isFollowing) || (pace !== null && pace.step !== null);
+  const pace = useStore((state) => (isRunPlaying(state) && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
+  const isFollowing = useStore(isFollowingStep) || (pace !== null && pace.step !== null);
   const stage = useMemo(() => {
     if (pace === null && !isFollowing) return whole;
     // Background traffic is too fast to follow, and so is everything in real time.

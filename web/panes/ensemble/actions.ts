@@ -2,15 +2,15 @@
 import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
 import type { ChaosSettings } from '../../../src/actions/chaos-faults.ts';
 import type { FaultEndingLine } from '../../../src/view/stage/faults.ts';
-import { actOrNotify } from '../../run/perform-action.ts';
-import { advanceTo } from '../../run/advance.ts';
+import { loadOtherRun } from '../../run/load-run.ts';
+import { actOrNotify, enqueueActions } from '../../run/perform-action.ts';
+import { resume } from '../../run/play.ts';
+import { enqueue, type Turn } from '../../run/queue.ts';
 import { setSelection } from '../../run/select.ts';
-import { pause, sendRequest } from '../../run/controller.ts';
+import { pause, halt, move, send } from '../../run/controller.ts';
 import { showPopup, showPrompt } from '../../run/navigate.ts';
 import { notify } from '../../run/notify.ts';
 import { replaceOpenRun } from '../../run/open-run.ts';
-import { play } from '../../run/play.ts';
-import { buildFrameRequest } from '../../run/frame-request.ts';
 import type { State, MenuTarget } from '../../store/state.ts';
 import { isInChallenge } from '../../store/current-step.ts';
 import { getState, update } from '../../store/store.ts';
@@ -26,57 +26,73 @@ export interface ClientRequest {
 
 export type EnsembleAction = FaultEndingLine | ReconfigRequest | ClientRequest;
 
-export async function performEnsembleActions(actions: readonly EnsembleAction[]): Promise<void> {
-  for (const action of actions)
-    await ('command' in action ? reconfigure(action) : 'by' in action ? request(action) : actOrNotify(...action));
+export function performEnsembleActions(actions: readonly EnsembleAction[]): Promise<void> {
+  return enqueueActions((turn) => perform(turn, actions));
+}
+
+async function perform(turn: Turn, actions: readonly EnsembleAction[]): Promise<void> {
+  for (const action of actions) {
+    if ('command' in action) await reconfigure(turn, action);
+    else if ('by' in action) await request(turn, action);
+    else await actOrNotify(turn, ...action);
+  }
 }
 
 /** Starts playback too, as the console does, so that the reply can arrive. */
-async function request({ by, request: command }: ClientRequest): Promise<void> {
+async function request(turn: Turn, { by, request: command }: ClientRequest): Promise<void> {
   update((draft) => void (draft.consoleNode = draft.run?.nodes.find(({ name }) => name === by)?.node ?? draft.consoleNode));
   if (command === null) return showPrompt();
-  await actOrNotify(by, command);
-  if (!getState().isPlaying && !isInChallenge(getState())) play();
+  await actOrNotify(turn, by, command);
+  if (!isInChallenge(getState())) resume(turn);
+}
+
+/** Lets virtual time pass between the steps of one action. */
+async function waitFor(turn: Turn, spanUs: number): Promise<void> {
+  const wasPlaying = await halt(turn);
+  await move(turn, { jumpTo: getState().cursor.time + spanUs });
+  if (wasPlaying) resume(turn);
 }
 
 /** Time for the setup's znodes to be committed. Only a client's first workload is sure to follow its own setup. */
 const SETUP_US = 100_000;
 
-export async function setTraffic(setting: TrafficSetting): Promise<void> {
+export const setTraffic = (setting: TrafficSetting): Promise<void> => enqueueActions((turn) => changeTraffic(turn, setting));
+
+async function changeTraffic(turn: Turn, setting: TrafficSetting): Promise<void> {
   const clients = getState().live.clients.filter(isOnStage);
   const { setup, workloads } = planTraffic(clients, setting);
-  await performEnsembleActions(setup);
-  if (setup.length > 0 && (setting.kind === 'lock' || clients.some(({ traffic }) => traffic !== null))) {
-    const { isPlaying, cursor } = getState();
-    await advanceTo(cursor.time + SETUP_US);
-    if (isPlaying) play();
-  }
-  await performEnsembleActions(workloads);
+  await perform(turn, setup);
+  if (setup.length > 0 && (setting.kind === 'lock' || clients.some(({ traffic }) => traffic !== null))) await waitFor(turn, SETUP_US);
+  await perform(turn, workloads);
 }
 
 /** A running world can't get new clients, so a scenario without a spare one gets some and starts again. */
-export async function addClient(): Promise<void> {
-  if (getState().live.clients.every(isOnStage)) {
-    const { addSpareClients } = await import('../../../src/scenario/resize.ts');
-    const { scenario, run } = getState();
-    const text = addSpareClients(scenario.text, run?.nodes.map(({ name }) => name) ?? []);
-    const opened = await replaceOpenRun({ ...scenario, id: null, text, seed: run?.seed ?? null, event: null, clicks: [], plays: true });
-    if (opened !== 'open') return;
-  }
-  await performEnsembleActions(addClientLines(getState().live));
+export function addClient(): Promise<void> {
+  return enqueueActions(async (turn) => {
+    if (getState().live.clients.every(isOnStage)) {
+      const { addSpareClients } = await import('../../../src/scenario/resize.ts');
+      const { scenario, run } = getState();
+      const text = addSpareClients(scenario.text, run?.nodes.map(({ name }) => name) ?? []);
+      const options = { ...scenario, id: null, text, seed: run?.seed ?? null, event: null, clicks: [], plays: true };
+      if (!(await loadOtherRun(turn, options))) return;
+    }
+    await perform(turn, addClientLines(getState().live));
+  });
 }
 
-export async function removeClient(): Promise<void> {
-  const client = getState().live.clients.findLast(({ spare }) => spare === 'added');
-  if (client === undefined) return;
-  await performEnsembleActions(trafficLines([client], { rate: 0, kind: null }));
-  await actOrNotify(client.name, 'close');
+export function removeClient(): Promise<void> {
+  return enqueueActions(async (turn) => {
+    const client = getState().live.clients.findLast(({ spare }) => spare === 'added');
+    if (client === undefined) return;
+    await perform(turn, trafficLines([client], { rate: 0, kind: null }));
+    await actOrNotify(turn, client.name, 'close');
+  });
 }
 
 /** Starts playback too, because nothing changes until the command reaches the leader. */
-async function reconfigure({ client: sender, command }: ReconfigRequest): Promise<void> {
+async function reconfigure(turn: Turn, { client: sender, command }: ReconfigRequest): Promise<void> {
   const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
-  await ensureReconfigEnabled();
+  await ensureReconfigEnabled(turn);
   // The rerun gives a scenario without clients an operator.
   const client = sender ?? findSender(getState().stage.clients);
   if (client === null) {
@@ -93,23 +109,27 @@ async function reconfigure({ client: sender, command }: ReconfigRequest): Promis
     });
     return;
   }
-  await actOrNotify(client, command);
-  if (!getState().isPlaying && !isInChallenge(getState())) play();
+  await actOrNotify(turn, client, command);
+  if (!isInChallenge(getState())) resume(turn);
 }
 
 /** The leader refuses a reconfig unless a quorum of the new members is in sync, so a new server first gets this long to catch up. */
 const CATCH_UP_US = 1_000_000;
 
-export async function addVoter(): Promise<void> {
+export function addVoter(): Promise<void> {
   showPopup(null);
-  const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
-  await ensureReconfigEnabled();
-  const { freeName } = getState().stage;
-  await actOrNotify('add', freeName);
-  await advanceTo(getState().cursor.time + CATCH_UP_US);
-  const { stage } = getState();
-  const joins = stage.servers.find(({ name }) => name === freeName);
-  if (joins !== undefined) await reconfigure(buildReconfigRequest(stage, { joins }));
+  return enqueueActions(async (turn) => {
+    const { ensureReconfigEnabled } = await import('../../run/enable-reconfig.ts');
+    await ensureReconfigEnabled(turn);
+
+    const { freeName } = getState().stage;
+    await actOrNotify(turn, 'add', freeName);
+    await waitFor(turn, CATCH_UP_US);
+
+    const { stage } = getState();
+    const joins = stage.servers.find(({ name }) => name === freeName);
+    if (joins !== undefined) await reconfigure(turn, buildReconfigRequest(stage, { joins }));
+  });
 }
 
 /** Selects nodes for a joint action. Real clients are left out, because their processes run elsewhere. */
@@ -148,25 +168,33 @@ function chaosOf({ branches: { active, branches } }: State): ChaosSettings | nul
 
 export const isChaosOn = (state: State): boolean => chaosOf(state) !== null;
 
+export const setChaosEnabled = (isOn: boolean): Promise<void> => enqueue((turn) => switchChaos(turn, isOn));
+
 /** Turning chaos on also starts playback and traffic, because its faults happen only as time advances, and only writes can be lost. */
-export async function setChaosEnabled(isOn: boolean): Promise<void> {
-  const state = getState();
-  if (isOn && !isChaosOn(state) && state.live.application?.hasPrograms !== true && !state.live.clients.some(isSending))
-    await setTraffic({ rate: 1, kind: 'write' });
-  const reply = await sendRequest({ type: 'chaos', chaos: isOn ? state.chaosSettings : null, frameRequest: buildFrameRequest(state) });
-  if (isOn) update((draft) => void (draft.outline = null));
-  if (reply?.type === 'frame' && (state.isPlaying || (isOn && !isChaosOn(state)))) play();
+async function switchChaos(turn: Turn, isOn: boolean): Promise<void> {
+  const wasPlaying = await halt(turn);
+  const { live, chaosSettings } = getState();
+  const isStarting = isOn && !isChaosOn(getState());
+  const isIdle = live.application?.hasPrograms !== true && !live.clients.some(isSending);
+
+  if (isStarting && isIdle) await changeTraffic(turn, { rate: 1, kind: 'write' });
+  await send(turn, { type: 'chaos', chaos: isOn ? chaosSettings : null });
+  if (wasPlaying || isStarting) resume(turn);
 }
 
 /** Cuts within a side stay. */
 export function healPartition(): void {
-  const partition = getState().stage.faults.find(({ kind }) => kind === 'partition');
-  void performEnsembleActions(partition?.ends ?? [['heal', 'all']]);
+  void enqueueActions((turn) => {
+    const partition = getState().stage.faults.find(({ kind }) => kind === 'partition');
+    return perform(turn, partition?.ends ?? [['heal', 'all']]);
+  });
 }
 
-export async function clearFaults(): Promise<void> {
-  if (isChaosOn(getState())) await setChaosEnabled(false);
-  if (getState().stage.faults.length > 0) await actOrNotify('calm', 'all');
+export function clearFaults(): Promise<void> {
+  return enqueueActions(async (turn) => {
+    if (isChaosOn(getState())) await switchChaos(turn, false);
+    if (getState().stage.faults.length > 0) await actOrNotify(turn, 'calm', 'all');
+  });
 }
 
 /** The largest ensemble that the scene is designed to show. */

@@ -1,6 +1,7 @@
 /** The faults and settings that the command palette offers. */
 import type { PaletteCommand } from '../../run/command.ts';
-import { pause, sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
+import { pause } from '../../run/controller.ts';
 import { showPane, showPopup } from '../../run/navigate.ts';
 import { openExperiment } from '../../run/open-experiment.ts';
 import { showsRun } from '../../store/route.ts';

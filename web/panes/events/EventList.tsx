@@ -5,6 +5,7 @@ import type { EventListViewModel } from '../../../src/view/timeline/event-list.t
 import { Button } from '../../browser/ui/Button.tsx';
 import { refreshFrame } from '../../run/controller.ts';
 import { useHighlight } from '../../run/highlight.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { EVENTS_TEXT } from '../../text/events.ts';
 import { EventCauses } from './Causes.tsx';
@@ -28,7 +29,7 @@ function lookAt(first: number | null): void {
 export function EventList({ mode }: Pick<EventListViewModel, 'mode'>): ReactElement {
   const list = useStore((state) => (state.list?.mode === mode ? state.list : null));
   const isFollowing = useStore((state) => state.listFirst === null);
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   const highlight = useHighlight();
   const { total = 0, cursor = -1, first = 0, rows = [] } = list ?? {};
   const { box, virtual, base, count, showPage } = useRows(total, cursor, isFollowing);

@@ -4,6 +4,7 @@ import type { EventDetails } from '../../../src/view/inspector/event-details.ts'
 import type { Inspection } from '../../../src/view/inspector/inspect.ts';
 import { shortTimeText, timeText } from '../../../src/text/time.ts';
 import { goTo } from '../../run/controller.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import { INSPECT_TEXT, EVENT_ORIGIN_TEXT } from '../../text/inspect.ts';
 
@@ -11,7 +12,7 @@ type EventInspection = Extract<Inspection, { readonly kind: 'event' }>;
 
 export function EventView(happened: EventInspection): ReactElement {
   const { event, headline, details, changed } = happened;
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   return (
     <>
       <header>

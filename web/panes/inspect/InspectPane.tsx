@@ -5,6 +5,7 @@ import { Disclosure } from '../../browser/ui/Disclosure.tsx';
 import { Loading } from '../../browser/ui/Loading.tsx';
 import { setSelection } from '../../run/select.ts';
 import { useQuery } from '../../run/use-query.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import './inspect.css';
 import { INSPECT_TEXT } from '../../text/inspect.ts';
@@ -33,7 +34,7 @@ export function InspectPane(): ReactElement {
 }
 
 function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElement {
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   const found = useQuery('inspect', { selection, isFromNarration: isPlaying });
   return (
     <div className="inspector">

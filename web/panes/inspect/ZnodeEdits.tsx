@@ -2,7 +2,7 @@
 import { useEffect, useRef, type ReactElement } from 'react';
 import type { ZnodeState } from '../../../src/view/znodes/znode-facts.ts';
 import { Button } from '../../browser/ui/Button.tsx';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { ZNODE_CARD_TEXT as TEXT } from '../../text/inspect.ts';

@@ -1,8 +1,9 @@
 /** Space-time diagram with every message of the run: one line for each node, and time from left to right. */
 import { useCallback, useMemo, useState, type ReactElement } from 'react';
 import type { SpaceTimeViewModel } from '../../../src/view/space-time/window.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { setSelection } from '../../run/select.ts';
-import { sendQuery, goTo, step } from '../../run/controller.ts';
+import { goTo, step } from '../../run/controller.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { SPACE_TIME_TEXT } from '../../text/messages.ts';
 import type { SpaceTimeChart } from './chart.ts';

@@ -1,6 +1,6 @@
 /** Exports the space-time diagram as an SVG file: the visible range, or the whole run if the diagram is closed. */
 import type { SpaceTimeRequest } from '../../../src/view/space-time/window.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { getState } from '../../store/store.ts';
 import { pixelToAxis } from './camera.ts';
 import { readColors } from './canvas-renderer.ts';

@@ -1,8 +1,9 @@
 /** Hook that says what the diagram shows of the open run. */
 import { useEffect, useMemo, useState } from 'react';
 import type { CausalCone } from '../../../src/view/space-time/causal-cone.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { useHighlight } from '../../run/highlight.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import type { DiagramView } from './Diagram.tsx';
 import { axisPosition } from './geometry.ts';
@@ -24,7 +25,7 @@ export function useRunView(): DiagramView {
 function useCone(): CausalCone | null {
   const event = useStore((state) => state.cursor.event);
   const branch = useStore((state) => state.branches.active);
-  const isWanted = useStore((state) => state.spaceTime.showsCauses && !state.isPlaying);
+  const isWanted = useStore((state) => state.spaceTime.showsCauses && !isRunPlaying(state));
   const [known, setKnown] = useState<{ readonly branch: number; readonly cone: CausalCone | null }>({ branch, cone: null });
   useEffect(() => {
     if (!isWanted) return undefined;

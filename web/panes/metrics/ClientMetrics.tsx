@@ -9,7 +9,7 @@ import { OutcomeMark } from '../../browser/ui/OutcomeMark.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
 import { PlotView } from '../../browser/ui/PlotView.tsx';
 import { useSize } from '../../browser/use-size.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { showRequest } from '../../run/playback/show-request.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';

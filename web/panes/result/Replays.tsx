@@ -20,7 +20,7 @@ export function Replays({ report: { summary, rows } }: { readonly report: Replay
         return branch === null || EMBEDDED !== null ? (
           <div key={events[0]}>{text}</div>
         ) : (
-          <button key={events[0]} type="button" title={REPLAY_TEXT.compare} onClick={() => void compareWithReplay(branch)}>
+          <button key={events[0]} type="button" title={REPLAY_TEXT.compare} onClick={() => compareWithReplay(branch)}>
             {text}
             <Icon name="right" size={12} />
           </button>

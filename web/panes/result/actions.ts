@@ -1,10 +1,11 @@
 /** Carries out the result card's buttons. */
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import { undo } from '../../run/branches.ts';
-import { pause, sendQuery, sendRequest, waitUntilIdle } from '../../run/controller.ts';
-import { buildFrameRequest } from '../../run/frame-request.ts';
+import { undoBefore } from '../../run/branches.ts';
+import { sendQuery } from '../../run/connection.ts';
+import { pause, enqueuePaused, halt, move } from '../../run/controller.ts';
 import { huntRequestStore } from '../../run/hunt-request.ts';
-import { play } from '../../run/play.ts';
+import { resume } from '../../run/play.ts';
+import { enqueue } from '../../run/queue.ts';
 import { getState, update } from '../../store/store.ts';
 import { showPage } from '../../run/navigate.ts';
 import { notify } from '../../run/notify.ts';
@@ -12,7 +13,7 @@ import { openExperiment } from '../../run/open-experiment.ts';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
 import { downloadBlob, scenarioFileName } from '../editor/download.ts';
 import { EMBEDDED } from '../../store/embed.ts';
-import type { State } from '../../store/state.ts';
+import { currentPosition, type State } from '../../store/state.ts';
 
 /** Whether the run can become a test, an experiment, or a hunt. */
 export function canCarryRunOn({ run }: State): boolean {
@@ -20,18 +21,25 @@ export function canCarryRunOn({ run }: State): boolean {
 }
 
 /** Returns to the fault, and plays every step from there to the result. */
-export async function replaySlowly({ faults: [first], event }: FaultResult): Promise<void> {
-  const reply = await sendRequest({ type: 'frame', to: { event: first.event }, frameRequest: buildFrameRequest(getState()) });
-  if (reply?.type !== 'frame') return;
-  update((draft) => void Object.assign(draft, { slowUntil: event, speed: null }));
-  play();
+export function replaySlowly({ faults: [first], event }: FaultResult): Promise<void> {
+  return enqueuePaused(async (turn) => {
+    if (!(await move(turn, { event: first.event }))) return;
+    update((draft) => void Object.assign(draft, { slowUntil: event, speed: null }));
+    resume(turn);
+  });
 }
 
 /** Returns to just before the first fault. A run that was playing plays on from there. */
-export async function undoFaults({ faults: [first] }: FaultResult): Promise<void> {
-  const { clicks, isPlaying } = getState();
-  await undo(clicks.findLast(({ after }) => after < first.event));
-  if (isPlaying) play();
+export function undoFaults({ faults: [first] }: FaultResult): Promise<void> {
+  const { branch } = currentPosition(getState());
+  return enqueue(async (turn) => {
+    // A double click arrives before the card is gone.
+    if (currentPosition(getState()).branch !== branch) return;
+
+    const wasPlaying = await halt(turn);
+    await undoBefore(turn, first.event);
+    if (wasPlaying) resume(turn);
+  });
 }
 
 /** Downloads the run up to `event` as a test, unless that test would fail. */
@@ -51,9 +59,9 @@ export async function varyRun({ event }: FaultResult): Promise<void> {
   if (text !== undefined) await openExperiment(text);
 }
 
-export async function huntFromHere(): Promise<void> {
-  pause();
-  await waitUntilIdle();
-  huntRequestStore.set({ isPending: true });
-  showPage('hunt');
+export function huntFromHere(): Promise<void> {
+  return enqueuePaused(() => {
+    huntRequestStore.set({ isPending: true });
+    showPage('hunt');
+  });
 }

@@ -1,7 +1,7 @@
 /** Fetches the answer to a result card's "Why?". */
 import { useEffect, useState } from 'react';
 import type { FaultResult } from '../../../src/view/live/fault-results.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import type { ResultExplanation } from '../../worker/live/result-replays.ts';
 
 /** A running card is revised every second, which is too often to replay its faults each time. This changes only with its substance. */

@@ -4,7 +4,6 @@ import { tenthsText } from '../../../src/text/time.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { goTo } from '../../run/controller.ts';
 import { play, replayStory } from '../../run/play.ts';
-import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
 import { isAtEnd } from '../../store/story.ts';
 import { withLibrary } from '../../run/load-library.ts';
@@ -24,11 +23,7 @@ export function EndRow(): ReactElement {
   const hasFailedLine = useStore(({ live }) => live.progress.failedLines.length > 0);
   const canContinue = useStore(({ cursor }) => cursor.nextAt !== null);
   const violatedSoFar = useStore(({ invariants }) => invariants.violated);
-  const {
-    total = 0,
-    missed = [],
-    violated = violatedSoFar,
-  } = useQuery('expectations', null, { ...OUTSIDE_FRAMES, dependsOn: String(end?.event) }) ?? {};
+  const { total = 0, missed = [], violated = violatedSoFar } = useStore(({ verdict }) => verdict.scripted) ?? {};
 
   const heading = (
     <button type="button" className="story-summary" tabIndex={-1} disabled={end === null} onClick={() => end !== null && goTo(end.event)}>
@@ -65,7 +60,7 @@ export function EndRow(): ReactElement {
         {!hasFailedLine && missed.some(({ mayMiss }) => mayMiss !== true) && <FirstFailureWhy />}
         {isHere && (
           <div className="story-buttons">
-            <Button icon="again" onPress={() => void replayStory()}>
+            <Button icon="again" onPress={replayStory}>
               {END_TEXT.replay}
             </Button>
             <Button icon="play" isDisabled={!canContinue} onPress={play}>

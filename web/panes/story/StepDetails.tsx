@@ -65,10 +65,10 @@ function QuorumOverlap(): ReactElement | null {
 }
 
 /** Playback keeps to the vote that the caption is about. A paused run shows the latest one. */
-function findComparison({ stage, isPlaying, speed }: State, { facts, event }: Step): VoteComparison | undefined {
+function findComparison({ stage, playback, speed }: State, { facts, event }: Step): VoteComparison | undefined {
   const { comparisons } = stage.election;
   if (facts.kind === 'winner') return comparisons.find((each) => each.event === facts.vote?.event);
-  return comparisons.find((each) => (isPlaying && speed === null ? each.event === event : each.isCurrent));
+  return comparisons.find((each) => (playback.kind === 'playing' && speed === null ? each.event === event : each.isCurrent));
 }
 
 function Tally(): ReactElement | null {

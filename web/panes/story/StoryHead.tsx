@@ -2,8 +2,8 @@
 import { useLayoutEffect, useRef, useState, type ReactElement, type ReactNode } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { useSize } from '../../browser/use-size.ts';
-import { scriptPhase } from '../../run/outline.ts';
 import { play } from '../../run/play.ts';
+import { scriptPhase } from '../../store/outline.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { toldViolation } from '../../store/story.ts';
@@ -23,7 +23,7 @@ function isOpening({ live, explanation }: State): boolean {
 export function StoryHead({ children }: { readonly children: ReactNode }): ReactElement {
   const run = useStore((state) => state.run);
   const violation = useStore(toldViolation);
-  const isExplaining = useStore(({ invariants, explanation }) => invariants.first !== null && explanation === null);
+  const isExplaining = useStore(({ verdict, missingFacts }) => verdict.violation !== null && missingFacts !== null);
   const isAtStart = useStore((state) => scriptPhase(state) === 'before');
   const fill = useNames();
 

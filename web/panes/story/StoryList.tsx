@@ -136,7 +136,7 @@ function EntryView({ entry, current, isStop }: EntryProps): ReactElement {
 function PresentRow(): ReactElement {
   const hasCaption = useStore((state) => showsStoryRows(state) && !hasCaptionInBar(state));
   const hasOutcome = useStore((state) => isAtEnd(state) || openResultOf(state) !== null);
-  const isLoading = useStore(({ catchingUpTo }) => catchingUpTo !== null);
+  const isLoading = useStore(({ playback }) => playback.kind === 'catching-up');
   return (
     <li className="story-present" data-present>
       {hasOutcome && <TimingCaveat />}

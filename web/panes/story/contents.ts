@@ -1,6 +1,7 @@
 /** What Story has open. The caption asks too, so that it doesn't repeat it. */
 import type { Step } from '../../../src/view/live/steps.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { isAtEnd, showsStoryRows, toldViolation } from '../../store/story.ts';
 import { CAPTION_TEXT } from '../../text/captions.ts';
@@ -30,7 +31,7 @@ export function markedSentence(state: State): string {
   if (!showsStoryRows(state)) return '';
 
   const caption = currentCaption(state);
-  const isAtNumberedStep = !state.isPlaying && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
+  const isAtNumberedStep = !isRunPlaying(state) && toldViolation(state)?.steps.some(({ event }) => event === state.cursor.event) === true;
   if (isAtNumberedStep || caption === CAPTION_TEXT.scriptEnded) return caption;
 
   const step = openStep(state);

@@ -1,6 +1,7 @@
 /** The sentence about the current moment, unless Story already shows it. */
 import { useEffect, useState, type ReactElement } from 'react';
 import { currentCaption } from '../../run/playback/caption.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { markedSentence } from '../story/contents.ts';
 
@@ -12,8 +13,8 @@ export function Caption(): ReactElement {
   const marked = useStore(markedSentence);
   const text = whole.startsWith(marked) ? whole.slice(marked.length).trimStart() : whole;
   // A countdown is announced once, not with every tenth of a second.
-  const key = useStore(({ isPlaying, caption }) => (isPlaying ? caption?.key : undefined)) ?? whole;
-  const isPlaying = useStore((state) => state.isPlaying);
+  const key = useStore((state) => (isRunPlaying(state) ? state.caption?.key : undefined)) ?? whole;
+  const isPlaying = useStore(isRunPlaying);
   const [spoken, setSpoken] = useState('');
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(key === '' ? '' : currentCaption(getState())), isPlaying ? ANNOUNCE_AFTER_MS : 0);

@@ -2,8 +2,9 @@
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { shortTimeText, timeText, tenthsText } from '../../../src/text/time.ts';
 import { onTick, shownTime } from '../../run/clock.ts';
-import { lastKnownEvent } from '../../run/outline.ts';
+import { lastKnownEvent } from '../../store/outline.ts';
 import { playbackView } from '../../store/playback-bar.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { storyPlace } from '../../store/story.ts';
@@ -16,8 +17,8 @@ const PROGRESS_MIN_US = 100_000;
 
 /** The animation clock writes the digits straight to the DOM, because time also advances between view model updates. */
 export function Clock(): ReactElement {
-  const pace = useStore((state) => (state.isPlaying ? state.pace : null));
-  const text = useStore((state) => (state.isPlaying ? paceText(state.pace) : placeText(state)));
+  const pace = useStore((state) => (isRunPlaying(state) ? state.pace : null));
+  const text = useStore((state) => (isRunPlaying(state) ? paceText(state.pace) : placeText(state)));
   const format = pace === null ? timeText : pace.factor >= 1 ? tenthsText : pace.factor === 0 ? shortTimeText : timeText;
   const digits = useRef<HTMLElement>(null);
   useEffect(

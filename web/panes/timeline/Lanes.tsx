@@ -6,11 +6,12 @@ import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import { setSelection } from '../../run/select.ts';
 import { onTick } from '../../run/clock.ts';
-import { goTo, goToTime, refreshFrame } from '../../run/controller.ts';
+import { goTo, refreshFrame, moveCursor } from '../../run/controller.ts';
 import { useHighlight } from '../../run/highlight.ts';
-import { lastKnownEvent } from '../../run/outline.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { showRequest } from '../../run/playback/show-request.ts';
+import { lastKnownEvent } from '../../store/outline.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { EVENT_LABEL } from '../../text/time.ts';
 import * as words from '../../text/timeline.ts';
@@ -169,8 +170,8 @@ function Scrubber({ layout, nameOf }: LayoutProps & { readonly nameOf: (node: nu
     if (isPress && target.isRequest === true && target.event !== null) return showRequest(target.event);
     if (isPress) plot.setPointerCapture(pointerId);
     if (plot.hasPointerCapture(pointerId)) {
-      if (target.event === null || target.isRequest === true) goToTime(target.at);
-      else goTo(target.event);
+      if (target.event === null || target.isRequest === true) moveCursor({ jumpTo: target.at }, 'drag');
+      else moveCursor({ event: target.event }, 'drag');
     }
     setHint(plot.hasPointerCapture(pointerId) ? null : target);
   };
@@ -196,7 +197,7 @@ function Scrubber({ layout, nameOf }: LayoutProps & { readonly nameOf: (node: nu
 function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
   const { event, time } = useStore((state) => state.cursor);
   const end = useStore(lastKnownEvent);
-  const sentence = useStore((state) => (state.isPlaying ? '' : currentCaption(state)));
+  const sentence = useStore((state) => (isRunPlaying(state) ? '' : currentCaption(state)));
   const isBad = viewModel.violations.some((violation) => violation.event === event);
   const line = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -215,7 +216,7 @@ function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
         value={event}
         aria-label={EVENT_LABEL}
         aria-valuetext={words.sliderText(event, end, timeText(time), sentence)}
-        onChange={({ target }) => goTo(Number(target.value))}
+        onChange={({ target }) => moveCursor({ event: Number(target.value) }, 'drag')}
       />
       <div className="lanes-clip">
         <div className="lanes-cursor" ref={line} data-bad={isBad || undefined} data-outside={!isInView(viewModel, time) || undefined} />

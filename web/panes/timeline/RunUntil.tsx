@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { SEARCH_LENGTH_MAX } from '../../protocol/protocol.ts';
-import { cancelSearch } from '../../run/controller.ts';
+import { pause } from '../../run/controller.ts';
 import { runUntilCondition } from '../../run/run-until.ts';
 import { showPopup } from '../../run/navigate.ts';
 import { useQuery } from '../../run/use-query.ts';
@@ -67,7 +67,7 @@ function Outcome(): ReactElement {
       <output id="watch-outcome" className={problem === '' ? 'muted gap' : 'gap'}>
         {direction !== null ? searchProgressText(events) : problem === '' ? RUN_UNTIL_TEXT.hint : problem}
       </output>
-      {direction !== null && <Button onPress={cancelSearch}>{RUN_UNTIL_TEXT.cancel}</Button>}
+      {direction !== null && <Button onPress={pause}>{RUN_UNTIL_TEXT.cancel}</Button>}
     </div>
   );
 }

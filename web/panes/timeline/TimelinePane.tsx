@@ -3,8 +3,9 @@ import type { ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { pause, step } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
-import { isRunning, togglePlay } from '../../run/play.ts';
+import { togglePlay } from '../../run/play.ts';
 import { playbackView } from '../../store/playback-bar.ts';
+import { isRunning } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import { hasCaptionInBar } from '../../store/visible-panes.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
@@ -20,7 +21,7 @@ export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   const view = useStore(playbackView);
   const hasCaption = useStore(hasCaptionInBar);
-  const isJumping = useStore((state) => state.longJumpTo !== null || state.catchingUpTo !== null);
+  const isJumping = useStore(({ playback }) => 'to' in playback || playback.kind === 'waiting');
   return (
     <div className="timeline" data-view={view} data-narrow={isNarrow || undefined} data-caption={hasCaption || undefined}>
       <Buttons isNarrow={isNarrow} hasEvents={!isNarrow && view !== 'strip'} />
@@ -34,10 +35,11 @@ export function Timeline(): ReactElement {
 }
 
 function Jump(): ReactElement | null {
-  const time = useStore((state) => state.longJumpTo);
-  const event = useStore((state) => state.catchingUpTo);
-  if (event !== null) return <JumpProgress label={TIMELINE_TEXT.catchingUp(event)} unit="event" to={event} />;
-  return time === null ? null : <JumpProgress label={TIMELINE_TEXT.jumping(time)} unit="time" to={time} />;
+  const playback = useStore((state) => state.playback);
+  if (!('to' in playback)) return <JumpProgress label={TIMELINE_TEXT.waiting} unit="event" to={0} />;
+
+  const { unit, to } = playback;
+  return <JumpProgress label={unit === 'time' ? TIMELINE_TEXT.jumping(to) : TIMELINE_TEXT.catchingUp(to)} unit={unit} to={to} />;
 }
 
 /** `to` is 0 if it's unknown. */

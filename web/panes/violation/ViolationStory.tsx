@@ -7,6 +7,7 @@ import { hasBugsEnabled } from '../../run/bug-toggle.ts';
 import { play } from '../../run/play.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { replayFromFirstStep } from '../../run/violation.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import { END_TEXT } from '../../text/story.ts';
 import { VIOLATION_TEXT } from '../../text/violation.ts';
@@ -39,7 +40,7 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
   const last = steps.at(-1);
   const reached = useStore(({ cursor }) => steps.findLast(({ event }) => event <= cursor.event)?.event ?? -1);
   const isPast = useStore(({ cursor }) => cursor.event > (last?.event ?? 0));
-  const canContinue = useStore(({ cursor, isPlaying }) => cursor.nextAt !== null && !isPlaying);
+  const canContinue = useStore((state) => state.cursor.nextAt !== null && !isRunPlaying(state));
   const distanceToRule = ({ event }: ExplanationStep): number => Math.abs(event - (brokenRule?.event ?? 0));
   const [ruleStep] = brokenRule === null ? [] : steps.toSorted((a, b) => distanceToRule(a) - distanceToRule(b));
 
@@ -96,7 +97,7 @@ export function ViolationActions(): ReactElement {
   const canSave = useStore((state) => state.clicks.length > 0 && canCarryRunOn(state));
   return (
     <footer className="story-buttons">
-      <Button icon="again" onPress={() => void replayFromFirstStep()}>
+      <Button icon="again" onPress={replayFromFirstStep}>
         {VIOLATION_TEXT.replay}
       </Button>
       {hasFix && <Button onPress={() => void compareWithFix()}>{VIOLATION_TEXT.compare}</Button>}

@@ -1,11 +1,11 @@
 /** The field that finds znodes, and the buttons that step through matches and differences. */
 import { useEffect, type KeyboardEvent, type ReactElement } from 'react';
 import type { ZnodeResults } from '../../../src/view/znodes/results.ts';
+import { sendQuery } from '../../run/connection.ts';
 import type { FindRequest } from '../../worker/znode.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { SEARCH_LENGTH_MAX } from '../../protocol/protocol.ts';
-import { sendQuery } from '../../run/controller.ts';
 import { selectZnode } from '../../run/select-znode.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { matchCountText, ZNODES_TEXT } from '../../text/znodes.ts';

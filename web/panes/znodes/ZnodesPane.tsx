@@ -10,6 +10,7 @@ import { lazyWithPreload } from '../../browser/preloadable.ts';
 import { useSize } from '../../browser/use-size.ts';
 import { stepFocus, useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { visibleMarks } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { hasInspectBesideZnodes, isPaneVisible } from '../../store/visible-panes.ts';
@@ -42,7 +43,7 @@ export function ZnodesPane(): ReactElement {
   useEffect(() => reveal(selected === null ? [] : [selected]), [selected]);
 
   // During playback, following each step's znode would reshuffle the rows.
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   const pinned = [...marks.map(({ path }) => path), ...(isPlaying || stepPath === null ? [] : [stepPath])];
   const answer = useQuery('tree', { node, opened, closed, selected, pinned, matches, ...measureRoom(size) });
   // The first query is sent before the pane is measured.

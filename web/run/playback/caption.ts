@@ -1,8 +1,9 @@
 /** Picks the caption. Playback chooses its own, and a run that isn't playing describes the current step or event, or else the state. */
 import type { Step } from '../../../src/view/live/steps.ts';
 import { EVENTS_MAX } from '../../protocol/protocol.ts';
-import type { State } from '../../store/state.ts';
-import { isAtEnd } from '../../store/story.ts';
+import { isRunPlaying } from '../../store/playback.ts';
+import { revealedExplanation, type State } from '../../store/state.ts';
+import { isAtEnd, isFollowingStep } from '../../store/story.ts';
 import { CAPTION_TEXT, eventCaption, statusCaptions, voteText } from '../../text/captions.ts';
 import { stepCaption } from '../../text/steps.ts';
 import { isAtStep } from './pacer.ts';
@@ -11,19 +12,20 @@ import { isAtStep } from './pacer.ts';
 const QUIET_MIN_US = 14_000_000;
 
 export function currentCaption(state: State): string {
-  const { isPlaying, caption, explanation, cursor, live, narration, invariants, internalError, run } = state;
+  const { caption, cursor, live, narration, invariants, internalError, run } = state;
+  const isPlaying = isRunPlaying(state);
   if (run === null) return '';
   if (isPlaying && caption !== null) return caption.text;
   const { vote } = live;
   const step = live.progress.current;
-  const title = explanation?.steps.findLast(({ event }) => event === cursor.event)?.title;
+  const title = revealedExplanation(state)?.steps.findLast(({ event }) => event === cursor.event)?.title;
   if (title !== undefined) return /[.!?]$/.test(title) ? title : `${title}.`;
   if (cursor.event === 0) return CAPTION_TEXT.start;
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
   const isUnplayed = !isPlaying && cursor.event === cursor.head;
   const hasEnded = invariants.first === null && isAtEnd(state);
   const isOver = hasEnded || (invariants.first === null && cursor.nextAt === null && internalError === null);
-  if (step !== null && (isAtStep(cursor, step) || (state.isFollowing && !hasEnded)) && (!isOver || step.facts.kind !== 'fault')) {
+  if (step !== null && (isAtStep(cursor, step) || (isFollowingStep(state) && !hasEnded)) && (!isOver || step.facts.kind !== 'fault')) {
     const { text } = stepCaption(step, state, true);
     return isUnplayed && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;
   }

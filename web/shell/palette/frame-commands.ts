@@ -22,6 +22,7 @@ import { changeSpeed, togglePlay } from '../../run/play.ts';
 import { hasBugsEnabled, setBugsEnabled } from '../../run/bug-toggle.ts';
 import { chooseTheme, THEMES } from '../../site/theme.ts';
 import { PANE_NAMES, PANES } from '../../store/panes.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import { paneExists } from '../../store/visible-panes.ts';
 import type { State } from '../../store/state.ts';
 import { BRANCH_TEXT, branchTitle } from '../../text/branches.ts';
@@ -63,8 +64,9 @@ export const SITE_COMMANDS: readonly PaletteCommand[] = [
   })),
 ];
 
-export function playbackCommands({ isPlaying, invariants, explanation }: State): PaletteCommand[] {
-  const first = invariants.first ?? explanation;
+export function playbackCommands(state: State): PaletteCommand[] {
+  const isPlaying = isRunPlaying(state);
+  const first = state.verdict.violation;
   return [
     {
       group: 'go',
@@ -99,14 +101,14 @@ export function runBarCommands(state: State): PaletteCommand[] {
       hint: last ?? '',
       keywords: COMMAND_SUBJECTS.undo,
       keys: BRANCH_TEXT.undoKeys,
-      run: () => void undo(),
+      run: undo,
     }),
-    ...when(canRedo(state), { group: 'run', icon: 'redo', label: BRANCH_TEXT.redo, keys: BRANCH_TEXT.redoKeys, run: () => void redo() }),
+    ...when(canRedo(state), { group: 'run', icon: 'redo', label: BRANCH_TEXT.redo, keys: BRANCH_TEXT.redoKeys, run: redo }),
     ...when(firstScenarioBug(state) !== undefined, {
       group: 'run',
       icon: 'again',
       label: hasBug ? COMMAND_LABELS.withFix : COMMAND_LABELS.withBug,
-      run: () => void setBugsEnabled(!hasBug),
+      run: () => setBugsEnabled(!hasBug),
     }),
     ...when(firstScenarioBug(state) !== undefined, {
       group: 'run',
@@ -122,7 +124,7 @@ export function runBarCommands(state: State): PaletteCommand[] {
       run: () => showPopup('release'),
     }),
     ...when(isScenario, { group: 'run', icon: 'dice', label: COMMAND_LABELS.seed, run: () => showPopup('seed') }),
-    ...when(isScenario, { group: 'run', icon: 'dice', label: RUN_BAR_TEXT.randomSeed, run: () => void changeSeed(randomSeed()) }),
+    ...when(isScenario, { group: 'run', icon: 'dice', label: RUN_BAR_TEXT.randomSeed, run: () => changeSeed(randomSeed()) }),
     {
       group: 'run',
       icon: 'branch',
@@ -136,7 +138,7 @@ export function runBarCommands(state: State): PaletteCommand[] {
         group: 'run',
         icon: 'branch',
         label: COMMAND_LABELS.branch(branchTitle(i, branch)),
-        run: () => void chooseBranch(i),
+        run: () => chooseBranch(branch.id),
       }),
     ),
     { group: 'run', icon: 'branch', label: BRANCH_TEXT.compare, keys: 'C', run: () => showPage('compare') },

@@ -1,8 +1,8 @@
 /** Commands made from the query itself: a zxid, a time, an event number, an ensemble size, a zkCli command, or a script line. */
 import { COMMAND_NAMES } from '../../../src/zookeeper/client/zkcli.ts';
 import { SERVERS_MAX, setEnsembleSize } from '../../panes/ensemble/actions.ts';
+import { performLine } from '../../run/perform-action.ts';
 import type { State } from '../../store/state.ts';
-import { actOrNotify } from '../../run/perform-action.ts';
 import { setSelection } from '../../run/select.ts';
 import type { PaletteCommand } from '../../run/command.ts';
 import { goTo, goToTime } from '../../run/controller.ts';
@@ -52,7 +52,7 @@ function requestCommands(text: string, { stage, consoleNode }: State): PaletteCo
     icon: 'code',
     label: `${name}: ${command}`,
     hint: COMMAND_LABELS.request,
-    run: () => void actOrNotify(name, command),
+    run: () => void performLine(name, command),
   }));
 }
 
@@ -64,7 +64,7 @@ function selectZxid(zxid: string): void {
 async function runLine(verb: string, yaml: string): Promise<void> {
   const { readYaml } = await import('../../../src/scenario/yaml-text.ts');
   try {
-    await actOrNotify(verb, readYaml(yaml, verb).plain);
+    await performLine(verb, readYaml(yaml, verb).plain);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     notify({ id: 'act', of: 'branch', kind: 'info', title: ACTION_FAILED_TITLE, text: error.message, offers: [] });

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { SEARCH_LENGTH_MAX } from '../../protocol/protocol.ts';
 import type { PaletteCommand } from '../../run/command.ts';
-import { sendQuery } from '../../run/controller.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { showPane } from '../../run/navigate.ts';
 import { selectZnode } from '../../run/select-znode.ts';
 import type { State } from '../../store/state.ts';

@@ -5,6 +5,7 @@ import { EnsemblePane } from '../../panes/ensemble/EnsemblePane.tsx';
 import { togglePresentation } from '../../run/navigate.ts';
 import { togglePlay } from '../../run/play.ts';
 import { currentSlide, stepSlide, type Slide } from '../../run/slides.ts';
+import { isRunPlaying } from '../../store/playback.ts';
 import type { State } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
@@ -16,7 +17,7 @@ import './present.css';
 
 export function Presentation(): ReactElement {
   const slide = useStore(currentSlide);
-  const isPlaying = useStore((state) => state.isPlaying);
+  const isPlaying = useStore(isRunPlaying);
   return (
     <div className="present" data-slide={slide}>
       {slide === 'lesson' ? (

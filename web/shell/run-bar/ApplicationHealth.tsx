@@ -6,7 +6,7 @@ import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
 import { showInvariants } from '../../run/navigate.ts';
 import { HEALTH_TEXT, healthAdvice, healthItemText, healthLabel } from '../../text/application-health.ts';
-import { invariantStatusText } from '../../text/run-bar.ts';
+import { RUN_STATUS_TEXT } from '../../text/run-bar.ts';
 import './warnings.css';
 
 export function ApplicationHealth({ health }: Pick<ApplicationStatus, 'health'>): ReactElement {
@@ -19,7 +19,7 @@ export function ApplicationHealth({ health }: Pick<ApplicationStatus, 'health'>)
         className={`run-status ${isBroken ? 'run-violated' : ''}`}
         icon={isBroken ? 'bad' : label === null ? 'ok' : 'clock'}
       >
-        <span>{label ?? invariantStatusText(0)}</span>
+        <span>{label ?? RUN_STATUS_TEXT.past}</span>
       </Button>
       <Popover title={HEALTH_TEXT.title} placement="bottom end">
         <ul className="warning-list">

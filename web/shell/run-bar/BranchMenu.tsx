@@ -7,6 +7,7 @@ import { Popover } from '../../browser/ui/Popover.tsx';
 import { BRANCH_NAME_MAX } from '../../protocol/protocol.ts';
 import { canRedo, chooseBranch, deleteBranch, redo, renameBranch, undo, undoHint } from '../../run/branches.ts';
 import { showPage } from '../../run/navigate.ts';
+import { currentPosition } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { BRANCH_TEXT, branchName, branchSpanText, branchTitle } from '../../text/branches.ts';
 import { TextForm } from './TextForm.tsx';
@@ -16,13 +17,13 @@ import { usePopup } from '../../run/use-popup.ts';
 export function BranchMenu({ isOptional = false }: { readonly isOptional?: boolean }): ReactElement | null {
   const isNeeded = useStore((state) => state.branches.branches.length > 1 || state.popup === 'branches');
   const popup = usePopup('branches');
-  const active = useStore((state) => state.branches.active);
+  const active = useStore((state) => currentPosition(state).branch);
   const name = useStore(({ branches }) => branchName(branches.active, branches.branches[branches.active]));
   const [isRenaming, setRenaming] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const rename = (text: string): void => {
     setRenaming(false);
-    void renameBranch(active, text);
+    renameBranch(active, text);
   };
   if (isOptional && !isNeeded && !isRenaming) return null;
   return (
@@ -55,7 +56,7 @@ function Items({ onRename }: { readonly onRename: () => void }): ReactElement {
             label={branchTitle(i, branch)}
             hint={branchSpanText(branch)}
             isChecked={i === active}
-            onAction={() => void chooseBranch(i)}
+            onAction={() => chooseBranch(branch.id)}
           />
         ))}
       </MenuSection>
@@ -66,16 +67,16 @@ function Items({ onRename }: { readonly onRename: () => void }): ReactElement {
         hint={last}
         keys={BRANCH_TEXT.undoKeys}
         isDisabled={last === undefined}
-        onAction={() => void undo()}
+        onAction={undo}
       />
-      <MenuItem icon="redo" label={BRANCH_TEXT.redo} keys={BRANCH_TEXT.redoKeys} isDisabled={!isRedoable} onAction={() => void redo()} />
+      <MenuItem icon="redo" label={BRANCH_TEXT.redo} keys={BRANCH_TEXT.redoKeys} isDisabled={!isRedoable} onAction={redo} />
       <MenuItem icon="branch" label={BRANCH_TEXT.compare} keys="C" onAction={() => showPage('compare')} />
       <MenuSeparator />
       <MenuItem label={BRANCH_TEXT.rename} onAction={onRename} />
       {branches.length > 1 && (
         <Submenu label={BRANCH_TEXT.delete}>
           {branches.map(
-            (branch, i) => i > 0 && <MenuItem key={branch.id} label={branchTitle(i, branch)} onAction={() => void deleteBranch(i)} />,
+            (branch, i) => i > 0 && <MenuItem key={branch.id} label={branchTitle(i, branch)} onAction={() => deleteBranch(branch.id)} />,
           )}
         </Submenu>
       )}

@@ -72,7 +72,7 @@ export function BugSwitch(): ReactElement | null {
         label={RUN_BAR_TEXT.version}
         options={options}
         value={hasBug ? 'bug' : 'fix'}
-        onChange={(id) => void setBugsEnabled(id === 'bug')}
+        onChange={(id) => setBugsEnabled(id === 'bug')}
       />
       <a className="link" href={addressOf(page, bug)} onClick={offerChange}>
         {about}
@@ -93,8 +93,8 @@ export function BugMenuItems(): ReactElement | null {
   return (
     <>
       <MenuSeparator />
-      <MenuItem label={withBug} isChecked={hasBug} onAction={() => void setBugsEnabled(true)} />
-      <MenuItem label={withFix} isChecked={!hasBug} onAction={() => void setBugsEnabled(false)} />
+      <MenuItem label={withBug} isChecked={hasBug} onAction={() => setBugsEnabled(true)} />
+      <MenuItem label={withFix} isChecked={!hasBug} onAction={() => setBugsEnabled(false)} />
       <MenuItem icon="out" label={about} onAction={showAboutBug} />
     </>
   );

@@ -1,16 +1,17 @@
-/** The run bar's verdict when a line of the scenario has failed. A click tells why. */
+/** The run bar's verdict when a line of the scenario fails. A click goes there, and tells why. */
 import { lazy, Suspense, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
+import { goTo } from '../../run/controller.ts';
 import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
 
 const Why = lazy(async () => ({ default: (await import('../../panes/story/LineWhy.tsx')).LineWhy }));
 
-export function FailedLines({ count }: { readonly count: number }): ReactElement {
+export function FailedLines({ count, event }: { readonly count: number; readonly event: number }): ReactElement {
   return (
     <DialogTrigger>
-      <Button variant="plain" className="run-status run-violated" icon="bad">
+      <Button variant="plain" className="run-status run-violated" icon="bad" onPress={() => goTo(event)}>
         <span>{FAILED_LINE_TEXT.count(count)}</span>
       </Button>
       <Popover title={FAILED_LINE_TEXT.why} placement="bottom end">

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { presetMutations, RELEASE_PRESETS } from '../../../src/mutations/presets.ts';
 import { isRelease } from '../../../src/mutations/releases.ts';
 import { Menu, MenuItem, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
-import { changeRelease } from '../../run/compare.ts';
+import { changeRelease } from '../../run/bug-toggle.ts';
 import { RUN_BAR_TEXT, bugCountText, releaseName } from '../../text/run-bar.ts';
 
 const RELEASES = RELEASE_PRESETS.filter(isRelease).toReversed();
@@ -16,7 +16,7 @@ export function ReleaseMenuItems({ current }: { readonly current: string }): Rea
       label={releaseName(preset)}
       hint={bugCountText(presetMutations(preset)?.length ?? 0)}
       isChecked={preset === current}
-      onAction={() => void changeRelease(preset)}
+      onAction={() => changeRelease(preset)}
     />
   );
   return (

@@ -3,23 +3,21 @@ import { lazy, Suspense, useRef, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
-import { closeEditor, showInvariants, showPane, showStory } from '../../run/navigate.ts';
+import { closeEditor, showPane } from '../../run/navigate.ts';
 import { EnsembleSettings } from '../../panes/ensemble/settings/EnsembleSettings.tsx';
 import { hasSettingsInRunBar, isPaneVisible } from '../../store/visible-panes.ts';
 import { useStore } from '../../store/store.ts';
-import { RUN_BAR_TEXT, invariantStatusText } from '../../text/run-bar.ts';
+import { RUN_BAR_TEXT } from '../../text/run-bar.ts';
 import { BranchMenu } from './BranchMenu.tsx';
 import { BugSwitch } from './BugSwitch.tsx';
-import { FailedLines } from './FailedLines.tsx';
 import { ReleaseMenu } from './ReleaseMenu.tsx';
+import { RunStatus } from './RunStatus.tsx';
 import { Scoreboard } from './Scoreboard.tsx';
 import { SeedPopover } from './SeedPopover.tsx';
 import { TitleMenu } from './TitleMenu.tsx';
 import { useFit } from './use-fit.ts';
 import { Warnings } from './Warnings.tsx';
-import { useQuery } from '../../run/use-query.ts';
 import { usePopup } from '../../run/use-popup.ts';
-import { ApplicationHealth } from './ApplicationHealth.tsx';
 
 const Share = lazy(async () => ({ default: (await import('../share/Share.tsx')).ShareOptions }));
 
@@ -41,32 +39,12 @@ export function RunBar(): ReactElement {
             <BranchMenu isOptional />
           </div>
           <Scoreboard />
-          <Status />
+          <RunStatus />
           <Warnings />
           <Actions />
         </>
       )}
     </div>
-  );
-}
-
-function Status(): ReactElement {
-  const violated = useStore((state) => state.invariants.violated);
-  const isBad = useStore((state) => state.invariants.first !== null);
-  const isAhead = useStore((state) => state.invariants.first === null && state.explanation !== null);
-  const health = useStore((state) => state.live.application?.health);
-  const failedLines = useQuery('failedLines', null) ?? 0;
-  if (!isBad && failedLines > 0) return <FailedLines count={failedLines} />;
-  if (!isBad && health !== undefined && health.items.length > 0) return <ApplicationHealth health={health} />;
-  return (
-    <Button
-      variant="plain"
-      className={`run-status ${isBad ? 'run-violated' : ''}`}
-      icon={isBad || isAhead ? 'bad' : 'ok'}
-      onPress={() => (isBad || isAhead ? showStory() : showInvariants())}
-    >
-      <span>{isAhead ? RUN_BAR_TEXT.violationAhead : invariantStatusText(violated)}</span>
-    </Button>
   );
 }
 

@@ -14,7 +14,7 @@ export function SeedPopover({ seed }: { readonly seed: string }): ReactElement {
   const popup = usePopup('seed');
   const choose = (wanted: string): void => {
     popup.onOpenChange(false);
-    if (wanted !== seed) void changeSeed(wanted);
+    if (wanted !== seed) changeSeed(wanted);
   };
   return (
     <DialogTrigger {...popup}>

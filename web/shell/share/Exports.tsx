@@ -1,8 +1,8 @@
 /** Exports the scenario, images of panes, and logs for other programs as files. */
 import { useState, type ReactElement } from 'react';
 import { EXPORT_FILES, type ExportFileName } from '../../protocol/export-files.ts';
-import { sendQuery } from '../../run/controller.ts';
 import { downloadBlob, scenarioFileName, downloadSession } from '../../panes/editor/download.ts';
+import { sendQuery } from '../../run/connection.ts';
 import { useStore } from '../../store/store.ts';
 import { EXPORT_TEXT } from '../../text/share.ts';
 import { visiblePanes, renderPaneAsPng, renderPaneAsSvg } from './pane-picture.ts';

@@ -1,11 +1,14 @@
 /** Explains a scenario's leading violation exactly as the workbench will, with a view model of the ensemble at each step. */
 import type { StageViewModel } from '../../../src/view/stage/stage.ts';
 import type { Explanation } from '../../../src/explain/steps/explanation.ts';
+import { knownExplanation } from '../facts/branch-facts.ts';
+import { continueExplanation } from '../facts/explanation.ts';
+import { leadingViolationOf } from '../facts/findings.ts';
+import { continueForecast } from '../facts/forecast.ts';
 import { openSession } from '../perform-action.ts';
-import { continueExplanation } from '../explanation.ts';
-import { goTo, eventCount } from '../session.ts';
+import { moveTo } from '../seek.ts';
+import { goTo, activeBranch } from '../session.ts';
 import { frameAt } from '../frame.ts';
-import { moveToViolation } from '../violation.ts';
 
 export interface ExplainedRun {
   readonly explanation: Explanation;
@@ -16,11 +19,15 @@ export interface ExplainedRun {
 /** Returns null if the run violates no invariant. */
 export function explainFile(text: string): ExplainedRun | null {
   const session = openSession({ text, file: 'scenario' });
-  for (let length = -1; length !== eventCount(session); moveToViolation(session)) length = eventCount(session);
-  let result = continueExplanation(session);
-  while (!result.isDone) result = continueExplanation(session);
-  const { explanation } = result;
+  while (continueForecast(session));
+  while (moveTo(session, { violation: true }) !== undefined);
+  const violation = leadingViolationOf(activeBranch(session));
+  if (violation === null) return null;
+
+  while (continueExplanation(session, violation));
+  const explanation = knownExplanation(activeBranch(session));
   if (explanation === null) return null;
+
   const stages = explanation.steps.map(({ event }) => {
     goTo(session, event);
     return frameAt(session, { logs: null, list: null, timeline: null }).stage;

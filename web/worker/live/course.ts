@@ -6,7 +6,7 @@ import type { Ensemble } from '../../../src/ensemble/ensemble.ts';
 import { checkpointsOf } from '../../../src/simulation/simulation.ts';
 import { lastEventAtOrBefore, traceRowAt } from '../../../src/ensemble/trace.ts';
 import { replayTo, seek } from '../../../src/simulation/timeline.ts';
-import { divideIntoLegs, type Course, type Flight, type Position } from '../../../src/view/live/course.ts';
+import { divideIntoLegs, REST_MAX_US, type Course, type Flight, type Position } from '../../../src/view/live/course.ts';
 import { isFollowedMessage } from '../../../src/view/live/followed.ts';
 import type { Step } from '../../../src/view/live/steps.ts';
 import { messageViews } from '../../../src/view/stage/network.ts';
@@ -17,7 +17,6 @@ import { findStep } from './steps.ts';
 
 /** A step's messages leave within this time, or it has none. A reconfig writes a file first. */
 const SEND_MAX_US = 10_000;
-const REST_MAX_US = 50_000;
 /** Messages are only looked for in this many events. */
 const EVENTS_MAX = 3000;
 

@@ -13,7 +13,8 @@ import { describeLoggedStep, logSteps, makeStepLog, type StepLog } from '../../.
 import { at } from '../../../src/spec/state.ts';
 import type { RuleName } from '../../../src/spec/step.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
-import { continueExplanation } from '../explanation.ts';
+import { findMissingFact, knownExplanation } from '../facts/branch-facts.ts';
+import { leadingViolationOf } from '../facts/findings.ts';
 import { previewBranch } from '../preview.ts';
 import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Session } from '../session.ts';
 
@@ -46,11 +47,12 @@ interface Replay {
 const replays = new WeakMap<ScenarioSimulation, Replay>();
 
 export function protocolAt(session: Session): ProtocolViewModel {
-  const { mutations } = activeBranch(session).run;
-  if (staysSealed(mutations, [])) {
-    const { explanation, isDone } = continueExplanation(session);
-    if (staysSealed(mutations, explanation?.causes.flat() ?? [])) return { isDone, event: 0, firings: [], end: null, isSealed: true };
+  const branch = activeBranch(session);
+  if (staysSealed(branch.run.mutations, knownExplanation(branch)?.causes.flat() ?? [])) {
+    const isAwaitingCauses = leadingViolationOf(branch) !== null && findMissingFact(session) !== null;
+    return { isDone: !isAwaitingCauses, event: 0, firings: [], end: null, isSealed: true };
   }
+
   const cursor = cursorEvent(session);
   const { log, isDone } = continueReplay(session, cursor);
   const { steps, refinement } = log;

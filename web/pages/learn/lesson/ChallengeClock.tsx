@@ -1,9 +1,10 @@
 /** Lets the reader time their actions in a challenge: let some time pass, or run the clock. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../../browser/icons.tsx';
+import { SOLVED_BY_READER } from '../../../run/beat.ts';
 import { holdClock, passTime } from '../../../run/challenge.ts';
 import { isChallengeLost } from '../../../store/current-step.ts';
-import { SOLVED_BY_READER } from '../../../run/lesson.ts';
+import { isRunPlaying } from '../../../store/playback.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import type { LessonStepProps } from './step.ts';
@@ -12,7 +13,7 @@ const WAITS_MS = [10, 1000, 5000];
 
 export function ChallengeClock({ progress: { phase, answer, isHeld, startedAt }, beat }: LessonStepProps): ReactElement | null {
   const isOver = useStore((state) => state.internalError !== null || isChallengeLost(state));
-  const isStopped = useStore(({ isPlaying }) => !isPlaying && (isHeld || phase !== 'running'));
+  const isStopped = useStore((state) => !isRunPlaying(state) && (isHeld || phase !== 'running'));
   const elapsed = useStore(({ cursor }) => GUIDE_TEXT.elapsed(Math.max(0, cursor.time - (startedAt ?? Infinity))));
   if (!beat.isGoal || isOver || phase === 'setup' || phase === 'over' || (phase === 'running' && answer !== SOLVED_BY_READER)) return null;
   return (
@@ -26,7 +27,7 @@ export function ChallengeClock({ progress: { phase, answer, isHeld, startedAt },
         <Icon name={isStopped ? 'play' : 'pause'} />
       </button>
       {WAITS_MS.map((ms) => (
-        <button key={ms} type="button" className="btn" onClick={() => void passTime(ms * 1000)}>
+        <button key={ms} type="button" className="btn" onClick={() => passTime(ms * 1000)}>
           {GUIDE_TEXT.wait(ms)}
         </button>
       ))}

@@ -1,18 +1,15 @@
 /** A challenge's goal, as sentences that get checked off. */
-import { useEffect, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
 import { Icon } from '../../../browser/icons.tsx';
-import { fetchVerdict } from '../../../run/challenge.ts';
-import { boundNames } from '../../../run/lesson.ts';
+import { boundNames } from '../../../store/current-step.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 
-export function Checklist({ progress, beat }: LessonStepProps): ReactElement | null {
-  const { verdict, phase, begun } = progress;
+export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): ReactElement | null {
+  const { verdict, phase } = progress;
   const run = useStore((state) => state.run);
-  const isMissing = beat.isGoal && verdict === null && phase !== 'setup' && phase !== 'over';
-  useEffect(() => void (isMissing && fetchVerdict(begun)), [isMissing, begun]);
   if (verdict === null) return null;
   const next = phase === 'told' || verdict.loss !== null ? undefined : verdict.checklist.find(({ state }) => state === 'open');
   return (

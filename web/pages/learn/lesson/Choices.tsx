@@ -1,7 +1,7 @@
 /** The possible answers to a step's question. Once the reader has answered, an icon and a label mark the correct one and the reader's. */
 import type { ReactElement } from 'react';
 import { Icon } from '../../../browser/icons.tsx';
-import { beginBeat } from '../../../run/lesson.ts';
+import { chooseAnswer } from '../../../run/lesson.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import type { LessonStepProps } from './step.ts';
 
@@ -14,7 +14,7 @@ export function AnswerChoices({ progress: { phase, answer, right }, beat }: Less
         const mark = phase !== 'over' ? 'open' : i === right ? 'right' : 'wrong';
         return (
           <li key={text}>
-            <button type="button" disabled={phase !== 'told'} data-mark={mark} onClick={() => void beginBeat(i)}>
+            <button type="button" disabled={phase !== 'told'} data-mark={mark} onClick={() => chooseAnswer(i)}>
               {mark !== 'open' && <Icon name={mark === 'right' ? 'check' : 'x'} />}
               <span className="gap">{text}</span>
               {mark === 'right' && <span className="hidden">{GUIDE_TEXT.correct}</span>}

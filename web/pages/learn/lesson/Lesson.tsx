@@ -1,25 +1,15 @@
 /** The text of a lesson's step, its question or challenge, and the buttons to go back and forward. */
 import { Suspense, useEffect, useLayoutEffect, useRef, useState, type ReactElement } from 'react';
 import { lessonNumber } from '../../../../src/lab/course.ts';
-import type { RunInfo, ScriptLineInfo } from '../../../protocol/protocol.ts';
-import {
-  beginBeat,
-  SOLVED_BY_READER,
-  endBeat,
-  fetchBoundNames,
-  nextBeat,
-  returnToBeat,
-  runBeat,
-  setUpBeat,
-  showSolution,
-} from '../../../run/lesson.ts';
-import { finishTurn } from '../../../run/challenge.ts';
-import { isChallengeLost } from '../../../store/current-step.ts';
+import type { RunInfo } from '../../../protocol/protocol.ts';
+import { SOLVED_BY_READER, beginBeat, endBeat } from '../../../run/beat.ts';
+import { nextBeat, returnToBeat, showSolution, pressInBeat } from '../../../run/lesson.ts';
+import { enqueue, type Operation } from '../../../run/queue.ts';
 import { saveChallenge, saveStep } from '../../../store/course.ts';
 import { EMBEDDED } from '../../../store/embed.ts';
 import { addressOf } from '../../../store/route.ts';
 import { currentCourse } from '../../../store/site-course.ts';
-import { getState, useStore } from '../../../store/store.ts';
+import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { AnswerChoices } from './Choices.tsx';
 import { Checklist } from './Checklist.tsx';
@@ -51,10 +41,6 @@ export function Lesson({
   const isAtEnd = isLast && (progress.phase === 'over' || beat.isStill);
   const box = useRef<HTMLElement>(null);
   const onward = findOnward(id, run);
-  // A link can open the lesson at a later step, whose text uses names from earlier ones.
-  useEffect(() => void fetchBoundNames(progress.begun), [progress.begun]);
-  useEffect(() => void (progress.phase === 'setup' && setUpBeat()), [progress.phase]);
-  useManualActions({ progress, beat }, run);
   useSavedProgress(id, { progress, beat, run });
   useLessonFocus(box, { progress, beat }, isLast);
   useLayoutEffect(() => {
@@ -74,7 +60,7 @@ export function Lesson({
           </p>
         )}
         <AnswerChoices progress={progress} beat={beat} />
-        <Checklist progress={progress} beat={beat} />
+        <Checklist progress={progress} />
         {prompt}
         {beat.hint !== null && progress.phase !== 'over' && <Hint key={`hint ${progress.beat}`} text={beat.hint} />}
         <ChallengeClock progress={progress} beat={beat} />
@@ -83,7 +69,7 @@ export function Lesson({
       {isAtEnd && <LessonEnd run={run} id={id} onward={onward?.lesson ?? null} />}
       <div className="lesson-actions">
         {progress.beat > 0 && (
-          <button type="button" className="btn big plain" onClick={() => void returnToBeat(progress.beat - 1)}>
+          <button type="button" className="btn big plain" onClick={() => void enqueue((turn) => returnToBeat(turn, 1))}>
             {GUIDE_TEXT.back}
           </button>
         )}
@@ -92,7 +78,7 @@ export function Lesson({
           progress.phase !== 'told' &&
           progress.phase !== 'setup' &&
           (progress.phase !== 'over' || progress.answer !== SOLVED_BY_READER) && (
-            <button type="button" className="btn big plain" onClick={() => void returnToBeat(progress.beat)}>
+            <button type="button" className="btn big plain" onClick={() => pressInBeat(returnToBeat)}>
               {progress.phase === 'over' ? GUIDE_TEXT.tryIt : GUIDE_TEXT.reset}
             </button>
           )}
@@ -163,22 +149,25 @@ function MainButton({ progress, beat, isLast }: LessonStepProps & { readonly isL
   // A double click on Next mustn't give away the challenge that follows.
   const isIgnored = (clicks: number): boolean => progress.phase === 'setup' || (press === showSolution && clicks > 1);
   return (
-    <button type="button" className={isQuiet ? 'btn big' : 'btn big primary'} onClick={({ detail }) => !isIgnored(detail) && void press()}>
+    <button
+      type="button"
+      className={isQuiet ? 'btn big' : 'btn big primary'}
+      onClick={({ detail }) => !isIgnored(detail) && pressInBeat(press)}
+    >
       {label}
     </button>
   );
 }
 
-function mainAction(
-  { progress: { phase, answer, beat: place }, beat }: LessonStepProps,
-  isLast: boolean,
-): readonly [label: string, press: () => Promise<void>] {
+function mainAction({ progress: { phase, answer }, beat }: LessonStepProps, isLast: boolean): readonly [label: string, press: Operation] {
   if (phase === 'running' && !(beat.isGoal && answer === SOLVED_BY_READER)) return [GUIDE_TEXT.ahead, endBeat];
   if (phase === 'over' || beat.isStill) return [isLast ? GUIDE_TEXT.finish : GUIDE_TEXT.next, nextBeat];
   if (beat.isGoal) return [GUIDE_TEXT.oneWay, showSolution];
-  if (phase === 'astray') return [GUIDE_TEXT.again, () => returnToBeat(place)];
-  if (beat.ask !== null) return [GUIDE_TEXT.guess, () => beginBeat(-1)];
-  return beat.lines.length === 0 ? [GUIDE_TEXT.next, () => runBeat(-1)] : [beat.button ?? GUIDE_TEXT.doIt, () => beginBeat(-1)];
+  if (phase === 'astray') return [GUIDE_TEXT.again, returnToBeat];
+
+  const begin: Operation = (turn) => beginBeat(turn, -1);
+  if (beat.ask !== null) return [GUIDE_TEXT.guess, begin];
+  return [beat.lines.length === 0 ? GUIDE_TEXT.next : (beat.button ?? GUIDE_TEXT.doIt), begin];
 }
 
 function useSavedProgress(id: string | null, { progress, beat, run: { beats } }: Props): void {
@@ -190,30 +179,4 @@ function useSavedProgress(id: string | null, { progress, beat, run: { beats } }:
     const challenges = beats.flatMap(({ isGoal }, i) => (isGoal ? [i + 1] : []));
     saveStep({ id, step, steps: beats.length }, challenges);
   }, [id, step, isSolved, beats]);
-}
-
-/** Runs the step once the reader has performed its actions by hand. In a challenge, each action is a turn. */
-function useManualActions({ progress: { begun, phase, answer }, beat }: LessonStepProps, run: RunInfo): void {
-  const { isGoal, lines } = beat;
-  const from = begun.at(-1)?.event ?? 0;
-  const done = useStore(
-    ({ clicks, cursor }) =>
-      clicks.filter(({ after, line }) => after >= from && after < cursor.event && (isGoal || !isOtherCommand(line, lines, run))).length,
-  );
-  const seen = useRef(done);
-  useEffect(() => {
-    const isNew = done > seen.current;
-    seen.current = done;
-    if (!isNew || isChallengeLost(getState()) || phase === 'over' || phase === 'setup') return;
-    if (isGoal && (phase !== 'running' || answer === SOLVED_BY_READER)) void finishTurn();
-    else if (!isGoal && phase === 'told' && done === lines.filter(({ verb }) => verb !== 'until' && verb !== 'wait').length)
-      void runBeat(-1);
-  }, [done, phase, answer, isGoal, lines]);
-}
-
-/** Whether an action, given as JSON, is a client's command that the step didn't ask for. Readers are free to look around in the console. */
-function isOtherCommand(action: string, lines: readonly ScriptLineInfo[], { nodes }: RunInfo): boolean {
-  const words = (json: string): string => json.replaceAll(/[\s"'\\]+/g, ' ');
-  const isCommand = nodes.some(({ kind, name }) => kind === 'client' && action.startsWith(`{"${name}":`));
-  return isCommand && !lines.some(({ verb, value }) => words(JSON.stringify({ [verb]: value })) === words(action));
 }

@@ -2,10 +2,10 @@
 import { lazy, Suspense, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
 import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
 import type { Loss } from '../../../../src/simulation/lesson/step-history.ts';
+import { SOLVED_BY_READER } from '../../../run/beat.ts';
 import { showContinuation, undoTo } from '../../../run/challenge.ts';
-import { isChallengeLost } from '../../../store/current-step.ts';
+import { isChallengeLost, boundNames } from '../../../store/current-step.ts';
 import { scriptLineText } from '../../../text/branches.ts';
-import { boundNames, SOLVED_BY_READER } from '../../../run/lesson.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { LessonText } from './LessonText.tsx';
@@ -73,11 +73,11 @@ function LossFeedback({ loss: { why, replay }, event }: { readonly loss: Loss; r
           ))}
         </ol>
       )}
-      <button type="button" className="btn" onClick={() => void undoTo(event)}>
+      <button type="button" className="btn" onClick={() => undoTo(event)}>
         {GUIDE_TEXT.stepBack}
       </button>
       {replay !== undefined && (
-        <button type="button" className="btn" onClick={() => void showContinuation(replay)}>
+        <button type="button" className="btn" onClick={() => showContinuation(replay)}>
           {GUIDE_TEXT.showFailure}
         </button>
       )}

@@ -1,7 +1,7 @@
 /** A lesson's current step, with the names that earlier steps defined filled in. */
 import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
 import type { BeatInfo, RunInfo } from '../../../protocol/protocol.ts';
-import { boundNames } from '../../../run/lesson.ts';
+import { boundNames } from '../../../store/current-step.ts';
 import type { LessonProgress } from '../../../store/state.ts';
 
 export interface LessonStepProps {

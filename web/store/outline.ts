@@ -1,21 +1,15 @@
 /** Tracks whether the cursor is before, within, or at the end of the scenario's script. */
-import { castDraft } from 'immer';
-import type { Outline } from '../../src/simulation/outline.ts';
 import type { Position } from '../../src/view/live/course.ts';
-import type { RunInfo } from '../protocol/protocol.ts';
-import type { State } from '../store/state.ts';
-import { getState, update } from '../store/store.ts';
+import { isRunPlaying } from './playback.ts';
+import type { State } from './state.ts';
 
 export type ScriptPhase = 'before' | 'during' | 'after';
 
-/** Whether the scenario asks a question, answers one, or lists what to watch for. */
-export const hasGuide = ({ ask, answer, points }: RunInfo): boolean => points.length > 0 || (ask ?? answer) !== null;
-
 /** Returns null for a scenario without a guide, and during a lesson. */
 export function scriptPhase(state: State): ScriptPhase | null {
-  const { run, lessonProgress, outline, cursor, isPlaying } = state;
-  if (run === null || !hasGuide(run) || lessonProgress !== null) return null;
-  if (isPlaying) return 'during';
+  const { run, lessonProgress, outline, cursor } = state;
+  if (run === null || !run.hasGuide || lessonProgress !== null) return null;
+  if (isRunPlaying(state)) return 'during';
   if (cursor.event >= (stoppingPoint(state)?.event ?? Infinity)) return 'after';
   return outline !== null && cursor.event <= outline.begin ? 'before' : 'during';
 }
@@ -37,16 +31,4 @@ export function stoppingPoint({ outlook, outline, clicks, lessonProgress, live }
 export function clampToStoppingPoint(time: number, state: State): number {
   const stop = stoppingPoint(state);
   return stop === null || state.cursor.event >= stop.event ? time : Math.min(time, stop.time);
-}
-
-/** Fetches the outline again, because the user's actions change where the script ends. */
-export async function fetchOutline(query: () => Promise<Outline | undefined>, onLearned: () => void): Promise<void> {
-  const { run, clicks, branches } = getState();
-  update((draft) => void (draft.outline = null));
-  // With chaos, the run has no end.
-  if (run === null || !hasGuide(run) || branches.branches[branches.active]?.chaos) return;
-  const outline = await query();
-  if (outline === undefined || getState().clicks.length !== clicks.length) return;
-  update((draft) => void (draft.outline = castDraft(outline)));
-  onLearned();
 }

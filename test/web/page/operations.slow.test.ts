@@ -1,0 +1,114 @@
+// The queue of operations, with a slow worker.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { repeats } from '../../support/sample.ts';
+import { linkTo, script } from './commands.ts';
+import { openPage, startPage } from './virtual-page.ts';
+
+const SLOW = { delayMs: 200 };
+const LIVE = '#s=basics/live-ensemble';
+const SCRIPT = linkTo(script('2'), 420);
+
+test('a playing run loses no action and no Undo, and ends up playing only if that was asked for last', async () => {
+  const command = fc.constantFrom('s1', 's2', 's3', 'undo', 'play', 'pause', 'next');
+  const commands = fc.array(fc.tuple(command, fc.constantFrom(0, 50, 400)), { minLength: 4, maxLength: 10 });
+
+  const property = fc.asyncProperty(commands, async (sequence) => {
+    const page = await openPage(LIVE, SLOW);
+    const expected = { lines: [] as string[], kind: 'playing' };
+    for (const [name, gapMs] of sequence) {
+      if (name === 'undo' && expected.lines.pop() === undefined) continue;
+
+      const control = { undo: page.undo, play: page.play, pause: page.pause, next: () => page.stepNarration(1) }[name as string];
+      if (control === undefined) {
+        void page.performLine('isolate', name);
+        expected.lines.push(`{"isolate":"${name}"}`);
+      } else {
+        control();
+        expected.kind = name === 'play' ? 'playing' : 'paused';
+      }
+      await page.pass(gapMs);
+    }
+
+    await page.settle();
+    const { clicks, playback } = page.getState();
+    expect({ lines: clicks.map(({ line }) => line), kind: playback.kind }).toEqual(expected);
+  });
+  await fc.assert(property, { numRuns: repeats(100, 15) });
+});
+
+test('Pause takes effect at once, and a quick second press of Space pauses again', async () => {
+  const page = await openPage(LIVE, SLOW);
+  void page.performLine('kill', 's1');
+  page.togglePlay();
+  expect(page.getState().playback.kind).toBe('paused');
+
+  page.togglePlay();
+  page.togglePlay();
+  await page.settle();
+  expect(page.getState()).toMatchObject({ playback: { kind: 'paused' }, clicks: [{ line: '{"kill":"s1"}' }] });
+});
+
+test('drags replace each other, and a held key has a limit', async () => {
+  const page = await openPage(SCRIPT, SLOW);
+  const before = page.worker.requests;
+  for (let event = 1; event <= 100; event++) page.moveCursor({ event }, 'drag');
+  await page.settle();
+  expect([page.getState().cursor.event, page.worker.requests - before]).toEqual([100, 2]);
+
+  for (let press = 0; press < 200; press++) page.step(1);
+  await page.settle();
+  expect(page.getState().cursor.event).toBe(131);
+});
+
+test("another run doesn't wait for the queue, and gets none of its operations", async () => {
+  const page = await openPage(SCRIPT, SLOW);
+  for (let press = 0; press < 20; press++) page.step(1);
+  void page.performLine('kill', 's1');
+  page.openFromLibrary('failures/leader-crash');
+
+  await page.pass(2 * SLOW.delayMs);
+  expect(page.getState().scenario.id).toBe('failures/leader-crash');
+  await page.settle();
+  expect(page.getState().clicks).toEqual([]);
+});
+
+test('a run that is refused after overtaking another leaves the shown one working', async () => {
+  const page = await openPage(SCRIPT, SLOW);
+  page.openFromLibrary('failures/leader-crash');
+  await page.pass(10);
+  void page.replaceOpenRun({ id: 'broken', text: 'script: 7', seed: null, event: null, clicks: [], plays: false });
+  page.step(1);
+
+  await page.settle();
+  expect(page.getState()).toMatchObject({ run: { name: 'Mine' }, cursor: { event: 421 }, notices: [{ id: 'scenario' }] });
+});
+
+test('a link into a long run draws its first frame after one request, and an action ends the journey', async () => {
+  const page = startPage('#s=basics/first-steps&e=1000000', SLOW);
+  await page.pass(SLOW.delayMs);
+  expect(page.getState()).toMatchObject({ phase: 'ready', playback: { kind: 'catching-up', to: 1_000_000 } });
+
+  void page.performLine('kill', 's1');
+  await page.settle();
+  expect(page.getState().clicks).toMatchObject([{ after: 25_000 }]);
+});
+
+test('a rerun returns to an event that takes several requests', async () => {
+  const page = await openPage(`${LIVE}&e=25000`);
+  const { scenario, cursor } = page.getState();
+  const summary = page.rerunScenario({ text: `${scenario.text}# A comment\n`, before: scenario.text, keepsPlace: true });
+  await page.settle();
+
+  expect(await summary).not.toContain('diverge');
+  expect(page.getState().cursor).toMatchObject({ event: 25_000, hash: cursor.hash });
+});
+
+test("a double click on a lesson's button counts once", async () => {
+  const page = await openPage('#s=lessons/a-moment-that-never-was', SLOW);
+  page.pressInBeat(page.nextBeat);
+  page.pressInBeat(page.nextBeat);
+  await page.settle();
+  expect(page.getState().lessonProgress?.beat).toBe(1);
+});

@@ -1,0 +1,10 @@
+// Random sequences of commands on every kind of run. With all seeds, there are more than a thousand.
+
+import { test } from 'vitest';
+import { repeats } from '../../support/sample.ts';
+import { SUBJECTS } from './commands.ts';
+import { checkSequences } from './properties.ts';
+
+test.each(Object.keys(SUBJECTS) as (keyof typeof SUBJECTS)[])('on %s, hurrying and round trips change nothing', (subject) =>
+  checkSequences(subject, repeats(170, 10)),
+);

@@ -1,0 +1,18 @@
+/** What the run bar says about the run. */
+import type { BranchVerdict } from '../protocol/branch-facts.ts';
+import type { State } from './state.ts';
+
+export type RunStatusKind = 'violated' | 'violation-ahead' | 'failed-lines' | 'violation-missing' | 'passed' | BranchVerdict['scope'];
+
+export function runStatus({ invariants, verdict, run }: State): RunStatusKind {
+  const { scope, violation, failedLines, scripted } = verdict;
+  if (invariants.first !== null) return 'violated';
+  if (violation !== null) return 'violation-ahead';
+  if (failedLines !== null) return 'failed-lines';
+  if (scripted === null || scope === 'partial') return scope;
+  // Without a failed line, what fails is an expected violation, or a rule that an endless application may still meet.
+  if (!scripted.isOk) return run?.breaks.length === 0 ? 'partial' : 'violation-missing';
+
+  const isTest = scripted.total > 0 && run?.isDemonstration === false && run.breaks.length === 0;
+  return scope === 'whole' && isTest ? 'passed' : scope;
+}
