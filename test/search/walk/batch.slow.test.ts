@@ -9,6 +9,7 @@ import { fixedEnsembleOf } from '../../../src/search/strategies/base-scenario.ts
 import { DRAWN_FAULTS, verbOfAction } from '../../../src/search/strategies/drawn-faults.ts';
 import type { FixedEnsemble } from '../../../src/search/strategies/plan.ts';
 import { runWalkBatch } from '../../../src/search/walk/batch.ts';
+import { openRun } from '../../../src/simulation/run-scenario.ts';
 
 const properties = huntedProperties('all sessions');
 const runBatch = (seed: number, ensemble: FixedEnsemble | null = null) => runWalkBatch(seed, BUG_FREE_DECISIONS, { ensemble, properties });
@@ -37,10 +38,11 @@ test('walks freeze, crash, and partition servers, and violate nothing', () => {
 });
 
 test('every action of every walk can be written as a script line', () => {
-  for (const walk of walks) {
+  // This seed would freeze a booting server's main thread, which has no name.
+  for (const walk of runBatch(7).walks) {
     const script = actionsToScriptLines(walk);
     expect(script).toHaveLength(walk.acts.length);
-    expect(() => parseScenario(formatScenarioYaml({ name: 'walk', ...walk.plan.head, script }), 'walk.yaml')).not.toThrow();
+    expect(() => openRun(parseScenario(formatScenarioYaml({ name: 'walk', ...walk.plan.head, script }), 'walk.yaml'))).not.toThrow();
   }
 });
 
