@@ -3,6 +3,10 @@
 import type { Client, Watcher } from 'zablab';
 import { eachSession, untilChange } from 'zablab';
 
+/** Host db2 takes the password secret2, and so on. */
+const versionOf = ({ text }: { text: string }) =>
+  Number(text.replace(/\D+/, ''));
+
 export async function worker(
   zk: Client,
   { compareZxids = true },
@@ -16,8 +20,8 @@ export async function worker(
     const isMixed = host.stat.mzxid !== password.stat.mzxid;
     if (compareZxids && isMixed) return;
     const pair = `host ${host.text}, password ${password.text}`;
-    zk.assert(host.text === password.text, `it used ${pair}`);
-    version = Number(host.text);
+    version = versionOf(host);
+    zk.assert(version === versionOf(password), `it used ${pair}`);
     zk.report({ version });
   };
   const follow = async () => {
@@ -39,10 +43,10 @@ export async function database(zk: Client) {
   });
   await eachSession(zk, async () => {
     for (;;) {
-      const next = Number((await zk.get('/host')).text) + 1;
+      const next = versionOf(await zk.get('/host')) + 1;
       await zk.multi([
-        { set: '/host', data: String(next) },
-        { set: '/password', data: String(next) },
+        { set: '/host', data: `db${next}` },
+        { set: '/password', data: `secret${next}` },
       ]);
       version = next;
       zk.report({ version });

@@ -14,7 +14,7 @@ script:
   - setup: multi { create /host 0; create /password 0 }
   - setup: close
   - start: database
-  - until: /host = 1 on all
+  - until: /host has version 1 on all
   - start: worker
   - until: worker reports version above 0
 begin: worker reports version above 0

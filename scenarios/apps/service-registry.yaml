@@ -13,7 +13,9 @@ script:
   - start: setup
   - setup: create /services
   - setup: close
-  - start: [provider, caller]
+  - start: provider
+  - until: /services has 3 children on all
+  - start: caller
   - until: caller reports providers 3
 begin: caller reports providers 3
 eventually:

@@ -2,10 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { resolveLinkedName } from '../../src/scenario/legacy-names.ts';
 import { embedPrograms, readProgramFiles } from '../../src/scenario/programs/embed.ts';
 import { applyFileDrafts } from '../../web/store/file-drafts.ts';
 
-const read = (name: string): string => readFileSync(`scenarios/apps/${name}`, 'utf8');
+const read = (file: string): string =>
+  readFileSync(`scenarios/${file.replace(/^[^.]+/, (name) => resolveLinkedName(`apps/${name}`, '0.5.0'))}`, 'utf8');
 const drafts: Record<string, string> = JSON.parse(readFileSync('test/kept/program-drafts-0.5.0.json', 'utf8'));
 
 test.each(['configuration', 'lock', 'master-failover', 'service-registry', 'shard-assignment'])('a draft of %s is kept', (name) => {
