@@ -10,6 +10,7 @@ import { isProcessStep } from '../../src/view/application/story/rows.ts';
 import { bodyOf } from '../../src/zookeeper/server/tree/txn-body.ts';
 import { statusCaptions } from '../../web/text/captions.ts';
 import { listRemarks } from '../../web/text/fault-result.ts';
+import { NEW_APPLICATION_SOURCE } from '../../web/text/new-application.ts';
 import { stepText } from '../../web/text/steps.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
@@ -128,6 +129,20 @@ test.for<object>([{ disconnect: 'w' }, { 'cut-off': 'w' }, { expire: 'w' }, { pa
     expect(rows.filter(({ steps }) => steps[0].facts.kind === 'fault')).toHaveLength(1);
   },
 );
+
+test('each of a script’s writes is told, with the reaction to it', () => {
+  const source =
+    "import { untilChange } from 'zablab'; export async function w(zk) { for (;;) await untilChange(zk, (watch) => zk.children('/', watch)); }";
+  const script = [1, 2, 3].flatMap((n) => [{ wait: '2s' }, { admin: `create /job${n}` }]);
+  const story = readStory(play(scenarioWith(source, { clients: [{ name: 'w', run: 'w' }, 'admin'], script }), 8)).join(' ');
+  expect(story).toMatch(/admin creates \/job2.*fires.*admin creates \/job3.*fires.*\[job1, job2, job3, zookeeper\]/);
+});
+
+test('a delayed write is told when it arrives, although it looks routine', () => {
+  const unsafe = NEW_APPLICATION_SOURCE.replace('checkVersion: true', 'checkVersion: false');
+  const story = readStory(play(unsafe, 5, { delay: { from: 'clerk2', op: 'set', by: '2s' } }, 9), 5).join(' ');
+  expect(story).toMatch(/delays clerk2’s.*clerk1 sets \/sold to (“\d+”).*clerk2 sets \/sold to \1/);
+});
 
 test('a print is a row, and the latest ones are listed although they repeat', () => {
   const source = 'export async function w(zk) { for (let n = 1; n <= 9; n++) { console.log("job", n); await zk.sleep(300); } }';

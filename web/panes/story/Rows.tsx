@@ -110,11 +110,21 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
 
 /** A process's name stands out, so that its rows are easy to follow among the others'. */
 function Sentence({ text, step: { facts } }: { readonly text: string; readonly step: Step }): ReactNode {
-  if (facts.kind !== 'process' || !text.startsWith(facts.client)) return text;
+  const name = facts.kind === 'process' && text.startsWith(facts.client) ? facts.client : '';
+  // Browsers would break the line between a sequential znode's ellipsis and its number.
+  const pieces = text.slice(name.length).split(/(…\d+)/);
   return (
     <>
-      <b>{facts.client}</b>
-      {text.slice(facts.client.length)}
+      {name !== '' && <b>{name}</b>}
+      {pieces.map((piece, i) =>
+        i % 2 === 0 ? (
+          piece
+        ) : (
+          <span key={i} className="story-number">
+            {piece}
+          </span>
+        ),
+      )}
     </>
   );
 }

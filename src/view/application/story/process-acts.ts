@@ -32,10 +32,11 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
   const read = reply?.result?.op === 'getData' ? { ...nameRequest(reply.operation), ...reply.result } : null;
   const after = read && { path: read.path, value: shortValue(read.data), mzxid: read.stat.mzxid };
   const answered = reply === null || isWrite(reply.operation) ? undefined : findRequest(story, node, reply.call);
-  const isReacting = answered !== undefined && (answered.isReaction || answered.watched !== null);
+  const isReacting = answered !== undefined && (answered.isReaction || answered.asksForWatch);
 
   const wasFrozen = story.milestones.get(node)?.findLast(({ kind }) => kind !== 'disconnect')?.kind === 'freeze';
   if (wasFrozen !== isFrozen(world, node)) append(story.milestones, node, { event, kind: wasFrozen ? 'unfreeze' : 'freeze' });
+  if (notes.some(isStimulus)) story.stimuli.push({ event });
 
   for (const [i, note] of notes.entries()) {
     if (note.type === 'program-logged') {
@@ -44,7 +45,10 @@ export function recordProcess(story: StoryRecord, { world }: Ensemble): void {
       append(story.milestones, node, { event, kind: note.type === 'program-started' ? 'start' : 'disconnect' });
     } else if (note.type === 'program-requested' || note.type === 'call-sent') {
       const isReaction = isReacting || input?.type === 'watched' || isFirstSinceLoss(story, node);
-      append(story.requests, node, { event, call: note.call, place: note.place, isReaction, after, watched: watchedPath(notes[i + 1]) });
+      const watched = watchedPath(notes[i + 1]);
+      const request = { event, call: note.call, place: note.place, isReaction, after, asksForWatch: watched !== null };
+      append(story.requests, node, request);
+      if (watched !== null) append(story.watches, `${node} ${watched}`, request);
     }
   }
 }
@@ -71,6 +75,10 @@ export function listProcessActs(eventLog: EventLog, ensemble: Ensemble): PlacedA
   return [...causes, ...outputs.filter(isTold)];
 }
 
+function isStimulus(note: EventNote): boolean {
+  return note.type === 'program-started' || (note.type === 'acted' && note.action.type === 'invoke');
+}
+
 function isConnectionLoss(note: EventNote): boolean {
   return note.type === 'client-state' && note.state === 'CONNECTING' && note.why !== 'opened';
 }
@@ -93,7 +101,7 @@ function deliveryActs(eventLog: EventLog, ensemble: Ensemble, hasOutput: boolean
   if (!isDelivery(input) || !story.requests.has(node)) return [];
 
   if (input.type === 'watched') {
-    const setter = story.requests.get(node)?.findLast(({ watched }) => watched === input.path);
+    const setter = story.watches.get(`${node} ${input.path}`)?.at(-1);
     return [{ kind: 'watch', change: input.event, path: input.path, place: setter?.place ?? null }];
   }
 

@@ -13,7 +13,8 @@ import type { EventLog } from '../../record/event-log.ts';
 import { append } from '../history.ts';
 import type { Act, Activity, PlacedAct, ProcessFacts } from './acts.ts';
 import { likenessOf, patternOf } from './patterns.ts';
-import { listProcessActs, recordProcess } from './process-acts.ts';
+import { isDelivery, listProcessActs, recordProcess } from './process-acts.ts';
+import { findRequest } from './record.ts';
 import { findExpiry, findStrike, recordWrite } from './remote-acts.ts';
 import { areAlike, CONNECTION_ACTS, isProcessStep, joinRow, ROUND_US, type ProcessStep } from './rows.ts';
 
@@ -36,7 +37,7 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
   const pattern = patternOf(activity);
   const recent = listStepsSinceDisturbance(live, acts[0]);
   const earlier = recent.filter(({ facts }) => facts.pattern === pattern);
-  const original = earlier.at(-1);
+  const original = isOutcomeOfStrike(live, activity) ? undefined : earlier.at(-1);
   if (original !== undefined && !isWorthRepeating(activity, recent, earlier, at)) {
     if (isCounted(acts[0], original, recent, at)) append(live.story.repeats, original.sequence.first, { event: id, at });
     return null;
@@ -59,10 +60,7 @@ export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextS
     likeness: likenessOf(client, joined ?? acts),
     isNew: original === undefined,
   };
-  // A role that's reported just before a request is told with that request.
-  const isPrelude = facts.acts.every(({ kind }) => kind === 'report') && live.story.requests.get(node)?.at(-1)?.event === id;
-  const isCounter = acts.every((act) => act.kind === 'report' && reportedValue(act.values, 'role') === undefined);
-  const isAside = isPrelude || isCounter || ((row === null || row.isAside === true) && isMinor(live, facts));
+  const isAside = isPartial(live, ensemble, activity, facts) || isMinor(live, facts);
   const path = facts.acts.flatMap(pathsOf).at(-1);
   return {
     sequence: row?.sequence ?? { topic: 'process', first: id, count: 1, isBrief: false },
@@ -91,13 +89,20 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
 function listStepsSinceDisturbance({ steps, story }: LiveHistory, act: Act): ProcessStep[] {
   const isLasting = act.kind === 'call' || act.kind === 'strike';
   const last = steps.findLastIndex((step) => step.facts.kind === 'fault' || (!isLasting && isDisturbance(step)));
-  const starts = [...story.milestones.values()].map((own) => own.findLast(({ kind }) => kind === 'start')?.event ?? 0);
-  const start = isLasting ? 0 : Math.max(0, ...starts);
+  const start = isLasting ? 0 : (story.stimuli.at(-1)?.event ?? 0);
   return steps.slice(Math.max(last + 1, countUpToEvent(steps, start - 1))).filter(isProcessStep);
 }
 
+/** A delayed write is news when it arrives, even if other processes have made many like it meanwhile. */
+function isOutcomeOfStrike({ steps }: LiveHistory, { node, acts: [act] }: Activity): boolean {
+  if (act.kind !== 'write' && act.kind !== 'rejected') return false;
+
+  const last = steps.findLast(({ focus }) => focus?.node === node)?.facts;
+  return last?.kind === 'process' && last.acts[0].kind === 'strike';
+}
+
 function isDisturbance({ facts }: Step): boolean {
-  if (facts.kind !== 'process') return facts.kind === 'request' || facts.kind === 'established';
+  if (facts.kind !== 'process') return facts.kind === 'established';
   return facts.acts[0].kind === 'expiry' || facts.acts[0].kind === 'strike';
 }
 
@@ -123,6 +128,23 @@ function isCounted(act: PlacedAct, original: ProcessStep, recent: readonly Proce
   const main = acts.find(({ kind }) => kind !== 'report') ?? acts[0];
   if (act.kind !== main.kind || act.place?.line !== main.place?.line) return false;
   return (act.kind !== 'read' && act.kind !== 'watch') || at - original.at <= ROUND_US;
+}
+
+/** Whether Next passes it, because another step of its row says more. */
+function isPartial({ story }: LiveHistory, { world: { record } }: Ensemble, { node, acts }: Activity, facts: ProcessFacts): boolean {
+  const [act, ...others] = acts;
+  const latest = story.requests.get(node)?.at(-1);
+  if (others.length > 0) return false;
+
+  if (act.kind === 'report') {
+    const announcesRequest = facts.acts.length === 1 && latest?.event === record.id;
+    return announcesRequest || reportedValue(act.values, 'role') === undefined;
+  }
+
+  // Reads that were sent together count at the last.
+  if (act.kind !== 'read' || !isDelivery(record.input) || record.input.type !== 'finished') return false;
+  const request = findRequest(story, node, record.input.call);
+  return request !== latest && request?.event === latest?.event && request?.place?.line === latest?.place?.line;
 }
 
 /** Whether Next passes it, because another process has just done the same, or because it only continues a series of failed calls. */

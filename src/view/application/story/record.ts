@@ -12,8 +12,7 @@ export interface ProgramRequest {
   readonly isReaction: boolean;
   /** The `get` on whose answer the program made it. */
   readonly after: { readonly path: string; readonly value: string; readonly mzxid: Zxid } | null;
-  /** The znode on which it asks for a watch. */
-  readonly watched: string | null;
+  readonly asksForWatch: boolean;
 }
 
 export interface Print {
@@ -26,6 +25,10 @@ export interface Print {
 export interface StoryRecord {
   /** By process. */
   readonly requests: Map<number, ProgramRequest[]>;
+  /** Those that ask for a watch, by process and path. */
+  readonly watches: Map<string, ProgramRequest[]>;
+  /** The events in which a program started, or the script or the user sent a request. What follows them is no routine. */
+  readonly stimuli: { readonly event: number }[];
   /** By the first event of the row that stands for them. */
   readonly repeats: Map<number, { readonly event: number; readonly at: number }[]>;
   readonly prints: Print[];
@@ -36,16 +39,23 @@ export interface StoryRecord {
 }
 
 export function makeStoryRecord(): StoryRecord {
-  return { requests: new Map(), repeats: new Map(), prints: [], milestones: new Map(), applied: [] };
+  return { requests: new Map(), watches: new Map(), stimuli: [], repeats: new Map(), prints: [], milestones: new Map(), applied: [] };
 }
 
-export function storyRecordUpTo({ requests, repeats, prints, milestones, applied }: StoryRecord, id: number): StoryRecord {
+export function storyRecordUpTo(
+  { requests, watches, stimuli, repeats, prints, milestones, applied }: StoryRecord,
+  id: number,
+): StoryRecord {
   const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
+  const cutEach = <Key, T extends { readonly event: number }>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
+    new Map([...lists].map(([key, list]) => [key, cut(list)] as const).filter(([, list]) => list.length > 0));
   return {
-    requests: new Map([...requests].map(([node, list]) => [node, cut(list)])),
-    repeats: new Map([...repeats].map(([event, list]) => [event, cut(list)])),
+    requests: cutEach(requests),
+    watches: cutEach(watches),
+    stimuli: cut(stimuli),
+    repeats: cutEach(repeats),
     prints: cut(prints),
-    milestones: new Map([...milestones].map(([node, list]) => [node, cut(list)])),
+    milestones: cutEach(milestones),
     applied: cut(applied),
   };
 }
