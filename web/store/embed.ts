@@ -2,7 +2,7 @@
 import { PANE_NAMES, type PaneName } from './panes.ts';
 import { escapeXml } from '../../src/base/xml.ts';
 
-/** Released names of views that are now panes, or parts of panes. `branches`, `compare`, and `caption` are outside the panes. */
+/** Released names of views that are now panes, or parts of panes. `branches`, `compare`, `caption`, and `next` are outside the panes. */
 const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
   stage: ['ensemble'],
   faults: ['ensemble'],
@@ -20,6 +20,7 @@ const ALIASES: Readonly<Record<string, readonly PaneName[]>> = {
   branches: [],
   compare: [],
   caption: [],
+  next: [],
 };
 
 const EMBEDDABLE: readonly string[] = [...PANE_NAMES, ...Object.keys(ALIASES)];
@@ -47,14 +48,17 @@ export function parseEmbedParameter(search: string): Embedding | null {
 /** What this page's address asks for. It never changes. */
 export const EMBEDDED = parseEmbedParameter(typeof location === 'undefined' ? '' : location.search);
 
+/** The label of the only thing to try that an embedded application offers; null for all of them. */
+export const EMBEDDED_TRY = EMBEDDED === null ? null : new URLSearchParams(location.search).get('try');
+
 /** Whether `?embed=` allows this pane. If it names no panes, all are allowed. */
 export function isEmbedded(pane: PaneName): boolean {
   return EMBEDDED === null || EMBEDDED.panes.length === 0 || EMBEDDED.panes.includes(pane);
 }
 
-export function embedAddress(address: string, panels: readonly string[]): string {
+export function embedAddress(address: string, panels: readonly string[], onlyTry?: string): string {
   const url = new URL(address);
-  url.search = `?embed=${panels.join(',')}`;
+  url.search = `?embed=${panels.join(',')}${onlyTry === undefined ? '' : `&try=${encodeURIComponent(onlyTry)}`}`;
   return url.href;
 }
 

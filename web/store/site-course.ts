@@ -29,6 +29,11 @@ export function chooseCourse(name: string): void {
   if (findCourse(name) !== undefined) saveSetting('course', name);
 }
 
+/** Whether links and search lead to ZooKeeper's seven services. An instructor's course has them only among its extras. */
+export function offersServices(): boolean {
+  return OWN_COURSE?.hasExtras ?? true;
+}
+
 /** Whether the site's instructor has left this lesson or lab out. No list shows it then, but links to it still work. */
 export function isLeftOut(id: string): boolean {
   return OWN_COURSE !== null && !OWN_COURSE.hasExtras && !stopsOf(OWN_COURSE).some((stop) => stop.id === id);

@@ -29,17 +29,6 @@ export const LEARN_TEXT = {
   onward: { recap: 'One-page recap', zab: 'Zab on one page', bugs: 'Tour the bugs', labs: 'Coding labs' },
 } as const;
 
-export const OPENING_TEXT = {
-  title: 'First, what is it for?',
-  purpose:
-    'Your service has two masters, and only one may be active. If it dies, the other has to take over. ZooKeeper is how they agree on that.',
-  open: 'Try it for a minute',
-  close: 'Close the demo',
-  task: 'Kill the active master, and watch the standby take over. If you pause it instead, it only believes that it’s still active: the journal will turn it away when it resumes.',
-  /** Only true of a course that begins with this lesson. */
-  firstLesson: { id: 'lessons/01-the-machine-in-both-pairs', text: 'In lesson 1, ZooKeeper’s own servers fail.' },
-} as const;
-
 /** An instructor's lesson has the first sentence of its `about` instead. */
 export const LESSON_SUMMARIES: Readonly<Record<string, string>> = {
   'lessons/01-the-machine-in-both-pairs': 'Any two majorities overlap.',

@@ -13,6 +13,7 @@ import { searchSite } from '../../../web/pages/search/search.ts';
 import { SUBJECTS } from '../../../web/pages/search/subjects.ts';
 import { fillLibrary, findScenario, libraryScenarios } from '../../../web/run/scenarios.ts';
 import { RECAP_SECTIONS } from '../../../web/text/recap.ts';
+import { SERVICES } from '../../../web/text/services.ts';
 import { SHIPPED, SHIPPED_EXPERIMENTS } from '../../support/shipped-scenarios.ts';
 
 const PATHS = readdirSync('docs', { recursive: true, encoding: 'utf8' }).flatMap((path) => (path.endsWith('.md') ? `docs/${path}` : []));
@@ -159,4 +160,12 @@ test("no heading of a guide brings up a contributors' page or the changelog amon
       .some(({ key }) => isProject(key));
   expect(questions.length).toBeGreaterThan(30);
   expect(questions.filter(isMisled)).toEqual([]);
+});
+
+test.for(SERVICES)('the name of the service $title finds it among the first three', ({ id, title }) => {
+  expect(
+    searchSite(title.toLowerCase())
+      .slice(0, 3)
+      .map(({ key }) => key),
+  ).toContain(`learn#${id}`);
 });

@@ -6,9 +6,10 @@ import { isInLab, readProgress, type CourseProgress } from '../../store/course.t
 import { isLabFinished } from '../../store/lab-scores.ts';
 import { addressOf } from '../../store/route.ts';
 import { workStore } from '../../store/saved-work.ts';
-import { chooseCourse, currentCourse, listCourses } from '../../store/site-course.ts';
+import { chooseCourse, currentCourse, listCourses, offersServices } from '../../store/site-course.ts';
 import { useStore } from '../../store/store.ts';
 import { LEARN_TEXT } from '../../text/learn.ts';
+import { SERVICES } from '../../text/services.ts';
 import { FinishCard, resumeAddress, StopCard } from './Cards.tsx';
 import { ProgressBar } from './lesson/ProgressBar.tsx';
 import { CourseOpening } from './Opening.tsx';
@@ -22,6 +23,7 @@ export function LearnPage(): ReactElement {
   useEffect(() => chooseCourse(wanted), [wanted]);
   const course = currentCourse(wanted);
   const progress = readProgress(course);
+  const hasServices = course.hasExtras || (offersServices() && SERVICES.some(({ id }) => id === wanted));
   const isNewReader = progress.finished.length === 0 && progress.bookmarks.length === 0;
 
   return (
@@ -34,7 +36,7 @@ export function LearnPage(): ReactElement {
         </div>
         {tasksOf(course).length > 0 && <ProgressSummary course={course} progress={progress} />}
       </div>
-      {course.hasExtras && <CourseOpening course={course} isNewReader={isNewReader} />}
+      {hasServices && <CourseOpening isNewReader={isNewReader} />}
       {course.parts.map(({ title, stops }, part) => (
         <section key={`${part} ${title}`} className="course-part">
           <h2>

@@ -1,34 +1,67 @@
-/** The course opens with what ZooKeeper is for: a live master failover. It plays in an embed, so the reader's open run stays as it is. */
-import { useState, type ReactElement } from 'react';
-import { lessonNumber, type Course } from '../../../src/lab/course.ts';
-import { Button } from '../../browser/ui/Button.tsx';
+/** The course opens with what ZooKeeper is for: seven services, each with a live application. It plays in an embed, so the reader's open run stays as it is. */
+import { useEffect, useRef, useState, type ReactElement } from 'react';
 import { embedAddress } from '../../store/embed.ts';
+import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
-import { APPLICATION_LINKS, OPENING_TEXT } from '../../text/learn.ts';
+import { SERVICES, SERVICES_TEXT, type Service } from '../../text/services.ts';
+import './opening.css';
 
-const [FAILOVER] = APPLICATION_LINKS.cards;
+/** The address chooses the service. Without one, only a new reader gets the first. */
+export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }): ReactElement {
+  const [opensFirst, setOpensFirst] = useState(isNewReader);
+  const wanted = useStore(({ route }) => route.id);
+  const shown = SERVICES.find(({ id }) => id === wanted) ?? (opensFirst ? SERVICES[0] : null);
 
-export function CourseOpening({ course, isNewReader }: { readonly course: Course; readonly isNewReader: boolean }): ReactElement {
-  const [isShown, show] = useState(isNewReader);
+  return (
+    <section className="course-opening" data-open={shown !== null || undefined}>
+      <nav aria-label={SERVICES_TEXT.page}>
+        <h2>{SERVICES_TEXT.title}</h2>
+        <ul>
+          {SERVICES.map((service) => (
+            <li key={service.id}>
+              <a href={addressOf('learn', service.id)} aria-current={service === shown || undefined}>
+                <b>{service.title}</b> <span>{service.question}</span>
+              </a>
+            </li>
+          ))}
+        </ul>
+      </nav>
+      {shown !== null && <Demonstration service={shown} onClose={() => setOpensFirst(false)} />}
+    </section>
+  );
+}
+
+function Demonstration({ service, onClose }: { readonly service: Service; readonly onClose: () => void }): ReactElement {
+  const { id, title, answer, task, scenario, fault, event } = service;
   // An embed reads the theme when it loads.
   const theme = useStore((state) => state.theme);
-  const { task, firstLesson } = OPENING_TEXT;
+  const run = new URL(`#s=${scenario}${event === undefined ? '' : `&e=${event}`}`, location.href).href;
+
+  // On a phone, the chosen service would otherwise open below the window.
+  const box = useRef<HTMLDivElement>(null);
+  const wanted = useStore(({ route }) => route.id);
+  useEffect(() => {
+    if (wanted === id) box.current?.scrollIntoView({ block: 'nearest' });
+  }, [wanted, id]);
+
   return (
-    <section className="course-opening">
-      <div>
-        <h2 className="serif">{OPENING_TEXT.title}</h2>
-        <p>{OPENING_TEXT.purpose}</p>
-        {isShown && <p>{lessonNumber(course, firstLesson.id) === 1 ? `${task} ${firstLesson.text}` : task}</p>}
-        <Button onPress={() => show(!isShown)}>{isShown ? OPENING_TEXT.close : OPENING_TEXT.open}</Button>
+    <>
+      <div className="opening-demo" ref={box}>
+        <p>
+          {answer} <b>{task}</b>
+        </p>
+        {/* oxlint-disable-next-line react/iframe-missing-sandbox -- it's this page, and its worker needs the same origin */}
+        <iframe key={`${id} ${theme}`} title={title} src={embedAddress(run, ['ensemble', 'caption', 'next'], fault)} />
       </div>
-      {isShown && (
-        // oxlint-disable-next-line react/iframe-missing-sandbox -- it's this page, and its worker needs the same origin
-        <iframe
-          key={theme}
-          title={FAILOVER.title}
-          src={embedAddress(new URL(FAILOVER.address, location.href).href, ['ensemble', 'caption'])}
-        />
-      )}
-    </section>
+      <p className="opening-foot">
+        <span>{SERVICES_TEXT.terms}</span>
+        <a className="link" href={`#s=${scenario}`}>
+          {SERVICES_TEXT.open}
+        </a>
+        <a className="link" href={addressOf('learn')} onClick={onClose}>
+          {SERVICES_TEXT.close}
+        </a>
+      </p>
+    </>
   );
 }

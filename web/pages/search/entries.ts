@@ -16,7 +16,7 @@ import { LEGEND_SECTIONS } from '../../text/legend.ts';
 import { chapterOf, docPages, type DocPage } from '../docs/pages.ts';
 import { CELL_SEPARATOR, splitIntoPassages, type DocPassage } from '../docs/passages.ts';
 import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
-import { listRecapEntries, listZabEntries } from './overview-entries.ts';
+import { listRecapEntries, listServiceEntries, listZabEntries } from './overview-entries.ts';
 import { rowTarget } from './places.ts';
 import { SUBJECTS } from './subjects.ts';
 
@@ -43,6 +43,7 @@ export function listEntries(): SearchEntry[] {
     ...bugs,
     ...listLabs(),
     ...docPages().flatMap(listPassages),
+    ...listServiceEntries(),
     ...listRecapEntries(),
     ...listZabEntries(),
   ];

@@ -1,15 +1,24 @@
-/** The search's entries for the two pages that sum up the course: the recap, and Zab on one page. */
+/** The search's entries for what sums up the course: the seven services, the recap, and Zab on one page. */
 import { PAPER_PROPERTIES, SUPPORTING_FACTS } from '../../../src/spec/guarantees.ts';
 import { PHASES, RULES, type RuleName } from '../../../src/spec/step.ts';
-import { isLeftOut } from '../../store/site-course.ts';
+import { isLeftOut, offersServices } from '../../store/site-course.ts';
 import { RECAP_SECTIONS, RECAP_TEXT } from '../../text/recap.ts';
+import { SERVICES, SERVICES_TEXT } from '../../text/services.ts';
 import { ZAB_TEXT } from '../../text/zab.ts';
 import { BLANK_ENTRY, WEIGHTS, type SearchEntry } from './entry.ts';
 import { placeName } from './places.ts';
 
-type Overview = 'recap' | 'zab';
+type Overview = 'learn' | 'recap' | 'zab';
 
-const TITLES: Readonly<Record<Overview, string>> = { recap: RECAP_TEXT.title, zab: ZAB_TEXT.title };
+const TITLES: Readonly<Record<Overview, string>> = { learn: SERVICES_TEXT.page, recap: RECAP_TEXT.title, zab: ZAB_TEXT.title };
+
+export function listServiceEntries(): SearchEntry[] {
+  if (!offersServices()) return [];
+  return SERVICES.map(({ id, title, question, answer, keywords }) => ({
+    ...makeEntry('learn', id, title, `${question} ${answer}`),
+    keywords: [title, ...keywords],
+  }));
+}
 
 export function listRecapEntries(): SearchEntry[] {
   const sections = RECAP_SECTIONS.filter(({ lessons }) => !lessons.every(isLeftOut));

@@ -3,6 +3,7 @@ import { useState, type ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Switch } from '../../browser/ui/Switch.tsx';
 import { performSuggestion } from '../../run/perform-action.ts';
+import { EMBEDDED_TRY } from '../../store/embed.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { APPLICATION_TEXT } from '../../text/application.ts';
 import { performEnsembleActions } from './actions.ts';
@@ -13,19 +14,21 @@ export function TryBar(): ReactElement {
   // The rest of the stage changes with every frame, but the repairs need only its names.
   useStore(({ stage }) => stage.faults);
   const run = useStore((state) => state.run);
+  const only = run?.tries.find(({ text }) => text === EMBEDDED_TRY);
+  const [tries, switches] = only === undefined ? [run?.tries, run?.switches] : [[only], []];
   return (
-    <fieldset className="fault-bar try-bar" aria-label={APPLICATION_TEXT.tries}>
+    <fieldset data-single={only !== undefined || undefined} className="fault-bar try-bar" aria-label={APPLICATION_TEXT.tries}>
       <span className="muted" aria-hidden="true">
         {APPLICATION_TEXT.tries}
       </span>
-      {run?.tries.map((each) => (
+      {tries?.map((each) => (
         <Button key={each.text} onPress={() => void performSuggestion(each)}>
           {each.text}
         </Button>
       ))}
-      <AddFaultButton />
+      {only === undefined && <AddFaultButton />}
       <div className="try-remedies">
-        {run?.switches.map((each) => (
+        {switches?.map((each) => (
           <OptionSwitch key={each.name} {...each} />
         ))}
         {listRepairs(getState().stage).map(({ label, ends }) => (

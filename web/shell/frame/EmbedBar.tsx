@@ -16,7 +16,7 @@ export function EmbedBar(): ReactElement {
   const isComparing = useStore((state) => state.route.page === 'compare');
   const isEditing = useStore((state) => state.isEditing);
   const names = EMBEDDED?.names ?? [];
-  if (names.includes('caption')) return <CaptionBar />;
+  if (names.includes('caption') || names.includes('next')) return <CaptionBar />;
   const hasAll = names.length === 0;
   return (
     <div className="embed-bar">
