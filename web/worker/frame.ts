@@ -105,7 +105,7 @@ export function runInfo(session: Session): RunInfo {
     name: scenario.document.name,
     about: (scenario.document.about ?? '').trim(),
     hasPrograms: runsPrograms(scenario.document),
-    switches: runsPrograms(scenario.document) ? listSwitches(scenario.source) : [],
+    switches: switchesOf(scenario),
     isDemonstration: isDemonstration(scenario.document),
     isAboutRepair: isRepairDemonstration(scenario.document),
     hasGuide: hasGuide(activeBranch(session)),
@@ -124,6 +124,15 @@ export function runInfo(session: Session): RunInfo {
     next: scenario.document.next ?? [],
     mark: scenario.document.mark ?? null,
   };
+}
+
+/** Listing them parses the scenario, which is too slow for every frame. */
+const knownSwitches = new WeakMap<Scenario, RunInfo['switches']>();
+
+function switchesOf(scenario: Scenario): RunInfo['switches'] {
+  const switches = knownSwitches.get(scenario) ?? (runsPrograms(scenario.document) ? listSwitches(scenario.source) : []);
+  knownSwitches.set(scenario, switches);
+  return switches;
 }
 
 /** Nodes in the order of their numbers. A server that was added later follows the clients. */

@@ -2,7 +2,8 @@
 import { actionToScriptLine } from '../../actions/line.ts';
 import type { World } from '../../kernel/world.ts';
 import { currentMeasurements } from '../../measurements/measure.ts';
-import { formatInlineValue, type Scenario } from '../../scenario/parse-scenario.ts';
+import { formatInlineValue } from '../../scenario/inline-value.ts';
+import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
 import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
