@@ -18,7 +18,7 @@ script:
   - alice: reconfig -remove 2 -add server.4=s4:2888:3888;2181
     async: true
   - wait: 100ms
-  - kill: [s1, s2, s3, s4]
+  - kill: [s1, s2, s3]
   - start: [s2, s3, s4]
   - until: UPTODATE from s3 to s4 in flight
   - say: s4's ack has completed the reconfiguration, so it stops observing.

@@ -2,16 +2,16 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
+import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
-import { zablab } from '../support/command-line.ts';
 
 const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8');
 const asCurrent = (text: string): string => text.replace('traceVersion: 0.10.0', '');
 
 function play(text: string) {
-  const { traceHash, violation } = runToEnd(openRun(parseScenario(text, 'run')));
+  const { scenario, options } = parseScenarioOrRecording(text, 'run');
+  const { traceHash, violation } = runToEnd(openRun(scenario, options));
   return { traceHash, violated: violation?.id ?? null };
 }
 
@@ -40,6 +40,10 @@ test.for([
   expect(today.violated).toBeNull();
 });
 
-test("a recording of an ended session's write replays without an objection", async () => {
-  expect(await zablab(['replay', 'test/kept/ended-session-0.10.0.ndjson'])).toMatchObject({ code: 0 });
+test("a recording of an ended session's write replays without an objection", () => {
+  const text = kept('ended-session-0.10.0.ndjson');
+  const { traceHash, violated } = play(text);
+  expect(text).toContain(traceHash);
+  expect(violated).toBeNull();
+  expect(play(text.replace('0.10.0', '0.11.0')).traceHash).not.toBe(traceHash);
 });
