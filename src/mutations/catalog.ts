@@ -1,5 +1,6 @@
 /** All mutations in catalog order. Their edits are applied in this order. */
 import { ackBeforeFsync } from './bugs/ack-before-fsync.ts';
+import { ackedWriteNeverCommits } from './bugs/acked-write-never-commits.ts';
 import { bestVoteNeverRepeated } from './bugs/best-vote-never-repeated.ts';
 import { broadcastToAckedOnly } from './bugs/broadcast-to-acked-only.ts';
 import { childLostOnReplay } from './bugs/child-lost-on-replay.ts';
@@ -273,6 +274,7 @@ export const MUTATIONS: readonly Mutation[] = [
   leaderKeepsUnloggedWrite,
   endedSessionWrites,
   promotedObserverSkipsLog,
+  ackedWriteNeverCommits,
   ackBeforeFsync,
   commitWithMinority,
   oldQuorumOnly,

@@ -22,6 +22,7 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'cleanup-replacement', server: { cleansUpReplacement: true } },
   { before: 'unlogged-write', zab: { keepsUnloggedWrite: true } },
   { before: 'promoted-observer', zab: { promotedObserverSkipsLog: true } },
+  { before: 'reconfig-hangs', zab: { overlooksAckedWrite: true, leavesEmptyVoteUnanswered: true } },
   { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
 ];
 

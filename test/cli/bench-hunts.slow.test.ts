@@ -36,7 +36,7 @@ test('each seed that `releases` names still finds its bug', () => {
 
 /** Bugs that joined the catalog after a version was measured. */
 const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {
-  '0.10.0': ['ended-session-writes', 'leader-keeps-unlogged-write', 'promoted-observer-skips-log'],
+  '0.10.0': ['acked-write-never-commits', 'ended-session-writes', 'leader-keeps-unlogged-write', 'promoted-observer-skips-log'],
 };
 
 test('the stored results cover every bug of their version that violates an invariant', () => {

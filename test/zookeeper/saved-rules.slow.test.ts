@@ -47,3 +47,12 @@ test("a recording of an ended session's write replays without an objection", () 
   expect(violated).toBeNull();
   expect(play(text.replace('0.10.0', '0.11.0')).traceHash).not.toBe(traceHash);
 });
+
+test.for([
+  ['test/zookeeper/zab/missed-votes/observer-that-missed-the-vote.yaml', 'I-STUCK'],
+  ['test/zookeeper/zab/missed-votes/joiner-that-missed-the-vote.yaml', 'I-STUCK'],
+  ['scenarios/bugs/acked-write-never-commits.yaml', 'I-LIVE'],
+] as const)('%s hangs on `fixed` only as 0.10.0 ran it', ([file, property]) => {
+  const text = readFileSync(file, 'utf8').replace(/^mutations: .*/m, '');
+  expect([play(`${text}traceVersion: 0.10.0`).violated, play(text).violated]).toEqual([property, null]);
+});

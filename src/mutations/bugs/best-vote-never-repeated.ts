@@ -9,7 +9,10 @@ export const bestVoteNeverRepeated = {
   slug: 'best-vote-never-repeated',
   letter: 'H24',
   issues: [],
-  edits: [{ layer: 'zab', set: 'repeatsVoteOnlyInSilence', to: true }],
+  edits: [
+    { layer: 'zab', set: 'repeatsVoteOnlyInSilence', to: true },
+    { layer: 'zab', set: 'leavesEmptyVoteUnanswered', to: true },
+  ],
   properties: ['I-LIVE'],
   harm: 'standstill',
   versions: '3.4.0-master',

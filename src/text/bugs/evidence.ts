@@ -63,6 +63,11 @@ export const BUG_OBSERVATIONS: Readonly<Record<string, BugObservation>> = {
     on: ['3.6.3'],
   },
   'ZOOKEEPER-5094': { confirmedAs: 's3', on: ['3.6.3', '3.9.4'] },
+  'acked-write-never-commits': {
+    on: ['3.8.0', '3.9.4'],
+    isInSource: true,
+    note: 'scenarios/real/acked-write-never-commits.py shows it by delaying two acks. The other releases are known only from their source.',
+  },
   'best-vote-never-repeated': { isInSource: true, note: NEEDS_RECONFIG },
   'child-lost-on-replay': { on: ['master'], isUnreported: true, note: 'The fix for ZOOKEEPER-4846 introduced it.' },
   'cleanup-deletes-replacement': {

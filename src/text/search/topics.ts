@@ -132,7 +132,7 @@ export const SEARCH_TOPICS: readonly SearchTopic[] = [
   },
   {
     words: ['writes hang after reconfig'],
-    about: ['bugs/write-waits-for-old-voters', 'I-STUCK'],
+    about: ['bugs/write-waits-for-old-voters', 'bugs/acked-write-never-commits', 'I-STUCK'],
   },
   {
     words: ['reconfig refused', 'add a server', 'remove a server', 'replace a server'],
