@@ -12,6 +12,7 @@ import { dumpTree } from '../../src/zookeeper/server/tree/data-tree.ts';
 import { listRepairs } from '../../web/panes/ensemble/application/repairs.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
+import { scenarioWith } from '../programs/run-program.ts';
 import { NOTHING } from './moment.ts';
 import { APPS, appText, CROWD, ownershipsOf, pictureOf, play, playOn } from './play-application.ts';
 
@@ -65,8 +66,10 @@ function checkSigns(session: Session, sessions: Map<string, number>): void {
 
   const all = dumpTree(parts, leader.refs).flatMap(({ node }) => (isUserNode(node.path) ? node : []));
   const { txns } = activeBranch(session).eventLog.commits;
-  const rows = picture.znodes.flatMap((row) => (row === null || row.kind === 'more' ? [] : row));
+  const rows = picture.znodes.flatMap((row) => (row === null || 'count' in row ? [] : row));
   expect(all.filter(({ path }) => rowFor(picture, path) === undefined)).toEqual([]);
+  expect(new Set(rows.map(({ key }) => key)).size).toBe(rows.length);
+  expect(picture.znodes.length).toBeLessThanOrEqual(16);
   for (const row of rows) {
     const znode = all.find(({ path }) => path === row.path);
     const truth = znode && [znodeDataText(znode.data), sessions.has(znode.ephemeralOwner)];
@@ -81,15 +84,34 @@ function checkSigns(session: Session, sessions: Map<string, number>): void {
     const running = ensemble.clients.filter(({ node }) => card.nodes.includes(node) && peek(parts, nodes[node]!.part).power === 'up');
     const open = running.map(({ client }) => peek(parts, client)).filter(({ state }) => state !== 'CLOSED');
     const watched = open.flatMap(({ watches }) => Object.values(watches).flatMap((table) => [...table.keys()]));
-    expect(drawn('watches')).toEqual(new Set(watched.map((path) => rowFor(picture, path))));
+    const rowOfWatch = (path: string) =>
+      [...all, ...rows].some((each) => each.path === path)
+        ? rowFor(picture, path)
+        : picture.znodes.find((row) => row?.kind === 'others')?.key;
+    expect(drawn('watches')).toEqual(new Set(watched.map(rowOfWatch)));
 
     for (const { mzxid } of all.filter(({ path }) => drawn('wrote').has(path)))
       expect(card.nodes).toContain(sessions.get(txns.find(({ txn }) => txn.zxid === mzxid)!.txn.session));
   }
 }
 
-describe.for([...APPS, 'crowd'])('%s', (name) => {
-  const text = name === 'crowd' ? CROWD : appText(name);
+/** Grows and prunes a random tree, and watches parts of it. */
+const CHURN = scenarioWith(
+  `export async function w(zk) {
+    const pick = (options) => options[Math.floor(zk.random() * options.length)];
+    for (;;) {
+      const path = Array.from({ length: pick([1, 2, 2, 3, 3]) }, () => '/' + pick('abcd')).join('');
+      const create = () => zk.create(path, 'new', { ephemeral: zk.random() < 0.2, sequential: zk.random() < 0.1 });
+      const others = [() => zk.delete(path), () => zk.set(path, zk.name), () => zk.exists(path, () => {})];
+      await pick([create, create, ...others])().catch(() => {});
+      await zk.sleep(250);
+    }
+  }`,
+  { clients: [{ name: 'w', count: 3, run: 'w', timeout: '4s' }] },
+);
+
+describe.for([...APPS, 'crowd', 'churn'])('%s', (name) => {
+  const text = { crowd: CROWD, churn: CHURN }[name] ?? appText(name);
 
   test.for(SEEDS)('rows and lines match the world, seats stay, and the repairs settle the picture (seed %i)', (seed) => {
     const { below, pick } = makeDraws(`${name} ${seed}`);
@@ -120,7 +142,7 @@ describe.for([...APPS, 'crowd'])('%s', (name) => {
     const after = pictureOf(playOn(session, session.time / 1e6 + 15));
     const troubled = after.ties.filter((tie) => ('session' in tie && tie.session !== 'live') || ('state' in tie && tie.state !== 'live'));
     expect([after.service, countdownsOf(after), troubled]).toEqual(['working', [], []]);
-    expect(after.znodes.filter((row) => row?.kind === 'deleted' && name !== 'lock')).toEqual([]);
+    expect(after.znodes.filter((row) => row?.kind === 'deleted' && !['lock', 'churn'].includes(name))).toEqual([]);
   });
 
   test.for(SEEDS)('from the fault on, a countdown names the time at which the session expires (seed %i)', (seed) => {

@@ -1,5 +1,5 @@
 /** The words in an application's picture. Where there's a list, it goes from the longest wording to the shortest. */
-import { formatCount, pluralize } from '../../src/base/english.ts';
+import { formatCount, joinFirstFew, pluralize } from '../../src/base/english.ts';
 import type { ApplicationCall } from '../../src/view/application/picture/calls.ts';
 import type { ApplicationCard } from '../../src/view/application/picture/cards.ts';
 import type { SessionCountdown } from '../../src/view/application/picture/countdown.ts';
@@ -94,12 +94,14 @@ export function rowName({ path, depth }: ZnodeRow): string {
 
 export function rowNote(row: ZnodeRow): string {
   if (row.kind === 'more') return `${formatCount(row.count)} more`;
+  if (row.kind === 'others') return pluralize(row.count, 'other path');
   if (row.kind === 'znode') return row.folded === 0 ? '' : pluralize(row.folded, 'child', 'children');
   return row.kind === 'deleted' ? 'deleted' : 'doesn’t exist';
 }
 
 export function describeRow(row: ZnodeRow): string {
   if (row.kind === 'more') return `${rowNote(row)} under ${row.path}`;
+  if (row.kind === 'others') return joinFirstFew(row.paths);
   const facts = row.kind === 'znode' ? [row.isEphemeral ? 'ephemeral' : '', row.value] : [];
   return [row.path, ...facts, rowNote(row)].filter((text) => text !== '').join(', ');
 }

@@ -10,9 +10,11 @@ export function StepDiagram({ run, index }: { readonly run: ExplainedRun | null;
   const step = run?.explanation.steps.at(index);
   if (run === null || stage === undefined || step === undefined) return <div className="bug-picture" />;
   const shared = { stage: { ...stage, messages: [] }, time: step.at, marks: step.kind === 'violation' ? run.explanation.marks : [] };
+  // A still picture needs no vacant seats.
+  const application = stage.application && { ...stage.application, znodes: stage.application.znodes.filter((row) => row !== null) };
   return (
     <div className="bug-picture">
-      {stage.application === null ? <EnsembleScene {...shared} /> : <ApplicationScene {...shared} application={stage.application} />}
+      {application === null ? <EnsembleScene {...shared} /> : <ApplicationScene {...shared} application={application} />}
     </div>
   );
 }

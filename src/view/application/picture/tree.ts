@@ -31,7 +31,9 @@ type RowContent =
   /** missing: it doesn't exist, but a process watches it or has just asked for it. */
   | { readonly kind: 'deleted' | 'missing' }
   /** The other children of `path`. */
-  | { readonly kind: 'more'; readonly count: number };
+  | { readonly kind: 'more'; readonly count: number }
+  /** Watched paths that are in no fold, usually because they don't exist. */
+  | { readonly kind: 'others'; readonly count: number; readonly paths: readonly string[] };
 
 /** A row of depth 0 shows its whole path. */
 export type ZnodeRow = RowContent & { readonly key: string; readonly path: string; readonly depth: number };
@@ -59,6 +61,7 @@ const DEPTH_MAX = 4;
 /** How long a change stays marked. An expiry's deletions are rare, so they can stay long enough to be read at full speed. */
 const FRESH_US = { write: 600_000, expiry: 3_000_000 } as const;
 
+const OTHERS_KEY = 'others';
 const moreKey = (parent: string): string => `more ${parent}`;
 
 export function seatZnodes(picture: PictureMoment, { ofStep, urgent, watched }: WantedPaths): ZnodeSeats {
@@ -71,11 +74,14 @@ export function seatZnodes(picture: PictureMoment, { ofStep, urgent, watched }: 
   const seats = seatChildren(moment, '/', 0, SEATS_MAX - spare);
 
   const hasNoRow = (path: string): boolean => isValidPath(path) && !seats.some((row) => row?.key === path);
-  const outside = wanted.filter((path) => path === '/' || !isUserNode(path));
+  const outside = wanted.filter((path) => path === '/' || !isUserNode(path) || znodeAt(moment, path) === null);
   const expired = recentDeletions(moment, moment.index.deletions).filter((each) => spare > 0 && each.endsSession && isFresh(moment, each));
-  const extras = [...new Set([...ofStep, ...urgent, ...expired.map(({ path }) => path), ...absent, ...outside])].filter(hasNoRow);
+  const extras = [...new Set([...ofStep, ...urgent, ...expired.map(({ path }) => path), ...outside])].filter(hasNoRow);
   const room = Math.max(SPARE_SEATS, Math.min(STEP_ROWS_MAX, ofStep.filter(hasNoRow).length));
   const rows = extras.slice(0, room).map((path) => describeRow(moment, path, 0, true));
+
+  const paths = outside.filter((path) => hasNoRow(path) && !rows.some((row) => row?.key === path));
+  if (paths.length > 0) rows.push({ kind: 'others', key: OTHERS_KEY, path: '/', depth: 0, count: paths.length, paths });
   return [...seats, ...rows, ...vacantSeats(spare - rows.length)];
 }
 
@@ -83,12 +89,12 @@ export function seatZnodes(picture: PictureMoment, { ofStep, urgent, watched }: 
 export function findRowKey(seats: ZnodeSeats, path: string): string | null {
   const rowOf = (key: string): ZnodeRow | null | undefined => seats.find((row) => row?.key === key);
   if (rowOf(path) !== undefined) return path;
+  if (seats.some((row) => row?.kind === 'others' && row.paths.includes(path))) return OTHERS_KEY;
 
   for (let below = path; below.startsWith('/') && below !== '/'; below = parentPath(below)) {
     const parent = parentPath(below);
     const row = rowOf(moreKey(parent)) ?? rowOf(parent);
     if (row?.kind === 'more' || (row?.kind === 'znode' && row.folded > 0)) return row.key;
-    if (row !== undefined) return null;
   }
   return null;
 }

@@ -40,7 +40,7 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
           title: wrong === undefined ? describeRow(row) : `${describeRow(row)}, ${wrong}`,
           children: <RowContent row={row} wrong={wrong} nameLength={countNameCharacters(row, box.width, layout.isSlim)} />,
         };
-        if (onPress === undefined) return <div key={row.key} {...look} />;
+        if (onPress === undefined || row.kind === 'others') return <div key={row.key} {...look} />;
         return <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />;
       })}
     </>
@@ -64,7 +64,7 @@ interface ContentProps {
 
 function RowContent({ row, wrong, nameLength }: ContentProps): ReactElement {
   const note = rowNote(row);
-  if (row.kind === 'more') return <small>{note}</small>;
+  if ('count' in row) return <small>{note}</small>;
   const znode = row.kind === 'znode' ? row : null;
   return (
     <>

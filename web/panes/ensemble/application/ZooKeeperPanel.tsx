@@ -19,9 +19,11 @@ interface Props {
   readonly selected: readonly number[];
 }
 
+const SUBTITLE_WIDTH = 128;
+
 export function ZooKeeperPanel({ stage, service, layout, selected }: Props): ReactElement {
   const { panel, heading, servers } = layout;
-  const hasSubtitle = servers.every((box) => leftOf(box) > leftOf(heading) + 1);
+  const hasSubtitle = servers.every((box) => leftOf(box) >= leftOf(heading) + SUBTITLE_WIDTH);
   return (
     <>
       <div className="app-panel" data-service={service} style={boxStyle(panel)} />

@@ -28,9 +28,10 @@ const SCALE_MAX = 1.35;
 const CARD = { pitchMin: 54, pitchMax: 140, height: 62 } as const;
 const ROW = { pitchMin: 25, slimPitchMin: 31, pitchMax: 54, height: 38 } as const;
 const SERVER = { width: 44, height: 48 } as const;
-const HEADING = { width: 130, height: 22 } as const;
+const HEADING = { width: 96, height: 22 } as const;
 /** Room for the line that says why nothing can change. */
 const NOTICE_HEIGHT = 16;
+const SMALL_TREE_ROWS = 5;
 const MARGIN = 8;
 
 export const leftOf = ({ x, width }: Box): number => x - width / 2;
@@ -82,7 +83,9 @@ function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLayout, 'p
   }));
 
   const pitch = Math.min(ROW.pitchMax, (stage.height - 2 * MARGIN - headHeight) / Math.max(1, counts.znodes));
-  const top = Math.max(MARGIN + headHeight, (stage.height - counts.znodes * pitch) / 2);
+  // A small tree grows downward. Centering it anew would move every row.
+  const centered = counts.znodes <= 1 ? 1 : Math.max(SMALL_TREE_ROWS, counts.znodes);
+  const top = Math.max(MARGIN + headHeight, (stage.height - centered * pitch) / 2);
   const height = stage.width < WIDTH.slim ? clamp(29, pitch - 4, ROW.height) : clamp(22, pitch - 6, ROW.height);
   const znodes = Array.from({ length: counts.znodes }, (_, i) => ({ x, y: top + (i + 0.5) * pitch, width: inner, height }));
   return { panel, heading, servers, znodes };
