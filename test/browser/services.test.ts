@@ -39,7 +39,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.course-part').first().waitFor();
     expect(await page.locator('.course-opening').count()).toBe(0);
 
-    await runCommand(page, 'naming', /Where do I find/);
+    await runCommand(page, 'naming', /^Naming/);
     await page.waitForURL(/#lessons=naming$/);
     await page.reload();
     const demo = page.frameLocator('.course-opening iframe');
