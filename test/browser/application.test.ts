@@ -5,7 +5,7 @@ import { APPLICATION_TEXT } from '../../web/text/application.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, node, region, runCommand, workbench } from './workbench.ts';
+import { dropText, node, region, runCommand, showLanes, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const PHONE = { viewport: { width: 390, height: 760 } };
@@ -28,6 +28,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByTitle('journal refused master1: fenced').waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: APPLICATION_TEXT.showServers }).press('Enter');
+    await showLanes(page);
     for (const part of ['.scene-server', '[data-lane="s1"]']) await page.locator(part).first().waitFor();
     expect(problems).toEqual([]);
   });
