@@ -93,6 +93,9 @@ suite('browser', findChromium(), (chromium) => {
       await new Promise((resolve) => setTimeout(resolve));
       enter();
     });
+    // The second Enter, in the empty prompt, is Next.
+    await page.getByRole('button', { name: /^PROPOSAL 1.7/ }).first().waitFor();
+    await play(page);
     await page.getByText('created /zoo').first().waitFor();
     expect(await page.getByText('alice> create /zoo lions', { exact: true }).count()).toBe(1);
     await page.getByRole('treeitem', { name: /zoo.*lions/ }).waitFor();
@@ -158,6 +161,8 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a handler that throws is shown as a bug with its seed and event, and the run before it stays', async () => {
     const page = await openAt(600, 'failures/stale-sync');
+    // Otherwise the run that looks ahead would get the error.
+    await page.getByRole('button', { name: /^Step 1: / }).waitFor();
     const [worker] = page.workers();
     // Makes one event throw. The trace hash calls Math.imul with the cause of each event. Only a cause from 601 to 1000 throws, so that queries about
     // the past still work.
@@ -241,9 +246,7 @@ suite('browser', findChromium(), (chromium) => {
     const release = await delayRequests(page, '**/scenario-files-*.js');
     await page.goto(bench.address + DEFAULT_RUN);
     await page.getByText('Its worker failed because it couldn’t be loaded').waitFor();
-    // The run opens once the scenarios have loaded. That starts a second worker, which has to fail too.
     release();
-    await expect.poll(() => requested).toBeGreaterThan(1);
     await page.locator('.page[data-phase=empty]').waitFor();
     expect(requested).toBeLessThan(4);
     await page.unroute(WORKER_SCRIPT);

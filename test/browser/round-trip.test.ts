@@ -9,6 +9,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readClicks } from '../../src/simulation/parse-line.ts';
 import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { hashText } from '../../src/base/hash.ts';
+import { VERSION } from '../../src/base/version.ts';
 import { readFragment, writeFragment } from '../../src/scenario/share/fragment.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -43,7 +44,7 @@ async function linkOfRun(
     hash,
     marks: [],
     lesson: null,
-    engine: '0.1.0',
+    engine: VERSION,
   };
   return { fragment: await writeFragment(link), session, text };
 }

@@ -29,6 +29,7 @@ suite('browser', findChromium(), (chromium) => {
   /** Opens a run whose script waits for 1000 hours, and pauses it after the election. */
   async function openLong(page: Page): Promise<void> {
     await dropText(page, 'name: Long\nscript:\n  - wait: 1000h\n');
+    await page.getByRole('heading', { level: 1, name: 'Long' }).waitFor();
     await node(page, /^s3 Leader, /)
       .first()
       .waitFor();

@@ -76,8 +76,11 @@ function awaitsForecast(session: Session): boolean {
   const isLesson = run.scenario.document.beats !== undefined;
   if (forecastTask(branch).isDone || isLesson || chaos !== null || session.recorded !== null) return false;
 
-  // An endless run's script can still fail as it's written. Once the user has acted, only the past counts.
-  return expectsViolation(branch) || isUntouched(simulation) || !isEndless(session);
+  if (expectsViolation(branch) || !isEndless(session)) return true;
+
+  // An endless run's script can still fail as it's written. But a large live ensemble's election is too slow to run twice.
+  const isTooCostly = isGrouped(simulation.ensemble) && run.scenario.document.begin !== undefined;
+  return isUntouched(simulation) && !isTooCostly;
 }
 
 function findScope(session: Session): BranchVerdict['scope'] {
