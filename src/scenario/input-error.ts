@@ -61,3 +61,9 @@ export function unknownNameMessage(what: string, found: string, known: readonly 
   const expected = near === null ? `expected ${list}` : `did you mean ${near}? Expected ${list}`;
   return `unknown ${what} "${found}": ${known.length === 0 ? 'there are none' : expected}`;
 }
+
+export function describeFoundValue(value: unknown): string {
+  if (typeof value === 'string') return value === '' ? 'nothing' : JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}...` : value);
+  if (!Array.isArray(value)) return 'a mapping';
+  return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
+}

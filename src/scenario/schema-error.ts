@@ -5,7 +5,7 @@ import type * as z from 'zod/mini';
 import { isConditionText } from './modifier-error.ts';
 import { takesFor } from './modifiers.ts';
 import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-fix.ts';
-import { InputError, nearestName, unknownNameMessage } from './input-error.ts';
+import { InputError, nearestName, unknownNameMessage, describeFoundValue } from './input-error.ts';
 import { guessLineFromText } from './line-error.ts';
 import { pathWithinLine } from './examples.ts';
 import { keyOfOtherVerbError } from './stray-key-error.ts';
@@ -219,12 +219,6 @@ function countKeyMismatches(issues: readonly Issue[], value: unknown): number {
       count += 1;
   }
   return count;
-}
-
-export function describeFoundValue(value: unknown): string {
-  if (typeof value === 'string') return value === '' ? 'nothing' : JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}...` : value);
-  if (!Array.isArray(value)) return 'a mapping';
-  return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
 }
 
 function choicesOf({ values }: z.core.$ZodIssueInvalidValue): string[] {

@@ -4,9 +4,8 @@
  */
 import { closestMatch } from '../base/text.ts';
 import { inputErrorAt } from './error-with-fix.ts';
-import { InputError, unknownNameMessage } from './input-error.ts';
+import { InputError, unknownNameMessage, describeFoundValue } from './input-error.ts';
 import { commaListSchema } from './scalars.ts';
-import { describeFoundValue } from './schema-error.ts';
 import { isRecord, readYaml, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 import { isProgramPath } from './programs/embed.ts';
 

@@ -11,6 +11,7 @@ import type { Narration } from '../../src/view/timeline/event-list.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { applicationStateText, staleText } from './application.ts';
 import type { Departure } from '../../src/view/live/loops.ts';
+import { listText } from './lists.ts';
 
 export interface Caption {
   /** Stays the same while only a figure in the text changes. */
@@ -40,12 +41,7 @@ export const CAPTION_TEXT = {
   full: 'This run has reached its limit. You can still go back in it, or start over.',
 } as const;
 
-const NAMES_MAX = 3;
 const LED_CONDITIONS: readonly Condition['kind'][] = ['working', 'countdown', 'reconnecting'];
-
-/** Names a few servers or clients, and counts more than that. */
-export const listText = (names: readonly string[], noun: string): string =>
-  names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names);
 
 /** The sentences that are true of the state, the most informative first. A caption that's already showing may stay while it's among them. */
 export function statusCaptions({

@@ -3,7 +3,6 @@ import { formatCount, pluralize } from '../../src/base/english.ts';
 import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
 import type { FaultResult } from '../../src/view/live/fault-results.ts';
 import type { OutagePart } from '../../src/view/live/outage-parts.ts';
-import { listText } from './captions.ts';
 import { costText, handoverText, type Emphasized } from './application.ts';
 import type { RequestTotals } from '../../src/view/live/request-totals.ts';
 import { clauseText, repairText, situationText } from './injected-faults.ts';
@@ -11,6 +10,7 @@ import type { Condition } from '../../src/view/live/status.ts';
 import { describeBrokenRule, describeOutsiders } from '../../src/view/end-state-text.ts';
 import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
+import { listText } from './lists.ts';
 import { zxidsText } from './sync.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 

@@ -7,9 +7,9 @@ import { reportReplays, type ReplayReport } from '../../src/explain/replay/repor
 import type { Suspect } from '../../src/explain/replay/suspects.ts';
 import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
-import { listText } from './captions.ts';
 import { clickText } from './injected-faults.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
+import { listText } from './lists.ts';
 
 /** `chosen` has the faults under the names that the menus gave them. */
 export function reportCosts(found: NeededFaults<Cost> | Doubt, chosen: readonly FaultAction[], until: number): ReplayReport {

@@ -4,9 +4,10 @@ import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { Step, StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { roleStepText } from './application.ts';
-import { asSentence, listText, voteText, type Caption } from './captions.ts';
+import { asSentence, voteText, type Caption } from './captions.ts';
 import { clientStepText } from './client-steps.ts';
 import { clauseText, faultsText } from './injected-faults.ts';
+import { listText } from './lists.ts';
 import { pathsText, processStepText } from './process-steps.ts';
 import { logReportText, syncChoiceText, syncEndText, upToDateText } from './sync.ts';
 

@@ -1,8 +1,8 @@
 /** Unrolls the `repeat` lines of a script and the operations of groups, so that nothing else has to know about them. */
 import { formatCount } from '../../base/english.ts';
 import { inputErrorAt } from '../error-with-fix.ts';
+import { describeFoundValue } from '../input-error.ts';
 import { booleanSchema } from '../scalars.ts';
-import { describeFoundValue } from '../schema-error.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from '../yaml-text.ts';
 import type { DeclaredSets } from '../declared-names.ts';
 import { ROLE_NAMES } from '../../actions/server-ref.ts';

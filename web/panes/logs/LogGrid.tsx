@@ -9,7 +9,7 @@ import { setSelection } from '../../run/select.ts';
 import { stepFocus, useHighlight, type Highlight } from '../../run/highlight.ts';
 import { visibleMarks, countLabeledSteps } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { listText } from '../../text/captions.ts';
+import { listText } from '../../text/lists.ts';
 import { columnTitle, describeColumn, epochTitle, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
 import { gridStyle } from './grid-style.ts';
 import { LogLine, LogRowStatus } from './LogLine.tsx';

@@ -4,7 +4,7 @@ import { TRAFFIC_KINDS } from '../../../../src/view/live/traffic.ts';
 import { Button } from '../../../browser/ui/Button.tsx';
 import { SegmentedControl } from '../../../browser/ui/Segmented.tsx';
 import { useStore } from '../../../store/store.ts';
-import { listText } from '../../../text/captions.ts';
+import { listText } from '../../../text/lists.ts';
 import { TRAFFIC_TEXT } from '../../../text/traffic.ts';
 import { addClient, removeClient, setTraffic } from '../actions.ts';
 import { currentTraffic, isOnStage } from '../traffic.ts';
