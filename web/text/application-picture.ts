@@ -68,9 +68,9 @@ export function cardState({ status, isExpired, exceptions }: ApplicationCard): s
   ];
 }
 
-export function cardReport({ report, lastRead }: ApplicationCard): string {
+export function cardReport({ report, lastRead }: ApplicationCard): string[] {
   const values = report.map(([name, value]) => `${name} ${valueText(value)}`);
-  return [...values, ...(lastRead === null ? [] : [`read ${shortPath(lastRead)}`])].join(' · ');
+  return [...values, ...(lastRead === null ? [] : [`read ${shortPath(lastRead)}`])];
 }
 
 export const countdownLabel = ({ isRestarted }: SessionCountdown): string => (isRestarted ? 'new leader: ends in' : 'session ends in');

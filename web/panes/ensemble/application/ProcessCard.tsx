@@ -29,7 +29,7 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props)
   const title = cardTitle(card);
   const mark = marks.find((each) => each.on === 'node' && nodes.includes(each.node));
   const wrong = card.failure ?? mark?.label ?? '';
-  const facts = [wrong, ...cardState(card), cardReport(card)].filter((text) => text !== '');
+  const facts = [wrong, ...cardState(card), ...cardReport(card)].filter((text) => text !== '');
   const connection = server === null || !card.isNear ? [] : [PICTURE_TEXT.connectedTo(server)];
 
   const room = box.width - PADDING;
