@@ -5,7 +5,7 @@ import { SERVICES, SERVICES_TEXT } from '../../web/text/services.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { dropText, runCommand, storyRows, workbench } from './workbench.ts';
+import { dropText, openPanel, runCommand, storyRows, workbench } from './workbench.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
@@ -57,6 +57,20 @@ suite('browser', findChromium(), (chromium) => {
 
     await page.getByRole('button', { name: /^Line \d+$/ }).click();
     expect(await page.getByTitle('The current step comes from this line').innerText()).toContain('zk.delete');
+  });
+
+  test('a step inside a helper opens that file only through its link', async () => {
+    const page = await openAt(900, 'apps/master-failover');
+    await storyRows(page)
+      .getByRole('button', { name: /already taken/ })
+      .click();
+    await page.locator('.story-code').waitFor();
+    await openPanel(page, 'Code');
+    await page.getByText('master-failover.ts', { exact: true }).waitFor();
+
+    await openPanel(page, 'Story');
+    await page.locator('.story-code button').click();
+    expect(await page.getByTitle('The current step comes from this line').innerText()).toContain('zk.exists');
   });
 
   test('the last prints stand below a violation’s steps, as text', async () => {

@@ -28,7 +28,7 @@ export function LearnPage(): ReactElement {
 
   return (
     <div className="site-page">
-      <div className="course-top">
+      <div className="course-top" data-compact={hasServices || undefined}>
         <div className="gap">
           <h1 className="display">{course.title}</h1>
           {course.about !== '' && <p className="lede">{course.about}</p>}

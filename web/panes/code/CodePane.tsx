@@ -1,12 +1,10 @@
 /** An application's code: where each process waits, and buttons that run it with the reader's edits. */
 import { useEffect, useMemo, useState, type ReactElement } from 'react';
-import { mainFileOf, type ProgramFiles, type SourceLine } from '../../../src/programs/program.ts';
+import { mainFileOf, type ProgramFiles } from '../../../src/programs/program.ts';
 import { readProgramFiles, withEditedFiles } from '../../../src/scenario/programs/embed.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { useQuery } from '../../run/use-query.ts';
-import { isRunPlaying } from '../../store/playback.ts';
-import type { State } from '../../store/state.ts';
-import { openStep } from '../story/contents.ts';
+import { useStepLine } from './step-line.ts';
 import { useStore } from '../../store/store.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { completeClient } from './client-completion.ts';
@@ -30,7 +28,7 @@ export function CodePane(): ReactElement {
   const { message, error } = useStatus();
   const marks = useQuery('codeMarks', null);
   const step = useStore(({ explanation, cursor }) => explanation?.steps.find(({ event }) => event === cursor.event)?.place);
-  const acted = useStore(actedLine);
+  const acted = useStepLine();
   const focus = error ?? step ?? marks?.find(({ isViolation }) => isViolation) ?? (isEdited ? null : acted);
   const [wanted, chooseFile] = useFocusedFile(focus);
   const file = Object.hasOwn(edited, wanted) ? wanted : mainFileOf(edited);
@@ -83,12 +81,6 @@ export function CodePane(): ReactElement {
       <ScenarioSync />
     </div>
   );
-}
-
-/** The line behind Story's open row. Playback doesn't follow it, because that would scroll the code away from its reader. */
-function actedLine(state: State): SourceLine | null {
-  const facts = isRunPlaying(state) ? undefined : openStep(state)?.facts;
-  return facts?.kind === 'process' ? facts.place : null;
 }
 
 /** The files that are running, and those in the draft. While the draft's YAML is broken, the running ones stand in. */

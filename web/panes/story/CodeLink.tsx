@@ -3,11 +3,10 @@ import { useMemo, type ReactElement } from 'react';
 import { HELPERS_FILE, HELPERS_SOURCE } from '../../../src/library/sandbox/package-files.ts';
 import { mainFileOf, type SourceLine } from '../../../src/programs/program.ts';
 import { readProgramFiles } from '../../../src/scenario/programs/embed.ts';
-import { pause } from '../../run/controller.ts';
-import { showPane } from '../../run/navigate.ts';
 import { isEmbedded } from '../../store/embed.ts';
 import { useStore } from '../../store/store.ts';
 import { STORY_TEXT } from '../../text/story.ts';
+import { showStepLine } from '../code/step-line.ts';
 
 export function CodeLink({ place: { file, line } }: { readonly place: SourceLine }): ReactElement {
   const text = useStore(({ scenario }) => scenario.text);
@@ -15,16 +14,10 @@ export function CodeLink({ place: { file, line } }: { readonly place: SourceLine
   const source = file === HELPERS_FILE ? HELPERS_SOURCE : files[file];
   return (
     <p className="story-code">
-      <button type="button" className="link" disabled={!isEmbedded('code')} onClick={showCode}>
+      <button type="button" className="link" disabled={!isEmbedded('code')} onClick={showStepLine}>
         {STORY_TEXT.line(line, file === mainFileOf(files) ? null : file)}
       </button>
       <code>{source?.split('\n')[line - 1]?.trim()}</code>
     </p>
   );
-}
-
-/** Code marks the current step's line while the run is paused. */
-function showCode(): void {
-  pause();
-  showPane('code');
 }
