@@ -157,6 +157,7 @@ suite('browser', findChromium(), (chromium) => {
       document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
     }, files);
     await titled(page, 'Mine').waitFor();
+    await page.locator('.violation-steps').waitFor();
     await openPanel(page, 'Code');
     expect(await page.locator('.cm-failed').textContent()).toContain('indexOf');
   });
