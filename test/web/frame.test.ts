@@ -19,7 +19,7 @@ test('a view model is plain data, which can be posted to another thread', () => 
 
 test("a frame omits what wasn't requested", () => {
   const frame = frameAt(sessionAt('basics/first-steps', 500), NOTHING);
-  expect(Object.keys(frame).toSorted()).toEqual(['cursor', 'lesson', 'light', 'live', 'narration', 'outlook', 'refusal', 'stage']);
+  expect(Object.keys(frame).toSorted()).toEqual(['cursor', 'invariants', 'lesson', 'live', 'narration', 'outlook', 'refusal', 'stage']);
 });
 
 test('the same event gives the same view model whether the run came there, went back, or jumped', () => {
