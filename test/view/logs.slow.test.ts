@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { makeZxid } from '../../src/base/zxid.ts';
-import { rangeSplitPoints, foldColumns } from '../../src/view/logs/collapse.ts';
+import { rangeSplitPoints, splitRanges } from '../../src/view/logs/collapse.ts';
 import type { LogViewModel, LogsRequest } from '../../src/view/logs/view-model.ts';
 import { buildLogGridRows } from '../../web/panes/logs/rows.ts';
 import { cellText, zxidRangeText, describeLogStatus } from '../../web/text/logs.ts';
@@ -13,7 +13,7 @@ import { NOTHING, sessionAt, stepUntil } from '../web/moment.ts';
 import { PARTITIONED, sessionOf, TWO_LEADERS } from './partitioned.ts';
 
 function logsOf(session: Session, request: Partial<LogsRequest> = {}): LogViewModel {
-  return frameAt(session, { ...NOTHING, logs: { room: 50, limit: 60, cuts: [], pinned: [], ...request } }).logs!;
+  return frameAt(session, { ...NOTHING, logs: { width: 3400, limit: 60, cuts: [], pinned: [], ...request } }).logs!;
 }
 
 function zxidsWhere({ columns, rows }: LogViewModel, row: number, isIt: (cell: LogViewModel['rows'][0]['cells'][0]) => boolean): string[] {
@@ -33,11 +33,11 @@ test('a record is logged, fsynced, committed, and applied', async () => {
 
 test("the minority's uncommitted records are marked as diverged, and as obsolete once a snapshot replaces them", async () => {
   const session = sessionOf(PARTITIONED, TWO_LEADERS);
-  const logs = logsOf(session, { room: 10 });
+  const logs = logsOf(session, { width: 220 });
   expect(logs.columns.map(zxidRangeText)).toEqual(['1.1–1.3', '1.4', '1.5', '1.6', '1.7', '1.8', '1.9', '2.1', '2.2', '2.3']);
   expect(logs.epochs).toEqual([
-    { epoch: 1, leader: 's5', columns: 7 },
-    { epoch: 2, leader: 's3', columns: 3 },
+    { epoch: 1, lastEpoch: 1, start: 0, leader: 's5', columns: 7 },
+    { epoch: 2, lastEpoch: 2, start: 7, leader: 's3', columns: 3 },
   ]);
   const diverged = (viewModel: LogViewModel): string[] =>
     viewModel.rows.map((_, i) => zxidsWhere(viewModel, i, (cell) => cell.isDiverged).join());
@@ -94,8 +94,8 @@ test('records that arrived in a snapshot count as present', () => {
 
 test('folded ranges still break where servers disagree, and a pinned zxid keeps its own column', () => {
   const session = sessionOf(PARTITIONED, TWO_LEADERS);
-  expect(logsOf(session, { room: 1 }).columns.map(zxidRangeText)).toEqual(['1.1–1.7', '1.8–1.9', '2.1–2.2', '2.3']);
-  const pinned = logsOf(session, { room: 1, limit: 6, pinned: [makeZxid(1, 4), makeZxid(3, 1)] });
+  expect(logsOf(session, { width: 68 }).columns.map(zxidRangeText)).toEqual(['1.1–1.7', '1.8–1.9', '2.1–2.2', '2.3']);
+  const pinned = logsOf(session, { width: 68, limit: 6, pinned: [makeZxid(1, 4), makeZxid(3, 1)] });
   expect(pinned.columns.map(zxidRangeText)).toEqual(['1.4', '1.5–1.7', '1.8–1.9', '2.1–2.2', '2.3', '3.1']);
   expect(pinned.earlier).toBe(1);
 });
@@ -106,7 +106,7 @@ test.for([
   [10_000, 10, '1.1–1.1000'],
 ] as const)('a range of %i records unfolds into %i columns', ([records, columns, first]) => {
   const range = { from: makeZxid(1, 1), to: makeZxid(1, records) };
-  const unfolded = foldColumns([range], rangeSplitPoints(range), 1);
+  const unfolded = splitRanges([range], rangeSplitPoints(range));
   expect([unfolded.length, zxidRangeText(unfolded[0]!), unfolded.at(-1)!.to]).toEqual([columns, first, range.to]);
 });
 
@@ -117,4 +117,12 @@ test('above six servers, identical rows merge unless their server is selected', 
     buildLogGridRows(logsOf(session), [], [], (node) => node === selected).map(({ names }) => names.length);
   expect(sizes(-1)).toEqual([7, 1, 1]);
   expect(sizes(3)).toEqual([6, 1, 1, 1]);
+});
+
+test('the line at which the logs stop agreeing never follows a column in which they differ', () => {
+  const session = sessionAt('bugs/truncation-across-epochs', 0);
+  moveTo(session, { end: true });
+  moveTo(session, { event: frameAt(session, NOTHING).invariants.first!.event });
+  const { columns, repair } = logsOf(session, { width: 290 });
+  expect(columns[repair!.agreed - 1]!.to).toBe(makeZxid(1, 3));
 });

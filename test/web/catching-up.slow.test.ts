@@ -36,7 +36,7 @@ function splitAndHeal(servers: number, minority: readonly string[], seed = 1): S
 
 function isPictured(session: Session, step: Step): boolean {
   moveTo(session, { event: step.event });
-  const { stage, logs } = frameAt(session, { ...NOTHING, logs: { room: 5, limit: 1000, cuts: [], pinned: [] } });
+  const { stage, logs } = frameAt(session, { ...NOTHING, logs: { width: 340, limit: 1000, cuts: [], pinned: [] } });
   const { facts } = step;
   const messages = stage.messages.filter(({ isFollowed }) => isFollowed);
   if (facts.kind === 'trigger') return stage.servers.some(({ name, role }) => name === facts.server && role === 'looking');

@@ -95,14 +95,14 @@ test("a script line that the user's fault left waiting isn't reported as a failu
 });
 
 test.each([
-  ['2/s', 5],
-  ['20/s', 0],
+  ['2/s', 8],
+  ['20/s', 1],
 ])('at %s, Logs shows %i single transactions', (rate, singles) => {
   // The latest step's write gets a column of its own, so the script ends with a read.
-  const { columns } = frameAt(play('{ servers: 3 }', ['alice: ls /', traffic(rate)], 6_000_000), ALL).logs!;
-  const settled = columns.filter(({ isSettled }) => isSettled);
-  expect(settled.filter(({ from, to }) => from === to)).toHaveLength(singles);
-  expect(settled).toHaveLength(singles + 1);
+  const session = play('{ servers: 3 }', ['alice: ls /', traffic(rate)], 6_000_000);
+  const { columns } = frameAt(session, { ...ALL, logs: { ...ALL.logs!, width: 200 } }).logs!;
+  expect(columns.filter(({ from, to }) => from === to)).toHaveLength(singles);
+  expect(columns).toHaveLength(singles + 1);
 });
 
 test.each([1, 2, 3])('searching for an outcome lists as many writes as the scoreboard counts (seed %i)', (seed) => {

@@ -17,7 +17,7 @@ import { isWrite } from '../../src/zookeeper/server/protocol.ts';
 import { makePacer, offerCaption } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE } from '../../web/store/state.ts';
 import { shownEpoch } from '../../web/text/ensemble.ts';
-import { hasCheckMark } from '../../web/text/logs.ts';
+import { recordFill } from '../../src/view/logs/record-fill.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { requestMetrics } from '../../web/worker/live/request-metrics.ts';
 import { openSession, performClick } from '../../web/worker/perform-action.ts';
@@ -172,11 +172,11 @@ describe('in random runs', () => {
         const committed = [...noted('committed'), ...noted('established')].flatMap(({ note, ...each }) =>
           each.event > event ? [] : note.type === 'committed' ? note.zxid : note.history,
         );
-        for (const [i, { to }] of logs!.columns.entries())
-          if (logs!.rows.some(({ cells }) => hasCheckMark(cells[i]!)))
+        for (const [i, { to, isOnAll }] of logs!.columns.entries())
+          if (logs!.rows.some(({ cells }) => recordFill(cells[i]!, isOnAll) !== 'none'))
             claim(
               committed.some((zxid) => zxid >= to && epochOf(zxid) === epochOf(to)),
-              [event, 'check mark on', zxidText(to)],
+              [event, 'yellow on', zxidText(to)],
             );
         const row = list!.rows[list!.cursor];
         const [, own, inAll] = /^(\d+) writes? confirmed (?:\((\d+) in all\))?$/.exec(`${row?.subject} ${row?.text}`) ?? [];

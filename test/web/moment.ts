@@ -15,7 +15,7 @@ export const NOTHING: FrameRequest = { logs: null, list: null, timeline: null };
 
 /** Requests every element that a view model can contain. */
 export const ALL: FrameRequest = {
-  logs: { room: 50, limit: 60, cuts: [], pinned: [] },
+  logs: { width: 3400, limit: 60, cuts: [], pinned: [] },
   list: { mode: 'all', first: 'cursor', count: 20 },
   timeline: { view: null, cells: 100 },
 };

@@ -10,6 +10,10 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
 import { repeats } from '../support/sample.ts';
 import { ALL, sessionAt } from './moment.ts';
+import { liveMoments } from './live-run.ts';
+import { parseZxid } from '../../src/base/zxid.ts';
+import { recordFill } from '../../src/view/logs/record-fill.ts';
+import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
 
 const FOLDERS = ['basics', 'bugs', 'failures', 'services', 'sync'];
 /** In these, a server has applied an uncommitted write or skipped a deletion, or it receives a SNAP. */
@@ -61,17 +65,39 @@ function* compareLeaders(session: Session, { stage, live, logs, timeline, cursor
   if (!hasQuorum) yield 'the caption has a working leader, but the picture has no quorum';
 }
 
+function* compareRecords({ stage, logs }: Frame): Generator<string> {
+  const context = { marks: [], zxidsOnAll: listZxidsOnAll(stage.servers) };
+  for (const server of stage.servers) {
+    const { cells } = logs!.rows.find(({ node }) => node === server.node)!;
+    for (const { zxid, storage, fill } of selectCardRecords(server, context, 112)) {
+      // A block stands for many records.
+      const i = logs!.columns.findIndex(({ from, to }) => from === to && from === parseZxid(zxid));
+      if (i === -1) continue;
+
+      const onCard = `${storage}, ${fill}`;
+      const inLog = `${cells[i]!.storage}, ${recordFill(cells[i]!, logs!.columns[i]!.isOnAll)}`;
+      if (onCard !== inLog) yield `${zxid} is ${onCard} on ${server.name}'s card, but ${inLog} in its log`;
+    }
+  }
+}
+
 function listContradictions(id: string, stride: number): string[] {
   const found = new Map<string, number>();
   for (const [session, frame] of framesOf(id, stride))
-    for (const what of [...compareCopies(session, frame), ...compareLeaders(session, frame)])
+    for (const what of [...compareCopies(session, frame), ...compareLeaders(session, frame), ...compareRecords(frame)])
       found.set(what, found.get(what) ?? frame.cursor.event);
   return [...found].map(([what, event]) => `${id}, event ${event}: ${what}`);
 }
 
-test('the cards, Znodes, Logs, the caption, and the strip agree on copies, the leader, and the quorum', () => {
+test('the cards, Znodes, Logs, the caption, and the strip agree on copies, records, the leader, and the quorum', () => {
   const sample = scenarios.filter((id, i) => HARD_CASES.includes(id) || i % repeats(1, 6) === 0);
   expect(sample.flatMap((id) => listContradictions(id, repeats(13, HARD_CASES.includes(id) ? 13 : 97)))).toEqual([]);
+});
+
+test.for([1, 2, 3, 4])('a record looks the same on a card and in its log during a live run with faults (seed %i)', (seed) => {
+  const found: string[] = [];
+  for (const session of liveMoments(seed)) found.push(...compareRecords(frameAt(session, { ...ALL, list: null })));
+  expect([...new Set(found)]).toEqual([]);
 });
 
 test.for([

@@ -79,7 +79,7 @@ test.for<WorkerRequest>([
   { type: 'frame', to: { time: Infinity }, frameRequest: NOTHING },
   { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, timeline: { view: null, cells: 4001 } } },
   { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, list: { mode: 'all', first: 0, count: 201 } } },
-  { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, logs: { room: 10, limit: 1001, cuts: [], pinned: [] } } },
+  { type: 'frame', to: { stay: true }, frameRequest: { ...NOTHING, logs: { width: 680, limit: 1001, cuts: [], pinned: [] } } },
   { type: 'hashes', events: Array.from({ length: 101 }, (_, event) => event) },
   { type: 'find', watch: 'x'.repeat(SEARCH_LENGTH_MAX + 1), direction: 1, frameRequest: NOTHING },
   { type: 'rename-branch', index: 0, name: 'x'.repeat(BRANCH_NAME_MAX + 1), frameRequest: NOTHING },

@@ -18,7 +18,7 @@ import { activeBranch, cursorEvent, type Session } from '../../web/worker/sessio
 import { NOTHING, scenarioText, sessionAt, stepUntil } from './moment.ts';
 import { verdictOf } from './verdict.ts';
 
-const WITH_LOGS = { ...NOTHING, logs: { room: 8, limit: 60, cuts: [], pinned: [] } };
+const WITH_LOGS = { ...NOTHING, logs: { width: 544, limit: 60, cuts: [], pinned: [] } };
 const FOUR_STEPS = ['report', 'sync', 'synced', 'up-to-date'];
 
 const open = (id: string, text = scenarioText(id)): Session => openSession({ text, file: `${id}.yaml` });

@@ -10,8 +10,9 @@ const ROWS = 80;
 
 export function buildFrameRequest(state: State): FrameRequest {
   const zxid = selectedZxid(state.selection);
+  const logs = { ...state.logView, width: state.logWidth, pinned: pinnedZxids(state), ...(zxid !== null && { selected: zxid }) };
   return {
-    logs: isPaneVisible(state, 'logs') ? { ...state.logView, room: state.logRoom, pinned: pinnedZxids(state) } : null,
+    logs: isPaneVisible(state, 'logs') ? logs : null,
     list: showsEventList(state) ? { mode: state.listMode, first: state.listFirst ?? 'cursor', count: ROWS } : null,
     timeline: {
       view: state.timelineView,

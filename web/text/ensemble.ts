@@ -57,14 +57,6 @@ export const COUNTDOWN_LABELS: Readonly<Record<CountdownKind | 'check', string>>
   session: 'session',
 };
 
-export const RECORD_STATE_LABELS = {
-  logged: 'logged, not yet fsynced',
-  fsynced: 'fsynced, not committed',
-  unapplied: 'committed, but not applied here yet',
-  committed: 'committed',
-  snapshot: 'in a snapshot',
-} as const;
-
 export const WRITE_STAGE_LABELS = { fsynced: 'fsynced', sent: 'ACK sent', acked: 'acked', applied: 'applied' } as const;
 
 /** What a server shows of the current step, for its accessible name. */

@@ -18,8 +18,10 @@ export const LEGEND_SECTIONS = [
     rows: [
       ['logged', 'Logged, but still in the page cache'],
       ['fsynced', 'Fsynced to disk'],
-      ['committed', 'Committed (paler when all servers agree)'],
-      ['applied', 'Applied to the znode tree'],
+      ['applied', 'Committed, and applied on this server'],
+      ['onAll', 'Committed, and on all servers'],
+      ['snapshot', 'In a snapshot instead of the log'],
+      ['discarded', 'Discarded'],
       ['lost', 'Part of a violation, such as a lost write'],
       ['diverged', 'Logs that have diverged'],
     ],

@@ -2,11 +2,12 @@
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { zxidText } from '../../src/base/zxid.ts';
 import type { ZxidRange } from '../../src/view/logs/collapse.ts';
-import type { LogColumn, LogRow, LogRowCell, TxnSummary } from '../../src/view/logs/view-model.ts';
+import type { EpochSpan, LogColumn, LogRow, LogRowCell, TxnSummary } from '../../src/view/logs/view-model.ts';
 import type { LogDivergence, LogStatus } from '../../src/view/logs/status.ts';
-import type { LogCell } from '../../src/view/logs/segments.ts';
+import type { LogCell, RecordFate } from '../../src/view/logs/segments.ts';
 import type { CellRepair, RepairStatus } from '../../src/view/logs/repair.ts';
 import { gapText } from './rejoin.ts';
+import type { RecordFill } from '../../src/view/logs/record-fill.ts';
 
 export const LOGS_TEXT = {
   table: 'Transaction logs by server and zxid',
@@ -15,6 +16,7 @@ export const LOGS_TEXT = {
   empty: 'No transactions yet. They appear here once a client connects or writes.',
   newest: 'Jump to newest',
   fold: 'Fold ranges',
+  latest: 'Newest records',
   earlier: 'Show earlier',
   agreed: (isOver: boolean): string => (isOver ? 'differed from here' : 'the same up to here'),
 } as const;
@@ -22,9 +24,21 @@ export const LOGS_TEXT = {
 export const LOG_LEGEND_TEXT = {
   logged: 'Written to the page cache, so a power loss erases it',
   fsynced: 'Safely on disk',
-  committed: 'Acked by a quorum',
-  applied: 'Committed, and applied to the server’s znode tree',
+  applied: 'Committed, and applied to this server’s znode tree',
+  'on all': 'Committed, on every server, and applied by those that are running',
+  diverged: 'Not in the newest leader’s history',
+  snapshot: 'In a snapshot instead of the log',
+  discarded: 'Removed by TRUNC, or replaced by a snapshot',
+  lost: 'Erased by a power loss',
 } as const;
+
+export const FATE_LABELS: Readonly<Record<RecordFate, string>> = {
+  committed: 'committed',
+  waiting: 'waiting',
+  abandoned: 'never committed',
+  unknown: '',
+};
+export const committedThroughText = (zxid: number): string => `committed through ${zxidText(zxid)}`;
 
 export const ROLE_LABELS: Readonly<Record<LogRow['role'], string>> = {
   leader: 'Leader',
@@ -40,11 +54,15 @@ export function serverGroupName(role: LogRow['role'], servers: number): string {
   return `${servers} ${role}${role === 'leader' || role === 'follower' || role === 'observer' ? 's' : ''}`;
 }
 
-export const epochTitle = (epoch: number, leader: string, isShort = false): string =>
-  `Epoch ${epoch}${leader === '' ? '' : ` · ${isShort ? '' : 'leader '}${leader}`}`;
+/** The wordings of an epoch's heading, longest first. */
+export function epochTitles({ epoch, lastEpoch, leader, start }: EpochSpan): [string, ...string[]] {
+  if (lastEpoch > epoch) return [`Epochs ${epoch}–${lastEpoch}`, start === 0 ? 'Earlier' : `E${epoch}–${lastEpoch}`];
+  const name = `Epoch ${epoch}`;
+  return leader === '' ? [name, `E${epoch}`] : [`${name} · leader ${leader}`, `${name} · ${leader}`, name, `E${epoch}`];
+}
+
 export const zxidRangeText = ({ from, to }: ZxidRange): string => (from === to ? zxidText(from) : `${zxidText(from)}–${zxidText(to)}`);
 export const votesForText = (name: string): string => `Votes for ${name}`;
-const records = (n: number): string => (n === 1 ? '1 record' : `${formatCount(n)} records`);
 
 const VERBS: Partial<Record<TxnSummary['type'], string>> = {
   create2: 'create',
@@ -58,11 +76,11 @@ const VERBS: Partial<Record<TxnSummary['type'], string>> = {
 
 /** A column's heading: the operation, and what it acts on. A narrow column has room only for the znode's name. */
 export function describeColumn(
-  { from, to, txn }: LogColumn,
+  { from, to, txn, records }: LogColumn,
   isWide: boolean,
   hasData = true,
 ): { readonly verb: string; readonly object: string } {
-  if (txn === null) return { verb: '', object: from === to ? '' : records(to - from + 1) };
+  if (txn === null) return { verb: '', object: from === to ? '' : pluralize(records, 'record') };
   const { type, client, paths, data } = txn;
   const [path] = type === 'closeSession' ? [] : paths;
   const verb = VERBS[type] ?? type;
@@ -108,16 +126,31 @@ export function cellText({ storage, committed, applied, isDiverged, repair }: Lo
     .join(', ');
 }
 
-/** A server that leaves its role also applies what was never committed, but a check mark there would read as a success. */
-export const hasCheckMark = ({ committed, applied, storage }: LogCell): boolean => committed && applied && storage !== 'snapshot';
-
-/** The word inside a cell. */
-export function cellShortLabel({ storage, committed, applied }: LogCell, isDown: boolean, isSettled: boolean): string {
-  if (storage === 'absent') return '';
+/** The word inside a wide cell. An applied record has a check mark instead. */
+export function cellShortLabel({ storage }: LogCell, fill: RecordFill): string {
   if (storage === 'truncated' || storage === 'obsolete') return 'discarded';
-  if (storage !== 'fsynced' || !committed) return storage;
-  if (isDown) return isSettled ? '' : 'on disk';
-  return applied ? '' : 'committed';
+  return storage === 'absent' || (storage === 'fsynced' && fill !== 'none') ? '' : storage;
+}
+
+/** How far a record has come. `needed` is the number of acks in a quorum; null if servers have weights or groups. */
+export function progressText({ fate, acks, isConflict }: LogColumn, cells: readonly LogCell[], needed: number | null): string {
+  if (isConflict) return 'differs between servers';
+  if (fate === 'committed') {
+    const count = cells.filter(({ applied }) => applied).length;
+    if (count === 0) return FATE_LABELS.committed;
+    return `applied on ${count === cells.length ? 'all' : `${count} of ${cells.length}`}`;
+  }
+
+  if (fate !== 'waiting') return FATE_LABELS[fate];
+  return acks === null || needed === null ? 'not committed yet' : `${pluralize(acks, 'ack')}, ${needed} needed`;
+}
+
+/** What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running and up to date. */
+export function lagText({ role, behind, remark }: LogRow, count: number): string {
+  const isCutOff = remark?.kind === 'behind' && remark.isCutOff;
+  const state = role === 'down' || role === 'paused' ? role : isCutOff && 'cut off';
+  const parts = [state, behind > 0 && `${formatCount(behind)} behind`].filter((part) => part !== false);
+  return parts.length === 0 ? '' : `${count === 1 ? 'is' : 'are'} ${parts.join(' and ')}.`;
 }
 
 /** While a server rejoins, cells show their values, so that the logs can be compared. Returns null to keep the usual word. */

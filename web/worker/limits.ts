@@ -8,6 +8,7 @@ import { BRANCH_NAME_MAX, SEARCH_LENGTH_MAX, type WorkerRequest } from '../proto
 
 const TIMELINE_CELLS_MAX = 4000;
 const LOG_COLUMNS_MAX = 1000;
+const LOG_WIDTH_MAX = 100_000;
 const EVENT_ROWS_MAX = 200;
 const HASHES_MAX = 100;
 const CHAOS_INTERVAL_MIN_US = 1000;
@@ -36,7 +37,8 @@ export function checkWindow({ from, to, step }: SpaceTimeRequest): void {
 
 function checkFrameRequest({ logs, list, timeline }: FrameRequest): void {
   if (logs !== null) {
-    for (const columns of [logs.room, logs.limit]) checkRange('the number of log columns', columns, 1, LOG_COLUMNS_MAX);
+    checkRange('the number of log columns', logs.limit, 1, LOG_COLUMNS_MAX);
+    checkRange('the width of the logs', logs.width, 0, LOG_WIDTH_MAX);
     for (const zxids of [logs.cuts, logs.pinned]) checkRange('the number of zxids', zxids.length, 0, LOG_COLUMNS_MAX);
   }
   if (list !== null) checkRange('the number of event rows', list.count, 0, EVENT_ROWS_MAX);

@@ -1,4 +1,4 @@
-/** Decides which zxids share a column, and which servers share a row. */
+/** Splits ranges of zxids, and groups the servers that share a row. */
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { LogCell } from './segments.ts';
 
@@ -11,21 +11,13 @@ export function countZxids(ranges: readonly ZxidRange[]): number {
   return ranges.reduce((sum, { from, to }) => sum + to - from + 1, 0);
 }
 
-/** Splits the ranges before every zxid in `cuts`, then gives the newest zxids their own columns: at most `newestMax`, and until there are `room` columns. */
-export function foldColumns<R extends ZxidRange>(ranges: readonly R[], cuts: readonly Zxid[], room: number, newestMax = room): R[] {
+/** Splits the ranges before every zxid in `cuts`. */
+export function splitRanges<R extends ZxidRange>(ranges: readonly R[], cuts: readonly Zxid[]): R[] {
   const sorted = [...new Set(cuts)].sort((a, b) => a - b);
-  const pieces = ranges.flatMap((range) => {
+  return ranges.flatMap((range) => {
     const starts = [range.from, ...sorted.filter((cut) => cut > range.from && cut <= range.to)];
-    return starts.map((from, i) => ({ ...range, from, to: (starts[i + 1] ?? range.to + 1) - 1 }));
+    return starts.length === 1 ? range : starts.map((from, i) => ({ ...range, from, to: (starts[i + 1] ?? range.to + 1) - 1 }));
   });
-  const newest: R[] = [];
-  while (pieces.length + newest.length < room && newest.length < newestMax) {
-    const last = pieces.pop();
-    if (last === undefined) break;
-    newest.unshift({ ...last, from: last.to });
-    if (last.from < last.to) pieces.push({ ...last, to: last.to - 1 });
-  }
-  return [...pieces, ...newest];
 }
 
 /** Largest number of columns that one range unfolds into. */

@@ -16,12 +16,17 @@ export interface LogCell {
   readonly isDiverged: boolean;
 }
 
+/** abandoned: a later epoch began without it. unknown: it's from before this run, and no leader has taken it over. */
+export type RecordFate = 'committed' | 'waiting' | 'abandoned' | 'unknown';
+
 export interface LogSegment {
   readonly from: Zxid;
   readonly to: Zxid;
   /** One cell for each server. */
   readonly cells: readonly LogCell[];
-  readonly committed: boolean;
+  readonly fate: RecordFate;
+  /** Whether it's committed, every server has it, and those that are running have applied it. */
+  readonly isOnAll: boolean;
   /** Whether servers have different transactions under the same zxid. */
   readonly isConflict: boolean;
 }
@@ -56,7 +61,7 @@ export function splitIntoSegments(comparison: LogComparison, pinned: readonly Zx
     if (!isKnown && !pinned.includes(from)) continue;
     const segment = { ...compareAt(comparison, from, conflicts), from, to: (sorted[i + 1] ?? from + 1) - 1 };
     const last = segments.at(-1);
-    if (last?.to === from - 1 && last.committed === segment.committed && cellsKey(last.cells) === cellsKey(segment.cells))
+    if (last?.to === from - 1 && last.fate === segment.fate && cellsKey(last.cells) === cellsKey(segment.cells))
       segments[segments.length - 1] = { ...last, to: segment.to };
     else segments.push(segment);
   }
@@ -78,7 +83,13 @@ function compareAt(comparison: LogComparison, zxid: Zxid, conflicts: readonly Re
     if (!committed && isSuperseded(log, zxid, comparison.committed)) return { ...ABSENT, storage: 'obsolete' };
     return { storage: run.storage, committed, applied, isDiverged: isAbandoned || conflicts[i]?.has(zxid) === true };
   });
-  return { cells, committed, isConflict: conflicts.some((each) => each.has(zxid)) };
+
+  const isOnAll =
+    committed && cells.every((cell, i) => isStored(cell) && !cell.isDiverged && (cell.applied || logs[i]?.view.power !== 'up'));
+  let fate: RecordFate = 'unknown';
+  if (committed) fate = 'committed';
+  else if (isUncommitted(comparison.committed, zxid)) fate = isAbandoned ? 'abandoned' : 'waiting';
+  return { cells, fate, isOnAll, isConflict: conflicts.some((each) => each.has(zxid)) };
 }
 
 const ABSENT: LogCell = { storage: 'absent', committed: false, applied: false, isDiverged: false };

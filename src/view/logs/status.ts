@@ -45,11 +45,16 @@ export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segme
     const [oldest] = proposals;
     if (oldest !== undefined) return { kind: 'acks', zxid: oldest.txn.zxid, acks: oldest.acks.length, waiting: proposals.length };
     if (log === candidate && state === 'LOOKING' && segments.length > 0) return { kind: 'best-candidate' };
-    const records = countZxids(segments.filter((segment) => lacks(segment, row) && !lacks(segment, logs.indexOf(newest))));
+    const records = countBehind(comparison, segments, row);
     if (records > 0) return { kind: 'behind', records, isCutOff: deaf.has(node) };
     if (lastSyncedZxid < lastLoggedZxid) return { kind: 'unsynced' };
     return acking.has(node) ? { kind: 'ack-in-flight' } : null;
   });
+}
+
+/** Counts the committed records that the newest history has and this row's log lacks. */
+export function countBehind({ logs, newest }: LogComparison, segments: readonly LogSegment[], row: number): number {
+  return countZxids(segments.filter((segment) => lacks(segment, row) && !lacks(segment, logs.indexOf(newest))));
 }
 
 /** The servers with an ACK in flight for a proposal that the latest leader is still waiting on. */
@@ -68,9 +73,9 @@ export function mostUpToDateLog(logs: readonly ServerLog[]): ServerLog | undefin
   return logs.toSorted((a, b) => b.view.currentEpoch - a.view.currentEpoch || last(b) - last(a) || b.view.sid - a.view.sid)[0];
 }
 
-function lacks({ committed, cells }: LogSegment, row: number): boolean {
+function lacks({ fate, cells }: LogSegment, row: number): boolean {
   const cell = cells[row];
-  return committed && cell !== undefined && !isStored(cell);
+  return fate === 'committed' && cell !== undefined && !isStored(cell);
 }
 
 function divergenceOf(
@@ -84,9 +89,9 @@ function divergenceOf(
   if (first === undefined) return null;
   const shared = segments.findLast(({ to, cells }) => to < first.from && cells[row] !== undefined && isStored(cells[row]));
   const proposal = outstanding.flatMap(({ proposals }) => proposals).find(({ txn }) => txn.zxid === first.from);
-  const how = first.isConflict ? 'conflict' : first.committed ? 'lost' : 'abandoned';
+  const how = first.isConflict ? 'conflict' : first.fate === 'committed' ? 'lost' : 'abandoned';
   // The status covers the records that diverged in the same way as the first one.
-  const alike = diverged.filter(({ isConflict, committed }) => isConflict === first.isConflict && committed === first.committed);
+  const alike = diverged.filter(({ isConflict, fate }) => isConflict === first.isConflict && fate === first.fate);
   return {
     kind: 'diverged',
     from: first.from,

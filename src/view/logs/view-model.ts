@@ -4,7 +4,6 @@ import { epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { serverAt, currentServers } from '../../ensemble/views.ts';
 import { bodyOf, type TxnBody } from '../../zookeeper/server/tree/txn-body.ts';
-import type { Txn } from '../../zookeeper/zab/txn.ts';
 import type { Rejoin } from '../live/rejoins.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import { committedUpTo } from '../record/commits.ts';
@@ -13,21 +12,17 @@ import { lossesSinceWipe } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
 import { sessionOwnerName } from '../record/session-owners.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
-import { foldColumns, type ZxidRange } from './collapse.ts';
-import { findCellRepair, repairCuts, repairStatus, type CellRepair } from './repair.ts';
-import { mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
-import { isStored, splitIntoSegments, type LogCell, type LogSegment } from './segments.ts';
+import { groupByKey, type ZxidRange } from './collapse.ts';
+import { planColumns, type CellSize, type ColumnRequest, type PlannedColumn, type Traffic } from './columns.ts';
+import { outstandingProposals } from './proposals.ts';
+import { findCellRepair, repairStatus, type CellRepair } from './repair.ts';
+import { countBehind, mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
+import { isStored, splitIntoSegments, type LogCell } from './segments.ts';
 import { readServerLog, txnAt, type ServerLog } from './server-log.ts';
 
-export interface LogsRequest {
-  /** Number of columns that fit without scrolling. */
-  readonly room: number;
+export interface LogsRequest extends ColumnRequest {
   /** Most columns to return. The oldest are left out. */
   readonly limit: number;
-  /** Zxids that start a new column, because the user unfolded a range. */
-  readonly cuts: readonly Zxid[];
-  /** Zxids that get their own column even if no log has them. */
-  readonly pinned: readonly Zxid[];
 }
 
 export interface TxnSummary {
@@ -39,14 +34,22 @@ export interface TxnSummary {
   readonly data: string;
 }
 
-export interface LogColumn extends ZxidRange {
-  readonly epoch: number;
-  /** Null for a range of several zxids. */
+export interface LogColumn extends Omit<PlannedColumn, 'cells'> {
+  /** Null for a block. In a conflict, it's only one of the servers' transactions. */
   readonly txn: TxnSummary | null;
-  /** Whether it's committed and every server that is up has applied it. */
-  readonly isSettled: boolean;
-  /** Whether servers have different transactions here, of which `txn` is only one. */
-  readonly isConflict: boolean;
+  /** Null unless a leader is waiting for more. */
+  readonly acks: number | null;
+}
+
+/** Consecutive columns of one epoch, or a block that reaches from `epoch` to `lastEpoch`. */
+export interface EpochSpan {
+  readonly epoch: number;
+  readonly lastEpoch: number;
+  /** '' if the epoch began before this run. */
+  readonly leader: string;
+  /** Index of its first column, and the number of its columns. */
+  readonly start: number;
+  readonly columns: number;
 }
 
 export interface LogRowCell extends LogCell {
@@ -60,14 +63,16 @@ export interface LogRow {
   /** Name of the server that a looking server votes for; otherwise ''. */
   readonly vote: string;
   readonly cells: readonly LogRowCell[];
+  /** Number of committed records that its log lacks. */
+  readonly behind: number;
   readonly remark: LogStatus | null;
 }
 
 export interface LogViewModel {
+  readonly size: CellSize;
   readonly columns: readonly LogColumn[];
   readonly rows: readonly LogRow[];
-  /** Consecutive columns of one epoch. `leader` is '' if the epoch began before this run. */
-  readonly epochs: readonly { readonly epoch: number; readonly leader: string; readonly columns: number }[];
+  readonly epochs: readonly EpochSpan[];
   /** Number of columns left out before the first. */
   readonly earlier: number;
   /** Set while a server rejoins. Its story is about the first `columns`, and its log agreed with the leader's in the first `agreed`. */
@@ -75,54 +80,56 @@ export interface LogViewModel {
 }
 
 const ROLES = { LEADING: 'leader', FOLLOWING: 'follower', OBSERVING: 'observer', LOOKING: 'looking' } as const;
-const RECENT_COLUMNS_MAX = 5;
 const READABLE_PER_SECOND = 5;
 const RATE_WINDOW_S = 2;
 const PATHS_MAX = 20;
 const DATA_MAX = 40;
 
-export function logViewModel(
-  ensemble: Ensemble,
-  eventLog: EventLog,
-  { room, limit, cuts, pinned }: LogsRequest,
-  rejoins: readonly Rejoin[] = [],
-): LogViewModel {
-  const { events, nodes } = ensemble.world;
+export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: LogsRequest, rejoins: readonly Rejoin[] = []): LogViewModel {
+  const { events } = ensemble.world;
   const losses = lossesSinceWipe(eventLog.logs, events);
   const logs = currentServers(ensemble).map(({ node }) => readServerLog(ensemble, node, losses));
   const leader = findCurrentLeader(ensemble);
   const newest = logs.find(({ view }) => view.node === leader?.node) ?? newestOf(logs);
-  if (newest === undefined) return { columns: [], rows: [], epochs: [], earlier: 0, repair: null };
+  if (newest === undefined) return { size: 'wide', columns: [], rows: [], epochs: [], earlier: 0, repair: null };
   const comparison = { logs, newest, hasLeader: leader !== null, committed: committedUpTo(eventLog, events) };
-  const segments = splitIntoSegments(comparison, pinned);
-  const all = foldColumns(
-    segments,
-    [...cuts, ...pinned.flatMap((zxid) => [zxid, zxid + 1]), ...rejoins.flatMap((rejoin) => repairCuts(rejoin, room))],
-    room,
-    rejoins.length > 0 ? 0 : (newestColumnsMax(eventLog, ensemble) ?? room),
-  );
-  const shown = all.slice(-limit);
+  const segments = splitIntoSegments(comparison, request.pinned);
+  const { size, columns: all } = planColumns(segments, request, rejoins, classifyTraffic(eventLog, ensemble));
+  const shown = all.slice(-request.limit);
+
   const remarks = logStatuses(ensemble, comparison, segments);
-  const epochs = [...new Set(shown.map(({ from }) => epochOf(from)))].map((epoch) => ({
-    epoch,
-    leader: nodes[eventLog.lanes.phases.find((phase) => phase.role === 'leader' && phase.epoch === epoch)?.node ?? -1]?.name ?? '',
-    columns: shown.filter(({ from }) => epochOf(from) === epoch).length,
-  }));
+  const proposals = outstandingProposals(ensemble).flatMap((each) => each.proposals);
   const rows = logs.map((log, i) => ({
     node: log.view.node,
     name: log.view.name,
     role: roleOf(log),
     vote: roleOf(log) === 'looking' ? voteOf(ensemble, log.view.node) : '',
     cells: shown.flatMap(({ cells }) => cells[i] ?? []),
+    behind: countBehind(comparison, segments, i),
     remark: remarks[i] ?? null,
   }));
   return {
-    columns: shown.map((segment) => columnOf(ensemble, [newest, ...logs], segment, logs)),
+    size,
+    columns: shown.map(({ cells: _cells, ...column }) => ({
+      ...column,
+      txn: column.from === column.to ? summarizeTxn(ensemble, [newest, ...logs], column.from) : null,
+      acks: proposals.find(({ txn }) => txn.zxid === column.from)?.acks.length ?? null,
+    })),
     rows: rows.map((row) => withRepair(row, shown, rejoins)),
-    epochs,
+    epochs: listEpochSpans(ensemble, eventLog, shown),
     earlier: all.length - shown.length,
-    repair: locateRepair(shown, rejoins),
+    repair: locateRepair(shown, rows, rejoins),
   };
+}
+
+function listEpochSpans({ world }: Ensemble, { lanes }: EventLog, columns: readonly ZxidRange[]): EpochSpan[] {
+  return groupByKey(columns, ({ from, to }) => `${epochOf(from)} ${epochOf(to)}`).map((group) => {
+    const [first] = group;
+    const epoch = epochOf(first.from);
+    const term = lanes.phases.find((phase) => phase.role === 'leader' && phase.epoch === epoch);
+    const leader = world.nodes[term?.node ?? -1]?.name ?? '';
+    return { epoch, lastEpoch: epochOf(first.to), leader, start: columns.indexOf(first), columns: group.length };
+  });
 }
 
 function withRepair(row: LogRow, columns: readonly ZxidRange[], rejoins: readonly Rejoin[]): LogRow {
@@ -140,24 +147,36 @@ function withRepair(row: LogRow, columns: readonly ZxidRange[], rejoins: readonl
 }
 
 /** Among several servers, the line is where the first of the unrepaired logs stops agreeing. */
-function locateRepair(columns: readonly ZxidRange[], rejoins: readonly Rejoin[]): LogViewModel['repair'] {
+function locateRepair(columns: readonly ZxidRange[], rows: readonly LogRow[], rejoins: readonly Rejoin[]): LogViewModel['repair'] {
   if (rejoins.length === 0) return null;
   const open = rejoins.filter(({ isRepaired }) => !isRepaired);
   const agreed = Math.min(...(open.length > 0 ? open : rejoins).map(({ report }) => report.gap.agreed));
   const last = Math.max(...rejoins.flatMap(({ report: { gap } }) => [gap.last, ...gap.extra.map(({ to }) => to)]));
   const countUpTo = (zxid: Zxid): number => columns.filter(({ from }) => from <= zxid).length;
-  return { columns: countUpTo(last), agreed: countUpTo(agreed), isOver: open.length === 0 };
+  // With a bug, the repair itself can make the logs differ further back.
+  const alike = rejoins.map(({ report }) => countAlikeCells(rows.filter(({ node }) => node === report.node || node === report.leaderNode)));
+  return { columns: countUpTo(last), agreed: Math.min(countUpTo(agreed), ...alike), isOver: open.length === 0 };
 }
 
-/** Under background traffic, single transactions would scroll by too fast to read. Null for no limit. */
-function newestColumnsMax({ entries, rows: { traffic } }: EventLog, { world: { events, now } }: Ensemble): number | null {
-  if ((traffic.find(({ request }) => request?.end?.outcome === 'confirmed')?.event ?? Infinity) > events) return null;
+/** Counts the columns before the first one in which two logs differ. */
+function countAlikeCells([one, other]: readonly LogRow[]): number {
+  const index = one?.cells.findIndex((cell, i) => {
+    const theirs = other?.cells[i] ?? cell;
+    return isStored(cell) !== isStored(theirs) || cell.isDiverged !== theirs.isDiverged;
+  });
+  return index === undefined || index === -1 ? Infinity : index;
+}
+
+function classifyTraffic({ entries, live }: EventLog, { world: { events, now } }: Ensemble): Traffic {
+  const { trafficSince } = live.requests;
+  if (trafficSince === 0 || trafficSince > events) return 'none';
+
   let commits = 0;
   for (let i = countUpToEvent(entries, events) - 1; (entries[i]?.at ?? -Infinity) > now - RATE_WINDOW_S * 1_000_000; i--) {
     if (entries[i]?.txn !== null) commits += 1;
-    if (commits > READABLE_PER_SECOND * RATE_WINDOW_S + 1) return 0;
+    if (commits > READABLE_PER_SECOND * RATE_WINDOW_S + 1) return 'fast';
   }
-  return RECENT_COLUMNS_MAX;
+  return 'readable';
 }
 
 /** Among equal logs, an elected leader's is the one to compare with. */
@@ -178,22 +197,10 @@ function voteOf(ensemble: Ensemble, node: number): string {
   return stage === 'idle' ? '' : (ensemble.servers.findLast(({ sid }) => sid === proposal.leader)?.name ?? '');
 }
 
-function columnOf(ensemble: Ensemble, sources: readonly ServerLog[], segment: LogSegment, logs: readonly ServerLog[]): LogColumn {
-  const { from, to, cells, committed, isConflict } = segment;
-  const [txn] = from === to ? sources.flatMap(({ runs, removed }) => txnAt(runs, from) ?? txnAt(removed, from) ?? []) : [];
-  const isDone = (cell: LogCell, i: number): boolean =>
-    !cell.isDiverged && (logs[i]?.view.power !== 'up' || (isStored(cell) && cell.applied && cell.storage !== 'logged'));
-  return {
-    from,
-    to,
-    epoch: epochOf(from),
-    txn: txn === undefined ? null : summaryOf(ensemble, txn),
-    isSettled: committed && cells.every(isDone),
-    isConflict,
-  };
-}
+function summarizeTxn(ensemble: Ensemble, sources: readonly ServerLog[], zxid: Zxid): TxnSummary | null {
+  const [txn] = sources.flatMap(({ runs, removed }) => txnAt(runs, zxid) ?? txnAt(removed, zxid) ?? []);
+  if (txn === undefined) return null;
 
-function summaryOf(ensemble: Ensemble, txn: Txn): TxnSummary {
   const body = bodyOf(txn);
   const changes = znodeChangesOf(txn).slice(0, PATHS_MAX);
   const paths = changes.length === 0 && 'path' in body ? [body.path] : changes.map(({ path }) => path);

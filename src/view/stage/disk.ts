@@ -8,6 +8,7 @@ import { describeDiskFault } from '../../text/narration/events.ts';
 import { readEpochFile } from '../../zookeeper/zab/epoch-file.ts';
 import { isCommitted, type CommittedCounters } from '../record/commits.ts';
 import { logFiles, numberedFiles } from '../../zookeeper/zab/txn-log.ts';
+import { isSuperseded } from '../logs/segments.ts';
 
 export interface DiskRecord {
   readonly zxid: string;
@@ -16,6 +17,8 @@ export interface DiskRecord {
   readonly synced: boolean;
   readonly committed: boolean;
   readonly applied: boolean;
+  /** Whether it was never committed, and a later leader's snapshot has replaced it. */
+  readonly isObsolete: boolean;
 }
 
 /** What's committed and what the server has applied, neither of which the disk records. */
@@ -45,6 +48,7 @@ export function diskViewModel(ensemble: Ensemble, node: number, { committed, app
   const { world } = ensemble;
   const ctx = serverContextOf(ensemble, node);
   const { files, faults } = peek(world.parts, nodeOf(world, node).disk);
+  const snapshot = numberedFiles(ctx, 'snapshot.').at(-1);
   const tail: DiskRecord[] = [];
   let unsynced = 0;
   for (const { file } of logFiles(ctx).toReversed()) {
@@ -62,11 +66,11 @@ export function diskViewModel(ensemble: Ensemble, node: number, { committed, app
           synced: i < synced,
           committed: isCommitted(committed, zxid),
           applied: zxid <= applied,
+          isObsolete: snapshot !== undefined && isSuperseded({ snapshot: snapshot.zxid }, zxid, committed),
         });
       }
     }
   }
-  const snapshot = numberedFiles(ctx, 'snapshot.').at(-1);
   return {
     acceptedEpoch: readEpochFile(ctx, 'acceptedEpoch'),
     currentEpoch: readEpochFile(ctx, 'currentEpoch'),

@@ -5,8 +5,10 @@ import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { LEGEND_SECTIONS, type LegendSample } from '../../text/legend.ts';
 import './help.css';
 
-const record = (state: string): ReactElement => (
-  <span className={`legend-record legend-${state}`}>{state === 'applied' ? <Icon name="check" size={11} /> : '2.3'}</span>
+const record = (storage: string, fill = 'none', mark?: string): ReactElement => (
+  <span className="record legend-record" data-storage={storage} data-fill={fill} data-mark={mark}>
+    2.3
+  </span>
 );
 const shape = (name: string): ReactElement => <span className={`legend-${name}`} />;
 
@@ -20,9 +22,11 @@ const SAMPLES: Readonly<Record<LegendSample, ReactElement>> = {
   minority: shape('minority'),
   logged: record('logged'),
   fsynced: record('fsynced'),
-  committed: record('committed'),
-  applied: record('applied'),
-  lost: record('lost'),
+  applied: record('fsynced', 'applied'),
+  onAll: record('fsynced', 'on-all'),
+  snapshot: record('snapshot', 'applied'),
+  discarded: record('truncated'),
+  lost: record('fsynced', 'none', 'wrong'),
   diverged: shape('diverged'),
   persistent: shape('znode'),
   ephemeral: shape('ephemeral'),

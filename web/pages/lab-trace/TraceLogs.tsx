@@ -91,7 +91,7 @@ function Entry({
   if (action === undefined && index > server.snapshot) return <UnappliedEntry server={server.name} index={index} stored={stored} />;
   if (action === undefined)
     return (
-      <span className="log-record" data-calm>
+      <span className="record log-record" data-fill="on-all">
         {TRACE_TEXT.inSnapshot}
       </span>
     );
@@ -101,7 +101,7 @@ function Entry({
   const title = entryTitle(server.name, index, formatJsonValue(action.entry));
   return (
     <button type="button" title={title} aria-label={title} onClick={() => (goTo(event), showLine(action))}>
-      <span className="log-record" data-committed data-mark={isConflict || undefined}>
+      <span className="record log-record" data-fill="applied" data-mark={isConflict || undefined}>
         <span>{entryLabel(action.entry, epoch)}</span>
       </span>
     </button>
@@ -117,11 +117,11 @@ function UnappliedEntry({
   readonly index: number;
   readonly stored: StoredEntry | undefined;
 }): ReactElement {
-  if (stored === undefined) return <span className="log-record" data-storage="absent" />;
+  if (stored === undefined) return <span className="record log-record" data-storage="absent" />;
   const title = `${entryTitle(server, index, formatJsonValue(stored.value))} (${TRACE_TEXT.notApplied})`;
   return (
     <button type="button" title={title} aria-label={title} onClick={() => goTo(stored.event)}>
-      <span className="log-record" data-storage="fsynced">
+      <span className="record log-record" data-storage="fsynced">
         <span>{entryLabel(stored.value, entryEpoch(stored.value))}</span>
       </span>
     </button>

@@ -2,42 +2,40 @@
 // oxlint-disable jsx-a11y/prefer-tag-over-role -- hatching and remarks span rows and columns, which needs a CSS grid instead of a table
 import { useState, type KeyboardEvent, type ReactElement } from 'react';
 import { zxidText } from '../../../src/base/zxid.ts';
-import { groupByKey, type ZxidRange } from '../../../src/view/logs/collapse.ts';
 import type { LogColumn, LogViewModel } from '../../../src/view/logs/view-model.ts';
 import { orderSides } from '../../../src/view/stage/side-order.ts';
 import { setSelection } from '../../run/select.ts';
 import { stepFocus, useHighlight, type Highlight } from '../../run/highlight.ts';
-import { visibleMarks, countLabeledSteps } from '../../store/state.ts';
+import { countLabeledSteps } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
-import { listText } from '../../text/lists.ts';
-import { columnTitle, describeColumn, epochTitle, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
-import { gridStyle } from './grid-style.ts';
-import { LogLine, LogRowStatus } from './LogLine.tsx';
-import { divergedCellRanges, buildLogGridRows, hasLongRemark, type LogGridRow } from './rows.ts';
-import { TOUCH_QUERY, useMediaQuery } from '../../browser/use-media.ts';
+import { columnTitle, describeColumn, epochTitles, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
+import { CommitLine } from './CommitLine.tsx';
+import { columnWidths, gridStyle, hasCommitLine, LETTER_WIDTH, type GridRoom } from './grid-style.ts';
+import { Laggards, LatestRecords, RemarksBelow } from './LogWords.tsx';
+import { LogLine } from './LogLine.tsx';
+import { divergedCellRanges, buildLogGridRows, type LogGridRow } from './rows.ts';
 
 interface Props {
   readonly logs: LogViewModel;
-  readonly width: number;
-  readonly isNarrow: boolean;
-  readonly onUnfold: (range: ZxidRange) => void;
+  readonly room: GridRoom;
+  readonly onUnfold: (column: LogColumn) => void;
 }
 
-export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElement {
-  const { columns, repair } = logs;
+export function LogGrid({ logs, room, onUnfold }: Props): ReactElement {
+  const { columns, repair, size } = logs;
+  const { isNarrow, marks } = room;
   const chosen = useHighlight();
   const highlight = { ...chosen, zxid: useStore((state) => stepFocus(state)?.zxid) ?? chosen.zxid };
-  const marks = useStore(visibleMarks);
   const steps = useStore((state) => state.explanation?.steps) ?? [];
   const reached = useStore(countLabeledSteps);
   const [isMerged, setMerged] = useState(true);
   const sides = orderSides(useStore((state) => state.stage)).map(({ servers }) => servers);
   const rows = buildLogGridRows(logs, steps.slice(0, reached), marks, (node) => !isMerged || highlight.nodes.includes(node), sides);
-  const isWide = (width - 400) / columns.length >= 104;
-  const rowMin = useMediaQuery(TOUCH_QUERY) ? 28 : 18;
-  const style = gridStyle(logs, rows, { width, isNarrow, rowMin, marks });
+  const widths = columnWidths(logs, room);
   const selection = columns.map((column) => isSelected(column, highlight));
-  const bad = columns.map(({ from }) => marks.some((mark) => mark.on === 'record' && mark.zxid === from));
+  const isLagUntold = ({ remark }: LogGridRow): boolean =>
+    remark?.kind !== 'gap' && (isNarrow || (size !== 'wide' && remark?.kind !== 'behind'));
+
   return (
     <>
       <div
@@ -45,28 +43,14 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
         role="grid"
         tabIndex={-1}
         aria-label={LOGS_TEXT.table}
-        style={style}
+        style={gridStyle(logs, rows, room)}
+        data-cells={size}
         data-narrow={isNarrow || undefined}
         onKeyDown={moveFocus}
       >
-        <Epochs logs={logs} />
-        <div role="row">
-          <div role="columnheader" className="log-who" style={{ gridArea: '1 / 1 / 3' }}>
-            <span className="hidden">{LOGS_TEXT.server}</span>
-          </div>
-          {columns.map((column, i) => (
-            <div key={column.from} role="columnheader" style={{ gridArea: `2 / ${i + 2}` }}>
-              <Heading
-                column={column}
-                isWide={isWide}
-                hasData={repair === null}
-                isSelected={selection[i] === true}
-                isBad={bad[i] === true}
-                onUnfold={onUnfold}
-              />
-            </div>
-          ))}
-        </div>
+        <Epochs logs={logs} widths={widths} />
+        {size === 'wide' && <Headings logs={logs} room={room} selection={selection} onUnfold={onUnfold} />}
+        {hasCommitLine(logs) && <CommitLine columns={columns} widths={widths} />}
         <Backdrop columns={columns} rows={rows} highlight={highlight} />
         {repair !== null && repair.agreed > 0 && repair.agreed < repair.columns && <AgreementLine {...repair} />}
         {rows.map((row, i) => (
@@ -75,6 +59,7 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
             row={row}
             index={i}
             columns={columns}
+            isWide={size === 'wide'}
             hasRemark={!isNarrow}
             isRepairing={repair !== null}
             isSelected={highlight.nodes.includes(row.node)}
@@ -83,30 +68,17 @@ export function LogGrid({ logs, width, isNarrow, onUnfold }: Props): ReactElemen
           />
         ))}
       </div>
+      <Laggards rows={rows.filter(isLagUntold)} />
       {isNarrow && <RemarksBelow rows={rows} isPartitioned={sides.length > 0} />}
+      {size !== 'wide' && <LatestRecords logs={logs} selection={selection} />}
     </>
   );
-}
-
-/** Servers with the same remark share a line. Missing acks are routine, except in a partition. */
-function RemarksBelow({ rows, isPartitioned }: { readonly rows: readonly LogGridRow[]; readonly isPartitioned: boolean }): ReactElement[] {
-  const remarkable = rows.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
-  // There may be room for only one line, so a finished repair goes last.
-  remarkable.sort((a, b) => Number(a.remark?.kind === 'repaired') - Number(b.remark?.kind === 'repaired'));
-  return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map((group) => {
-    const names = group.flatMap((row) => row.names);
-    return (
-      <p key={group[0].node} className="log-remark log-below">
-        <b>{listText(names, 'server')}:</b> <LogRowStatus row={{ ...group[0], vote: '' }} />
-      </p>
-    );
-  });
 }
 
 /** Marks where a rejoining server's log stops agreeing with the leader's. The cells' labels say the same to a screen reader. */
 function AgreementLine({ agreed, isOver }: NonNullable<LogViewModel['repair']>): ReactElement {
   return (
-    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `3 / ${agreed + 1} / -1` }}>
+    <i className="log-agreed" aria-hidden="true" data-over={isOver || undefined} style={{ gridArea: `3 / ${agreed + 1} / -2` }}>
       <span>{LOGS_TEXT.agreed(isOver)}</span>
     </i>
   );
@@ -123,7 +95,8 @@ function Backdrop({ columns, rows, highlight }: BackdropProps): ReactElement {
   return (
     <>
       {columns.map(
-        ({ from }, i) => selection[i] === true && <i key={from} className="log-chosen" style={{ gridArea: `2 / ${i + 2} / -1` }} />,
+        ({ from }, i) =>
+          selection[i] === true && <i key={from} className="log-chosen" data-column style={{ gridArea: `2 / ${i + 2} / -3` }} />,
       )}
       {rows.map((row) => [
         row.isBelowBarrier && (
@@ -148,18 +121,52 @@ function isSelected({ from, to, txn }: LogColumn, { zxid, path, client }: Highli
   return (zxid !== null && from <= zxid && zxid <= to) || (path !== null && txn?.paths.includes(path) === true) || txn?.client === client;
 }
 
-function Epochs({ logs: { epochs, columns } }: Pick<Props, 'logs'>): ReactElement {
+function Epochs({ logs, widths }: Pick<Props, 'logs'> & { readonly widths: readonly number[] }): ReactElement {
   return (
     <div role="row">
-      {epochs.map(({ epoch, leader, columns: span }) => (
-        <div
-          key={epoch}
-          role="columnheader"
-          className="log-epoch"
-          title={epochTitle(epoch, leader)}
-          style={{ gridArea: `1 / ${columns.findIndex((column) => column.epoch === epoch) + 2} / auto / span ${span}` }}
-        >
-          {epochTitle(epoch, leader, span === 1 && columns.length > 1)}
+      <div role="columnheader" className="log-who" style={{ gridArea: '1 / 1 / 3' }}>
+        <span className="hidden">{LOGS_TEXT.server}</span>
+      </div>
+      {logs.epochs.map((span) => {
+        const { start, columns } = span;
+        const titles = epochTitles(span);
+        const width = widths.slice(start, start + columns).reduce((sum, each) => sum + each, 0);
+        return (
+          <div
+            key={start}
+            role="columnheader"
+            className="log-epoch"
+            title={titles[0]}
+            style={{ gridArea: `1 / ${start + 2} / auto / span ${columns}` }}
+          >
+            {titles.find((title) => title.length * LETTER_WIDTH + 5 <= width) ?? titles.at(-1)}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** The words above wide cells. */
+function Headings({
+  logs: { columns, repair },
+  room,
+  selection,
+  onUnfold,
+}: Props & { readonly selection: readonly boolean[] }): ReactElement {
+  return (
+    <div role="row">
+      <div role="none" style={{ gridArea: '2 / 1' }} />
+      {columns.map((column, i) => (
+        <div key={column.from} role="columnheader" style={{ gridArea: `2 / ${i + 2}` }}>
+          <Heading
+            column={column}
+            isWide={(room.width - 400) / columns.length >= 104}
+            hasData={repair === null}
+            isSelected={selection[i] === true}
+            isBad={room.marks.some((mark) => mark.on === 'record' && mark.zxid === column.from)}
+            onUnfold={onUnfold}
+          />
         </div>
       ))}
     </div>

@@ -2,7 +2,7 @@
 // oxlint-disable jsx-a11y/prefer-tag-over-role -- hatching and remarks span rows and columns, which needs a CSS grid instead of a table
 import type { ReactElement } from 'react';
 import { zxidText } from '../../../src/base/zxid.ts';
-import type { ZxidRange } from '../../../src/view/logs/collapse.ts';
+import { recordFill } from '../../../src/view/logs/record-fill.ts';
 import type { LogColumn, LogRowCell } from '../../../src/view/logs/view-model.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
@@ -17,23 +17,24 @@ interface Props {
   readonly row: LogGridRow;
   readonly index: number;
   readonly columns: readonly LogColumn[];
+  readonly isWide: boolean;
   readonly hasRemark: boolean;
   readonly isRepairing: boolean;
   readonly isSelected: boolean;
-  readonly onUnfold: (range: ZxidRange) => void;
+  readonly onUnfold: (column: LogColumn) => void;
   readonly onSplit: () => void;
 }
 
-export function LogLine({ row, index, columns, hasRemark, isRepairing, isSelected, onUnfold, onSplit }: Props): ReactElement {
+export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, isSelected, onUnfold, onSplit }: Props): ReactElement {
   const { node, name, names, role, cells, marks, remark, callout, span } = row;
   const isGroup = names.length > 1;
   const nodeMark = marks.find((mark) => mark.on === 'node');
   // A diverged log ends early, so its explanation goes right beside the diverged records.
-  const isBeside = hasRemark && !isRepairing && remark?.kind === 'diverged' && callout === null && marks.length === 0;
+  const isBeside = isWide && hasRemark && !isRepairing && remark?.kind === 'diverged' && callout === null && marks.length === 0;
   const shown = isBeside ? cells.findLastIndex(({ storage }) => storage !== 'absent') + 1 : cells.length;
   return (
     <div role="row" aria-selected={isSelected}>
-      <div role="rowheader" className="log-who" style={{ gridArea: `${row.line} / 1` }}>
+      <div role="rowheader" className="log-who" data-role={role} style={{ gridArea: `${row.line} / 1` }}>
         <button
           type="button"
           tabIndex={index === 0 ? 0 : -1}
@@ -48,8 +49,15 @@ export function LogLine({ row, index, columns, hasRemark, isRepairing, isSelecte
         </button>
       </div>
       {columns.slice(0, shown).map((column, i) => (
-        <div key={column.from} role="gridcell" style={{ gridArea: `${row.line} / ${i + 2}` }}>
-          {cells[i] !== undefined && <Cell row={row} column={column} cell={cells[i]} isRepairing={isRepairing} onUnfold={onUnfold} />}
+        <div
+          key={column.from}
+          role="gridcell"
+          data-newest={i === columns.length - 1 || undefined}
+          style={{ gridArea: `${row.line} / ${i + 2}` }}
+        >
+          {cells[i] !== undefined && (
+            <Cell row={row} column={column} cell={cells[i]} isWide={isWide} isRepairing={isRepairing} onUnfold={onUnfold} />
+          )}
         </div>
       ))}
       {hasRemark && span > 0 && (
@@ -84,17 +92,21 @@ export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'ro
   );
 }
 
-interface CellProps extends Pick<Props, 'row' | 'isRepairing' | 'onUnfold'> {
+interface CellProps extends Pick<Props, 'row' | 'isWide' | 'isRepairing' | 'onUnfold'> {
   readonly column: LogColumn;
   readonly cell: LogRowCell;
 }
 
-function Cell({ row: { node, names, role, marks }, column, cell, isRepairing, onUnfold }: CellProps): ReactElement {
-  const { from, to, isSettled } = column;
+function Cell({ row: { node, names, marks }, column, cell, isWide, isRepairing, onUnfold }: CellProps): ReactElement {
+  const { from, to, isOnAll } = column;
   const mark = marks.flatMap((each) => (each.on === 'record' && each.zxid === from ? [each] : []))[0];
   const title = words.cellTitle(names.join(', '), column, mark?.label ?? words.cellText(cell));
+  const fill = recordFill(cell, isOnAll);
   const value = isRepairing ? words.cellRepairLabel(cell, column) : null;
-  const word = mark?.label ?? value ?? words.cellShortLabel(cell, role === 'down', isSettled);
+  const counter = cell.storage === 'absent' ? '' : column.label;
+  const word = mark?.label ?? (isWide ? (value ?? words.cellShortLabel(cell, fill)) : counter);
+  const hasCheck = isWide && fill !== 'none' && cell.applied && cell.storage !== 'snapshot' && cell.repair !== 'replaced';
+
   return (
     <button
       type="button"
@@ -105,15 +117,15 @@ function Cell({ row: { node, names, role, marks }, column, cell, isRepairing, on
       onClick={() => (from === to ? void jumpTo(node, from) : onUnfold(column))}
     >
       <span
-        className="log-record"
+        className="record log-record"
         data-storage={cell.storage}
-        data-committed={cell.committed || undefined}
-        data-calm={(cell.committed && cell.repair === undefined && (isSettled || role === 'down')) || undefined}
+        data-fill={fill}
+        data-block={(from < to && cell.storage !== 'absent') || undefined}
+        data-diverged={cell.isDiverged || undefined}
         data-repair={mark === undefined ? cell.repair : undefined}
-        data-value={value !== null || undefined}
         data-mark={mark?.how}
       >
-        {words.hasCheckMark(cell) && cell.repair !== 'replaced' && mark === undefined && <Icon name="check" />}
+        {hasCheck && mark === undefined && <Icon name="check" />}
         {word !== '' && <span>{word}</span>}
       </span>
     </button>

@@ -17,7 +17,7 @@ export interface LogGridRow extends LogRow {
 }
 
 /** Larger ensembles merge identical rows. */
-const SEPARATE_ROWS_MAX = 7;
+export const SEPARATE_ROWS_MAX = 7;
 /** The epochs and the zxids come first. */
 const FIRST_LINE = 3;
 

@@ -21,6 +21,7 @@ export interface SceneView {
 export interface CardView extends Omit<SceneView, 'stage'>, Pick<StageViewModel, 'faults' | 'islands' | 'sides' | 'sites'> {
   /** Whether the servers run different releases. */
   readonly isMixed: boolean;
+  readonly zxidsOnAll: readonly string[];
   readonly serverNames: readonly string[];
 }
 

@@ -2,32 +2,41 @@
 import { parseZxid, zxidText } from '../../../../src/base/zxid.ts';
 import type { ServerViewModel } from '../../../../src/view/stage/nodes.ts';
 import type { ViolationMark } from '../../../../src/explain/steps/explanation.ts';
-import { RECORD_STATE_LABELS } from '../../../text/ensemble.ts';
+import { recordFill, type RecordFill } from '../../../../src/view/logs/record-fill.ts';
+import type { LogCell } from '../../../../src/view/logs/segments.ts';
+import { cellText } from '../../../text/logs.ts';
 import { isStopped } from '../lookups.ts';
 
 export interface CardRecord {
   readonly zxid: string;
-  readonly state: keyof typeof RECORD_STATE_LABELS | 'missing' | 'wrong';
+  readonly storage: LogCell['storage'];
+  readonly fill: RecordFill;
+  readonly mark?: 'missing' | 'wrong';
   readonly hint: string;
 }
+
+interface RecordContext {
+  readonly marks: readonly ViolationMark[];
+  readonly zxidsOnAll: readonly string[];
+}
+
+type TailCell = LogCell & Pick<CardRecord, 'zxid'>;
 
 const orderOf = ({ zxid }: Pick<CardRecord, 'zxid'>): number => parseZxid(zxid) ?? -1;
 export const recordWidth = ({ zxid }: CardRecord): number => Math.max(34, 11 + 7 * zxid.length);
 
 /** `room` is in pixels. At least one record is returned if the server has any. */
-export function selectCardRecords(server: ServerViewModel, marks: readonly ViolationMark[], room: number): CardRecord[] {
-  const { node, disk } = server;
-  const plain = (zxid: string, state: keyof typeof RECORD_STATE_LABELS): CardRecord => ({ zxid, state, hint: RECORD_STATE_LABELS[state] });
-  const logged = disk.tail.map(({ zxid, synced, committed, applied }) => {
-    if (committed) return plain(zxid, applied || isStopped(server) ? 'committed' : 'unapplied');
-    return plain(zxid, synced ? 'fsynced' : 'logged');
+export function selectCardRecords(server: ServerViewModel, { marks, zxidsOnAll }: RecordContext, room: number): CardRecord[] {
+  const own = listTail(server).map((cell): CardRecord => {
+    const { zxid, storage } = cell;
+    return { zxid, storage, fill: recordFill(cell, zxidsOnAll.includes(zxid)), hint: cellText(cell) };
   });
-  // After a SNAP, the snapshot is newer than the log.
-  const snapshot = disk.snapshot === null || disk.snapshot.endsWith('.0') ? null : plain(disk.snapshot, 'snapshot');
-  const own = snapshot !== null && logged.every((record) => orderOf(record) < orderOf(snapshot)) ? [snapshot] : logged;
-  const marked = marks.flatMap((mark) =>
-    mark.on === 'record' && mark.node === node ? [{ zxid: zxidText(mark.zxid), state: mark.how, hint: mark.label }] : [],
-  );
+  const marked = marks.flatMap((mark): CardRecord[] => {
+    if (mark.on !== 'record' || mark.node !== server.node) return [];
+    const storage = mark.how === 'missing' ? 'absent' : 'fsynced';
+    return [{ zxid: zxidText(mark.zxid), storage, fill: 'none', mark: mark.how, hint: mark.label }];
+  });
+
   const shown: CardRecord[] = [];
   let left = room;
   for (const record of [...marked, ...own.toReversed()]) {
@@ -37,4 +46,31 @@ export function selectCardRecords(server: ServerViewModel, marks: readonly Viola
     shown.push(record);
   }
   return shown.sort((a, b) => orderOf(a) - orderOf(b));
+}
+
+/** The committed zxids at the ends of the logs that every server has, and that the running ones have applied. */
+export function listZxidsOnAll(servers: readonly ServerViewModel[]): string[] {
+  const committed = new Set(servers.flatMap(listTail).flatMap((cell) => (cell.committed ? cell.zxid : [])));
+  return [...committed].filter((zxid) => servers.every((server) => isDoneWith(server, orderOf({ zxid }))));
+}
+
+function isDoneWith(server: ServerViewModel, zxid: number): boolean {
+  const { tail, snapshot } = server.disk;
+  const isBeforeTail = zxid <= orderOf({ zxid: snapshot ?? '' }) || (tail[0] !== undefined && zxid < orderOf(tail[0]));
+  const isStored = isBeforeTail || tail.some((record) => orderOf(record) === zxid);
+  return isStored && (isStopped(server) || server.role === 'starting' || zxid <= orderOf(server));
+}
+
+/** After a SNAP, the snapshot is newer than the log, and stands for it. */
+function listTail(server: ServerViewModel): TailCell[] {
+  const { tail, snapshot } = server.disk;
+  const last = orderOf({ zxid: snapshot ?? '' });
+  if (snapshot !== null && !snapshot.endsWith('.0') && tail.every((record) => orderOf(record) < last)) {
+    return [{ zxid: snapshot, storage: 'snapshot', committed: true, applied: last <= orderOf(server), isDiverged: false }];
+  }
+
+  return tail.map(({ zxid, synced, committed, applied, isObsolete }) => {
+    const storage = synced ? 'fsynced' : 'logged';
+    return { zxid, storage: isObsolete ? 'obsolete' : storage, committed, applied: applied && !isObsolete, isDiverged: false };
+  });
 }

@@ -1,0 +1,91 @@
+/** The words below the grid: what's wrong with a log, who is behind, and the newest records in full. */
+import type { ReactElement } from 'react';
+import { zxidText } from '../../../src/base/zxid.ts';
+import { groupByKey } from '../../../src/view/logs/collapse.ts';
+import type { LogViewModel } from '../../../src/view/logs/view-model.ts';
+import { setSelection } from '../../run/select.ts';
+import { useStore } from '../../store/store.ts';
+import { listText } from '../../text/lists.ts';
+import { columnTitle, describeColumn, lagText, LOGS_TEXT, progressText } from '../../text/logs.ts';
+import { LogRowStatus } from './LogLine.tsx';
+import { hasLongRemark, type LogGridRow } from './rows.ts';
+
+const LATEST_MAX = 12;
+
+/** Servers with the same remark share a line. Missing acks are routine, except in a partition. */
+export function RemarksBelow({
+  rows,
+  isPartitioned,
+}: {
+  readonly rows: readonly LogGridRow[];
+  readonly isPartitioned: boolean;
+}): ReactElement[] {
+  const remarkable = rows.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
+  // There may be room for only one line, so a finished repair goes last.
+  remarkable.sort((a, b) => Number(a.remark?.kind === 'repaired') - Number(b.remark?.kind === 'repaired'));
+  return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map((group) => {
+    const names = group.flatMap((row) => row.names);
+    return (
+      <p key={group[0].node} className="log-remark log-below">
+        <b>{listText(names, 'server')}:</b> <LogRowStatus row={{ ...group[0], vote: '' }} />
+      </p>
+    );
+  });
+}
+
+export function Laggards({ rows }: { readonly rows: readonly LogGridRow[] }): ReactElement | null {
+  const lagging = rows.filter((row) => lagText(row, 1) !== '');
+  if (lagging.length === 0) return null;
+
+  return (
+    <p className="log-below log-lag">
+      {groupByKey(lagging, (row) => lagText(row, 1)).map((group) => {
+        const names = group.flatMap((row) => row.names);
+        return (
+          <span key={group[0].node}>
+            <b>{listText(names, 'server')}</b> {lagText(group[0], names.length)}
+          </span>
+        );
+      })}
+    </p>
+  );
+}
+
+/** Lists the records up to the selected one, or else the newest. The stylesheet drops the oldest until the rest fit. */
+export function LatestRecords({ logs, selection }: { readonly logs: LogViewModel; readonly selection: readonly boolean[] }): ReactElement {
+  const needed = useStore(({ stage: { quorum } }) => (quorum.of === 'servers' ? quorum.needed : null));
+  const singles = [...logs.columns.entries()].filter(([, { txn }]) => txn !== null);
+  const lastSelected = singles.findLastIndex(([i]) => selection[i] === true);
+  const shown = lastSelected === -1 ? singles : singles.slice(0, lastSelected + 1);
+
+  return (
+    <ul className="log-latest" aria-label={LOGS_TEXT.latest}>
+      {shown
+        .slice(-LATEST_MAX)
+        .toReversed()
+        .map(([i, column]) => {
+          const zxid = zxidText(column.from);
+          const { verb, object } = describeColumn(column, true);
+          const cells = logs.rows.flatMap((row) => row.cells[i] ?? []);
+          return (
+            <li key={zxid}>
+              <button
+                type="button"
+                className="log-zxid"
+                tabIndex={-1}
+                title={columnTitle(column)}
+                data-chosen={selection[i] === true || undefined}
+                onClick={() => setSelection({ kind: 'zxid', zxid })}
+              >
+                <b>{zxid}</b>{' '}
+                <span>
+                  {verb} {object}
+                </span>{' '}
+                <small>{progressText(column, cells, needed)}</small>
+              </button>
+            </li>
+          );
+        })}
+    </ul>
+  );
+}
