@@ -1,7 +1,7 @@
 /** Starts the workbench and opens the run that the address names. */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { WIDE_SCREEN_QUERY, NARROW_SCREEN_QUERY, SHORT_SCREEN_QUERY, TALL_SCREEN_QUERY } from './browser/use-media.ts';
+import { WIDE_SCREEN_QUERY, NARROW_SCREEN_QUERY, TALL_SCREEN_QUERY } from './browser/use-media.ts';
 import { App } from './App.tsx';
 import { startWorker } from './run/connection.ts';
 import { EMBEDDED } from './store/embed.ts';
@@ -30,19 +30,17 @@ import './shell/palette/palette.css';
 function followWindowSize(): void {
   const narrow = matchMedia(NARROW_SCREEN_QUERY);
   const broad = matchMedia(WIDE_SCREEN_QUERY);
-  const short = matchMedia(SHORT_SCREEN_QUERY);
   const tall = matchMedia(TALL_SCREEN_QUERY);
   const follow = (): void => {
     update((draft) => {
       draft.isNarrow = narrow.matches;
       draft.isBroad = broad.matches;
-      draft.isShort = short.matches && EMBEDDED === null;
       draft.isTall = tall.matches;
     });
     refreshFrame();
   };
   follow();
-  for (const query of [narrow, broad, short, tall]) query.addEventListener('change', follow);
+  for (const query of [narrow, broad, tall]) query.addEventListener('change', follow);
 }
 
 /** Opens the panes that an embedded page asks for, and reports names that don't exist. */

@@ -5,8 +5,6 @@ import { useCallback, useSyncExternalStore } from 'react';
 export const NARROW_SCREEN_QUERY = '(max-width: 839px)';
 /** Matches windows with room for the Ensemble, Znodes, and side panes in one row. */
 export const WIDE_SCREEN_QUERY = '(min-width: 1200px)';
-/** Matches laptops, which are as wide but lack the height for Logs below that row. */
-export const SHORT_SCREEN_QUERY = `${WIDE_SCREEN_QUERY} and (max-height: 779px)`;
 export const TALL_SCREEN_QUERY = '(min-height: 780px)';
 export const TOUCH_QUERY = '(pointer: coarse)';
 

@@ -2,7 +2,7 @@
 import { WORKBENCH_TEXT, PANE_TITLES } from '../text/page.ts';
 
 /**
- * Where a pane is in a wide window: `main` is beside the ensemble, `bottom` is below it, and `side` is the right column. Narrower layouts merge these
+ * Where a pane is in a wide window: `main` is the place of Znodes, `bottom` that of Logs, and `side` is the right column. Narrower layouts merge these
  * places. A `fixed` pane is never a tab, so each layout positions it by name.
  */
 export type PanePlace = 'main' | 'bottom' | 'side' | 'fixed';

@@ -14,14 +14,12 @@ export function hasMetricsBesideLanes({ isNarrow }: State): boolean {
 }
 
 export function playbackView(state: State): PlaybackView {
-  const { route, maximized, recentPanes, wantsLanes, run, isTall, isNarrow } = state;
+  const { route, maximized, recentPanes, wantsLanes, isNarrow } = state;
   if (route.page === 'compare' || (maximized !== null && maximized !== 'metrics' && !isNarrow)) return 'strip';
   if (hasMetricsBesideLanes(state) && recentPanes.includes('metrics')) return 'metrics';
   if (wantsLanes !== null) return wantsLanes ? 'lanes' : 'strip';
 
-  if (EMBEDDED?.panes.includes('timeline') === true) return 'lanes';
-  if (run?.hasPrograms === true) return 'strip';
-  return isTall && !isNarrow && run?.isDemonstration !== true ? 'lanes' : 'strip';
+  return EMBEDDED?.panes.includes('timeline') === true ? 'lanes' : 'strip';
 }
 
 /** Gives the bar its size in a layout. Each view has an ID of its own, so that the user's size for one doesn't apply to another. */

@@ -20,15 +20,12 @@ const RELEASED_EMBEDS =
 
 const visible = (change: Partial<State>): string[] => PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
 
-test.for(['broad', 'broadSites', 'short', 'medium', 'narrow', 'editing', 'focus', 'narrowEmbed'] as const)(
-  'the %s layout has one place for every pane',
-  (name) => {
-    for (const layout of [LAYOUTS[name], ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : [])]) {
-      const placed = groupsIn(layout).flatMap(({ panes }) => panes);
-      expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
-    }
-  },
-);
+test.for(['wide', 'medium', 'narrow', 'editing', 'focus', 'narrowEmbed'] as const)('the %s layout has one place for every pane', (name) => {
+  for (const layout of [LAYOUTS[name], ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : [])]) {
+    const placed = groupsIn(layout).flatMap(({ panes }) => panes);
+    expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
+  }
+});
 
 test('the side pane has Story and Inspect, and an application also has Code', () => {
   const tabsWith = (pane: string, change: Partial<State>) =>
@@ -46,18 +43,18 @@ test('panes become tabs as the window narrows', () => {
   expect(visible({ isBroad: true })).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'story']);
   expect(visible({})).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'story']);
   expect(visible({ isNarrow: true })).toEqual(['ensemble', 'timeline']);
-  expect(visible({ isBroad: true, isShort: true })).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'story']);
+  expect(visible({ isBroad: true })).toEqual(['ensemble', 'znodes', 'logs', 'timeline', 'story']);
 });
 
 test('a demonstration leaves the room to the ensemble', () => {
   const run = runInfo(sessionAt('basics/one-write', 0));
-  expect(visible({ run, isBroad: true, isShort: true })).toEqual(['ensemble', 'timeline', 'story']);
+  expect(visible({ run, isBroad: true })).toEqual(['ensemble', 'timeline', 'story']);
   expect(visible({ run, isNarrow: true })).toEqual(['ensemble', 'timeline']);
 });
 
 test('a demonstration of log repair also shows Logs', () => {
   const run = runInfo(sessionAt('sync/old-leader-trunc', 0));
-  expect(visible({ run, isBroad: true, isShort: true })).toEqual(['ensemble', 'logs', 'timeline', 'story']);
+  expect(visible({ run, isBroad: true })).toEqual(['ensemble', 'logs', 'timeline', 'story']);
   expect(visible({ run, isNarrow: true })).toEqual(['ensemble', 'logs', 'timeline']);
 });
 
