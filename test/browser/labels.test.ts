@@ -92,7 +92,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('menu', { name: /^2\. NEWLEADER/ })
       .getByRole('menuitem', { name: /^Hold/ })
       .press('Enter');
-    await page.getByRole('button', { name: /^Remove Held NEWLEADER/ }).waitFor();
+    await page.getByRole('button', { name: /^Release: Held NEWLEADER/ }).waitFor();
     expect(problems).toEqual([]);
   });
 

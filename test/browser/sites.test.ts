@@ -80,14 +80,14 @@ suite('browser', findChromium(), (chromium) => {
     await node(page, /^Site west, lost/).waitFor();
     expect(await page.locator('.scene-site-link.is-cut').count()).toBe(2);
     expect(await accessibilityViolations(page, '.ensemble-pane')).toEqual([]);
-    await page.getByRole('button', { name: 'Remove Site lost west' }).press('Enter');
+    await page.getByRole('button', { name: 'Start: Site lost west' }).press('Enter');
     await node(page, /^Site west$/).waitFor();
 
     await node(page, /^web ×4/).press('Enter');
     await pick(/^web3/, /^Kill/);
     await node(page, /^web ×4 1 down/).waitFor();
     await chooseAction(page, 's2', /^Network/, /^Break DNS/);
-    await page.getByRole('button', { name: 'Remove No DNS s2' }).waitFor({ state: 'attached' });
+    await page.getByRole('button', { name: 'Restore: No DNS s2' }).waitFor({ state: 'attached' });
     expect(problems).toEqual([]);
   });
 

@@ -227,11 +227,9 @@ export const FAULT_BAR_TEXT = {
   label: 'Faults',
   none: (hasLinks: boolean): string => `Click a server${hasLinks ? ' or a link' : ''} to break it.`,
   tryOne: 'None. Try one:',
-  add: 'Add',
-  addLabel: 'Add a fault',
+  more: 'More faults',
   clear: 'Clear all',
 } as const;
-export const removeFaultLabel = (title: string, detail: string): string => `Remove ${title} ${detail}`.trim();
 
 export const SELECTION_TEXT = {
   label: 'Selected',

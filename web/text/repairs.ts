@@ -1,5 +1,26 @@
-/** The buttons that end an application's faults. */
+/** The buttons that end faults. */
 import type { FaultKind } from '../../src/text/narration/network.ts';
+
+/** A chip has already named its fault, so its button needs only the verb. */
+export const REPAIR_VERBS: Readonly<Record<FaultKind | 'chaos', string>> = {
+  partition: 'Heal',
+  cut: 'Heal',
+  isolated: 'Heal',
+  lossy: 'Repair',
+  link: 'Restore',
+  network: 'Restore',
+  held: 'Release',
+  down: 'Start',
+  off: 'Start',
+  paused: 'Resume',
+  stalled: 'Unfreeze',
+  disk: 'Repair',
+  clock: 'Fix',
+  dns: 'Restore',
+  chaos: 'Stop',
+};
+
+export const chipRepairLabel = (verb: string, title: string, detail: string): string => `${verb}: ${title} ${detail}`.trim();
 
 const REPAIRS: Readonly<Record<FaultKind, (subject: string) => string>> = {
   partition: (subject) => (subject === '' ? 'Heal the partition' : `Reconnect ${subject}`),

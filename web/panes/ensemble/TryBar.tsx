@@ -8,7 +8,7 @@ import { getState, useStore } from '../../store/store.ts';
 import { APPLICATION_TEXT } from '../../text/application.ts';
 import { performEnsembleActions } from './actions.ts';
 import { listRepairs } from './application/repairs.ts';
-import { AddFaultButton } from './FaultBar.tsx';
+import { MoreFaultsButton } from './FaultBar.tsx';
 
 export function TryBar(): ReactElement {
   // The rest of the stage changes with every frame, but the repairs need only its names.
@@ -26,7 +26,7 @@ export function TryBar(): ReactElement {
           {each.text}
         </Button>
       ))}
-      {only === undefined && <AddFaultButton />}
+      {only === undefined && <MoreFaultsButton />}
       <div className="try-remedies">
         {switches?.map((each) => (
           <OptionSwitch key={each.name} {...each} />
