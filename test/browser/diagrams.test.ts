@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { dropText, eventOf, saveScreenshot, openPanel, titled, workbench } from './workbench.ts';
+import { dropText, eventOf, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
 
 const SLOW_LINKS = `name: Slow links
 clients: [{ name: alice, servers: [s3] }]
@@ -102,6 +102,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '[data-pane=messages]')).toEqual([]);
     await page.getByRole('radio', { name: 'Whole run' }).click();
     await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
+    await showLanes(page);
     await openPanel(page, 'Metrics');
     await page.getByRole('radio', { name: 'Servers' }).click();
     await page.locator('.metrics-lanes li[aria-current=true]', { hasText: 'alice' }).waitFor();

@@ -55,6 +55,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Shift+Tab');
     await page.getByRole('tab', { name: 'Story' }).press('ArrowRight');
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+    await showLanes(page);
     expect(problems).toEqual([]);
   });
 
@@ -83,6 +84,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('each popup opens by its key, takes the focus, and closes with Escape', async () => {
     const page = await openAt(650);
+    await showLanes(page);
     await page.getByRole('button', { name: 'Run until' }).waitFor();
     for (const [key, role] of [
       ['o', 'menu'],

@@ -82,6 +82,10 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.waitForFunction(() => /&e=\d+/.test(location.hash));
     const linked = await open(new URL(page.url()).hash, { viewport: { width: 390, height: 844 } });
+    // On a phone, the result arrives as one row, and leaves the picture in view.
+    await linked.locator('.result-row').waitFor();
+    expect(await region(linked, 'Result').count()).toBe(0);
+    await linked.locator('.result-row').click();
     await region(linked, 'Result').waitFor();
     expect(await cursorOf(linked)).toEqual(await cursorOf(page));
     await linked.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
@@ -185,6 +189,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, 'Remove a client').click();
     await page.keyboard.press('Escape');
     await node(page, /^carol /).waitFor({ state: 'detached' });
+    await showLanes(page);
     await button(page, 'Pause').click();
     const marks = page.locator('.lanes-requests [data-outcome=confirmed]:not([data-read])');
     const [, x, y] = /^M([\d.]+) ([\d.]+)/.exec((await marks.getAttribute('d'))!)!;

@@ -38,7 +38,7 @@ suite('browser', findChromium(), (chromium) => {
     // The sentence wraps instead of being cut off, even in a narrow pane.
     for (const width of [1024, WIDE.viewport.width]) {
       await page.setViewportSize({ ...WIDE.viewport, width });
-      const sentence = page.locator('.log-words', { hasText: 'Diverged after' }).first();
+      const sentence = page.locator('.log-words, .log-lag', { hasText: 'Diverged after' }).first();
       await expect
         .poll(() => sentence.evaluate((each) => each.scrollWidth <= each.clientWidth && each.scrollHeight <= each.clientHeight + 1))
         .toBe(true);
@@ -56,11 +56,12 @@ suite('browser', findChromium(), (chromium) => {
     await showEvents(page);
     await page.locator('.event-line[data-chosen]', { hasText: '2.2' }).waitFor();
     await logs.getByRole('button', { name: /^2\.1/ }).click();
+    await showLanes(page);
     await znode(page, /^config/)
       .and(page.locator('[data-related]'))
       .waitFor();
     await page.locator('.lanes-chosen').waitFor();
-    await logs.getByRole('button', { name: 's4 Follower' }).click();
+    await logs.getByRole('button', { name: 's4', exact: true }).click();
     await region(page, 'Timeline').getByRole('button', { name: 's4', pressed: true }).waitFor();
 
     await region(page, 'Znodes').getByRole('button', { name: ZNODES_TEXT.all }).click();
@@ -72,13 +73,16 @@ suite('browser', findChromium(), (chromium) => {
   test('by keyboard, a range unfolds, a cell jumps to the event that logged it, and a znode collapses', async () => {
     const page = await openPartitioned();
     const logs = region(page, 'Logs');
+    // A narrower pane has to fold the oldest records.
+    await page.setViewportSize({ width: 1200, height: 900 });
+    await logs.locator('[data-block]').first().waitFor();
     // After a click, the arrow keys step through the run. A control keeps them only if it was reached by keyboard.
     await page.keyboard.press('Tab');
     await znode(page, /^\//).focus();
     for (const key of ['ArrowDown', 'ArrowLeft']) await page.keyboard.press(key);
     await znode(page, /^app .*2 below differ/).waitFor();
 
-    await logs.getByRole('button', { name: 's1 Follower' }).focus();
+    await logs.getByRole('button', { name: 's1', exact: true }).focus();
     for (const key of ['ArrowRight', 'Enter']) await page.keyboard.press(key);
     await logs.getByRole('button', { name: /^s1, 1\.2:/ }).waitFor();
     await page.getByRole('button', { name: LOGS_TEXT.fold }).waitFor();

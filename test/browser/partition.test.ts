@@ -75,6 +75,7 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Znodes').getByRole('tree').waitFor();
     expect(await page.locator('.log-who b').allTextContents()).toEqual(['s1', 's3', 's4', 's2', 's5']);
     const side = region(page, 'Side pane');
+    await side.getByRole('button', { name: 'Demonstrations' }).waitFor();
     await side.getByRole('rowheader', { name: /decides/ }).waitFor();
     await glimpse(page, '.scene-message', 'epoch 2');
     await side.getByRole('listitem').getByText('DIFF').first().waitFor();
@@ -90,7 +91,9 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Result')
       .getByText(/you healed the network/i)
       .waitFor();
-    await region(page, 'Logs').getByText('discarded').nth(1).waitFor();
+    await region(page, 'Logs')
+      .getByText(/\d+ discarded/)
+      .waitFor();
     await saveScreenshot(page, 'partition-healed');
     expect(problems).toEqual([]);
   });

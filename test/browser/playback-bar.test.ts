@@ -6,6 +6,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { atEvent, eventOf, region, runCommand, server, showLanes, titled, workbench } from './workbench.ts';
+import { RESULT_TEXT } from '../../web/text/fault-result.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 }, reducedMotion: 'reduce' } as const;
 
@@ -46,9 +47,35 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.strip').waitFor();
   });
 
-  test('a tall window starts unfolded, and an embedded timeline shows its lanes at any height', async () => {
-    const page = await openAt(650, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
-    await page.locator('.lanes').waitFor();
+  test('a larger window has a larger picture with larger cards, and its lanes stay folded', async () => {
+    const page = await openAt(900, 'basics/election-of-five', LAPTOP);
+    const cardWidth = async (): Promise<number> => (await server(page, 's1').boundingBox())!.width;
+    const first = await cardWidth();
+    for (const [width, height] of [
+      [1440, 779],
+      [1440, 790],
+      [1920, 950],
+    ] as const) {
+      const before = await pictureHeight(page);
+      await page.setViewportSize({ width, height });
+      await expect.poll(() => pictureHeight(page)).toBeGreaterThan(before);
+    }
+    await expect.poll(cardWidth).toBeGreaterThan(1.3 * first);
+    expect(await page.locator('.lanes').count()).toBe(0);
+  });
+
+  test('after a fault, the bar offers its repair and the next fault, and the strip leads back to the start', async () => {
+    const page = await openAt(1500, 'basics/live-ensemble', LAPTOP);
+    await button(page, 'Kill the leader').click();
+    await button(page, 'Start: Down s3').getByText('Start').waitFor();
+    await runCommand(page, '55s');
+    await button(page, RESULT_TEXT.close).click();
+    for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
+    await button(page, /^From 15/).click();
+    await page.locator('.strip').getByText('Kill s3').waitFor();
+  });
+
+  test('an embedded timeline shows its lanes at any height', async () => {
     const embedded = await open('?embed=timeline,metrics#s=failures/leader-crash&seed=1&e=650', LAPTOP);
     await embedded.locator('.lanes').waitFor();
     await embedded.locator('.metrics-plot').waitFor();

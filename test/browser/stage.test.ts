@@ -44,7 +44,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('alert').getByText('such as 30%').waitFor();
     await loss.fill('30');
     await loss.press('Enter');
-    await button(page, 'Remove Lossy s2 ↔ s5, 30% loss').waitFor({ state: 'attached' });
+    await button(page, 'Repair: Lossy s2 ↔ s5, 30% loss').waitFor({ state: 'attached' });
     await page.keyboard.press('Escape');
     await play(page);
     await page.locator('.scene-sign[aria-label*=lost]').first().waitFor();
@@ -55,8 +55,8 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
     expect(await seatsOf(page)).not.toEqual(seats);
     await pauseAndReload(page);
-    await button(page, 'Remove Isolate s5').click();
-    await button(page, /^Remove Isolate/).waitFor({ state: 'detached' });
+    await button(page, 'Heal: Isolate s5').click();
+    await button(page, /^Heal: Isolate/).waitFor({ state: 'detached' });
     await expect.poll(() => seatsOf(page)).toEqual(seats);
     await button(page, 'Clear all').click();
     await button(page, 'Clear all').waitFor({ state: 'detached' });
@@ -73,10 +73,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('cut: s2 > s1').waitFor();
     expect(await accessibilityViolations(page, '.settings')).toEqual([]);
     await page.keyboard.press('Escape');
-    await button(page, 'Remove Cut s2 → s1').waitFor();
+    await button(page, 'Heal: Cut s2 → s1').waitFor();
     expect(await accessibilityViolations(page, '[data-pane=ensemble]')).toEqual([]);
     await page.keyboard.press('Control+z');
-    await button(page, 'Remove Cut s2 → s1').waitFor({ state: 'detached' });
+    await button(page, 'Heal: Cut s2 → s1').waitFor({ state: 'detached' });
     expect(problems).toEqual([]);
   });
 
@@ -90,9 +90,9 @@ suite('browser', findChromium(), (chromium) => {
     expect(await accessibilityViolations(page, '.settings')).toEqual([]);
     for (const kind of ['Crashes', 'Partitions', 'Lossy links']) await page.getByRole('checkbox', { name: kind }).uncheck();
     await page.keyboard.press('Escape');
-    await button(page, 'Remove All links 0.1% loss, 30–80 ms').click();
+    await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
     await page.locator('.ensemble-chaos').click();
-    await button(page, /^Remove Power off/).waitFor();
+    await button(page, /^Start: Power off/).waitFor();
     await pauseAndReload(page);
     expect(problems).toEqual([]);
   });
@@ -108,10 +108,10 @@ suite('browser', findChromium(), (chromium) => {
     await first.press('Enter');
     await page.getByText(/Arrives in 1000 ms/).waitFor();
     await page.getByRole('menuitem', { name: /^Hold/ }).click();
-    await button(page, /^Remove Held NOTIFICATION/).waitFor();
+    await button(page, /^Release: Held NOTIFICATION/).waitFor();
     await saveScreenshot(page, 'stage-held-message');
     await first.press('r');
-    await button(page, /^Remove Held/).waitFor({ state: 'detached' });
+    await button(page, /^Release: Held/).waitFor({ state: 'detached' });
     const key = await first.getAttribute('data-message');
     await first.press('Enter');
     await page.getByRole('menu', { name: /^NOTIFICATION for s\d \(0, 0\.0\)/ }).waitFor();
@@ -187,7 +187,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('menuitem', { name: /^Full disk/ }).tap();
     await node(page, /^s4 .*Disk s4, full/).waitFor();
     await chooseAction(page, 's4', /^Clock/, /^Fast clock/);
-    await button(page, 'Remove Clock s4, 1000% speed').tap();
+    await button(page, 'Fix: Clock s4, 1000% speed').tap();
     await node(page, /^s4 (?!.*Clock)/).waitFor();
     expect(problems).toEqual([]);
   });

@@ -7,7 +7,7 @@ import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { chooseAction } from './ensemble.ts';
-import { atEvent, dropText, eventOf, node, play, region, runCommand, workbench } from './workbench.ts';
+import { atEvent, dropText, eventOf, node, play, region, runCommand, showLanes, workbench } from './workbench.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const slider = (page: Page): Locator => page.getByRole('slider', { name: 'Event', exact: true });
@@ -60,6 +60,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('the timeline shows what is coming, describes the mark under the pointer, and scrubs by mouse and keyboard', async () => {
     const page = await openAt(100, 'failures/leader-crash');
+    await showLanes(page);
     const { x, y } = (await region(page, 'Timeline').getByText('Kill s3').boundingBox())!;
     // A label starts 8 pixels after its mark.
     await page.mouse.move(x - 8, y + 5);
@@ -80,7 +81,8 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('the timeline zooms, and scrolls along with the cursor', async () => {
-    const page = await openAt(100, 'failures/leader-crash');
+    const page = await openAt(100, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
+    await showLanes(page);
     const [range, timeline] = [page.getByRole('slider', { name: TIMELINE_TEXT.range }), region(page, 'Timeline')];
     await timeline.getByText('Kill s3').waitFor();
     for (let i = 0; i < 2; i++) await button(page, TIMELINE_TEXT.zoomIn).click();
@@ -96,6 +98,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test("the cursor goes by step, by single event, and by the selected server's events", async () => {
     const page = await openAt(650);
+    await showLanes(page);
     await button(page, TIMELINE_TEXT.stepBack).click();
     await atEvent(page, 649);
     await page.locator('.page').press('2');
@@ -121,6 +124,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a preset of "Run until" shows its own words, and can be completed and searched backward', async () => {
     const page = await openAt(100, 'failures/leader-crash');
+    await showLanes(page);
     await button(page, RUN_UNTIL_TEXT.button).click();
     await button(page, 'Next leader').click();
     await page.getByText(/^Found “Next leader”/).waitFor({ state: 'attached' });
@@ -133,6 +137,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('"Run until" shows errors in place, offers completions from the run, and can cancel a long search', async () => {
     const page = await openAt(300);
+    await showLanes(page);
     await button(page, RUN_UNTIL_TEXT.button).click();
     const input = page.getByRole('combobox', { name: 'Condition to stop at' });
     await input.fill('all noted committ');
@@ -176,6 +181,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test("an undone action doesn't happen on replay and can be redone", async () => {
     const page = await openAt(600);
+    await showLanes(page);
     await chooseAction(page, 's1', /^Kill/);
     await region(page, 'Timeline').getByText('Kill s1').waitFor();
     await button(page, TIMELINE_TEXT.stepForward).click();

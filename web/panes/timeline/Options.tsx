@@ -15,11 +15,12 @@ import { update, useStore } from '../../store/store.ts';
 import { SPEED_HINTS, speedLabel, TIMELINE_TEXT, RUN_UNTIL_TEXT } from '../../text/timeline.ts';
 import { RunUntilForm } from './RunUntil.tsx';
 import { showWholeRun, zoomTimeline } from './zoom.ts';
+import { useMediaQuery } from '../../browser/use-media.ts';
 
 export function TimelineOptions({ view }: { readonly view: PlaybackView }): ReactElement {
   const hasLanes = view === 'lanes';
   const isNarrow = useStore((state) => state.isNarrow);
-  const isBroad = useStore((state) => state.isBroad && !state.isShort);
+  const hasRoomForZoom = useMediaQuery('(min-width: 1400px)');
   const until = usePopup('until');
   const speed = useStore((state) => (state.speed === null ? TIMELINE_TEXT.auto : speedText(state.speed)));
   const isWhole = useStore(({ timeline }) => timeline === null || (timeline.from === 0 && timeline.to >= timeline.length));
@@ -52,7 +53,7 @@ export function TimelineOptions({ view }: { readonly view: PlaybackView }): Reac
           )}
         </>
       )}
-      {isBroad && hasLanes ? (
+      {hasRoomForZoom && hasLanes ? (
         <>
           <Button
             variant="plain"
