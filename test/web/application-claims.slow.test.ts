@@ -232,7 +232,7 @@ describe('recipes', () => {
   test('a scripted election’s card says how long nobody led', () => {
     const session = play(scenarioText('services/leader-election'), 20);
     expect(resultText(session)).toMatch(/\/election had no running holder for [\d.]+ s\. p2 became first in line/);
-    expect(holds(session, 0).join(' ')).toMatch(/p1 crashes.*ends p1’s session and deletes/);
+    expect(holds(session, 0).join(' ')).toMatch(/p1 is killed.*ends p1’s session and deletes/);
   });
 
   test('a script that has gone off course says so, and nothing else', () => {

@@ -130,7 +130,7 @@ test('a folded row has the time of the step that it quotes', () => {
   const rows = listStoryRows(frameAt(session, NOTHING).live.progress.rows);
   const won = rows.findLast((row) => rowText(row, null).includes('wins the election'))!;
   expect(won.quoted.at).toBeGreaterThan(31e6);
-  expect(rows.map(({ quoted }) => quoted.at)).toEqual(rows.map(({ quoted }) => quoted.at).toSorted((a, b) => a - b));
+  expect(rows.map(({ at }) => at)).toEqual(rows.map(({ at }) => at).toSorted((a, b) => a - b));
   expect(rows.filter(({ first }) => first === won.first)).toHaveLength(2);
 });
 

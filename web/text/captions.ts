@@ -67,6 +67,10 @@ export function statusCaptions({
   const stale = live.application === null ? null : staleText(live.application);
   if (stale !== null && (condition.kind === 'working' || condition.kind === 'reconnecting')) return [captionOf(stale), captionOf(plain)];
   if (condition.kind === 'reconnecting') return [aboutClients(plain)];
+  if (live.rejected !== null && condition.kind === 'working') {
+    const { clients, error } = live.rejected;
+    return [captionOf(`${plain} Writes by ${listText(clients, 'client')} are failing with ${error}.`)];
+  }
   const isRecovered = condition.kind === 'working' && condition.areClientsConnected;
   return [
     captionOf(stateText(live, plain)),

@@ -9,6 +9,8 @@ export const CONSOLE_TEXT = {
   command: (client: string): string => `Command for ${client}`,
   placeholder: 'create /path data',
   isOver: (client: string): string => `${client}'s session has ended.`,
+  isFault: (verb: string): string =>
+    `A client can’t run “${verb}”. To break or repair something, click a server in the picture, or use the buttons below it.`,
   open: 'Open a new session',
   answer: 'Answer to the four-letter word',
   silent: 'ok',

@@ -23,9 +23,10 @@ const ROLES: Readonly<Record<DisplayRole, string>> = {
   off: 'Off',
 };
 
-export function roleName({ role, paused, isUnstarted }: ServerViewModel): string {
+export function roleName({ role, paused, isUnstarted, isReadOnly }: ServerViewModel): string {
   if (isUnstarted) return 'Not started';
-  return paused ? 'Paused' : ROLES[role];
+  if (paused) return 'Paused';
+  return isReadOnly ? 'Read-only' : ROLES[role];
 }
 
 export const SERVER_CARD_TEXT = {

@@ -109,10 +109,8 @@ function serviceText(result: FaultResult): Emphasized {
       const who = `${listText(impact.clients, 'client')} ${impact.clients.length === 1 ? 'was' : 'were'} interrupted`;
       return [impact.didOthersWrite ? `${who}, but other ${traffic} continued.` : `${who}.`, '', ''];
     }
-    case 'slowed': {
-      const before = impact.slowestBeforeUs === null ? '' : ` (${timeSpanText(impact.slowestBeforeUs)} before)`;
-      return [`${requests} took up to `, timeSpanText(impact.slowestUs), `${before}.`];
-    }
+    case 'slowed':
+      return [`${requests} took up to `, timeSpanText(impact.slowestUs), '.'];
     case 'unnoticed':
       return [`${requests} weren’t interrupted.`, '', ''];
     default:

@@ -145,12 +145,19 @@ export function progressText({ fate, acks, isConflict }: LogColumn, cells: reado
   return acks === null || needed === null ? 'not committed yet' : `${pluralize(acks, 'ack')}, ${needed} needed`;
 }
 
+/** Whether the line below the grid says the rest: that the diverged records were never committed. */
+export function isPlainFork(remark: LogStatus | null): remark is LogDivergence {
+  return remark?.kind === 'diverged' && remark.how === 'abandoned' && remark.acks === null && remark.after >= 0;
+}
+
 /** What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running and up to date. */
 export function lagText({ role, behind, remark }: LogRow, count: number): string {
   const isCutOff = remark?.kind === 'behind' && remark.isCutOff;
   const state = role === 'down' || role === 'paused' ? role : isCutOff && 'cut off';
   const parts = [state, behind > 0 && `${formatCount(behind)} behind`].filter((part) => part !== false);
-  return parts.length === 0 ? '' : `${count === 1 ? 'is' : 'are'} ${parts.join(' and ')}.`;
+  const lag = parts.length === 0 ? [] : [`${count === 1 ? 'is' : 'are'} ${parts.join(' and ')}`];
+  const clauses = isPlainFork(remark) ? [`diverged after ${zxidText(remark.after)}`, ...lag] : lag;
+  return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;
 }
 
 /** While a server rejoins, cells show their values, so that the logs can be compared. Returns null to keep the usual word. */

@@ -64,8 +64,8 @@ export function stepText(facts: StepFacts, isAlone: boolean, run: RunInfo | null
 /** Describes the actions of one click or script line, which are all faults or all repairs. */
 export function actionsText(actions: readonly [FaultAction, ...FaultAction[]], run: RunInfo | null): string {
   const [{ isRepair, isByUser, text }] = actions;
-  if (!isRepair) return faultsText({ faults: actions, faultCount: actions.length });
-  const clause = clauseText(actions, isByUser ? 'active' : 'past');
+  if (!isRepair) return faultsText({ faults: actions, faultCount: actions.length }, 'present');
+  const clause = clauseText(actions, isByUser ? 'active' : 'present');
   return asSentence(clause === null ? text : `${isByUser ? 'you ' : ''}${clause}`, run);
 }
 

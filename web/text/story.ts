@@ -6,10 +6,13 @@ import type { StoryRow } from '../../src/view/live/story-rows.ts';
 import type { LogReport } from '../../src/view/live/syncs.ts';
 import type { RunInfo } from '../protocol/protocol.ts';
 import { asSentence } from './captions.ts';
+import { listText } from './lists.ts';
 import { clauseText } from './injected-faults.ts';
 import { expiryText } from './application.ts';
 import { stepText } from './steps.ts';
 import { fateText, missedWriteText } from './client-steps.ts';
+import type { PassedOver } from '../../src/view/live/passed-over.ts';
+import { groupByKey } from '../../src/view/logs/collapse.ts';
 
 export const STORY_TEXT = {
   rows: 'Steps',
@@ -115,14 +118,33 @@ export function summarizeRequest({ steps }: StepRow): RequestSummary | null {
 export function rowText({ quoted: { facts } }: StoryRow, run: RunInfo | null): string {
   if (facts.kind === 'session-end') return `${expiryText(facts.client, facts.deleted, facts.old)}.`;
   if (facts.kind !== 'winner') return stepText(facts, false, run);
-  if (facts.vote === null || facts.vote.by === null) return stepText(facts, false, run);
+  if (facts.vote === null || facts.vote.by === null) return stepText(facts, false, run) + passedOverText(facts.passedOver);
+
   const { rival, by } = facts.vote;
   const reasons = {
     epoch: `It has a later epoch than ${rival}.`,
     zxid: `Its log is more recent than ${rival}’s.`,
     id: `Its log matches ${rival}’s, and its ID is higher.`,
   };
-  return `${facts.server} wins the election. ${reasons[by]}`;
+  const others = facts.passedOver.filter(({ name }) => name !== rival);
+  return `${facts.server} wins the election. ${reasons[by]}${passedOverText(others)}`;
+}
+
+const PASSED_OVER_REASONS: Readonly<Record<PassedOver['why'], readonly [one: string, several: string]>> = {
+  'cut-off': ['it’s cut off', 'they’re cut off'],
+  epoch: ['its epoch is older', 'their epochs are older'],
+  zxid: ['its log is older', 'their logs are older'],
+  unheard: ['its vote hasn’t arrived', 'their votes haven’t arrived'],
+};
+
+/** Each sentence starts with a space. */
+function passedOverText(servers: readonly PassedOver[]): string {
+  const sentences = groupByKey(servers, ({ why }) => why).map((group) => {
+    const names = group.map(({ name }) => name);
+    const [one, several] = PASSED_OVER_REASONS[group[0].why];
+    return ` ${listText(names, 'server')} ${names.length === 1 ? `has a higher ID, but ${one}` : `have higher IDs, but ${several}`}.`;
+  });
+  return sentences.join('');
 }
 
 /** The heading of an open row, above its steps. */

@@ -191,3 +191,8 @@ export const notFoundText = (looked: number, direction: 1 | -1): string =>
     ? `Not found in the next ${formatCount(looked)} events. The run hasn’t changed.`
     : 'Not found. It hasn’t happened since the run began.';
 export const foundAtText = (text: string, event: number): string => `Found “${text}” at event ${formatCount(event)}`;
+
+export function stripStartText(from: number | 'whole'): { readonly label: string; readonly hint: string } {
+  if (from === 'whole') return { label: 'Whole run', hint: 'Follow the cursor again' };
+  return { label: `From ${Math.round(from / 1e6)}\u00a0s`, hint: 'Show the whole run' };
+}

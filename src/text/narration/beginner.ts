@@ -53,7 +53,7 @@ function isPlainConfirmation(operation: Operation, result: Result | null): boole
   return ['setData', 'setACL', 'delete', 'deleteContainer', 'reconfig'].includes(operation.op);
 }
 
-const NODE_DOWN_VERBS = { kill: 'crashes', exit: 'exits', 'power-loss': 'loses power', removed: 'is permanently removed' } as const;
+const NODE_DOWN_VERBS = { kill: 'is killed', exit: 'exits', 'power-loss': 'is powered off', removed: 'is permanently removed' } as const;
 
 function sentenceFor(note: EventNote, who: string, { names, majority, written }: BeginnerSentenceContext): string | null {
   switch (note.type) {

@@ -50,7 +50,7 @@ export const SERVER_NARRATION: NarrationTable<ServerNote> = {
       : `closes the connection for ${sessionWords(n, w)} (${describeReasonCode(n.why)})`,
   'session-invalid': (n, w) => `rejects ${sessionWords(n, w)} because ${INVALID_SESSION[n.why]}`,
   'session-moved': (n, w) =>
-    `rejects a request from ${sessionWords(n, w)}, which has moved to another ${n.owner === n.by ? 'connection' : 'server'}`,
+    `rejects a request from ${sessionWords(n, w)} because it came through a ${n.owner === n.by ? 'connection' : 'server'} that no longer owns the session`,
   'request-prepared': (n, w) =>
     `assigns zxid ${w.zxid(n.zxid)} to ${n.operation} from ${sessionWords(n, w)}${n.error === 'OK' ? '' : `, which will fail with ${n.error}`}`,
   'request-forwarded': (n, w) => `forwards ${n.operation} from ${sessionWords(n, w)} to the leader`,

@@ -5,11 +5,12 @@ import { STUCK_US, type Wait } from '../../measurements/outages.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 import { countUpToEvent, firstIndexBeyond } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
+import { healthyRequestsBefore } from './baseline.ts';
 import { runningCountdowns } from './countdowns.ts';
 import type { FaultAction } from './fault-actions.ts';
 import { hasOngoingFault } from './ongoing-faults.ts';
 import { listWaits, longestWaitSince } from './request-totals.ts';
-import { medianLatency, requestsBefore, stallsSince, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
+import { medianLatency, stallsSince, waitingRequests, type RequestRecord, type Stall } from './requests.ts';
 import { findCondition, type Condition } from './status.ts';
 
 /** What the clients saw, from the most to the least severe. */
@@ -17,8 +18,7 @@ export type ClientImpact =
   | { readonly kind: 'still-stopped'; readonly condition: Condition }
   | { readonly kind: 'stopped'; readonly durationUs: number; readonly count: number; readonly longest: Stall; readonly hasResumed: boolean }
   | { readonly kind: 'interrupted'; readonly clients: readonly string[]; readonly didOthersWrite: boolean }
-  /** `slowestBeforeUs` is null unless writes were slow already. */
-  | { readonly kind: 'slowed'; readonly slowestUs: number; readonly slowestBeforeUs: number | null }
+  | { readonly kind: 'slowed'; readonly slowestUs: number }
   | { readonly kind: 'unnoticed' }
   | { readonly kind: 'no-writes' };
 
@@ -40,7 +40,7 @@ interface Course {
 
 /** While there's a quorum, a stall must be this old to count as the present state. */
 const STILL_STOPPED_US = 5_000_000;
-/** Writes count as slowed if the slowest took this long, and several times longer than was usual before the fault. */
+/** Writes count as slowed if the slowest took this long, and several times longer than is usual without faults. */
 export const SLOW_US = 50_000;
 const SLOW_FACTOR = 5;
 
@@ -76,7 +76,7 @@ export function findClientCost(
   }
   const ended = recent.filter((request) => isCounted(request) && request.end !== null);
   if (stalls.length > 1 && electedAt === null && isOnlySlow(eventLog, first, ended))
-    return { ...cost, impact: { kind: 'slowed', slowestUs: longestLatency(ended), slowestBeforeUs: null } };
+    return { ...cost, impact: { kind: 'slowed', slowestUs: longestLatency(ended) } };
   return { ...cost, stalls, impact: stoppedImpact(stalls) ?? milderImpact(eventLog, ensemble, first, ended, electedAt !== null) };
 }
 
@@ -122,27 +122,23 @@ function stoppedImpact(stalls: readonly Stall[]): ClientImpact | null {
 }
 
 function milderImpact(
-  { live, faultSnapshots }: EventLog,
+  eventLog: EventLog,
   ensemble: Ensemble,
   first: FaultAction,
   ended: readonly RequestRecord[],
   hasElected: boolean,
 ): ClientImpact {
-  const { interruptions } = live.faults;
+  const { interruptions } = eventLog.live.faults;
   const nodes = new Set(interruptions.slice(countUpToEvent(interruptions, first.event - 1)).map(({ node }) => node));
   const confirmed = ended.filter(({ end }) => end?.outcome === 'confirmed');
   const clients = ensemble.clients.filter(({ node }) => nodes.has(node)).map(({ name }) => name);
   if (clients.length > 0) return { kind: 'interrupted', clients, didOthersWrite: confirmed.some(({ node }) => !nodes.has(node)) };
   if (ended.length === 0) return { kind: 'no-writes' };
-  const usual = requestsBefore(live.requests, first.event);
+  const usual = healthyRequestsBefore(eventLog, first.event) ?? [];
   const slowestUs = longestLatency(ended);
-  const beforeUs = longestLatency(usual.filter(({ isWrite }) => isWrite));
-  // Under an earlier fault, what was usual is no measure of what clients notice.
-  if (Math.min(slowestUs, beforeUs) >= SLOW_US && hasOngoingFault(faultSnapshots, first.event - 1))
-    return { kind: 'slowed', slowestUs, slowestBeforeUs: beforeUs };
   // An election also holds up the clients that are still connecting.
   return hasElected || slowestUs >= Math.max(SLOW_US, SLOW_FACTOR * (medianLatency(usual) ?? 0))
-    ? { kind: 'slowed', slowestUs, slowestBeforeUs: null }
+    ? { kind: 'slowed', slowestUs }
     : { kind: 'unnoticed' };
 }
 

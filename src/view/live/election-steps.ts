@@ -9,6 +9,7 @@ import { currentServers, findServer, serverAt, serverContextOf } from '../../ens
 import type { VoteOperands } from '../../zookeeper/zab/note.ts';
 import { isParticipant } from '../../zookeeper/zab/quorum-config.ts';
 import { hasPrograms } from '../application/history.ts';
+import { listPassedOver } from './passed-over.ts';
 import type { NextStep, Step, StepFacts, VoteSwitch } from './steps.ts';
 import { findSentPacket, type Sync } from './syncs.ts';
 
@@ -65,7 +66,11 @@ export function electionStep(
   }
   if (note.type === 'elected' && note.leader === server.sid) {
     const vote = facts.kind === 'vote' && facts.candidate === server.name ? { ...facts, event: last.event } : null;
-    return { sequence, index: INDEXES.winner, facts: { kind: 'winner', server: server.name, vote } };
+    return {
+      sequence,
+      index: INDEXES.winner,
+      facts: { kind: 'winner', server: server.name, vote, passedOver: listPassedOver(ensemble, server) },
+    };
   }
   if (note.type === 'established') {
     const acks = peek(ensemble.world.parts, server.refs.leader).newLeaderAcks.filter((sid) => sid !== server.sid);
@@ -119,10 +124,11 @@ function firstStep(steps: readonly Step[], ensemble: Ensemble, server: ServerHan
 }
 
 export function describeTrigger(ensemble: Ensemble, note: EventNote): StepFacts {
-  const { name, refs } = serverAt(ensemble, ensemble.world.record.node);
+  const { id: event, at, node } = ensemble.world.record;
+  const { name, refs } = serverAt(ensemble, node);
   const isLearner = note.type === 'left-role' && note.role !== 'LEADING';
   const leader = isLearner ? makeNameLookup(ensemble).server(peek(ensemble.world.parts, refs.learner).leader) : name;
-  return { kind: 'trigger', server: name, leader, why: note.type === 'left-role' ? note.why : null };
+  return { kind: 'trigger', server: name, leader, why: note.type === 'left-role' ? note.why : null, left: { event, at } };
 }
 
 /** Whether a quorum of looking servers now votes for this candidate. */

@@ -18,6 +18,7 @@ import { namesWithSessionOwners } from '../record/session-owners.ts';
 import { stageViewModel } from '../stage/stage.ts';
 import { isElectionOpen } from './election-steps.ts';
 import { describeAction, RECONNECTING_VERBS, type FaultAction } from './fault-actions.ts';
+import { explainHangUp } from './hang-ups.ts';
 import type { LiveHistory } from './history.ts';
 import { addStep, singleStep, type NextStep } from './steps.ts';
 
@@ -85,7 +86,12 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const who = names.node(node);
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
-  const step = singleStep(event, { kind: 'event', sentence: subject + lines.map(({ text }) => text).join('; ') });
+  const sentence = subject + lines.map(({ note, text }) => explainHangUp(eventLog, node, note, names) ?? text).join('; ');
+  // Every request that was still on its way through the session's old server is rejected in turn.
+  const last = live.steps.at(-1)?.facts;
+  if (lines[0]?.note.type === 'session-moved' && last?.kind === 'event' && last.sentence === sentence) return;
+
+  const step = singleStep(event, { kind: 'event', sentence });
   addStep(live, ensemble, { ...step, ...placeInConnection(live, keyEvent), isQuiet: true });
 }
 

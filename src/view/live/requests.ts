@@ -140,15 +140,8 @@ export function canDetectLoss(requests: readonly RequestRecord[]): boolean {
   return requests.every(({ call, end }) => end?.outcome !== 'confirmed' || end.xid !== 0 || isWorkloadCall(call));
 }
 
-const BASELINE_REQUESTS = 50;
 /** A follower's clients are always somewhat slower than the leader's. */
 const SPREAD = { factor: 3, leastUs: 20_000 } as const;
-
-/** The last requests that ended before event `id`, which show what was usual. */
-export function requestsBefore({ requests }: RequestHistory, id: number): RequestRecord[] {
-  const count = countUpToEvent(requests, id);
-  return requests.slice(Math.max(0, count - BASELINE_REQUESTS), count).filter(({ end }) => end !== null && end.event < id);
-}
 
 /** Returns the median latency of these finished requests; null for none. Those of a schedule don't count, because no time passes in it. */
 export function medianLatency(requests: readonly RequestRecord[]): number | null {

@@ -5,7 +5,7 @@ import type { Step } from './steps.ts';
 export interface StoryRow extends StepRow {
   /** Stays the same while the row grows. */
   readonly key: string;
-  /** Where it's listed: at the quoted step, or for a process's acts, at the first. */
+  /** Where it's listed: at the quoted step, or where a process's acts or a server's departure began. */
   readonly event: number;
   readonly at: number;
   /** The step that sums up the row. For a request, that's where it was made. */
@@ -37,8 +37,15 @@ function describeRow(row: StepRow, part: number): StoryRow {
   const { first, steps } = row;
   const last = steps.at(-1) ?? steps[0];
   const quoted = findQuotedStep(steps, last);
-  const { event, at } = quoted.facts.kind === 'process' ? { event: first, at: quoted.facts.since } : quoted;
+  const { event, at } = placeRow(quoted, first);
   return { ...row, key: `${first} ${part}`, event, at, quoted, last };
+}
+
+function placeRow(quoted: Step, first: number): Pick<StoryRow, 'event' | 'at'> {
+  const { facts } = quoted;
+  if (facts.kind === 'process') return { event: first, at: facts.since };
+  // A script can react to a server's departure before the picture shows it.
+  return facts.kind === 'trigger' ? facts.left : quoted;
 }
 
 function findQuotedStep(steps: StepRow['steps'], last: Step): Step {

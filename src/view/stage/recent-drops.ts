@@ -35,7 +35,8 @@ export function recentDrops({ entries }: Pick<EventLog, 'entries'>, event: numbe
         latest.set(`${from}-${to}`, { kind: 'reset', from, to, label: '', times: [at], resentAt: Infinity, until: at + VISIBLE_US });
       } else if (note.type === 'packet-dropped') {
         const { sender: from, receiver: to, packet, zxid, port, retriesAt, arrives } = note;
-        const label = zxid > 0 && port === 'quorum' && packet !== 'PING' ? `${packet} ${zxidText(zxid)}` : packet;
+        const name = packet === 'OP' ? 'Request' : packet;
+        const label = zxid > 0 && port === 'quorum' && packet !== 'PING' ? `${name} ${zxidText(zxid)}` : name;
         const times = [at, ...(arrives ? retriesAt.slice(0, -1) : retriesAt)];
         const resentAt = arrives ? (retriesAt.at(-1) ?? Infinity) : Infinity;
         const kind = note.why === 'rule' ? 'drop' : 'loss';

@@ -194,7 +194,7 @@ async function runCommand(turn: Turn, client: string, command: string): Promise<
   // `connect` belongs to zkCli itself, so it isn't an operation of the client.
   const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
   const error = await (server === undefined ? performAction(turn, client, command) : performAction(turn, 'move', { client, to: server }));
-  if (error !== null) promptStore.set({ error: rewriteErrorForConsole(error), text: promptStore.get().text || command });
+  if (error !== null) promptStore.set({ error: rewriteErrorForConsole(error, command), text: promptStore.get().text || command });
   // A challenge has its own clock.
   else if (!isRunPlaying(getState()) && !isInChallenge(getState())) {
     const sentAt = getState().cursor.event;

@@ -6,7 +6,7 @@ import type { LogViewModel } from '../../../src/view/logs/view-model.ts';
 import { setSelection } from '../../run/select.ts';
 import { useStore } from '../../store/store.ts';
 import { listText } from '../../text/lists.ts';
-import { columnTitle, describeColumn, lagText, LOGS_TEXT, progressText } from '../../text/logs.ts';
+import { columnTitle, describeColumn, isPlainFork, lagText, LOGS_TEXT, progressText } from '../../text/logs.ts';
 import { LogRowStatus } from './LogLine.tsx';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
 
@@ -20,7 +20,8 @@ export function RemarksBelow({
   readonly rows: readonly LogGridRow[];
   readonly isPartitioned: boolean;
 }): ReactElement[] {
-  const remarkable = rows.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
+  const untold = rows.filter(({ remark, callout }) => callout !== null || !isPlainFork(remark));
+  const remarkable = untold.filter((row) => hasLongRemark(row) || (isPartitioned && row.remark?.kind === 'acks'));
   // There may be room for only one line, so a finished repair goes last.
   remarkable.sort((a, b) => Number(a.remark?.kind === 'repaired') - Number(b.remark?.kind === 'repaired'));
   return groupByKey(remarkable, ({ remark, callout }) => (callout === null ? JSON.stringify(remark) : null)).map((group) => {

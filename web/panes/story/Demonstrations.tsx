@@ -16,8 +16,8 @@ const isUntold = ({ live }: State): boolean => live.progress.rows.every(({ isSet
 const canOffer = ({ lessonProgress, run }: State): boolean => EMBEDDED === null && lessonProgress === null && run !== null;
 const hasRoomForOffer = (state: State): boolean =>
   canOffer(state) && isUntold(state) && !state.outlook.hasEnd && state.run?.hasPrograms === false;
-/** Any other scenario's story is about that scenario alone. */
-const isAmongDemonstrations = (state: State): boolean => showsDemonstration(state) || state.scenario.id === defaultScenario().id;
+/** Any other scenario's story is about that scenario alone. The default one keeps only its name when it's resized. */
+const isAmongDemonstrations = (state: State): boolean => showsDemonstration(state) || state.run?.name === defaultScenario().title;
 
 /** The buttons are there with the first frame, before the other scenarios have loaded. */
 async function openDemonstration(id: string): Promise<void> {

@@ -26,7 +26,7 @@ import {
   type PointerTarget,
 } from './lane-layout.ts';
 import { TimelinePlot } from './Plot.tsx';
-import { showTimelineRange, zoomTimeline } from './zoom.ts';
+import { showTimelineRange, showWholeRun, zoomTimeline } from './zoom.ts';
 import { TOUCH_QUERY, useMediaQuery } from '../../browser/use-media.ts';
 import './lanes.css';
 
@@ -61,6 +61,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   useWheel(box);
   return (
     <div className={`lanes-frame ${isFolded ? 'strip' : 'lanes'}`}>
+      {isFolded && <StripStart />}
       <div className="lanes-box" ref={box}>
         {layout !== null && (
           <div className="lanes-sheet" style={{ height: layout.height }}>
@@ -73,6 +74,22 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
       </div>
       <Overview />
     </div>
+  );
+}
+
+/** The strip has no axis, so when it shows only a part of the run, this says where that starts, and leads to the whole. */
+function StripStart(): ReactElement | null {
+  const from = useStore(({ timeline }) => timeline?.from ?? 0);
+  const isCut = useStore(({ timeline }) => timeline !== null && (timeline.from > 0 || timeline.to < timeline.length));
+  const view = useStore(({ timelineView }) => timelineView);
+  // A zoomed strip has a scrollbar.
+  if (view !== 'whole' && (view !== null || !isCut)) return null;
+
+  const { label, hint } = words.stripStartText(view ?? from);
+  return (
+    <button type="button" className="strip-start" title={hint} onClick={showWholeRun}>
+      {label}
+    </button>
   );
 }
 

@@ -14,14 +14,13 @@ import {
   isPaneVisible,
   paneExists,
   selectedTab,
-  showsDemonstration,
   tabGroups,
 } from '../../store/visible-panes.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { showsStoryRows } from '../../store/story.ts';
 import { WORKBENCH_TEXT } from '../../text/page.ts';
 import { PANE_COMPONENTS } from '../catalog.ts';
-import { Results } from '../../panes/result/LazyResults.tsx';
+import { ResultAnnouncement, Results } from '../../panes/result/LazyResults.tsx';
 import { Caption } from '../../panes/timeline/Caption.tsx';
 import { SplitLayout } from '../../panes/SplitLayout.tsx';
 import { ErrorBoundary } from '../ErrorBoundary.tsx';
@@ -44,7 +43,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   const pane = useStore((state) => selectedTab(panes, state.recentPanes)) ?? 'ensemble';
   // Story stays mounted behind a selected znode, so that it keeps its scroll position.
   const coversStory = useStore(({ selection }) => selection.kind === 'znode' && pane === 'inspect' && panes.includes('story'));
-  const cards = useStore((state) => (coversStory ? null : cardsBelow(state, group, pane)));
+  const cards = useStore((state) => (coversStory ? null : cardsBelow(state, group)));
   const hasCaption = useStore((state) => panes.includes('story') && !hasCaptionInBar(state) && !showsStoryRows(state));
   const isBare = useStore((state) => pane === 'ensemble' && hasSettingsInRunBar(state));
   if (panes.includes('timeline')) return <TimelinePane>{panes.includes('metrics') && <MetricsTab group={group} />}</TimelinePane>;
@@ -61,6 +60,7 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
       corner={<PaneCornerButton pane={pane} group={group} />}
       footer={
         <>
+          {cards === 'folded' && pane === 'ensemble' && <ResultAnnouncement />}
           {cards !== null && <Results shows={cards} />}
           {hasCaption && <Caption />}
         </>
@@ -71,12 +71,9 @@ function Tabbed({ group }: { readonly group: TabGroup }): ReactElement {
   );
 }
 
-/** Story has the card among its rows, and the tabs beside it fold the card into a row. A phone's stage keeps it, unless a demonstration needs the picture. */
-function cardsBelow(state: State, { panes }: TabGroup, pane: PaneName): 'all' | 'overlay' | 'folded' | null {
-  if (panes.includes('story')) {
-    if (pane === 'ensemble' && !showsDemonstration(state)) return 'overlay';
-    return showsStoryRows(state) ? null : 'folded';
-  }
+/** Story has the card among its rows, and the tabs beside it fold the card into a row. */
+function cardsBelow(state: State, { panes }: TabGroup): 'all' | 'overlay' | 'folded' | null {
+  if (panes.includes('story')) return showsStoryRows(state) ? null : 'folded';
 
   // An embed without Story has the cards below its events. In a wide window, the events show them themselves.
   if (paneExists(state, 'story') || !panes.includes('events')) return null;

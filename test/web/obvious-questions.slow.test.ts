@@ -1,0 +1,95 @@
+// Story, the caption, and the cards answer the question that a fault raises first.
+
+import { expect, test } from 'vitest';
+import { healthyRequestsBefore } from '../../src/view/live/baseline.ts';
+import { listStoryRows } from '../../src/view/live/story-rows.ts';
+import { rewriteErrorForConsole } from '../../web/panes/console/console-syntax.ts';
+import { statusCaptions } from '../../web/text/captions.ts';
+import { roleName } from '../../web/text/ensemble.ts';
+import { rowText } from '../../web/text/story.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { activeBranch, cursorEvent, type Session } from '../../web/worker/session.ts';
+import { liveMoments, openLive, playTo } from './live-run.ts';
+import { NOTHING, sessionAt, stepUntil } from './moment.ts';
+
+const BEHIND = `name: The highest ID is behind
+ensemble: { servers: 5 }
+clients: [{ name: alice, servers: s1 }]
+script:
+  - until: all serving
+  - alice: create /a 1
+  - kill: s4
+  - alice: set /a 2
+  - wait: 1s
+  - kill: s5
+  - start: s4
+`;
+
+function storyAt(session: Session, second: number): string {
+  const { rows } = frameAt(playTo(session, second), NOTHING).live.progress;
+  return listStoryRows(rows)
+    .map((row) => rowText(row, null))
+    .join('\n');
+}
+
+test('an election says why a running server with a higher ID lost', () => {
+  expect(storyAt(openSession({ text: BEHIND, file: 'behind.yaml' }), 4)).toMatch(/^s3 wins.* s4 has a higher ID, but its log is older\.$/m);
+  expect(storyAt(playTo(openLive(), 4, { isolate: 's3' }), 18)).toMatch(/^s2 wins.* s3 has a higher ID, but it’s cut off\.$/m);
+  expect(storyAt(playTo(openLive(), 4, { kill: 's3' }), 6)).not.toContain('has a higher ID');
+});
+
+test.for([
+  ['kill', 's3', 's1 drops its clients while it has no leader'],
+  ['kill', 's1', 's1 was killed'],
+  ['stop', 's1', 's1 has shut down'],
+] as const)('after "%s %s", a client is disconnected because %s', ([verb, server, reason]) => {
+  expect(storyAt(playTo(openLive(), 2, { [verb]: server }), 5)).toContain(`is disconnected because ${reason}.`);
+});
+
+test("a script's faults have one wording, and follow what they waited for", () => {
+  expect(storyAt(sessionAt('basics/election-of-five', 0), 20)).toMatch(
+    /s1 and s2 are killed.*s3 is killed.*s5 steps down.*s1 (starts|is started)/s,
+  );
+});
+
+test("the caption says that a client's writes are failing, for as long as they are", () => {
+  const session = playTo(openLive(), 5, { alice: 'delete /alice' });
+  const captionAt = (second: number): string => statusCaptions(frameAt(playTo(session, second), NOTHING))[0].text;
+  expect(captionAt(10)).toContain('Writes by alice are failing with NONODE.');
+  playTo(session, 10, { bob: 'create /alice' });
+  expect(captionAt(12)).not.toContain('failing');
+});
+
+test('the prompt says where a fault can be injected', () => {
+  expect(rewriteErrorForConsole('unknown', 'kill s1')).toContain('click a server');
+  expect(rewriteErrorForConsole('unknown', 'stat')).toBe('unknown');
+});
+
+test('a server that refuses a write says that it is read-only', () => {
+  const session = sessionAt('services/read-only-mode', 0);
+  const { stage } = stepUntil(session, ({ live }) => JSON.stringify(live.step).includes('NOTREADONLY'), NOTHING, { nextStep: 1 });
+  expect(roleName(stage.servers[0]!)).toBe('Read-only');
+});
+
+test('a lost request is called a request', () => {
+  const session = playTo(openLive(), 2, { link: { from: 'alice', to: 's1', loss: '90%' } });
+  expect(frameAt(playTo(session, 4), NOTHING).stage.incidents.map(({ label }) => label)).toContain('Request');
+});
+
+test("a second fault's card compares with healthy requests, or not at all", () => {
+  const comparisonAfter = (isolatedAt: number, healedAt: number) => {
+    const session = playTo(openLive(), isolatedAt, { isolate: 's3' });
+    playTo(session, healedAt, { heal: 'all' });
+    playTo(session, 35, { network: { loss: '10%' } });
+    return frameAt(playTo(session, 55), NOTHING).live.results.at(-1)!.comparison;
+  };
+  expect(comparisonAfter(4, 18)!.before).toMatchInlineSnapshot();
+  expect(comparisonAfter(0.5, 35)).toBeNull();
+});
+
+test.for([1, 2, 3, 4, 5, 6])('the requests to compare with all succeeded quickly (seed %i)', (seed) => {
+  const session = playTo([...liveMoments(seed)][0]!, 40, { network: {} });
+  const healthy = healthyRequestsBefore(activeBranch(session).eventLog, cursorEvent(playTo(session, 50)))!;
+  expect(healthy.filter(({ end }) => end!.outcome !== 'confirmed' || end!.latencyUs > 100_000)).toEqual([]);
+});
