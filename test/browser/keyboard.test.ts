@@ -11,6 +11,7 @@ import {
   openPanel,
   server,
   titled,
+  showLanes,
   workbench,
   showEvents,
   showConsole,
@@ -55,7 +56,6 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Shift+Tab');
     await page.getByRole('tab', { name: 'Story' }).press('ArrowRight');
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
-    await showLanes(page);
     expect(problems).toEqual([]);
   });
 
@@ -72,6 +72,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('ArrowRight');
     await atEvent(page, 21);
     await page.getByRole('tabpanel', { name: 'Inspect' }).waitFor();
+    await showLanes(page);
     await page.getByRole('button', { name: 'Step back' }).click();
     await playAndPause(page);
     await page.getByRole('slider', { name: 'Event' }).fill('20');

@@ -17,6 +17,7 @@ import {
   region,
   runCommand,
   server,
+  showLanes,
   workbench,
   showEvents,
   storyRows,

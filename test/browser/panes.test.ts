@@ -10,7 +10,19 @@ import { suite } from '../support/suites.ts';
 import { PARTITIONED, TWO_LEADERS } from '../view/partitioned.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { atEvent, dropText, eventOf, openPanel, region, titled, workbench, showEvents, showConsole, goToViolation } from './workbench.ts';
+import {
+  atEvent,
+  dropText,
+  eventOf,
+  openPanel,
+  region,
+  titled,
+  showLanes,
+  workbench,
+  showEvents,
+  showConsole,
+  goToViolation,
+} from './workbench.ts';
 
 const WIDE = { viewport: { width: 1440, height: 900 } };
 const znode = (page: Page, name: RegExp): Locator => page.getByRole('treeitem', { name });

@@ -51,22 +51,31 @@ test.for([1, 2, 3, 4, 5, 6])('the columns fit a laptop and match the disks (seed
 
 test('a fork keeps its place, and folds away once it has been repaired', () => {
   const session = playTo(openLive(5), 5, { partition: [['s2', 's5', 'bob']] });
-  expect(labelsOf(logsOf(playTo(session, 22)))).toMatchInlineSnapshot();
+  expect(labelsOf(logsOf(playTo(session, 22)))).toMatchInlineSnapshot(`"1–12 13 14 15–18 19 20 21 1 2 3 4 5"`);
 
   playTo(session, 25, { heal: 'all' });
   const healed = logsOf(playTo(session, 70));
-  expect(labelsOf(healed)).toMatchInlineSnapshot();
-  expect(labelsOf(logsOf(session, { cuts: healed.columns[0]!.cuts }))).toMatchInlineSnapshot();
-  expect(labelsOf(logsOf(session, { selected: makeZxid(1, 5) }))).toMatchInlineSnapshot();
+  expect(labelsOf(healed)).toMatchInlineSnapshot(`"… 90 91 92 93 94 95 96 97 98 99 100"`);
+  expect(labelsOf(logsOf(session, { cuts: healed.columns[0]!.cuts }))).toMatchInlineSnapshot(
+    `"1–14 15–21 1–18 19–89 90 91 92 93 94 95 96 97 98 99 100"`,
+  );
+  expect(labelsOf(logsOf(session, { selected: makeZxid(1, 5) }))).toMatchInlineSnapshot(`"1–4 5 … 92 93 94 95 96 97 98 99 100"`);
 });
 
 test('a server that is down falls behind, and its last records stay in view', () => {
   const logs = logsOf(playTo(playTo(openLive(), 9, { kill: 's3' }), 30));
-  expect([labelsOf(logs), ...logs.rows.map((row) => lagText(row, 1))]).toMatchInlineSnapshot();
+  expect([labelsOf(logs), ...logs.rows.map((row) => lagText(row, 1))]).toMatchInlineSnapshot(`
+    [
+      "1–20 21 22 1–34 35 36 37 38 39 40 41 42",
+      "",
+      "",
+      "is down and 42 behind.",
+    ]
+  `);
 });
 
 test('cells are wide only where every record has room for its words', () => {
-  const session = playTo(sessionAt('failures/leader-crash', 0), 2);
+  const session = playTo(sessionAt('failures/leader-crash', 0), 15);
   expect([200, 800].map((width) => logsOf(session, { width }).size)).toEqual(['small', 'wide']);
 });
 

@@ -84,7 +84,7 @@ test("a second fault's card compares with healthy requests, or not at all", () =
     playTo(session, 35, { network: { loss: '10%' } });
     return frameAt(playTo(session, 55), NOTHING).live.results.at(-1)!.comparison;
   };
-  expect(comparisonAfter(4, 18)!.before).toMatchInlineSnapshot();
+  expect(comparisonAfter(4, 18)!.before).toMatchObject({ confirmed: 37, failed: 0, unknown: 0 });
   expect(comparisonAfter(0.5, 35)).toBeNull();
 });
 

@@ -11,6 +11,7 @@ export const EMPTY_LIVE: LiveViewModel = {
   isLeaderNew: false,
   countdowns: [],
   clients: [],
+  rejected: null,
   loop: null,
   isLossy: false,
   step: null,

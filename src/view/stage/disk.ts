@@ -6,9 +6,10 @@ import { serverContextOf } from '../../ensemble/views.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { describeDiskFault } from '../../text/narration/events.ts';
 import { readEpochFile } from '../../zookeeper/zab/epoch-file.ts';
-import { isCommitted, type CommittedCounters } from '../record/commits.ts';
+import { isCommitted, isUncommitted, type CommittedCounters } from '../record/commits.ts';
 import { logFiles, numberedFiles } from '../../zookeeper/zab/txn-log.ts';
 import { isSuperseded } from '../logs/segments.ts';
+import { TAIL_RECORDS } from './sizes.ts';
 
 export interface DiskRecord {
   readonly zxid: string;
@@ -34,6 +35,8 @@ export interface DiskViewModel {
   readonly acceptedEpoch: number | null;
   readonly currentEpoch: number | null;
   readonly snapshot: string | null;
+  /** Whether that snapshot ends in a transaction that isn't committed, as it can with a bug. */
+  readonly isSnapshotUncommitted: boolean;
   /** Last records of the log, oldest first. */
   readonly tail: readonly DiskRecord[];
   /** Number of log records that a power loss would erase. */
@@ -41,8 +44,6 @@ export interface DiskViewModel {
   /** Short descriptions of the disk's active faults. */
   readonly faults: readonly string[];
 }
-
-const TAIL_RECORDS = 8;
 
 export function diskViewModel(ensemble: Ensemble, node: number, { committed, applied }: CommitProgress = UNKNOWN_PROGRESS): DiskViewModel {
   const { world } = ensemble;
@@ -75,6 +76,7 @@ export function diskViewModel(ensemble: Ensemble, node: number, { committed, app
     acceptedEpoch: readEpochFile(ctx, 'acceptedEpoch'),
     currentEpoch: readEpochFile(ctx, 'currentEpoch'),
     snapshot: snapshot === undefined ? null : zxidText(snapshot.zxid),
+    isSnapshotUncommitted: snapshot !== undefined && isUncommitted(committed, snapshot.zxid),
     tail,
     unsynced,
     faults: describeDiskFault(faults),

@@ -8,3 +8,6 @@ export const RING_SERVERS_MAX = 15;
 export function isGrouped({ servers }: { readonly servers: readonly unknown[] }): boolean {
   return servers.length > RING_SERVERS_MAX;
 }
+
+/** The stage knows this many of each log's last records. */
+export const TAIL_RECORDS = 8;

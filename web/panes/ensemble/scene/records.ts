@@ -6,6 +6,7 @@ import { recordFill, type RecordFill } from '../../../../src/view/logs/record-fi
 import type { LogCell } from '../../../../src/view/logs/segments.ts';
 import { cellText } from '../../../text/logs.ts';
 import { isStopped } from '../lookups.ts';
+import { TAIL_RECORDS } from '../../../../src/view/stage/sizes.ts';
 
 export interface CardRecord {
   readonly zxid: string;
@@ -56,16 +57,17 @@ export function listZxidsOnAll(servers: readonly ServerViewModel[]): string[] {
 
 function isDoneWith(server: ServerViewModel, zxid: number): boolean {
   const { tail, snapshot } = server.disk;
-  const isBeforeTail = zxid <= orderOf({ zxid: snapshot ?? '' }) || (tail[0] !== undefined && zxid < orderOf(tail[0]));
+  const isBeforeTail =
+    zxid <= orderOf({ zxid: snapshot ?? '' }) || (tail.length === TAIL_RECORDS && tail.every((record) => zxid < orderOf(record)));
   const isStored = isBeforeTail || tail.some((record) => orderOf(record) === zxid);
   return isStored && (isStopped(server) || server.role === 'starting' || zxid <= orderOf(server));
 }
 
 /** After a SNAP, the snapshot is newer than the log, and stands for it. */
 function listTail(server: ServerViewModel): TailCell[] {
-  const { tail, snapshot } = server.disk;
+  const { tail, snapshot, isSnapshotUncommitted } = server.disk;
   const last = orderOf({ zxid: snapshot ?? '' });
-  if (snapshot !== null && !snapshot.endsWith('.0') && tail.every((record) => orderOf(record) < last)) {
+  if (snapshot !== null && !isSnapshotUncommitted && !snapshot.endsWith('.0') && tail.every((record) => orderOf(record) < last)) {
     return [{ zxid: snapshot, storage: 'snapshot', committed: true, applied: last <= orderOf(server), isDiverged: false }];
   }
 
