@@ -11,7 +11,8 @@ import { lagText } from '../../web/text/logs.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { liveMoments, openLive, playTo } from '../web/live-run.ts';
-import { NOTHING, sessionAt } from '../web/moment.ts';
+import { NOTHING } from '../web/moment.ts';
+import { PARTITIONED, sessionOf } from './partitioned.ts';
 
 const LAPTOP: LogsRequest = { width: 296, limit: 60, cuts: [], pinned: [] };
 
@@ -75,8 +76,8 @@ test('a server that is down falls behind, and its last records stay in view', ()
 });
 
 test('cells are wide only where every record has room for its words', () => {
-  const session = playTo(sessionAt('failures/leader-crash', 0), 15);
-  expect([200, 800].map((width) => logsOf(session, { width }).size)).toEqual(['small', 'wide']);
+  const session = playTo(sessionOf(PARTITIONED, 0), 60);
+  expect([290, 1200].map((width) => logsOf(session, { width }).size)).toEqual(['small', 'wide']);
 });
 
 test('a long counter keeps its last two digits', () => {

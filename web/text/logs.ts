@@ -16,6 +16,7 @@ export const LOGS_TEXT = {
   empty: 'No transactions yet. They appear here once a client connects or writes.',
   newest: 'Jump to newest',
   fold: 'Fold ranges',
+  never: 'never',
   latest: 'Newest records',
   earlier: 'Show earlier',
   agreed: (isOver: boolean): string => (isOver ? 'differed from here' : 'the same up to here'),
@@ -133,10 +134,11 @@ export function cellShortLabel({ storage }: LogCell, fill: RecordFill): string {
 }
 
 /** How far a record has come. `needed` is the number of acks in a quorum; null if servers have weights or groups. */
-export function progressText({ fate, acks, isConflict }: LogColumn, cells: readonly LogCell[], needed: number | null): string {
+export function progressText({ fate, acks, isConflict, isOnAll }: LogColumn, cells: readonly LogCell[], needed: number | null): string {
   if (isConflict) return 'differs between servers';
   if (fate === 'committed') {
     const count = cells.filter(({ applied }) => applied).length;
+    if (isOnAll && count < cells.length) return 'stored on all';
     if (count === 0) return FATE_LABELS.committed;
     return `applied on ${count === cells.length ? 'all' : `${count} of ${cells.length}`}`;
   }

@@ -38,7 +38,8 @@ type Piece = LogSegment & { readonly key: string | null };
 type Block = [Piece, ...Piece[]];
 
 const WIDTHS = { wide: 68, pinned: 84, digit: 7, cell: 7, block: 9 } as const;
-const WIDE_COLUMNS_MIN = 3;
+/** Even a phone shows a repair with its values. */
+const WIDE_COLUMNS_MIN = 4;
 /** This many of the newest records come before the place where the logs start to differ. */
 const NEWEST_FIRST = 4;
 const SINGLES_MAX = 48;

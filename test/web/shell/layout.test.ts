@@ -20,12 +20,15 @@ const RELEASED_EMBEDS =
 
 const visible = (change: Partial<State>): string[] => PANE_NAMES.filter((pane) => isPaneVisible({ ...INITIAL_STATE, ...change }, pane));
 
-test.for(['wide', 'medium', 'narrow', 'editing', 'focus', 'narrowEmbed'] as const)('the %s layout has one place for every pane', (name) => {
-  for (const layout of [LAYOUTS[name], ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : [])]) {
-    const placed = groupsIn(layout).flatMap(({ panes }) => panes);
-    expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
-  }
-});
+test.for(['wide', 'wideEmbed', 'medium', 'narrow', 'editing', 'focus', 'narrowEmbed'] as const)(
+  'the %s layout has one place for every pane',
+  (name) => {
+    for (const layout of [LAYOUTS[name], ...(name === 'focus' || name === 'narrow' ? [withLogsBelow(LAYOUTS[name], 200)] : [])]) {
+      const placed = groupsIn(layout).flatMap(({ panes }) => panes);
+      expect(placed.toSorted()).toEqual(PANE_NAMES.filter((pane) => pane !== 'editor' || name === 'editing').toSorted());
+    }
+  },
+);
 
 test('the side pane has Story and Inspect, and an application also has Code', () => {
   const tabsWith = (pane: string, change: Partial<State>) =>

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import type { RecordFate } from '../../../src/view/logs/segments.ts';
 import type { LogColumn } from '../../../src/view/logs/view-model.ts';
-import { committedThroughText, FATE_LABELS } from '../../text/logs.ts';
+import { committedThroughText, FATE_LABELS, LOGS_TEXT } from '../../text/logs.ts';
 import { LETTER_WIDTH } from './grid-style.ts';
 
 interface Stretch {
@@ -54,6 +54,9 @@ function labelStretch(stretch: Stretch, all: readonly Stretch[]): string {
   const alike = all.filter((each) => each.fate === fate);
   const fits = (text: string): boolean => (text.length + 1) * LETTER_WIDTH <= width;
   if (fate === 'committed' && stretch === alike.at(-1) && fits(committedThroughText(last))) return committedThroughText(last);
+
+  // The full words would reach under records that are committed.
+  if (fate === 'abandoned' && !fits(FATE_LABELS[fate])) return LOGS_TEXT.never;
 
   const [widest] = alike.toSorted((a, b) => b.width - a.width);
   return stretch === widest || fits(FATE_LABELS[fate]) ? FATE_LABELS[fate] : '';

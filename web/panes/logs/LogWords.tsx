@@ -55,9 +55,11 @@ export function Laggards({ rows }: { readonly rows: readonly LogGridRow[] }): Re
 /** Lists the records up to the selected one, or else the newest. The stylesheet drops the oldest until the rest fit. */
 export function LatestRecords({ logs, selection }: { readonly logs: LogViewModel; readonly selection: readonly boolean[] }): ReactElement {
   const needed = useStore(({ stage: { quorum } }) => (quorum.of === 'servers' ? quorum.needed : null));
-  const singles = [...logs.columns.entries()].filter(([, { txn }]) => txn !== null);
-  const lastSelected = singles.findLastIndex(([i]) => selection[i] === true);
-  const shown = lastSelected === -1 ? singles : singles.slice(0, lastSelected + 1);
+  const columns = [...logs.columns.entries()];
+  const selected = columns.findLastIndex(([i, { txn }]) => txn !== null && selection[i] === true);
+  const upToLast = selected === -1 ? columns : columns.slice(0, selected + 1);
+  // The list stops at a block, so that it has no gap.
+  const shown = upToLast.slice(upToLast.findLastIndex(([, { txn }]) => txn === null) + 1);
 
   return (
     <ul className="log-latest" aria-label={LOGS_TEXT.latest}>
