@@ -34,12 +34,14 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props)
 
   const room = box.width - PADDING;
   const lineCount = (box.height >= TWO_LINES_HEIGHT ? 2 : 1) - Number(countdown !== null);
-  const lines = wrapFacts(facts, connection, room, lineCount);
+  const hasLongFailure = lineCount === 2 && measureText(wrong, 12) > room;
+  const lines = hasLongFailure ? [wrong] : wrapFacts(facts, connection, room, lineCount);
   const hasBadgeOnEdge = role !== null && measureText(title, 15) + measureText(role.name) + BADGE_PADDING > room;
   const className = classNames(
     'app-card',
     hasBadgeOnEdge && 'has-badge-on-edge',
     status !== null && status !== 'connected' && status !== 'connecting' && 'is-away',
+    hasLongFailure && 'has-long-failure',
     card.isActing && 'is-acting',
     wrong !== '' && 'is-wrong',
     isSelected && 'is-chosen',
