@@ -19,6 +19,14 @@ const WORKBENCH = [
   'web/panes/timeline/TimelinePane.tsx',
 ];
 
+const WORKER = 'web/worker.ts';
+/** Each chunk has what its file imports, apart from what the chunks before it have. */
+const WORKER_CHUNKS = [
+  ['messaging', WORKER],
+  ['simulator', 'web/worker/home/handle-actions.ts'],
+  ['handle-request', 'web/worker/handle-request.ts'],
+] as const;
+
 /** React Aria's index imports every control, but no pane has these in its first frame. */
 const LATER_CONTROLS = /node_modules\/react-(?:aria|stately)\b.*\/(?:slider|combobox|listbox)\b/i;
 
@@ -35,6 +43,21 @@ export function pageChunks(): Rolldown.OutputOptions {
     return imports.home.has(id) ? 'site' : 'workbench';
   };
   return { codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: chunkOf }] } };
+}
+
+/** The same for the worker. Small files compress badly, and each one lists its imports and exports. */
+export function workerChunks(): Rolldown.OutputOptions {
+  const groups = WORKER_CHUNKS.map(([name, file], i) => {
+    let imports: Set<string> | undefined;
+    const chunkOf = (id: string, graph: ModuleGraph): string | null => {
+      // The worker for background jobs is built with these options too.
+      if (graph.getModuleInfo(moduleId(WORKER)) === null || id === moduleId(WORKER)) return null;
+      imports ??= listImports([file], graph);
+      return imports.has(id) ? name : null;
+    };
+    return { name: chunkOf, priority: WORKER_CHUNKS.length - i };
+  });
+  return { codeSplitting: { groups } };
 }
 
 const moduleId = (file: string): string => normalizePath(resolve(file));

@@ -11,7 +11,7 @@ import type { Ensemble } from '../ensemble/ensemble.ts';
 import { openRun, type RunOptions } from './run-scenario.ts';
 import { advanceSimulation, NO_MONITOR, openSimulation } from './simulation.ts';
 import { serverAt } from '../ensemble/views.ts';
-import { describeLeaveReason } from '../text/narration/zab.ts';
+import { describeLeaveReason } from '../text/narration/left-role.ts';
 
 export interface ServerWithDirectory {
   readonly name: string;

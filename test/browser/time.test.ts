@@ -92,7 +92,7 @@ suite('browser', findChromium(), (chromium) => {
     await expect.poll(async () => Number(await range.inputValue())).toBeGreaterThan(before);
     await button(page, TIMELINE_TEXT.resetZoom).click();
     await range.waitFor({ state: 'detached' });
-    await timeline.getByText('0.5 s', { exact: true }).waitFor();
+    await timeline.getByText('0 s', { exact: true }).waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -168,6 +168,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a search replaced by another one doesn\'t report "Not found"', async () => {
     const page = await openAt(700);
+    await showLanes(page);
     await openLong(page);
     await button(page, RUN_UNTIL_TEXT.button).click();
     const input = page.getByRole('combobox', { name: 'Condition to stop at' });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeLeftRole } from '../../src/text/narration/zab.ts';
+import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 
 test('a leader and a follower each name the other when their epochs clash', () => {
   const note = { type: 'left-role', why: 'epoch-older', operands: [1, 3] } as const;

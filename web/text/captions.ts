@@ -1,6 +1,6 @@
 /** The sentence above the timeline. Each one is a claim about the run, so it's built only from the view model's facts. */
 import { joinWithAnd, pluralize } from '../../src/base/english.ts';
-import { describeLeftRole } from '../../src/text/narration/zab.ts';
+import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import { timeSpanText, tenthsText } from '../../src/text/time.ts';
 import type { Cursor } from '../../src/view/frame.ts';
 import type { InvariantSummary } from '../../src/view/invariants/summary.ts';

@@ -1,5 +1,5 @@
 /** The sentence for each step, which the caption and Story share. */
-import { describeLeftRole } from '../../src/text/narration/zab.ts';
+import { describeLeftRole } from '../../src/text/narration/left-role.ts';
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import type { Step, StepFacts } from '../../src/view/live/steps.ts';
 import type { RunInfo } from '../protocol/protocol.ts';

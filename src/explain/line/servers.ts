@@ -7,7 +7,7 @@ import { findWorkingQuorum, isQuorum, isQuorumPossible, isRunning, listVoters } 
 import { currentServers, isRemoved, processStatus, serverAt, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { canRoundTrip } from '../../kernel/link-path.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
-import { describeLeaveReason } from '../../text/narration/zab.ts';
+import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import { timeoutText } from '../../text/time.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findOutsiderReason } from '../../view/end-state.ts';

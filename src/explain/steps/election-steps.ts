@@ -1,7 +1,7 @@
 /** Steps about leadership: who won an election and why, who led an epoch first, and why a server keeps giving up its role. */
 import { pluralize } from '../../base/english.ts';
 import { type NameLookup } from '../../ensemble/names.ts';
-import { describeLeaveReason } from '../../text/narration/zab.ts';
+import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { VoteOperands } from '../../zookeeper/zab/note.ts';
 import { subjectAndVerb, stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { nodeOfSid, type ViolationEvidence } from './evidence.ts';

@@ -9,7 +9,7 @@ import type { EventNote } from '../../actions/note.ts';
 import { unreachable } from '../../base/assert.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
-import { describeLeaveReason } from '../../text/narration/zab.ts';
+import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';

@@ -14,7 +14,7 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { World } from '../../kernel/world.ts';
 import { DISCONNECT_REASONS } from '../../text/narration/client.ts';
-import { describeLeaveReason } from '../../text/narration/zab.ts';
+import { describeLeaveReason } from '../../text/narration/left-role.ts';
 import type { LossReason } from '../../zookeeper/client/note.ts';
 import { formatOperation } from '../../zookeeper/client/zkcli-print.ts';
 import type { ErrorCode } from '../../zookeeper/server/protocol.ts';

@@ -4,7 +4,7 @@ import type { EventNote } from '../../actions/note.ts';
 import type { SequenceOperation } from '../../zookeeper/client/items.ts';
 import type { Operation, Result } from '../../zookeeper/server/protocol.ts';
 import { describeResult } from './operations.ts';
-import { describeLeftRole } from './zab.ts';
+import { describeLeftRole } from './left-role.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 
 /** Number of voters, how many of them can reach each other, and how many a quorum needs. */

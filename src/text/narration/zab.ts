@@ -1,9 +1,10 @@
 /** Narration for the notes (structured trace records) that the replication layer emits. A note type without an entry is a compile error. */
 import { joinWithAnd, pluralize } from '../../base/english.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { ExpiredLimit, LeaveReason, VoteOperands, ZabNote } from '../../zookeeper/zab/note.ts';
+import type { ExpiredLimit, VoteOperands, ZabNote } from '../../zookeeper/zab/note.ts';
 import { byteSizeText } from '../byte-size.ts';
 import { timeoutText } from '../time.ts';
+import { describeLeftRole } from './left-role.ts';
 
 export type NarrationTable<N extends { readonly type: string }> = {
   readonly [T in N['type']]: (note: Extract<N, { readonly type: T }>, names: NameLookup) => string;
@@ -11,34 +12,6 @@ export type NarrationTable<N extends { readonly type: string }> = {
 
 function vote(operands: VoteOperands, names: NameLookup): string {
   return `${names.server(operands.leader)} (epoch ${operands.peerEpoch}, zxid ${names.zxid(operands.zxid)})`;
-}
-
-const LEAVE_REASONS: Readonly<Record<LeaveReason, string>> = {
-  'no-quorum': 'it has lost contact with a quorum',
-  'no-old-quorum': 'a write needs a quorum of the former voters, and too few of them still follow',
-  'epoch-timeout': 'it timed out waiting for a quorum to connect',
-  'epoch-ack-timeout': 'it timed out waiting for a quorum to accept its epoch',
-  'newleader-timeout': 'it timed out waiting for a quorum to synchronize',
-  'leader-lost': 'it lost its connection to the leader',
-  'leader-silent': 'it timed out waiting for the leader',
-  'no-connection': "it can't reach the leader",
-  'no-quorum-port': "it can't bind its quorum port",
-  'epoch-older': "the leader's epoch is older than its acceptedEpoch",
-  'bad-packet': 'it received an unexpected packet',
-  'unreadable-txn': "it can't deserialize a transaction from the leader",
-  'oversized-txn': 'a transaction from the leader is too long for jute.maxbuffer',
-  'oversized-snapshot': "a znode in the leader's snapshot is too long for jute.maxbuffer",
-  'sync-failed': 'synchronization failed',
-  disk: 'its disk failed',
-  'processor-failed': 'a request processor crashed',
-  'counter-exhausted': 'the zxid counter has rolled over',
-  reconfigured: 'a reconfiguration changed its role or its leader',
-  stopped: 'it is shutting down',
-};
-
-/** Says why a server left its role, as a clause that can follow "because". */
-export function describeLeaveReason({ role, why }: { readonly role: string; readonly why: LeaveReason }): string {
-  return role === 'LEADING' && why === 'epoch-older' ? 'a follower has accepted a newer epoch' : LEAVE_REASONS[why];
 }
 
 const STARTUP_REFUSAL_TEXT: Readonly<Record<string, (operands: readonly number[], names: NameLookup) => string>> = {
@@ -115,13 +88,6 @@ export function describeImpossibleState(
   if (why === 'hole-in-committed-log') return `${verb} a gap in its log: ${w.zxid(zxid)} is where ${w.zxid(expected)} should be`;
   const details = [...(expected === -1 ? [] : [`expected ${w.zxid(expected)}`]), describeReasonCode(why)];
   return `${verb} an unexpected ${what}${zxid === -1 ? '' : ` for ${w.zxid(zxid)}`} (${details.join('; ')})`;
-}
-
-export function describeLeftRole({ role, why }: NoteOf<'left-role'>): string {
-  if (role === 'LEADING') return `steps down because ${describeLeaveReason({ role, why })}`;
-  if (why === 'leader-lost')
-    return `loses its connection to the leader and ${role === 'OBSERVING' ? 'looks for a new one' : 'starts an election'}`;
-  return `stops ${role === 'OBSERVING' ? 'observing' : 'following'} because ${describeLeaveReason({ role, why })}`;
 }
 
 function limitText({ name, ms }: ExpiredLimit): string {
