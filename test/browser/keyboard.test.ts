@@ -106,7 +106,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(650);
     await server(page, 's1').waitFor();
     const names: string[] = [];
-    while (names.length < 120 && names.at(-1) !== 'Event') {
+    while (names.length < 120 && names.at(-1) !== 'Story') {
       await page.keyboard.press('Tab');
       names.push(await focused(page));
     }

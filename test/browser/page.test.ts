@@ -30,7 +30,7 @@ suite('browser', findChromium(), (chromium) => {
   test('a link without an event plays at once, and a leader is established', async () => {
     const page = await open();
     await server(page, 's3', 'Leader, epoch 1').waitFor();
-    await region(page, 'Timeline').getByText('Leader, epoch 1').waitFor();
+    await page.locator('.strip [data-span=leader]').waitFor();
     expect(new URL(page.url()).hash).toMatch(/^#k=\w+&v=1-[\d.]+&s=basics\/first-steps&seed=1$/);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     await page.waitForFunction(() => /s=basics\/first-steps&seed=1&e=\d+/.test(location.hash));
@@ -94,7 +94,10 @@ suite('browser', findChromium(), (chromium) => {
       enter();
     });
     // The second Enter, in the empty prompt, is Next.
-    await page.getByRole('button', { name: /^PROPOSAL 1.7/ }).first().waitFor();
+    await page
+      .getByRole('button', { name: /^PROPOSAL 1.7/ })
+      .first()
+      .waitFor();
     await play(page);
     await page.getByText('created /zoo').first().waitFor();
     expect(await page.getByText('alice> create /zoo lions', { exact: true }).count()).toBe(1);

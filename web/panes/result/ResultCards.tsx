@@ -5,6 +5,7 @@ import type { FaultResult } from '../../../src/view/live/fault-results.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem } from '../../browser/ui/Menu.tsx';
+import { refreshFrame } from '../../run/controller.ts';
 import { showStory } from '../../run/navigate.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { getState, update, useStore } from '../../store/store.ts';
@@ -22,6 +23,8 @@ const { RESULT_TEXT } = words;
 
 function choose(open: number): void {
   update((draft) => void (draft.resultChoice = { latest: idOf(getState().live.results.at(-1)), open }));
+  // The timeline reaches back to an open card's fault.
+  refreshFrame();
 }
 
 /**
