@@ -2,7 +2,7 @@
  * Bundles what the workbench needs for its first frame into a few files. By default, every module that two lazy pages share is a request.
  * The first frame's panes and text must import only types from files that load the simulator, or the page downloads a second copy of it.
  */
-import { resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
 import { normalizePath, type Rolldown } from 'vite';
 
 interface ModuleGraph {
@@ -23,6 +23,9 @@ const WORKER = 'web/worker.ts';
 /** Each chunk has what its file imports, apart from what the chunks before it have. */
 const WORKER_CHUNKS = [
   ['messaging', WORKER],
+  // Zod's index imports its JSON Schema generator, which no run needs.
+  ['zod', 'node_modules/zod/v4/core/api.js'],
+  ['json-schema', 'node_modules/zod/v4/core/json-schema-processors.js'],
   ['simulator', 'web/worker/home/handle-actions.ts'],
   ['handle-request', 'web/worker/handle-request.ts'],
 ] as const;
@@ -47,11 +50,12 @@ export function pageChunks(): Rolldown.OutputOptions {
 
 /** The same for the worker. Small files compress badly, and each one lists its imports and exports. */
 export function workerChunks(): Rolldown.OutputOptions {
+  const entry = moduleId(WORKER);
   const groups = WORKER_CHUNKS.map(([name, file], i) => {
     let imports: Set<string> | undefined;
     const chunkOf = (id: string, graph: ModuleGraph): string | null => {
       // The worker for background jobs is built with these options too.
-      if (graph.getModuleInfo(moduleId(WORKER)) === null || id === moduleId(WORKER)) return null;
+      if (graph.getModuleInfo(entry) === null || id === entry) return null;
       imports ??= listImports([file], graph);
       return imports.has(id) ? name : null;
     };
@@ -60,7 +64,7 @@ export function workerChunks(): Rolldown.OutputOptions {
   return { codeSplitting: { groups } };
 }
 
-const moduleId = (file: string): string => normalizePath(resolve(file));
+const moduleId = (file: string): string => normalizePath(realpathSync(file));
 
 function listImports(files: readonly string[], graph: ModuleGraph): Set<string> {
   const found = new Set(files.map(moduleId));

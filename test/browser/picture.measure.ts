@@ -114,7 +114,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a link is made lossy', { timeout: 300_000 }, async () => {
-    const page = await bench.openWindow('#s=basics/live-ensemble&seed=1&e=900', { viewport: { width: 1440, height: 900 } });
+    const page = await bench.openWindow('#s=basics/live-ensemble&seed=1&e=900', { viewport: { width: 1440, height: 650 } });
     await atEvent(page, 900);
     // At this time, no message covers the link.
     await runCommand(page, '4s');
@@ -127,7 +127,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.scene-sign[aria-label*="30% loss"]').waitFor();
     await page.screenshot({
       path: 'docs/images/workbench-link.png',
-      clip: { x: 0, y: 88, width: 1114, height: 425 },
+      clip: { x: 0, y: 88, width: 1114, height: 506 },
       animations: 'disabled',
     });
   });
