@@ -121,6 +121,7 @@ export async function reloadShownRun(turn: Turn): Promise<void> {
     seed: run.seed,
     event: cursor.event,
     time: cursor.time,
+    head: cursor.head,
     clicks,
     origins: clickOrigins(state),
   };

@@ -50,6 +50,8 @@ export interface EventLog extends CauseEvidence {
   readonly rows: EventRows;
   /** The node of the simulated client that each session belongs to. */
   readonly sessionOwners: Map<string, number>;
+  /** When each of those was recorded, so that a branch doesn't know the sessions of its parent's future. */
+  readonly sessionClaims: { readonly event: number; readonly session: string; readonly node: number }[];
   /** The first fault that came from outside the script; Infinity for none. */
   firstManualFault: number;
   readonly lanes: LaneHistory;
@@ -86,6 +88,7 @@ export function makeEventLog(): EventLog {
     keyEvents: [],
     rows: { starts: [], traffic: [] },
     sessionOwners: new Map(),
+    sessionClaims: [],
     firstManualFault: Infinity,
     lanes: makeLaneHistory(),
     live: makeLiveHistory(),
@@ -107,11 +110,13 @@ export function makeEventLog(): EventLog {
 
 /** Returns a copy of the record up to event `id`, as the past of a new branch. */
 export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
+  const sessionClaims = eventLog.sessionClaims.slice(0, countUpToEvent(eventLog.sessionClaims, id));
   return {
     entries: eventLog.entries.slice(0, countUpToEvent(eventLog.entries, id)),
     keyEvents: eventLog.keyEvents.slice(0, countUpToEvent(eventLog.keyEvents, id)),
     rows: eventRowsUpTo(eventLog.rows, id),
-    sessionOwners: new Map(eventLog.sessionOwners),
+    sessionOwners: new Map(sessionClaims.map(({ session, node }) => [session, node])),
+    sessionClaims,
     firstManualFault: eventLog.firstManualFault <= id ? eventLog.firstManualFault : Infinity,
     lanes: laneHistoryUpTo(eventLog.lanes, id),
     live: liveHistoryUpTo(eventLog.live, id),
@@ -175,7 +180,10 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordKeyEvent(eventLog, { ...entry, notes: notes.filter((note) => !routine.includes(note)) }, ensemble);
   addTrafficToRows(eventLog.rows, routine, ended, ensemble);
   for (const note of notes) {
-    if (note.type === 'client-session') eventLog.sessionOwners.set(note.session, record.node);
+    if (note.type === 'client-session') {
+      eventLog.sessionOwners.set(note.session, record.node);
+      eventLog.sessionClaims.push({ event: record.id, session: note.session, node: record.node });
+    }
     if (note.type === 'client-returned' && note.operation.op === 'reconfig')
       eventLog.reconfigResults.push({ event: record.id, error: note.error });
   }

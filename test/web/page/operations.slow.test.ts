@@ -1,9 +1,11 @@
 // The queue of operations, with a slow worker.
 
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { repeats } from '../../support/sample.ts';
 import { linkTo, script } from './commands.ts';
+import { panesOf } from './properties.ts';
 import { openPage, startPage } from './virtual-page.ts';
 
 const SLOW = { delayMs: 200 };
@@ -111,4 +113,22 @@ test("a double click on a lesson's button counts once", async () => {
   page.pressInBeat(page.nextBeat);
   await page.settle();
   expect(page.getState().lessonProgress?.beat).toBe(1);
+});
+
+test("a new branch knows nothing of its parent's later sessions", async () => {
+  const page = await openPage(`${LIVE}&e=700`);
+  void page.addClient();
+  page.goToTime(3e6);
+  page.undo();
+  page.goToTime(3e6);
+  await page.settle();
+  expect(panesOf(page)).toEqual(panesOf(await openPage(page.location.hash)));
+});
+
+test('a kept link opens with its time, its author, and the violation that its run had reached', async () => {
+  const page = await openPage(readFileSync('test/kept/moment-0.11.0.fragment', 'utf8').trim());
+  const { cursor, verdict, live, linkDivergence } = page.getState();
+  expect([cursor.time, linkDivergence]).toEqual([2_050_000, null]);
+  expect(JSON.stringify(live.progress.rows)).toContain('"isByUser":true');
+  expect(verdict.violation?.event).toBeGreaterThan(cursor.event);
 });
