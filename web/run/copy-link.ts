@@ -9,7 +9,6 @@ import { currentLink } from './current-link.ts';
 
 /** Returns the address of the current moment and writes it to the address bar. */
 export async function currentUrl(): Promise<string> {
-  // A long jump or search ends where it is, but Next reaches its step.
   const fragment = await enqueuePaused(async () => {
     const { withCheckpointHashes, writeFragment } = await import('../../src/scenario/share/fragment.ts');
     return writeFragment(await withCheckpointHashes(currentLink(), fetchHashes));

@@ -1,5 +1,6 @@
 /** Runs the open scenario again with `reconfigEnabled`, and repeats the user's actions. A reconfiguration that was rejected can now succeed. */
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
+import { clickOrigins } from '../store/state.ts';
 import { getState } from '../store/store.ts';
 import { move } from './controller.ts';
 import { loadOtherRun } from './load-run.ts';
@@ -18,6 +19,7 @@ export async function rerunWithReconfig(turn: Turn): Promise<void> {
     text,
     seed: run?.seed ?? null,
     clicks: clicks.filter(({ after }) => after < cursor.event),
+    origins: clickOrigins(getState()),
     event: 0,
     plays: false,
   };

@@ -82,6 +82,9 @@ async function poll(): Promise<void> {
 
   for (;;) {
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    // A rerun would take the reader away from the manual, so it waits until they're back.
+    if (shown?.kind === 'run' && !showsRun(getState().route.page)) continue;
+
     const file = await fetchFile(latest?.revision ?? '');
     if (file === null) continue;
 

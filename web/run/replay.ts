@@ -35,13 +35,14 @@ export function startReplay(): void {
   });
 }
 
-/** Jumps to the end of the replayed range, where the lesson continues. */
+/** Returns to where the lesson continues: from a replay, or from before the current step. */
 export async function endReplay(turn: Turn): Promise<void> {
-  const { lessonReplay } = getState();
-  if (lessonReplay === null) return;
+  const { lessonReplay, lessonProgress, cursor } = getState();
+  const start = lessonProgress?.begun.at(-1)?.event ?? 0;
+  if (lessonReplay === null && cursor.event >= start) return;
 
   update((draft) => void Object.assign(draft, { lessonReplay: null, playback: PAUSED }));
-  await move(turn, { event: lessonReplay.event });
+  await move(turn, { event: lessonReplay?.event ?? (lessonProgress?.phase === 'told' ? start : cursor.head) });
 }
 
 /** With reduced motion, a lesson shows one moment after the other instead of playing. */

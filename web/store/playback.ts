@@ -19,4 +19,4 @@ export const PAUSED = { kind: 'paused' } as const satisfies Playback;
 export const isRunPlaying = ({ playback }: Pick<State, 'playback'>): boolean => playback.kind === 'playing';
 
 /** Whether the play button pauses. */
-export const isRunning = ({ playback }: State): boolean => playback.kind === 'playing' || playback.kind === 'catching-up';
+export const isRunning = ({ playback }: State): boolean => playback.kind === 'playing' || 'to' in playback;

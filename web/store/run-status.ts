@@ -4,8 +4,10 @@ import type { State } from './state.ts';
 
 export type RunStatusKind = 'violated' | 'violation-ahead' | 'failed-lines' | 'violation-missing' | 'passed' | BranchVerdict['scope'];
 
-export function runStatus({ invariants, verdict, run }: State): RunStatusKind {
+export function runStatus({ invariants, verdict, run, phase }: State): RunStatusKind {
   const { scope, violation, failedLines, scripted } = verdict;
+  // The shown run is about to be replaced, perhaps by an edit that fails.
+  if (phase === 'opening') return 'pending';
   if (invariants.first !== null) return 'violated';
   if (violation !== null) return 'violation-ahead';
   if (failedLines !== null) return 'failed-lines';

@@ -4,6 +4,7 @@ import type { ManualAction, ActionOrigins } from '../../src/scenario/click.ts';
 import { advanceWithChaos } from '../../src/simulation/chaos.ts';
 import type { ChaosSettings } from '../../src/actions/chaos-faults.ts';
 import { parseLiveLine } from '../../src/simulation/parse-line.ts';
+import type { ScenarioSimulation } from '../../src/simulation/scenario-checker.ts';
 import { applyInput, hasPendingWork } from '../../src/simulation/simulation.ts';
 import type { Overrides } from '../protocol/protocol.ts';
 import { beginBranch } from './branches.ts';
@@ -63,11 +64,22 @@ export function performClick(session: Session, line: string, time: number): bool
   const what = parseLiveLine(session.cursor.ensemble, line, 'click'); // throws on invalid input before anything changes
   if (isBranching) beginBranch(session);
   const { simulation, origins } = activeBranch(session);
+  keepInputOrder(simulation);
   origins.own = [...origins.own, simulation.log.length];
   withCrashRecovery(session, () => void applyInput(simulation, what, { at: Math.floor(time), written: line }));
   if (session.bug === null) session.cursor = simulation;
   session.time = Math.max(session.time, headEnsemble(session).world.now);
   return isBranching;
+}
+
+/**
+ * A replay sorts the inputs of one instant by `after`. One that comes from another version of the run has that version's number, so it could
+ * overtake the next click.
+ */
+function keepInputOrder({ log, ensemble: { world } }: ScenarioSimulation): void {
+  for (const [i, input] of log.entries()) {
+    if (input.at === world.now && input.after > input.behind) log[i] = { ...input, after: input.behind };
+  }
 }
 
 /** A link whose replay was stopped still has clicks to come. They stay with its own branch. */

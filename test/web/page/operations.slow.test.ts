@@ -132,3 +132,33 @@ test('a kept link opens with its time, its author, and the violation that its ru
   expect(JSON.stringify(live.progress.rows)).toContain('"isByUser":true');
   expect(verdict.violation?.event).toBeGreaterThan(cursor.event);
 });
+
+test('a command waits for a long jump, and Pause ends one', async () => {
+  const page = await openPage(SCRIPT, SLOW);
+  page.goTo(21_000);
+  page.step(1);
+  await page.settle();
+  expect(page.getState().cursor.event).toBe(21_001);
+
+  page.goTo(1_000_000);
+  page.pause();
+  await page.settle();
+  expect(page.getState()).toMatchObject({ cursor: { event: 41_001 }, playback: { kind: 'paused' } });
+});
+
+test('a lesson continues from its step after the reader has looked back', async () => {
+  const page = await openPage('#s=lessons/a-moment-that-never-was');
+  const { event } = page.getState().cursor;
+  page.goTo(10);
+  page.pressInBeat(page.nextBeat);
+  await page.settle();
+  expect(page.getState().lessonProgress?.begun[1]?.event).toBeGreaterThanOrEqual(event);
+});
+
+test("a click keeps its place after one with another run's event number", async () => {
+  const page = await openPage(linkTo(`${script('2')}clicks:\n  - { at: 700ms, after: 9000, kill: s1 }\n`));
+  page.goToTime(700_000);
+  void page.performLine('start', 's1');
+  await page.settle();
+  expect(panesOf(await openPage(page.location.hash))).toEqual(panesOf(page));
+});

@@ -7,7 +7,7 @@ import { runStatus } from '../../../web/store/run-status.ts';
 import { countLabeledSteps } from '../../../web/store/state.ts';
 import { storyPlace } from '../../../web/store/story.ts';
 import { zablab } from '../../support/command-line.ts';
-import { linkTo, save, script, startPaused } from './commands.ts';
+import { fileWith, linkTo, save, script, startPaused } from './commands.ts';
 import { panesOf } from './properties.ts';
 import { openPage, startPage, type VirtualPage } from './virtual-page.ts';
 
@@ -96,9 +96,9 @@ test("each save and each edit gives the whole script's verdict, and keeps the re
   void page.rerunScenario({ text: script('4'), before: script('2', '1s'), keepsPlace: true });
   expect(await outcome()).toEqual(['failed-lines', 100]);
 
-  const { event } = page.getState().verdict.failedLines!;
-  page.goTo(event);
+  page.goToFailedLine();
   await page.settle();
+  const { event } = page.getState().cursor;
   expect(page.getState().live.progress.failedLines).toMatchObject([{ line: 9, event }]);
 });
 
@@ -135,5 +135,30 @@ test('a lecture keeps its answer at its question, and Present shows no step befo
 
 test("a lesson isn't looked into", async () => {
   const page = await openPage(linkTo(`${readBuiltInScenario('bugs/zookeeper-2845')}beats: [say: Watch.]\n`, null));
-  expect(page.getState()).toMatchObject({ lessonProgress: { beat: 0 }, verdict: { scope: 'past', violation: null }, explanation: null });
+  expect(page.getState()).toMatchObject({ lessonProgress: { beat: 0 }, verdict: { violation: null }, explanation: null });
+});
+
+test('a save while another page is open counts once the reader is back', async () => {
+  const page = await startPaused('#file');
+  page.showPage('docs');
+  page.options.server!.file = fileWith(script('3'), '2');
+  await page.pass(1000);
+  expect(page.getState().route.page).toBe('docs');
+
+  page.openWorkbench();
+  await page.pass(1000);
+  expect(statusOf(page)).toBe('failed-lines');
+});
+
+test.each([3, 17])("an endless run of %i servers gets no tick before its script's last check", async (servers) => {
+  const live = readBuiltInScenario('basics/live-ensemble').replace('servers: 3', `servers: ${servers}`);
+  const page = await openPage(linkTo(live.replace('begin:', '  - wait: 1s\n  - check: /alice missing on leader\nbegin:'), null), {
+    reducesMotion: true,
+  });
+  expect(statusOf(page)).toBe('failed-lines');
+
+  page.pause();
+  void page.performLine('alice', 'get /alice');
+  await page.settle();
+  expect(statusOf(page)).toBe('partial');
 });

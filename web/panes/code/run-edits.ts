@@ -18,7 +18,7 @@ import { keepsCodeInFront } from '../../store/story.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { checkScenarioText, seedForEditedText } from '../editor/worker-requests.ts';
 import { editDraft, getDraft, openFromDraft, syncDraftWithRun } from '../editor/draft.ts';
-import type { State } from '../../store/state.ts';
+import { clickOrigins, type State } from '../../store/state.ts';
 import { describeFindings, mergeFindings, type ProgramFindings } from '../../../src/search/hunt/program-findings.ts';
 
 interface EditStatus {
@@ -65,7 +65,8 @@ async function checkEdits(scenario: string): Promise<string | null> {
 function openEdited(draft: string, text: string, clicks: readonly ManualAction[], event: number | null): Promise<boolean> {
   const { scenario } = getState();
   const id = libraryScenarios().find((each) => each.text === text)?.id ?? null;
-  const options = { ...scenario, id, text, seed: seedForEditedText(text), clicks, event, plays: false };
+  const origins = clicks === getState().clicks ? clickOrigins(getState()) : undefined;
+  const options = { ...scenario, id, text, seed: seedForEditedText(text), clicks, origins, event, plays: false };
   return openFromDraft(draft, async () => (await replaceOpenRun(options)) === 'open');
 }
 

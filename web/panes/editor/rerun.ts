@@ -1,12 +1,14 @@
 /** Runs a changed text in place of the previous one, at the same event if requested, and summarizes what changed. */
+import { replaceClicksSection } from '../../../src/scenario/click.ts';
 import { findDivergence } from '../../../src/scenario/divergence.ts';
 import { countChangedLines } from '../../../src/view/compare/changed-lines.ts';
 import type { Cursor } from '../../../src/view/frame.ts';
 import { fetchHashes } from '../../run/connection.ts';
-import { enqueuePaused, halt, move } from '../../run/controller.ts';
+import { enqueuePaused, halt, move, pause } from '../../run/controller.ts';
 import { formatLessonProgress } from '../../run/lesson-progress.ts';
 import { loadRun } from '../../run/load-run.ts';
 import type { Turn } from '../../run/queue.ts';
+import { clickOrigins } from '../../store/state.ts';
 import { getState } from '../../store/store.ts';
 import { describeChange, describeDivergence, SAME_RUN_TEXT } from '../../text/editor.ts';
 import { seedForEditedText } from './worker-requests.ts';
@@ -23,11 +25,13 @@ const COMPARED_EVENTS_MAX = 60;
 
 /** Resolves to the summary, or to null if the text can't run. */
 export async function rerunScenario(request: RerunRequest): Promise<string | null> {
+  // That ends a long jump.
+  pause();
   return (await enqueuePaused((turn) => rerun(turn, request))) ?? null;
 }
 
 async function rerun(turn: Turn, { text, before, keepsPlace }: RerunRequest): Promise<string | null> {
-  const { scenario, cursor, lessonProgress } = getState();
+  const { scenario, cursor, clicks, lessonProgress } = getState();
   const id = text === before ? scenario.id : null;
   const events = keepsPlace ? comparedEvents(cursor.event) : [];
   const old = await fetchHashes(events);
@@ -39,6 +43,7 @@ async function rerun(turn: Turn, { text, before, keepsPlace }: RerunRequest): Pr
     overrides: scenario.overrides,
     event: null,
     clicks: [],
+    origins: replaceClicksSection(text, clicks) === text ? clickOrigins(getState()) : undefined,
     lesson: keepsPlace ? formatLessonProgress(lessonProgress, id) : null,
     plays: !keepsPlace,
   });

@@ -22,12 +22,11 @@ export function currentCaption(state: State): string {
   if (title !== undefined) return /[.!?]$/.test(title) ? title : `${title}.`;
   if (cursor.event === 0) return CAPTION_TEXT.start;
   if (cursor.event >= EVENTS_MAX) return CAPTION_TEXT.full;
-  const isUnplayed = !isPlaying && cursor.event === cursor.head;
   const hasEnded = invariants.first === null && isAtEnd(state);
   const isOver = hasEnded || (invariants.first === null && cursor.nextAt === null && internalError === null);
   if (step !== null && (isAtStep(cursor, step) || (isFollowingStep(state) && !hasEnded)) && (!isOver || step.facts.kind !== 'fault')) {
     const { text } = stepCaption(step, state, true);
-    return isUnplayed && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;
+    return !isPlaying && awaitsPlay(step) ? `${text} ${CAPTION_TEXT.paused}` : text;
   }
   if (isOver) return hasEnded && cursor.nextAt !== null ? CAPTION_TEXT.scriptEnded : CAPTION_TEXT.nothingLeft;
   if (vote !== null && cursor.time === cursor.at) return voteText(vote);

@@ -3,15 +3,15 @@ import { lazy, Suspense, type ReactElement } from 'react';
 import { DialogTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Popover } from '../../browser/ui/Popover.tsx';
-import { goTo } from '../../run/controller.ts';
+import { goToFailedLine } from '../../run/violation.ts';
 import { FAILED_LINE_TEXT } from '../../text/failed-line.ts';
 
 const Why = lazy(async () => ({ default: (await import('../../panes/story/LineWhy.tsx')).LineWhy }));
 
-export function FailedLines({ count, event }: { readonly count: number; readonly event: number }): ReactElement {
+export function FailedLines({ count }: { readonly count: number }): ReactElement {
   return (
     <DialogTrigger>
-      <Button variant="plain" className="run-status run-violated" icon="bad" onPress={() => goTo(event)}>
+      <Button variant="plain" className="run-status run-violated" icon="bad" onPress={goToFailedLine}>
         <span>{FAILED_LINE_TEXT.count(count)}</span>
       </Button>
       <Popover title={FAILED_LINE_TEXT.why} placement="bottom end">

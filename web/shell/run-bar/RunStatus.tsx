@@ -29,7 +29,7 @@ export function RunStatus(): ReactElement | null {
   const violated = useStore((state) => state.invariants.violated);
   const { failedLines, scripted } = useStore((state) => state.verdict);
   const health = useStore((state) => state.live.application?.health);
-  if (status === 'failed-lines') return failedLines && <FailedLines {...failedLines} />;
+  if (status === 'failed-lines') return failedLines && <FailedLines count={failedLines.count} />;
 
   const icon = ICONS[status];
   const hasHealth = health !== undefined && health.items.length > 0;

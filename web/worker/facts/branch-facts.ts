@@ -18,10 +18,11 @@ export function branchFacts(session: Session): BranchFacts {
   const explanation = knownExplanation(branch);
   const isTold = !keepsAnswer(session, violation, explanation);
   const missing = findMissingFact(session);
+  const untoldScope = missing === null ? 'partial' : 'pending';
 
   return {
     verdict: {
-      scope: isTold ? findScope(session) : 'partial',
+      scope: isTold ? findScope(session) : untoldScope,
       violation: isTold && violation !== null ? { id: violation.property, event: violation.event } : null,
       failedLines: summarizeFailedLines(branch),
       scripted: isUntouched(branch.simulation) ? (forecastTask(branch).result?.result ?? null) : null,
@@ -78,9 +79,10 @@ function awaitsForecast(session: Session): boolean {
 
   if (expectsViolation(branch) || !isEndless(session)) return true;
 
-  // An endless run's script can still fail as it's written. But a large live ensemble's election is too slow to run twice.
-  const isTooCostly = isGrouped(simulation.ensemble) && run.scenario.document.begin !== undefined;
-  return isUntouched(simulation) && !isTooCostly;
+  // An endless run's script can still fail as it's written. But if it only sets up a large ensemble, that's too slow to do twice.
+  const { document, lines } = run.scenario;
+  const isOnlySetup = lines.at(-1)?.text === `until: ${String(document.begin)}`;
+  return isUntouched(simulation) && !(isOnlySetup && isGrouped(simulation.ensemble));
 }
 
 function findScope(session: Session): BranchVerdict['scope'] {
@@ -88,7 +90,11 @@ function findScope(session: Session): BranchVerdict['scope'] {
 
   const branch = activeBranch(session);
   const forecast = forecastTask(branch).result;
-  if (forecast === null) return isEndless(session) ? 'past' : 'partial';
+  if (forecast === null) {
+    const hasOpenChecks = isUntouched(branch.simulation) || !session.cursor.monitor.outcome.scriptDone;
+    return isEndless(session) && !hasOpenChecks ? 'past' : 'partial';
+  }
+
   if (expectsViolation(branch)) return 'whole';
   if (forecast.isEndless || isEndless(session)) return 'past';
 
