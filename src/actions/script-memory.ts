@@ -19,9 +19,11 @@ interface ScriptMemory extends Item {
   readonly sessions: SessionRecord;
   /** No server need know it, since the leader that committed it may be down. */
   readonly lastCommit: Zxid;
+  /** The epoch of the latest established leader; null before the first. */
+  readonly epoch: number | null;
 }
 
-const EMPTY: ScriptMemory = { type: 'script-memory', paths: [], sessions: { known: [], expiries: [] }, lastCommit: 0 };
+const EMPTY: ScriptMemory = { type: 'script-memory', paths: [], sessions: { known: [], expiries: [] }, lastCommit: 0, epoch: null };
 
 export function scriptMemoryOf({ parts, driver }: World): ScriptMemory {
   const isMemory = (item: Item): item is ScriptMemory => item.type === 'script-memory';
@@ -57,9 +59,9 @@ function changeFor(world: World, note: EventNote): Partial<ScriptMemory> | null 
       return note.zxid > scriptMemoryOf(world).lastCommit ? { lastCommit: note.zxid } : null;
     case 'established': {
       // A new leader's history replaces the old one, even if it has lost writes. The start of an epoch isn't a transaction.
-      const { history } = note;
+      const { history, epoch } = note;
       const lastCommit = counterOf(history) === 0 ? Math.min(history, scriptMemoryOf(world).lastCommit) : history;
-      return { lastCommit, ...sessionChangeFor(world, note) };
+      return { lastCommit, epoch, ...sessionChangeFor(world, note) };
     }
     default:
       return sessionChangeFor(world, note);

@@ -5,6 +5,7 @@ import type { Ensemble, ServerHandle } from '../ensemble/ensemble.ts';
 import { currentServers, processStatus } from '../ensemble/views.ts';
 import type { ServerState } from '../zookeeper/zab/packet.ts';
 import type { ZabState } from '../zookeeper/zab/note.ts';
+import { nodeOf } from '../kernel/node-index.ts';
 
 /** All states of a server. Omitting one is a compile error. */
 const SERVER_STATES: Readonly<Record<ServerState | ZabState | 'down' | 'off' | 'paused', true>> = {
@@ -41,11 +42,21 @@ export function isServing({ world }: Ensemble, { node, refs }: ServerHandle): bo
   return processStatus(world, node) === 'up' && peek(world.parts, refs.peer).serving;
 }
 
+/** Whether a condition finds the server in this state. Unlike a verb's selector, it doesn't take a paused server for serving. */
 export function isServerInState(ensemble: Ensemble, server: ServerHandle, state: string): boolean {
+  const { world, spec } = ensemble;
+  const { power, paused } = peek(world.parts, nodeOf(world, server.node).part);
+  const isPaused = paused && power === 'up' && spec.servesWhilePaused !== true;
+
+  if (isPaused && (state === 'serving' || state === 'paused')) return state === 'paused';
+  return isSelectedBy(ensemble, server, state);
+}
+
+function isSelectedBy(ensemble: Ensemble, server: ServerHandle, state: string): boolean {
   return state === 'serving' ? isServing(ensemble, server) : statesOf(ensemble, server).includes(state);
 }
 
 export function serversInState(ensemble: Ensemble, selector: string): ServerHandle[] {
   const state = selector.replace('not ', '');
-  return currentServers(ensemble).filter((server) => isServerInState(ensemble, server, state) === (state === selector));
+  return currentServers(ensemble).filter((server) => isSelectedBy(ensemble, server, state) === (state === selector));
 }

@@ -53,6 +53,13 @@ const CORRECTIONS = {
   'upgraded-sessions': { release: '0.11.0', sign: /localSessions/ },
   /** I-SESS objects if an ended session writes or reconnects. That takes local sessions, a bug, or a lost close. */
   'ended-session-check': { release: '0.11.0', sign: /localSessions|mutations|preset|wipe|tear-tail|forceSync|\b(upgrade|disk)\W{0,3}:/ },
+  /** In a condition, a paused server isn't serving, and it's paused even if it was still starting. */
+  'paused-servers': { release: '0.11.0', sign: /^(?=[^]*\b(pause|chaos)\b)(?=[^]* (serving|paused)\b)/ },
+  /** A fact without `on` reads no server that has applied an uncommitted write. */
+  'committed-facts': {
+    release: '0.11.0',
+    sign: / (holds|leads) [/$]|owner of [/$]|[/$]\S* (has (version|[\w $]*child)|is (not )?(ephemeral|persistent))/,
+  },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

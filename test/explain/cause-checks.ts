@@ -234,12 +234,17 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     return latest === undefined ? !hadOne : hadOne && (isGivenUp || closeOf(run, latest) !== undefined);
   },
   stranded: ({ leader, ...ends }, run) => isConnected(ends, run) && leaders(run).includes(leader) && !run.reaches(ends.server, leader),
-  unrelayed: ({ leader, wasPaused, wasCut, ...ends }, run) =>
-    isConnected(ends, run) &&
+  unrelayed: (facts, run) => {
+    const latest = (type: 'node-paused' | 'node-resumed') => run.find(type, facts.leader).at(-1)!.at;
+    if ('pausedUs' in facts) return latest('node-resumed') - latest('node-paused') === facts.pausedUs;
+
+    const { leader, wasPaused, wasCut, ...ends } = facts;
+    return isConnected(ends, run) &&
     run.isRunning(ends.client) &&
     run.find('session-expired').at(-1)!.who === leader &&
     (!wasPaused || run.find('node-paused', leader).length > 0) &&
-    (!wasCut || acted(run, 'partition') || acted(run, 'cut')),
+    (!wasCut || acted(run, 'partition') || acted(run, 'cut'));
+  },
   'session-abandoned': ({ client, event }, run) =>
     event === null
       ? run.find('client-state', client).some(({ note }) => note.state === 'CLOSED') || run.find('node-down', client).length > 0

@@ -17,7 +17,21 @@ export function explainHindrance(scene: Scene, session: string): Cause | null {
 
 /** Why `leader`, which has just timed a session out, hadn't heard from it. */
 export function explainSilence(scene: Scene, session: string, leader: number): Cause | null {
-  return explainClientTrouble(scene, session) ?? explainUnrelayed(scene, session, leader) ?? explainBlockedRoute(scene, session);
+  const cause = explainClientTrouble(scene, session) ?? explainUnrelayed(scene, session, leader) ?? explainBlockedRoute(scene, session);
+  return cause === null || cause.kind === 'disconnected' ? (explainLongPause(scene, session, leader) ?? cause) : cause;
+}
+
+/** Null unless the leader has just resumed from a pause that outlasted the session's timeout. No client could have prevented that expiry. */
+function explainLongPause(scene: Scene, session: string, leader: number): Cause | null {
+  const { now } = scene.ensemble.world;
+  const owner = scene.owners.get(session);
+  const pause = findNotes(scene, 'node-paused', leader).at(-1);
+  const hasJustResumed = findNotes(scene, 'node-resumed', leader).at(-1)?.at === now;
+  if (owner === undefined || pause === undefined || !hasJustResumed) return null;
+
+  const pausedUs = now - pause.at;
+  if (pausedUs <= owner.timeoutMs * 1000) return null;
+  return causeOf('unrelayed', { leader: scene.names.node(leader), pausedUs }, { blames: [pause.event] });
 }
 
 /** Why none of the servers that a client knows would take it; null if there's no single reason. */

@@ -41,7 +41,22 @@ export function accountForRequests({ scene, state, name, subject, tally: { outco
   };
   const because = loss === undefined ? oldest && accountForConnection(scene, oldest.client).cause : explainLoss(scene, loss);
   const steps = stepsAround(scene, [...failures.map(({ first }) => first), ...stuck]);
+
+  // A halted client sends nothing, which may cost far more successes than the first error did.
+  const halted = measure === 'confirmed' ? listHaltedSenders(scene, name) : [];
+  if (halted.length > 0) return { cause: causeOf('request-counts', facts), steps: [...steps, ...faultsAmong(scene, halted)] };
+
   return { cause: causeOf('request-counts', facts, { because: because ?? null }), steps };
+}
+
+/** Returns the workload's clients that went down or were paused after it began. */
+function listHaltedSenders(scene: Scene, workload: string): number[] {
+  const halts = [...findNotes(scene, 'node-down'), ...findNotes(scene, 'node-paused')];
+
+  return findNotes(scene, 'acted').flatMap(({ event, note: { action } }) => {
+    if (action.type !== 'workload' || action.name !== workload) return [];
+    return action.nodes.filter((node) => halts.some((halt) => halt.node === node && halt.event > event));
+  });
 }
 
 function explainLoss(scene: Scene, { client, event }: Failures['first']): Cause | null {

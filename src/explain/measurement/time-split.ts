@@ -20,6 +20,7 @@ import { listKnownServers } from '../line/record.ts';
 import { runInSlices } from '../run-in-slices.ts';
 import { followCriticalPath, makePathLog, recordPathEvent, type CriticalPath, type Span } from './critical-path.ts';
 import { clip, cover, lengthOf, sum, track, type Interval, type Piece, type TimeUse } from './pieces.ts';
+import { recordQuorumChange, type QuorumChange } from '../../view/live/quorum-changes.ts';
 
 export interface TimeSplit {
   /** They cover the span exactly once, in no particular order. */
@@ -34,6 +35,7 @@ interface OutageLog {
   readonly actions: FaultAction[];
   readonly steps: Step[];
   readonly timeouts: SyncTimeout[];
+  readonly quorumChanges: QuorumChange[];
 }
 
 /** By resource: for how long it was busy, and up to when that's counted. */
@@ -48,7 +50,7 @@ export function* splitTime(scenario: Scenario, options: RunOptions, span: Span):
   const run = openRun(scenario, { ...options, traced: true });
   const { ensemble } = run;
   const path = makePathLog(span);
-  const outages: OutageLog = { faultSnapshots: [], actions: [], steps: [], timeouts: [] };
+  const outages: OutageLog = { faultSnapshots: [], actions: [], steps: [], timeouts: [], quorumChanges: [] };
   const loads: Loads = new Map();
   const loadPeriod = { from: Math.min(span.from, span.to - LOAD_MIN_US), to: span.to };
   const leaderless: Piece[] = [];
@@ -136,8 +138,8 @@ function markScheduled(piece: Piece, { client, endEvent }: Span, { actions }: Ou
 }
 
 /** If a timeout comes before TCP's retransmission, the wait's path shows only that timeout. */
-function coverWithBackoff(pieces: readonly Piece[], span: Span, { actions, steps, timeouts }: OutageLog): Piece[] {
-  const waits = outageSpans(span, actions, steps, timeouts).flatMap(({ from, to, phase }): Piece[] =>
+function coverWithBackoff(pieces: readonly Piece[], span: Span, outages: OutageLog): Piece[] {
+  const waits = outageSpans(span, outages).flatMap(({ from, to, phase }): Piece[] =>
     phase === 'backoff' ? [{ from, to, use: phase, place: '' }] : [],
   );
   return pieces.flatMap((piece) => (['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece));
@@ -146,11 +148,11 @@ function coverWithBackoff(pieces: readonly Piece[], span: Span, { actions, steps
 function coverWithOutages(
   pieces: readonly Piece[],
   leaderless: readonly Piece[],
-  { actions, steps, timeouts }: OutageLog,
+  outages: OutageLog,
   unexplained: TimeUse,
 ): Piece[] {
   const phases = leaderless
-    .flatMap((each) => outageSpans(each, actions, steps, timeouts))
+    .flatMap((each) => outageSpans(each, outages))
     .flatMap(({ from, to, phase }): Piece[] =>
       phase === 'unnoticed' || phase === 'reconnect' ? [] : [{ from, to, use: phase, place: '' }],
     );
@@ -161,7 +163,7 @@ function coverWithOutages(
   const isMostlyTransfer = sum(transfers.map(lengthOf)) > sum(elections.map(lengthOf)) / 2;
 
   // While a follower on the path waits for its old leader, another server's election isn't what takes the time.
-  const isSyncLimit = ({ use, to }: Piece): boolean => use === 'timer' && timeouts.some(({ by, at }) => by === 'follower' && at === to);
+  const isSyncLimit = ({ use, to }: Piece): boolean => use === 'timer' && outages.timeouts.some(({ by, at }) => by === 'follower' && at === to);
   const apartFromElections = phases.filter(({ use }) => use !== 'election');
   const overSyncLimit = leaderless.flatMap((each) => cover({ ...each, use: 'timeout' }, apartFromElections));
   const phasesOver = (piece: Piece): Piece[] => {
@@ -174,10 +176,11 @@ function coverWithOutages(
     .flatMap((piece) => cover(piece, phasesOver(piece)));
 }
 
-function recordOutageEvent({ faultSnapshots, actions, steps, timeouts }: OutageLog, ensemble: Ensemble): void {
+function recordOutageEvent({ faultSnapshots, actions, steps, timeouts, quorumChanges }: OutageLog, ensemble: Ensemble): void {
   const { record } = ensemble.world;
   const { id: event, at } = record;
   recordFaultSnapshot(faultSnapshots, ensemble);
+  recordQuorumChange(quorumChanges, ensemble);
   for (const note of notesOf(record)) {
     if (note.type === 'acted' && isFaultOrRepair(ensemble, note))
       actions.push(describeAction({ faultSnapshots, live: { isUserActing: false, isChaosOn: false } }, ensemble, note));

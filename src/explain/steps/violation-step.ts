@@ -45,7 +45,7 @@ export function violationStep(evidence: ViolationEvidence): { readonly step: Ste
     step: {
       ...step,
       title: violationTitle(evidence),
-      sentences: [...sentences, ...contradictionSentences(evidence)],
+      sentences: [...sentences, ...contradictionSentences(evidence), ...reusedZxidSentences(evidence)],
       callouts: node < 0 ? [] : [{ node, text }],
     },
     marks,
@@ -59,6 +59,20 @@ function violationTitle({ violation, names, ensemble }: ViolationEvidence): stri
   if (violation.property !== 'I-CODE' || gap?.type !== 'bad' || !notes.some(({ type }) => type === 'refused-to-start'))
     return describeViolation(violation, names);
   return `${names.node(node)} can't start because its log has a gap: ${names.zxid(gap.zxid)} is where ${names.zxid(gap.expected)} should be`;
+}
+
+/** Says why a zxid was used twice, if every server that had logged it was wiped in between. */
+function reusedZxidSentences({ violation, history, names }: ViolationEvidence): string[] {
+  if (violation.property !== 'I-AGR' || violation.operands.zxid !== violation.operands.expected) return [];
+
+  const { zxid } = violation.operands;
+  const reusedAt = notesOfType(history, 'broadcast').findLast(({ note }) => note.txn.zxid === zxid)?.event ?? 0;
+  const copies = notesOfType(history, 'logged').filter(({ event, note }) => note.txn.zxid === zxid && event < reusedAt);
+  const wipes = notesOfType(history, 'acted').filter(({ event, note }) => note.action.type === 'wipe' && note.applied && event < reusedAt);
+  const areAllWiped = copies.every((copy) => wipes.some(({ node, event }) => node === copy.node && event > copy.event));
+  if (copies.length === 0 || !areAllWiped) return [];
+
+  return [`${copies.length === 1 ? 'The only' : 'Every'} logged copy of the first ${names.zxid(zxid)} was wiped, so zxids are used again.`];
 }
 
 /** Says what two replies that disagree returned. */

@@ -33,10 +33,13 @@ export const agreement = defineInvariant({
   memory: null,
   types: ['delivered', 'serving'],
   onNote: checkNote,
-  sentence: (f, w) =>
-    f.kind === 'order'
-      ? `${w.server(f.operands.sid)} applied ${w.zxid(f.operands.zxid)}, but the next committed transaction is ${w.zxid(f.operands.expected)}`
-      : `${w.zxid(f.operands.expected)} was committed at a position where ${w.server(f.operands.sid)} had already applied ${w.zxid(f.operands.zxid)}`,
+  sentence: ({ kind, operands: { sid, zxid, expected } }, w) => {
+    if (zxid === expected) return `${w.zxid(zxid)} was used twice: ${w.server(sid)} applied a different transaction than the one that was committed`;
+
+    return kind === 'order'
+      ? `${w.server(sid)} applied ${w.zxid(zxid)}, but the next committed transaction is ${w.zxid(expected)}`
+      : `${w.zxid(expected)} was committed at a position where ${w.server(sid)} had already applied ${w.zxid(zxid)}`;
+  },
 });
 
 function checkNote(check: CheckState, note: EventNote, where: NoteOrigin): Finding | null {

@@ -9,6 +9,7 @@ import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { serverAt, serverContextOf } from '../../ensemble/views.ts';
 import type { Condition } from '../../scenario/condition.ts';
 import { servingChain } from '../../zookeeper/server/admin/server-view.ts';
+import { counterOf, epochOf } from '../../base/zxid.ts';
 
 /** Whose tree counts: that of any running server, even if it's still empty, only a loaded one, or only one that's served to clients. */
 export type TreeAccess = 'running' | 'loaded' | 'served';
@@ -75,7 +76,7 @@ export function canAnswer(ensemble: Ensemble, condition: ContentCondition, node:
  */
 export function findMostRecentServer(ensemble: Ensemble, access: TreeAccess): ServerHandle | undefined {
   const zxidAt = ({ refs }: ServerHandle): number => peek(ensemble.world.parts, refs.database).lastProcessedZxid;
-  const loaded = listMostRecentFirst(ensemble).filter((server) => hasTree(ensemble, server));
+  const loaded = listMostRecentFirst(ensemble).filter((server) => hasTree(ensemble, server) && !isAhead(ensemble, server));
   const [first] = loaded;
   if (first === undefined) return undefined;
 
@@ -84,6 +85,16 @@ export function findMostRecentServer(ensemble: Ensemble, access: TreeAccess): Se
 
   if (access !== 'served') return first;
   return loaded.find((server) => zxidAt(server) === zxidAt(first) && isServing(ensemble, server)) ?? first;
+}
+
+/** Whether the server has applied a write that isn't committed. It replays its whole log when it restarts or leaves its role. */
+export function isAhead({ world, spec }: Ensemble, { refs }: ServerHandle): boolean {
+  const { lastCommit, epoch } = scriptMemoryOf(world);
+  // Before the first leader, there's only the data that the run began with.
+  if (epoch === null || spec.readsUncommitted === true) return false;
+
+  const zxid = peek(world.parts, refs.database).lastProcessedZxid;
+  return counterOf(zxid) === 0 ? epochOf(zxid) > epoch : zxid > lastCommit;
 }
 
 /** Whether a running server has loaded its database. It hasn't just after its start, or in the middle of a TRUNC or SNAP. */

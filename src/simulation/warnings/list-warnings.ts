@@ -20,7 +20,7 @@ import { describeOpenWarning } from './program-warnings.ts';
 import { describeAssumedReleases } from '../../mutations/releases.ts';
 import { listNamedReleases } from '../releases.ts';
 import { serverProgramOf } from '../../ensemble/server-program.ts';
-import { finalUnloadedTreeWarnings } from './unloaded-trees.ts';
+import { finalMisleadingPassWarnings } from './misleading-passes.ts';
 
 /** Returns them in the order of the file. Until the run `isOver`, it leaves out whatever could still happen. */
 export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: boolean): RunWarning[] {
@@ -69,7 +69,7 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
     ...figureWarnings(scenario, withoutExplained(measurements, monitor.outcome.account.warnings)),
     ...(monitor.outcome.account.warnings.some(({ kind }) => kind === 'members') ? [] : differingListsWarnings(scenario, ensemble)),
     ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),
-    ...finalUnloadedTreeWarnings(scenario, ensemble),
+    ...finalMisleadingPassWarnings(scenario, ensemble),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
     ...unreportedNames(scenario, monitor.outcome.account.reportedNames),
   ];

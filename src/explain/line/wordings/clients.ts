@@ -72,7 +72,12 @@ function describeLiveSession(session: LiveSession, { because, yet, leftUs }: Con
   return `${sessionText(session)}, which hadn't expired${yet} although ${because}${duration}${restart}${left}`;
 }
 
-function describeUnrelayed({ client, server, leader, wasPaused, wasCut }: Unrelayed): string {
+function describeUnrelayed(facts: Unrelayed | { leader: string; pausedUs: number }): string {
+  if ('pausedUs' in facts) {
+    return `the leader, ${facts.leader}, was paused for ${timeSpanText(facts.pausedUs)}, so ${facts.leader} ended it as soon as it resumed`;
+  }
+
+  const { client, server, leader, wasPaused, wasCut } = facts;
   const faults = [...(wasPaused ? ['paused'] : []), ...(wasCut ? [`cut off from ${server}`] : [])];
   const why = faults.length === 0 ? '' : `had been ${faults.join(' and ')} and `;
   return `${client} was healthy and connected to ${server}, because the leader, ${leader}, ${why}didn't get its heartbeats in time`;

@@ -1,4 +1,4 @@
-/** Warns about a condition such as `/a missing on all` that held only because a server hadn't loaded its tree. */
+/** Warns about a condition that held only because a server hadn't loaded its tree, or because a process was paused. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/document.ts';
@@ -8,8 +8,13 @@ import { conditionHolds, readCondition } from '../conditions/evaluate-condition.
 import { hasTree } from '../conditions/readable-servers.ts';
 import { scriptStateOf } from '../driver.ts';
 import type { RunWarning } from './warning.ts';
+import { pausedProcessWarning } from './paused-processes.ts';
 
-export function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
+export function misleadingPassWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
+  return unloadedTreeWarning(ensemble, written, place) ?? pausedProcessWarning(ensemble, written, place);
+}
+
+function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
   if (ensemble.servers.every((server) => hasTree(ensemble, server))) return null;
 
   const condition = parseCondition(written);
@@ -22,14 +27,14 @@ export function unloadedTreeWarning(ensemble: Ensemble, written: string, place: 
 }
 
 /** Returns the warnings for the conditions that are checked at the end of the run. */
-export function finalUnloadedTreeWarnings({ document, placeOf }: Scenario, ensemble: Ensemble): RunWarning[] {
+export function finalMisleadingPassWarnings({ document, placeOf }: Scenario, ensemble: Ensemble): RunWarning[] {
   const { expect = [], eventually = [] } = document;
 
   const inExpect = expect.map((entry, i) => {
     const text = 'before' in entry ? null : expectedCondition(entry);
-    return text === null ? null : unloadedTreeWarning(ensemble, text, placeOf(['expect', i]));
+    return text === null ? null : misleadingPassWarning(ensemble, text, placeOf(['expect', i]));
   });
-  const inEventually = eventually.map((text, i) => unloadedTreeWarning(ensemble, text, placeOf(['eventually', i])));
+  const inEventually = eventually.map((text, i) => misleadingPassWarning(ensemble, text, placeOf(['eventually', i])));
 
   return [...inExpect, ...inEventually].filter((warning) => warning !== null);
 }
