@@ -29,11 +29,19 @@ export interface ExpectedLimit extends Threshold {
   readonly text: string;
 }
 
+export interface SettingOverrides {
+  readonly preset?: string;
+}
+
+type SettingOpener = (scenario: Scenario, overrides: SettingOverrides) => Run;
+
 export interface Setting {
   /** One value for each variable, in the order of `Experiment.variables`. */
   readonly values: readonly string[];
   /** The experiment file's text with each variable fixed to this setting's value. It's a valid scenario. */
   readonly text: string;
+  /** What a run of this setting needs beside its text. */
+  readonly overrides: SettingOverrides;
   /** The presets that the servers start with. */
   readonly presets: readonly string[];
   readonly timing: 'simple' | 'realistic';
@@ -70,10 +78,12 @@ export interface Experiment {
 export interface ExperimentOverrides {
   /** Values that replace those of the file's variables. */
   readonly variables?: readonly Variable[];
+  /** Releases that replace the file's own. They become the last variable. */
+  readonly presets?: readonly string[];
   /** A range, or a single seed. */
   readonly seeds?: SeedRange | string;
   /** Checks that a setting's scenario can run, and throws InputError if it can't. The default opens the scenario without options. */
-  readonly open?: (scenario: Scenario) => Run;
+  readonly open?: SettingOpener;
 }
 
 /** Identifies one run. `setting` is an index into `Experiment.settings`. */
@@ -88,20 +98,22 @@ const RUNS_MAX = 100_000;
 /** Parses an experiment and checks every setting, so that no mistake appears halfway through. Throws InputError. */
 export function parseExperiment(text: string, file: string, overrides: ExperimentOverrides = {}): Experiment {
   const yaml = readScenarioYaml(text, file);
-  const variables = overrideVariables(yaml.variables, overrides.variables ?? [], file);
+  const inFile = overrideVariables(yaml.variables, overrides.variables ?? [], file);
+  const variables = withPresets(inFile, overrides.presets ?? []);
   const seeds = overrides.seeds ?? yaml.seeds ?? null;
   const wholeFile = { file, line: 0, column: 0 };
   checkSize(variables, seeds, {
-    settings: overrides.variables?.length ? wholeFile : yaml.written.keyPlaceOf(['vary']),
+    settings: overrides.variables?.length || overrides.presets?.length ? wholeFile : yaml.written.keyPlaceOf(['vary']),
     runs: overrides.seeds === undefined ? yaml.written.keyPlaceOf(['seeds']) : wholeFile,
   });
   const settings = combinations(variables).map((values) => {
     const own = withValues(
       text,
-      variables.map(({ name }, i) => ({ name, values: values.slice(i, i + 1) })),
+      inFile.map(({ name }, i) => ({ name, values: values.slice(i, i + 1) })),
     );
+    const preset = values[inFile.length];
     try {
-      return parseSetting(own, file, values, overrides.open ?? openRun);
+      return parseSetting({ text: own, values, overrides: preset === undefined ? {} : { preset } }, file, overrides.open ?? openRun);
     } catch (error) {
       throw error instanceof InputError ? blameValue(error, yaml, values) : error;
     }
@@ -149,6 +161,12 @@ export function listAssignments(experiment: Experiment, setting: number): string
   return settingAt(experiment, setting).values.map((value, i) => `${experiment.variables[i]?.name}=${value}`);
 }
 
+/** Like `listAssignments`, but only for the file's own variables, which `--set` can pick. */
+export function listSetAssignments(experiment: Experiment, setting: number): string[] {
+  const all = listAssignments(experiment, setting);
+  return settingAt(experiment, setting).overrides.preset === undefined ? all : all.slice(0, -1);
+}
+
 /** Names a run, such as `fault=pause, tick=2s, seed 1`. */
 export function describeRun(experiment: Experiment, { setting, seed }: RunKey): string {
   return [...listAssignments(experiment, setting), `seed ${seed}`].join(', ');
@@ -184,6 +202,13 @@ function checkSize(
   throw new InputError(places.runs, `this experiment has ${size}, but the limit is ${formatCount(RUNS_MAX)} runs. ${advice}`);
 }
 
+function withPresets(variables: readonly Variable[], presets: readonly string[]): readonly Variable[] {
+  if (presets.length === 0) return variables;
+
+  const isTaken = variables.some(({ name }) => name === 'preset');
+  return [...variables, { name: isTaken ? '--preset' : 'preset', values: presets }];
+}
+
 function combinations(variables: readonly Variable[]): string[][] {
   return variables.reduce<string[][]>((all, { values }) => all.flatMap((start) => values.map((value) => [...start, value])), [[]]);
 }
@@ -192,9 +217,13 @@ function listSeeds(seeds: SeedRange | string): string[] {
   return typeof seeds === 'string' ? [seeds] : Array.from({ length: seeds.last - seeds.first + 1 }, (_, i) => String(seeds.first + i));
 }
 
-function parseSetting(text: string, file: string, values: readonly string[], open: (scenario: Scenario) => Run): Setting {
+function parseSetting(
+  { text, values, overrides }: Pick<Setting, 'text' | 'values' | 'overrides'>,
+  file: string,
+  open: SettingOpener,
+): Setting {
   const scenario = parseScenario(text, file);
-  const { ensemble, monitor } = open(scenario);
+  const { ensemble, monitor } = open(scenario, overrides);
   const presets = [...new Set(ensemble.servers.map(({ preset }) => preset))];
   const expectations = (scenario.document.expect ?? []).flatMap((each) => ('before' in each ? [] : (expectedCondition(each) ?? [])));
   const units = measurementUnits(scenario);
@@ -206,6 +235,7 @@ function parseSetting(text: string, file: string, values: readonly string[], ope
   return {
     values,
     text,
+    overrides,
     presets,
     timing: scenario.document.timing ?? 'simple',
     hasChecks:

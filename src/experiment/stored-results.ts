@@ -27,6 +27,7 @@ export function restoreResults({ measurement: name, unit, kind, variables, rows 
     text: '',
     units,
     unmeasured: new Map(),
+    overrides: {},
     presets: [],
     hasChecks: false,
     timing: 'realistic' as const,

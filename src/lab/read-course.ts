@@ -48,7 +48,7 @@ export function readCourse(text: string, file: string, material: CourseMaterial)
     title: fields.text(['title'], '"ZooKeeper in one week"'),
     about: optionalText('about'),
     goal: optionalText('goal'),
-    hasExtras: fields.has('extras') && fields.oneOf(['extras'], 'value', ['true', 'false']) === 'true',
+    hasExtras: fields.has('extras') && fields.boolean(['extras']),
     parts: requireItems(fields, ['parts'], `[{ title: Monday, stops: [${STOP_EXAMPLE}] }]`).map((path) => readPart(reading, path)),
   };
   return { course, warnings: reading.warnings };

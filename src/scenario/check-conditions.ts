@@ -110,8 +110,8 @@ export function checkCondition(text: string, outer: Scope, allowsThreshold = fal
   }
 
   const closest = searchConditions(text, text.split(' '), scope, isUsable);
-  const lead = closest.length === 0 ? ['Write it in one of these forms:'] : [...withHeading(closest), 'Or write it in one of these forms:'];
-  fail(scope, `unknown condition "${text}"`, { choices: [...lead, ...listNearestForms(text, forms)] });
+  const choices = closest.length === 0 ? ['Write it in one of these forms:', ...listNearestForms(text, forms)] : withHeading(closest);
+  fail(scope, `unknown condition "${text}"`, { choices });
 }
 
 function withHeading(closest: readonly string[]): string[] {

@@ -4,6 +4,7 @@
  * Editors parse YAML scalars into numbers and booleans, so the schema allows these where our parser expects strings. Rules that JSON Schema cannot
  * express, such as references to names, are left to the parser.
  */
+import { parse } from 'yaml';
 import * as z from 'zod/mini';
 import type { ValueShape } from '../actions/value-shape.ts';
 import { isVerb, KILL_ALIAS, VERBS_BY_NAME, VERB_NAMES, type VerbName } from '../actions/catalog.ts';
@@ -23,6 +24,8 @@ import {
 import { NAME_PATTERN } from './scalars.ts';
 import { EXPERIMENT_KEYS } from './variables.ts';
 import { BARE_VERBS, verbSchema } from './verb-schema.ts';
+import { RELEASE_PRESETS } from '../mutations/presets.ts';
+import { listVerbExamples } from './examples.ts';
 
 type Json = Record<string, unknown>;
 
@@ -30,6 +33,8 @@ type Json = Record<string, unknown>;
 const LINE_REF: Json = { $ref: '#/definitions/line' };
 const SCRIPT_LINE_REF: Json = { $ref: '#/definitions/step' };
 const LINE_OR_LIST_REF: Json = { $ref: '#/definitions/deed' };
+
+const EXAMPLE_NAMES = { servers: ['s1', 's2', 's3'], clients: ['alice'] };
 
 export function buildScenarioJsonSchema(): Json {
   const { $schema, ...document } = toJsonSchema(scenarioDocumentSchema);
@@ -46,6 +51,7 @@ export function buildScenarioJsonSchema(): Json {
       ...document,
       properties: {
         ...properties,
+        preset: { ...recordOf(properties['preset']), examples: RELEASE_PRESETS },
         script: { ...recordOf(script), items: SCRIPT_LINE_REF },
         clicks: {
           ...recordOf(clicks),
@@ -122,7 +128,8 @@ function repeatSchema(): Json {
 
 function verbLineSchema(verb: VerbName, beside: readonly LineModifier[], key: string = verb): Json {
   const { $schema: _, ...own } = toJsonSchema(verbSchema(verb));
-  return lineSchema({ [key]: { ...own, description: descriptionOf(verb) }, ...modifierFields(beside) }, { required: [key] });
+  const examples = listVerbExamples(verb, EXAMPLE_NAMES).map((text): unknown => parse(text));
+  return lineSchema({ [key]: { ...own, description: descriptionOf(verb), examples }, ...modifierFields(beside) }, { required: [key] });
 }
 
 function descriptionOf(verb: VerbName): string {

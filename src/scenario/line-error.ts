@@ -3,13 +3,13 @@ import { closestMatch } from '../base/text.ts';
 import { isVerb, VERB_NAMES, VERBS_BY_NAME, type VerbName } from '../actions/catalog.ts';
 import { parseCondition } from './condition.ts';
 import { isOperation } from './operation-error.ts';
-import { entryText, inputErrorAt } from './error-with-fix.ts';
+import { entryText, extractNodeNames, inputErrorAt } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
 import { NAME_PATTERN } from './scalars.ts';
 import { keyBesideVerbError, omitKey, strayKeyError } from './stray-key-error.ts';
 import { extractLineNames } from './verb-line.ts';
 import { searchVerbs } from './verb-search.ts';
-import { valueAt, type YamlPath, type ParsedYaml } from './yaml-text.ts';
+import { isRecord, valueAt, type YamlPath, type ParsedYaml } from './yaml-text.ts';
 
 /** Words that other tools use for a verb or a modifier. */
 const SYNONYMS = new Map([
@@ -36,6 +36,7 @@ const UNSAYABLE = new Map([
   ['always', 'Put "always" at the top level, beside "script"'],
   ['never', 'Put "always: [not CONDITION]" at the top level, beside "script"'],
   ['times', 'To run a line several times, put it under "do" in a "repeat"'],
+  ['include', 'A scenario is a single file, so copy the lines into it. To run one script with several values, use "vary"'],
 ]);
 
 /** For a line whose key `actor` is a verb, or a client if `verb` is null. `path` ends in the unknown key. */
@@ -60,9 +61,41 @@ function unsayableKeyError(yaml: ParsedYaml, path: YamlPath): InputError | null 
   const key = String(path.at(-1));
   const place = yaml.keyPlaceOf(path);
   if (key === 'repeat') return inputErrorAt(yaml, path, '"repeat" only works under "script"', { place, at: path.slice(0, -1) });
+  if (key === 'rolling') return rollingError(yaml, path);
+  if (key === 'parallel') return parallelError(yaml, path);
 
   const instead = UNSAYABLE.get(key.replace('retries', 'retry'));
   return instead === undefined ? null : inputErrorAt(yaml, path, `a line can't have "${key}". ${instead}`, { place, skipsDefault: true });
+}
+
+function rollingError(yaml: ParsedYaml, path: YamlPath): InputError | null {
+  const line = path.slice(0, -1);
+  const servers = valueAt(yaml.plain, [...line, 'restart']);
+  if (path[0] !== 'script' || servers === undefined || isRecord(servers)) return null;
+
+  // `repeat` can't go through a role that changes during the run.
+  const repeat = /\b(?:followers|rest)\b/.test(String(servers)) ? 'all' : servers;
+  const value = { repeat, do: [{ stop: '$it' }, { start: '$it' }, { until: 'all serving' }] };
+  const message = `a line can't have "rolling". To restart one server at a time, use "repeat"`;
+  return inputErrorAt(yaml, path, message, { place: yaml.keyPlaceOf(path), at: line, value });
+}
+
+function parallelError(yaml: ParsedYaml, path: YamlPath): InputError | null {
+  if (path[0] !== 'script') return null;
+
+  const line = path.slice(0, -1);
+  const { clients } = extractNodeNames(yaml.plain);
+  const isRequest = (each: unknown): boolean => clients.some((name) => isOperation(String(valueAt(each, [name]))));
+  const candidates: unknown[] = [
+    omitKey(yaml, line, 'parallel'),
+    valueAt(yaml.plain, path),
+    clients.map((name) => ({ [name]: 'ls /' })),
+  ].flat();
+  const request = candidates.find(isRequest);
+
+  const message = `a line can't have "parallel". Give each request its own line with "async: true", so that the script doesn't wait for it`;
+  const fix = isRecord(request) ? { at: line, value: { ...request, async: 'true' } } : {};
+  return inputErrorAt(yaml, path, message, { place: yaml.keyPlaceOf(path), skipsDefault: true, ...fix });
 }
 
 /** For a line without a verb or client. `path` ends in the unknown key. `modifiers` are those that the line may have. */

@@ -1,11 +1,13 @@
 /** Errors for script lines whose keys are known, but don't go together. Dropping a key would change the line's meaning, so no example does that. */
 import { joinWithAnd } from '../base/english.ts';
-import { parseCondition } from './condition.ts';
-import { inputErrorAt, type SuggestedFix } from './error-with-fix.ts';
+import { parseCondition, affirmed } from './condition.ts';
+import { inputErrorAt, extractNodeNames, type SuggestedFix } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
 import { isOperation } from './operation-error.ts';
 import { parseThreshold } from './workloads/measurement-names.ts';
 import { isRecord, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
+import { ROLE_NAMES } from '../actions/server-ref.ts';
+import { reword } from './condition-rewordings.ts';
 
 const LASTING_DISCONNECTION = 'To keep a client away for a time, use "cut-off"';
 
@@ -34,12 +36,33 @@ export function missingActorError(yaml: ParsedYaml, path: YamlPath): InputError 
   // Only an operation takes `expect`, so after any other line it's meant as a condition, even if it isn't a valid one.
   if (isCondition || (expected !== undefined && !followsOperation(yaml, path))) {
     const message = `in a script, a condition goes under "check". "expect" is for an operation's result`;
-    return inputErrorAt(yaml, at, message, { place: yaml.keyPlaceOf(at), ...(isCondition ? { key: 'check' } : { skipsDefault: true }) });
+    return inputErrorAt(yaml, at, message, {
+      place: yaml.keyPlaceOf(at),
+      ...(isCondition ? suggestCheck(yaml, expected) : { skipsDefault: true }),
+    });
   }
 
   return inputErrorAt(yaml, path, 'this line has no verb or client. If it continues the line above, remove its dash', {
     skipsDefault: true,
   });
+}
+
+/** In "alice is not expired", the last word parses as a name. If nobody has it, the example needs other words, or there's none. */
+function suggestCheck({ plain }: ParsedYaml, expected: unknown): SuggestedFix {
+  const { servers, clients } = extractNodeNames(plain);
+  const bound = [valueAt(plain, ['script'])].flat().map((line) => valueAt(line, ['as']));
+  const known = [...servers, ...clients, ...ROLE_NAMES, ...bound];
+  const isValid = (text: string): boolean => {
+    const parsed = parseCondition(text);
+    const condition = parsed && affirmed(parsed);
+    return condition?.is === 'same' ? condition.others.every(({ name }) => known.includes(name)) : isConditionText(text);
+  };
+
+  const written = [expected].flat().map(String);
+  if (written.every(isValid)) return { key: 'check' };
+
+  const texts = written.map((text) => (isValid(text) ? text : reword(text)));
+  return texts.every(isValid) ? { key: 'check', value: texts.length === 1 ? texts[0] : texts } : { skipsDefault: true };
 }
 
 function followsOperation({ plain }: ParsedYaml, path: YamlPath): boolean {

@@ -80,7 +80,7 @@ export function checkRefs(text: string, scope: Scope, orClient: boolean): void {
 }
 
 function failForNoServers(text: string, scope: Scope): never {
-  const [, who = '', time = ''] = /^(.+) for (\d.*)$/.exec(text) ?? [];
+  const [, who = '', time = ''] = /^(.+?),? (?:for )?(\d.*)$/.exec(text) ?? [];
   const verb = String(scope.path.at(-1));
   if (parseDuration(time) !== null && takesFor(verb))
     fail(scope, '"for" is a key of its own', { key: verb, value: who, beside: { for: time } });

@@ -9,6 +9,9 @@ import type { ParsedYaml, YamlPath } from './yaml-text.ts';
 /** Verbs that an author may take for a client's command. */
 const CLIENT_VERBS: readonly string[] = ['disconnect', 'expire', 'kill', 'crash', 'pause', 'resume', 'start', 'open'];
 
+/** What zkCli's switches stand for. Each is written as its first letter. */
+export const COMMAND_SWITCHES: readonly string[] = ['ephemeral', 'sequential', 'container', 'watch'];
+
 /** `error` is about `text` with placeholders for the `pathNames`. */
 export function operationError(
   yaml: ParsedYaml,
@@ -40,6 +43,7 @@ export function operationError(
   if (expected === 'leading-slash' && found.startsWith('$')) return refuse(`no earlier create names ${found} with "as"`);
   const [before, after] = [parsed.slice(0, column - 1), parsed.slice(column - 1)];
   const guesses = [
+    withWordsAsOptions(parsed),
     ...(near === null ? [] : [before + after.replace(found, () => near)]),
     ...(expected === 'leading-slash' && !found.startsWith('-')
       ? [`${before}${pathNames.includes(found) ? placeholderFor(found) : `/${found}`}${after.slice(found.length)}`]
@@ -53,6 +57,14 @@ export function operationError(
   ];
   const value = pathNames.reduce((sofar, name) => sofar?.replaceAll(placeholderFor(name), () => `$${name}`), guesses.find(isOperation));
   return refuse(error.message.replace(/^column \d+: /, ''), { value });
+}
+
+/** Turns `create /a x ephemeral` into `create -e /a x`. */
+function withWordsAsOptions(text: string): string {
+  const [command = '', ...words] = text.trim().split(' ');
+  const end = words.findLastIndex((word) => !COMMAND_SWITCHES.includes(word.toLowerCase())) + 1;
+  const options = words.slice(end).map((word) => `-${word.charAt(0).toLowerCase()}`);
+  return [command, ...options, ...words.slice(0, end)].join(' ');
 }
 
 function describeLevels(path: string): string {

@@ -43,6 +43,11 @@ export function schemaError(error: z.core.$ZodError, schema: Schema, path: YamlP
       value: value['server'],
       beside: { for: value['for'] },
     });
+  const link = at.at(-1) === 'partition' && typeof value === 'string' ? /^(\w[\w-]*?) *(<?)-*> *([\w-]+)$/.exec(value) : null;
+  if (link !== null) {
+    const message = '"partition" splits the network into groups. To block one link, use "cut"';
+    return inputErrorAt(yaml, at, message, { key: 'cut', value: `${link[1]} ${link[2]}> ${link[3]}` });
+  }
   const rule = ruleAt(at) ?? `be ${describeExpected(issue)}`;
   return inputErrorAt(
     yaml,

@@ -6,13 +6,13 @@ import { closestMatch } from '../base/text.ts';
 import { parseCommand } from '../zookeeper/client/zkcli.ts';
 import { inputErrorAt, type SuggestedFix } from './error-with-fix.ts';
 import type { InputError } from './input-error.ts';
-import { isOperation } from './operation-error.ts';
+import { COMMAND_SWITCHES, isOperation } from './operation-error.ts';
 import { choicesIfImpossibleResult } from './result-match.ts';
 import { buildVerbLine, extractLineNames, listVerbKeys } from './verb-line.ts';
 import { isRecord, siblingPath, valueAt, type ParsedYaml, type YamlPath } from './yaml-text.ts';
 
 /** What zkCli's options stand for. Each is written as its first letter. */
-const COMMAND_OPTIONS: readonly string[] = ['ephemeral', 'sequential', 'container', 'watch', 'version'];
+const COMMAND_OPTIONS: readonly string[] = [...COMMAND_SWITCHES, 'version'];
 
 const TIME_KEYS = [
   ['for', 'how long the fault lasts'],

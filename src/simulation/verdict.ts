@@ -3,15 +3,17 @@ import type { PropertyReport } from '../properties/checker.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
 import { matchesCountRange } from '../scenario/count-range.ts';
 import { expectedCondition, type Expectation } from '../scenario/document.ts';
+import { capitalizeSentence } from '../text/capitalization.ts';
+import { shortTimeText } from '../text/time.ts';
 import { scriptStateOf } from './driver.ts';
 import { formatDuration } from '../base/duration.ts';
 import type { SourceLocation } from '../scenario/input-error.ts';
 import { formatNoteMatch } from './note-match.ts';
 import {
-  describeExpectedReply,
   expectedViolations,
   evaluateStateExpectation,
   evaluateThreshold,
+  failedRequestResult,
   type ExpectationResult,
   type ExpectationState,
 } from './outcome.ts';
@@ -21,6 +23,7 @@ import type { Mutation } from '../mutations/mutation.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import type { Run } from './run-scenario.ts';
 import { findMutation } from '../mutations/catalog.ts';
+import { describeUnfinishedWait } from './mismatches.ts';
 
 /**
  * Returns the results of all expectations in the order decided, with those under `expect` last. `violates` refers to a run with the scenario's own
@@ -40,7 +43,7 @@ export function finalExpectationResults(
     const line = lines[index];
     // Skips the line that the script still waits for. It is reported below.
     if (line?.expect === undefined || (!outcome.scriptDone && index === scriptStateOf(ensemble.world).line)) continue;
-    results.push({ text: describeExpectedReply(line), place: line.place, ok: false, found: 'no reply arrived before the run ended' });
+    results.push(failedRequestResult(ensemble, line, 'no reply arrived before the run ended'));
   }
   (document.expect ?? []).forEach((expectation, i) => {
     const place = placeOf(['expect', i]);
@@ -55,7 +58,10 @@ export function finalExpectationResults(
   if (!outcome.scriptDone) {
     const line = lines[Math.max(0, scriptStateOf(ensemble.world).line)];
     const found = `the run ended at ${formatDuration(Math.floor(ensemble.world.now / 1000) * 1000)}, before ${line === undefined ? 'its last line' : `"${line.text}"`} finished`;
-    results.push({ text: 'the script finishes', place: line?.place ?? placeOf(['script']), ok: false, found });
+    const isWaiting = line !== undefined && scriptStateOf(ensemble.world).phase === 'waiting';
+    const wait = isWaiting ? describeUnfinishedWait(ensemble, line, outcome.enteredAt) : null;
+    const wording = { ...(line !== undefined && { line: line.text }), mismatch: wait ?? capitalizeSentence(found, { ensemble }) };
+    results.push({ text: 'the script finishes', place: line?.place ?? placeOf(['script']), ok: false, found, ...wording });
   }
   return results;
 }
@@ -69,7 +75,8 @@ function decide(
   isMutated: boolean,
   place: SourceLocation,
 ): ExpectationResult {
-  const made = (text: string, ok: boolean, found: string): ExpectationResult => ({ text, place, ok, found: ok ? '' : found });
+  const made = (text: string, ok: boolean, found: string): ExpectationResult =>
+    ok ? { text, place, ok, found: '' } : { text, place, ok, found, mismatch: capitalizeSentence(found, { ensemble }) };
   const notSo = (ids: readonly string[], wanted: PropertyReport['status']): string => {
     const others = properties.filter(({ id, status }) => ids.includes(id) && status !== wanted);
     return others.map(({ id, status, reason }) => `${id}: ${status}${reason === undefined ? '' : ` (${reason})`}`).join(', ');
@@ -112,12 +119,15 @@ function decide(
   const text = expectedCondition(expectation) ?? '';
   if (condition === null) return made(text, false, "this isn't a valid condition");
   const now = evaluateStateExpectation(ensemble, condition, text, place);
-  if (!('before' in expectation)) return now;
-  return made(
-    `${expectation.state} before ${formatDuration(expectation.before)}`,
-    outcome.seen[i] === true,
-    now.ok ? 'it holds now, but it became true too late' : now.found,
-  );
+  return 'before' in expectation ? withDeadline(now, expectation.before, outcome.heldAt[i] ?? null) : now;
+}
+
+function withDeadline(atEnd: ExpectationResult, deadline: number, heldAt: number | null): ExpectationResult {
+  const text = `${atEnd.text} before ${formatDuration(deadline)}`;
+  if (heldAt !== null && heldAt <= deadline) return { text, place: atEnd.place, ok: true, found: '' };
+
+  const found = atEnd.ok ? 'it holds now, but it became true too late' : atEnd.found;
+  return { ...atEnd, text, ok: false, found, ...(heldAt !== null && { mismatch: `It became true only at ${shortTimeText(heldAt)}` }) };
 }
 
 /**

@@ -193,7 +193,7 @@ function summarizeServices(file: string, services: readonly ComposeService[]): C
 }
 
 function checkService(service: ComposeService, name: string, earlier: readonly ComposeService[], preset: string | null): ConfigCheck {
-  const { start, release, ignored } = service;
+  const { start, release, ignored, hasOwnNetwork } = service;
   if ('unknown' in start) return uncheckedResult(name, `Zablab can't check this service, because ${start.unknown}.`);
   const { sid, lines, refusals, unchecked } = start;
   const ids = idsOf(service);
@@ -213,7 +213,7 @@ function checkService(service: ComposeService, name: string, earlier: readonly C
   ];
   const result =
     refusal === undefined
-      ? checkZooCfg({ name, text, readFile: () => null }, settings, preset, { release: preset ?? release, sid }, unchecked)
+      ? checkZooCfg({ name, text, readFile: () => null }, settings, preset, { release: preset ?? release, sid, hasOwnNetwork }, unchecked)
       : refusedResult(name, refusal);
   const isFirstOfRelease = preset === null && release !== null && earlier.every((other) => other.release !== release);
   const assumed = describeAssumedReleases(isFirstOfRelease ? [release] : []).map((note) => `${note}.`);

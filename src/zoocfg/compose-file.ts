@@ -12,6 +12,8 @@ export interface ComposeService {
   readonly ignored: readonly string[];
   /** The host's ports that it takes, such as 2181 or 127.0.0.1:2181. */
   readonly published: readonly string[];
+  /** False if it shares the network of its host or of another container. */
+  readonly hasOwnNetwork: boolean;
 }
 
 type Entries = ReadonlyMap<string, unknown>;
@@ -58,7 +60,15 @@ function parseService(name: string, service: Entries): ComposeService | null {
   const reference = textOf(service.get('image')).replace(WITH_DEFAULT, '$2');
   const [, repository = '', tag = ''] = /^(.*?)(?::([^:/@]*))?(?:@.*)?$/s.exec(reference) ?? [];
   const written = environmentOf(service.get('environment'));
-  const unknown = (why: string): ComposeService => ({ name, release: null, start: { unknown: why }, ignored: [], published: [] });
+  const hasOwnNetwork = !/^(?:host$|service:|container:)/.test(textOf(service.get('network_mode')));
+  const unknown = (why: string): ComposeService => ({
+    name,
+    release: null,
+    start: { unknown: why },
+    ignored: [],
+    published: [],
+    hasOwnNetwork,
+  });
   const isHidden = /^(?:zookeeper|zoo|zk)[-_]?\d*$/.test(name) && (reference === '' || reference.includes('$'));
   const hasServerVariables = [...written.keys()].some((key) => SERVER_ID_VARIABLES.includes(key) || (isHidden && key.startsWith('ZOO')));
   const isServer = repository.endsWith('zookeeper') || hasServerVariables;
@@ -92,7 +102,7 @@ function parseService(name: string, service: Entries): ComposeService | null {
     ...(tag.includes('$') ? ["the image's tag"] : []),
     ...[...service.keys()].flatMap((key) => (KNOWN_KEYS.has(key) || key.startsWith('x-') ? [] : `its "${key}"`)),
   ];
-  return { name, release, start: { ...start, unchecked }, ignored, published: publishedPortsOf(service) };
+  return { name, release, start: { ...start, unchecked }, ignored, published: publishedPortsOf(service), hasOwnNetwork };
 }
 
 /** The image's own checks count only if its script surely runs, and sees these variables. `guess` is the image that was assumed. */

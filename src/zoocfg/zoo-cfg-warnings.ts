@@ -18,12 +18,18 @@ export interface ZooCfgTarget {
   readonly release: string | null;
   /** The ID of the server that will read it; null for any. */
   readonly sid: string | null;
+  /** Set for a container with a network of its own, whose client port can't clash with another server's. */
+  readonly hasOwnNetwork?: boolean;
 }
 
 export const NO_CLIENT_PORT_WARNING = "clientPort isn't set, so a real server opens no port for clients";
 
 /** Returns warnings about a zoo.cfg. `text` must be a file that a real server would start with. */
-export function findZooCfgWarnings(text: string, readFile: (name: string) => string | null, { release, sid }: ZooCfgTarget): string[] {
+export function findZooCfgWarnings(
+  text: string,
+  readFile: (name: string) => string | null,
+  { release, sid, hasOwnNetwork = false }: ZooCfgTarget,
+): string[] {
   const read = (properties: string): [string, string][] => parseProperties(properties).map(({ key, value }) => [key.trim(), value.trim()]);
   const own = new Map(read(text));
   const dynamic = own.get('dynamicConfigFile');
@@ -43,7 +49,7 @@ export function findZooCfgWarnings(text: string, readFile: (name: string) => str
   return [
     ...(hasClientPort ? [] : [`${NO_CLIENT_PORT_WARNING}. Add clientPort=2181, or end each server.N line with ";2181".`]),
     ...findPortClashes(values, mine, release),
-    ...sharedAddresses(members),
+    ...sharedAddresses(hasOwnNetwork ? members.map((member) => ({ ...member, client: undefined })) : members),
     ...unreachableHosts(members, release, sid),
     ...findWeightsWithoutServer(values),
   ];

@@ -43,7 +43,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('radio', { name: 'Your scenario' }).click();
     await page.getByRole('button', { name: 'Start the sweep' }).click();
     await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor();
-    await page.getByText(/Not tried: combined faults/).waitFor();
+    await page.getByText(/Not tried: .*combined faults/).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Open in the editor' }).click();
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();

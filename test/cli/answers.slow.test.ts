@@ -42,7 +42,7 @@ writeFileSync(CONFIG, 'dataDir=/var/zk\nclientPort=2181\ntickTme=1000\n');
 
 const ANSWERS: readonly (readonly [line: string, answer: RegExp])[] = [
   ['run failures/leader-crash', /^OK: every expectation was met/],
-  ['run failures/leader-crash --bug commit-with-minority --until 1ms', /^FAILED:\n {2}not met: /],
+  ['run failures/leader-crash --bug commit-with-minority --until 1ms', /^FAILED: \d+ of \d+ expectations, on lines /],
   ['run bugs/ZOOKEEPER-2332', /^Reproduced I-BOOT/],
   ['replay ZOOKEEPER-2332', /^Reproduced I-BOOT/],
   ['replay test/kept/session.ndjson', /^The replay /],

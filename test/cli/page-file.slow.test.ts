@@ -147,7 +147,10 @@ test('the terminal gets one verdict for each save, even without a page', async (
     writeFileSync(file, text);
   }
 
-  const [passes, fails] = ['mine.yaml passes with seed 1.', expect.stringMatching(/^mine.yaml fails with seed 1, on line 7: .*s1 serving/)];
+  const [passes, fails] = [
+    'mine.yaml passes with seed 1.',
+    expect.stringMatching(/^mine.yaml fails with seed 1: .*s1 serving \(line 7\): \w/),
+  ];
   await expect.poll(lines).toEqual([passes, fails, fails, expect.stringMatching(/has a mistake: .*:5:5/), passes]);
 });
 

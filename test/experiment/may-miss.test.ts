@@ -9,9 +9,9 @@ const run = (expected: string) => zablab(['run', '-'], { stdin: scenario(expecte
 test('a run reports a limit under may-miss, which excuses nothing else', async () => {
   const { code, out } = await run(`may-miss: ${LIMIT}`);
   expect(code).toBe(0);
-  expect(out).toContain(`not met, which the scenario allows: ${LIMIT}`);
+  expect(out).toContain(`Missed, which the scenario allows: ${LIMIT}`);
   expect(out).not.toContain('every expectation was met');
-  expect((await run('may-miss: all serving')).out).not.toContain('not met');
+  expect((await run('may-miss: all serving')).out).not.toContain('Missed');
   expect((await run(`may-miss: ${LIMIT}, s1 is down`)).code).toBe(1);
   expect((await run('may-miss: down below 1ms')).code).toBe(2);
 });

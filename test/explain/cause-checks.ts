@@ -239,11 +239,13 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
     if ('pausedUs' in facts) return latest('node-resumed') - latest('node-paused') === facts.pausedUs;
 
     const { leader, wasPaused, wasCut, ...ends } = facts;
-    return isConnected(ends, run) &&
-    run.isRunning(ends.client) &&
-    run.find('session-expired').at(-1)!.who === leader &&
-    (!wasPaused || run.find('node-paused', leader).length > 0) &&
-    (!wasCut || acted(run, 'partition') || acted(run, 'cut'));
+    return (
+      isConnected(ends, run) &&
+      run.isRunning(ends.client) &&
+      run.find('session-expired').at(-1)!.who === leader &&
+      (!wasPaused || run.find('node-paused', leader).length > 0) &&
+      (!wasCut || acted(run, 'partition') || acted(run, 'cut'))
+    );
   },
   'session-abandoned': ({ client, event }, run) =>
     event === null

@@ -142,3 +142,29 @@ test('a line with only "expect" is taken for a condition, unless it may continue
   expect(errorOf('wait: 1s\n- expect: exactly one leader')?.message).toContain('a condition goes under "check"');
   expect(errorOf('expect: hello there')?.message).toContain('remove its dash');
 });
+
+test.for([
+  ['pause: leader 20s', '{ pause: leader, for: 20s }'],
+  ['isolate: s1, s2 1min', 'for: 1min'],
+  ['partition: s1 -> s2', 'cut: s1 > s2'],
+  ['partition: s1<->s2', 'cut: s1 <> s2'],
+  ['alice: create /lock me ephemeral', 'create -e /lock me'],
+  ['alice: create /lock me ephemeral sequential', 'create -e -s /lock me'],
+  ['{ restart: all, rolling: true }', 'repeat: all'],
+  ['{ restart: followers, rolling: true }', 'repeat: all'],
+  ['parallel:', 'async: true'],
+  ['parallel: [bob: get /k, alice: get /k]', '{ bob: get /k, async: true }'],
+  ['expect: alice is not expired', 'check: session of alice not expired'],
+  ['{ alice: get /k, repeat: 100 }', '{ repeat: 100, do: [alice: get /k] }'],
+] as const)('the example for "%s" has "%s", and parses', ([line, example]) => {
+  expect(errorOf(line)?.example?.text).toContain(example);
+  expect(listSuggestions(line).map(errorOf)).toEqual([null]);
+});
+
+test.for(['include: setup.yaml', 'expect: alice is happy'])('"%s" gets no unrelated or invalid example', (line) => {
+  expect(errorOf(line)?.example).toBeNull();
+});
+
+test('a close match replaces the list of forms', () => {
+  expect(errorOf('check: elections = 1')?.message).toMatch(/come closest:(\n.*){1,4}$/);
+});

@@ -96,5 +96,5 @@ test("the manual gives the list's figures", () => {
 
 test('fixed misses a repeated check of testGlobalSessionInRO, which is reported once', async () => {
   const { out } = await zablab(['run', `${FOLDER}/ReadOnlyModeTest.testGlobalSessionInRO.yaml`, '--preset', 'fixed', '--quiet']);
-  expect(out.match(/not met: .*/g)).toEqual([expect.stringMatching(/, \d+ times$/)]);
+  expect(out.match(/^✗ .*/gm)).toEqual([expect.stringMatching(/, \d+ times\)$/)]);
 });

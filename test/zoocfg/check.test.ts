@@ -131,3 +131,11 @@ test('a weight whose server is gone gets a warning from the check and from serve
   expect(readZooCfg(text, 'zoo.cfg', [], () => null).differences).toEqual([expect.stringContaining('larger quorum')]);
   expect(said(check('zoo.cfg', text.replace(':3:4', ':3')))).toBe('starts');
 });
+
+test("containers at one address share a client port only on their host's network", () => {
+  const environment = { ...WORKING[BITNAMI], ZOO_SERVERS: '192.0.2.1:12881:13881,192.0.2.1:12882:13882' };
+  const saidWith = (more: string) => said(check('compose.yml', composeOf(BITNAMI, environment, more)));
+
+  expect(saidWith('')).not.toContain('both use');
+  expect(saidWith('    network_mode: host\n')).toContain('both use 192.0.2.1:2181');
+});

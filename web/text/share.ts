@@ -51,6 +51,7 @@ export const EXPORT_TEXT = {
 
 export const SAVED_RUN_TEXT = {
   about: (card: string): string => (card === '' ? 'Saved from the workbench.' : `Saved from the workbench, whose card said: ${card}`),
+  uncheckedAnswers: 'It doesn’t check the answers to your commands, because script lines couldn’t repeat them.',
   plotted: (first: Measurement | undefined): string => {
     if (first === undefined) return 'Saved from the workbench.';
     const meaning =

@@ -49,7 +49,6 @@ export const END_TEXT = {
   title: 'The end',
   pending: (expectations: number): string => (expectations === 0 ? '' : `: ${pluralize(expectations, 'expectation')} to check`),
   changed: 'Your actions have played out. They changed the run, so its expectations aren’t checked.',
-  missed: (text: string, found: string): string => (found === '' ? text : `${text} (${found})`),
   replay: 'Replay',
   keepRunning: 'Keep running',
 } as const;

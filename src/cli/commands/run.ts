@@ -15,7 +15,7 @@ export function addRun(program: ZablabCommand, terminal: Terminal, finish: ExitC
     .addOption(sharedOption('--seeds', "prints a table; default: the scenario's"))
     .addOption(sharedOption('--set', 'repeatable; commas separate several values'))
     .addOption(sharedOption('--program'))
-    .addOption(sharedOption('--preset'))
+    .addOption(sharedOption('--preset', "commas separate several; default: the scenario's, or fixed"))
     .addOption(sharedOption('--max-size', 'for files embedded in the scenario; default: 128', ['--max-data']))
     .addOption(sharedOption('--bug'))
     .addOption(sharedOption('--invariant', "an optional one, instead of the scenario's; repeatable, or none", ['--check', '--property']))

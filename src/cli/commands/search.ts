@@ -15,7 +15,7 @@ export function addHunt(program: ZablabCommand, terminal: Terminal, finish: Exit
     .description('search for bugs with random faults, and minimize each counterexample')
     .argument('[scenario]', 'take the ensemble, network, clients, preset, and bugs from this scenario (default: random ensembles)')
     .optionsGroup('What to test:')
-    .option('--sweep', "test the scenario's expectations with other seeds, and with one fault before each script line")
+    .option('--sweep', "test a scenario's or a folder's expectations with other seeds, and with one fault before each script line")
     .option('--from-script', 'play the scenario or link first, and continue it at random')
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--preset'))

@@ -48,7 +48,8 @@ async function openRunner({ experiment, jobs }: ExperimentPlan, { queue }: Exper
 }
 
 function makeTask({ experiment, options }: ExperimentPlan, { setting, seed }: RunKey, wanted: ExperimentTask['wanted']): ExperimentTask {
-  return { setting, seed, text: settingAt(experiment, setting).text, file: experiment.file, options, wanted };
+  const { text, overrides } = settingAt(experiment, setting);
+  return { setting, seed, text, file: experiment.file, options: { ...options, ...overrides }, wanted };
 }
 
 async function runAll(plan: ExperimentPlan, runner: Runner, terminal: Terminal): Promise<RunOutcome[]> {

@@ -2,8 +2,8 @@
 import { formatCount, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { formatAnswer, needsMoreSeeds } from '../../experiment/answer.ts';
-import { listAssignments, settingAt, type Experiment, type RunKey } from '../../experiment/experiment.ts';
-import { listFindings, listRemarks, type Finding } from '../../experiment/findings.ts';
+import { settingAt, listSetAssignments, type Experiment, type RunKey } from '../../experiment/experiment.ts';
+import { listRemarks, type Finding } from '../../experiment/findings.ts';
 import { buildResultsJson } from '../../experiment/json.ts';
 import { tabulateLines } from '../../experiment/line-table.ts';
 import { hasPassed } from '../../experiment/outcome.ts';
@@ -21,16 +21,15 @@ import type { ExperimentFlags } from './options.ts';
 import { orientTable } from './table-layout.ts';
 import { describeRealism, listTimingCaveats } from '../../experiment/realism.ts';
 
-/** Returns the command that narrates one run, or that only explains its failure. */
-export type ReplayCommand = (run: RunKey, purpose?: 'explain') => string;
+/** Returns the command that narrates one run. */
+export type ReplayCommand = (run: RunKey) => string;
 
 /** Settings listed under one finding. The CSV and the JSON have all of them. */
 const OCCURRENCES_MAX = 10;
 
 export function makeReplayCommand(experiment: Experiment, named: string, flags: ExperimentFlags): ReplayCommand {
-  const { preset, mutate = [], check = [], until, mode, maxData } = flags;
+  const { mutate = [], check = [], until, mode, maxData } = flags;
   const given = [
-    ['--preset', preset],
     ...mutate.map((id) => ['--bug', findMutation(id)?.file ?? id]),
     ...check.map((id) => ['--invariant', id]),
     ['--until', until],
@@ -38,16 +37,16 @@ export function makeReplayCommand(experiment: Experiment, named: string, flags: 
     ['--max-size', maxData],
   ].flatMap(([flag, value]) => (value === undefined ? [] : [`${flag} ${shellQuote(value)}`]));
   const options = formatOptionFlags(settingAt(experiment, 0).text);
-  // `explain` lacks these flags, but `run` explains a failure too.
-  const canExplain = check.length === 0 && [until, mode, maxData].every((value) => value === undefined);
-  return ({ setting, seed }, purpose) => {
-    const sets = listAssignments(experiment, setting).map((each) => `--set ${shellQuote(each)}`);
+  return ({ setting, seed }) => {
+    const sets = listSetAssignments(experiment, setting).map((each) => `--set ${shellQuote(each)}`);
+    const { preset = flags.preset } = settingAt(experiment, setting).overrides;
     return [
-      purpose === 'explain' && canExplain ? 'zablab explain' : 'zablab run',
+      'zablab run',
       shellQuote(named),
       ...sets,
       ...options,
       `--seed ${shellQuote(seed)}`,
+      ...(preset === undefined ? [] : [`--preset ${shellQuote(preset)}`]),
       ...given,
     ].join(' ');
   };
@@ -80,10 +79,7 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
     ...(measured === null ? [] : [size, formatTable(orientTable(measured, terminal.outWidth), '')]),
     ...(table.rows.length === 0 ? [] : [formatLineTable(summary, table, terminal)]),
     describeRealism(experiment),
-    ...findings.flatMap((finding) => [
-      paints[finding.status](escapeControlChars(finding.text)) + (finding.example === undefined ? '' : ' To see why:'),
-      ...formatOccurrences(finding, replay),
-    ]),
+    ...findings.flatMap((finding) => [paints[finding.status](escapeControlChars(finding.text)), ...formatOccurrences(finding, replay)]),
     ...(isComplete ? [] : [colors.yellow('The experiment was interrupted, so these results are partial.')]),
     ...(isComplete && needsMoreSeeds(summary, name)
       ? [`For more seeds, run the same command with --seeds 1..${Math.max(10, 4 * experiment.seeds.length)}`]
@@ -103,22 +99,13 @@ export function printExperiment(executed: ExecutedExperiment, replay: ReplayComm
   return exitCodeForExperiment(summary);
 }
 
-/** Describes each failure in one line. */
-export function listFailures(summary: Summary): string[] {
-  return listFindings(summary).flatMap(({ status, text, occurrences }) => {
-    const count = occurrences.reduce((sum, each) => sum + each.count, 0);
-    return status === 'failed' ? [`${text} (${formatCount(count)} of ${pluralize(summary.runs.length, 'run')})`] : [];
-  });
-}
-
 function exitCodeForExperiment({ isComplete, runs }: Summary): ExitCode {
   if (!isComplete) return EXIT_CODE.interrupted;
   if (runs.some(({ crash }) => crash !== null)) return EXIT_CODE.bug;
   return runs.every(hasPassed) ? EXIT_CODE.ok : EXIT_CODE.failed;
 }
 
-function formatOccurrences({ occurrences, example: named }: Finding, replay: ReplayCommand): string[] {
-  if (named !== undefined) return [`  ${replay(named, 'explain')}`];
+function formatOccurrences({ occurrences }: Finding, replay: ReplayCommand): string[] {
   const more = occurrences.length - OCCURRENCES_MAX;
   return [
     ...occurrences

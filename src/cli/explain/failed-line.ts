@@ -2,13 +2,15 @@
 import { z } from 'zod';
 import { concludeLine, type LineHistory } from '../../explain/line/explain-line.ts';
 import { examineLine } from '../../explain/line/history.ts';
-import { lineHistoryText, lineVerdictText } from '../../explain/line/line-text.ts';
+import { lineHistoryText, lineVerdictText, failuresText } from '../../explain/line/line-text.ts';
 import { QUICK_EVENTS_MAX, replayFailedLine, type LineReplays } from '../../explain/line/replays.ts';
 import { earliestViolation } from '../../explain/run-in-slices.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run, RunOptions } from '../../simulation/run-scenario.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { finishInterruptibly } from './steps.ts';
+import { groupFailures } from '../../text/failures.ts';
 
 const texts = z.array(z.string()).readonly();
 
@@ -64,7 +66,16 @@ export async function printFailedLine(
     if (!isSilent) terminal.out(gap + text);
     gap = '';
   };
-  return (await explainFailedLine(run, options, result, { print, isQuick: true }, terminal))?.json ?? null;
+  const report = await explainFailedLine(run, options, result, { print, isQuick: true }, terminal);
+
+  const isPrinted = gap === '';
+  if (!isPrinted && result.expectations.some(failsRun)) print(formatFailedLines(result, terminal));
+  return report?.json ?? null;
+}
+
+/** Returns the failed lines without a Why?; empty if there are none. */
+export function formatFailedLines({ expectations }: RunResult, { colors, columns }: Terminal): string {
+  return failuresText(groupFailures(expectations.filter(failsRun)), colors.bold, columns);
 }
 
 /** Returns null on Ctrl-C, if no line failed, or if an unexpected violation came first, because that has its own explanation. */

@@ -3,8 +3,7 @@ import { setImmediate as nextTick, setTimeout as pause } from 'node:timers/promi
 import { escapeControlChars } from '../../base/text.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { failsRun } from '../../simulation/outcome.ts';
-import { openRun } from '../../simulation/run-scenario.ts';
+import { openRun, type Run } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { playToResult, type RunResult } from '../../simulation/result.ts';
 import { planExperiment } from '../experiment/options.ts';
@@ -13,6 +12,7 @@ import type { RunFlags } from '../io/run-options.ts';
 import type { ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { withLatestInput, listBugFiles, type FollowRequest } from './followed-content.ts';
+import { describeFailures } from '../run/run-report.ts';
 
 interface WatchedFile {
   readonly name: string;
@@ -75,13 +75,13 @@ function* checkInput(input: ScenarioInput, flags: RunFlags, terminal: Terminal):
   if (scenario.document.beats !== undefined) return 'is a valid lesson, which plays on the page.';
 
   const { result } = yield* playToResult(run, openSimulation(run), { events: Infinity, slice: SLICE_EVENTS });
-  return describeResult(result);
+  return describeResult(run, result);
 }
 
-function describeResult({ seed, expectations, unexpected, violation }: RunResult): string {
-  const failed = expectations.find(failsRun);
-  if (unexpected.length > 0) return `fails with seed ${seed}: it violates ${unexpected.map(({ id }) => id).join(', ')}.`;
-  if (failed !== undefined) return `fails with seed ${seed}, on line ${failed.place.line}: ${failed.text}`;
+function describeResult(run: Run, result: RunResult): string {
+  const { seed, violation } = result;
+  const [failure] = describeFailures(run, result);
+  if (failure !== undefined) return `fails with seed ${seed}: ${failure}`;
 
   return `passes with seed ${seed}${violation === null ? '' : `, and violates ${violation.id} as expected`}.`;
 }

@@ -1,11 +1,12 @@
 /** Reports a sweep of a script as text, JSON, and JUnit XML. */
 import { joinWithAnd } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { formatJUnitXml } from '../../explain/report/junit.ts';
+import type { JUnitTestCase } from '../../explain/report/junit.ts';
 import {
   connectionErrorText,
   countsText,
   describeFault,
+  describeUntried,
   failsSweep,
   groupByFault,
   scopeLines,
@@ -16,6 +17,7 @@ import {
 } from '../../search/sweep/summary.ts';
 import { summarizeSweep, type Sweep, type SweepFinding } from '../../search/sweep/sweep.ts';
 import { carriedCodeLines, type CarriedCode } from '../io/carry-code.ts';
+import { writeOutputFile } from '../io/output.ts';
 import { isDetailed, type CommandResult } from '../io/printer.ts';
 import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -30,6 +32,13 @@ export interface SweepJson extends SweepSummary<FindingJson> {
   readonly scenario: string;
   /** A `--budget` that's likely to finish the sweep. Only if it stopped early. */
   readonly budgetToFinish?: string;
+}
+
+export interface SweptScenario {
+  readonly json: SweepJson;
+  /** Empty without `--junit`. */
+  readonly testCases: readonly JUnitTestCase[];
+  readonly isInterrupted: boolean;
 }
 
 /** The runs so far only estimate how long the rest will take. */
@@ -48,16 +57,23 @@ export function buildSweepJson(sweep: Sweep, nextFile: (() => string) | null, wa
   };
 }
 
-export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: Terminal): Omit<CommandResult, 'json'> {
+export function saveFindings({ findings }: SweepJson): void {
+  for (const { file, repro } of findings) if (file !== null) writeOutputFile('--out', file, repro);
+}
+
+/** A folder's report says only once what no sweep tries. */
+export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: Terminal, isInFolder = false): Omit<CommandResult, 'json'> {
   const shown = json.findings.filter((finding) => failsSweep(finding) || isDetailed(request));
   const others = json.findings.filter((finding) => !shown.includes(finding));
   const safe = (lines: readonly string[]): string[] => lines.map((line) => escapeControlChars(line));
   const paragraphs = [
     ...groupByFault(shown).map((fault) => [colors.red(escapeControlChars(titleText(fault.first))), ...safe(faultLines(fault, request))]),
     safe(connectionErrorLines(others)),
-    scopeLines(json, 'A sweep ends at its --budget, or with Ctrl-C.'),
+    scopeLines(json, 'A sweep ends at its --budget, or with Ctrl-C.').filter(
+      (line) => !isInFolder || line !== describeUntried(json.strategy),
+    ),
     finishLines(json, request),
-    nextStepLines(json, request),
+    isInFolder && !json.findings.some(failsSweep) ? [] : nextStepLines(json, request),
   ];
   return {
     answer: `${verdictText(json)}\n`,
@@ -66,10 +82,10 @@ export function formatSweep(json: SweepJson, request: HuntRequest, { colors }: T
 }
 
 /** A failure's text is a scenario that can be run, so its Why? follows as comments. */
-export function formatSweepJUnit(
+export function listSweepTestCases(
   { scenario, findings, untried, budgetToFinish }: SweepJson,
   whys: ReadonlyMap<SweepFinding, string>,
-): string {
+): JUnitTestCase[] {
   const textOf = (each: SweepFinding): string => {
     const why = whys.get(each)?.trimEnd().split('\n') ?? [];
     return why.length === 0 ? each.repro : `${each.repro}\n${why.map((line) => `# ${line}`.trimEnd()).join('\n')}\n`;
@@ -83,7 +99,7 @@ export function formatSweepJUnit(
   }));
   const reason = `Stopped before: ${countsText(untried)}. To finish the sweep, use --budget ${budgetToFinish}.`;
   const skipped = budgetToFinish === undefined ? [] : [{ ...passed, name: `${scenario}: the rest of the sweep`, skipped: reason }];
-  return formatJUnitXml([...(failed.length === 0 ? [passed] : failed), ...skipped]);
+  return [...(failed.length === 0 ? [passed] : failed), ...skipped];
 }
 
 function faultLines(fault: FaultFindings<FindingJson>, { mutate = [] }: HuntRequest): string[] {
@@ -114,7 +130,7 @@ function nextStepLines({ findings, budgetToFinish }: SweepJson, request: HuntReq
 }
 
 function sweepCommandText(request: HuntRequest): string {
-  const limits = (['runs', 'seed', 'seeds', 'budget'] as const).map((flag) =>
+  const limits = (['strategy', 'runs', 'seed', 'seeds', 'budget'] as const).map((flag) =>
     request[flag] === undefined ? '' : ` --${flag} ${shellQuote(request[flag])}`,
   );
   return `${huntCommandText(request)} --sweep${limits.join('')}`;

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { formatCount } from '../../base/english.ts';
+import { formatJUnitXml } from '../../explain/report/junit.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { replaceEntry } from '../../scenario/edit-entry.ts';
 import { InputError } from '../../scenario/input-error.ts';
@@ -23,27 +24,48 @@ import { selectSetting } from '../io/variables.ts';
 import { parseIntegerFlag } from '../io/integer-flag.ts';
 import { requestedBudgetMs, requestedSeeds } from './options.ts';
 import type { HuntRequest } from './request.ts';
-import { buildSweepJson, formatSweep, formatSweepJUnit, type SweepJson } from './sweep-report.ts';
+import { buildSweepJson, formatSweep, listSweepTestCases, saveFindings, type SweptScenario, type SweepJson } from './sweep-report.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { sweepFolder } from './sweep-folder.ts';
+import { isFolder } from '../io/scenario-files.ts';
 
-const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'strategy', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
+const RANDOM_HUNT_FLAGS = ['fromScript', 'property', 'shard', 'queue', 'resume', 'coverage', 'against'] as const;
 const SEEDS_MAX = 100_000;
 
 export async function sweepCommand(request: HuntRequest, terminal: Terminal): Promise<ExitCode> {
-  const { named, out, junit } = request;
+  const { named, strategy = 'lasting', junit } = request;
   if (named === undefined) throw usageError('needs a scenario or a link. For example: zablab hunt failures/leader-crash --sweep');
   const other = RANDOM_HUNT_FLAGS.find((flag) => request[flag] !== undefined);
   if (other !== undefined) throw usageError(`can't be combined with ${flagName(other)}, which is for random hunts.`);
+  if (strategy !== 'lasting') throw usageError(`takes only --strategy lasting, but got "${strategy}". The others are for random hunts.`);
   if (request.jobs !== undefined) parseIntegerFlag(request.jobs, '--jobs', 256);
-  const budgetMs = requestedBudgetMs(request);
-  const seeds = listSeeds(request);
+  const limits = { budgetMs: requestedBudgetMs(request), seeds: listSeeds(request) };
+  const sweepFile = (file: string): Promise<SweptScenario> => sweepScenario(file, request, limits, terminal);
+  if (isFolder(named)) return sweepFolder(named, request, sweepFile, terminal);
+
+  const { json, testCases, isInterrupted } = await sweepFile(named);
+  printResult(terminal, request, { json, ...formatSweep(json, request, terminal) });
+  saveFindings(json);
+  if (junit !== undefined) writeOutputFile('--junit', junit, formatJUnitXml(testCases));
+
+  if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
+  return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
+}
+
+async function sweepScenario(
+  named: string,
+  request: HuntRequest,
+  { budgetMs, seeds }: { readonly budgetMs: number; readonly seeds: readonly string[] },
+  terminal: Terminal,
+): Promise<SweptScenario> {
+  const { out, junit } = request;
   const scenario = await readSweptScenario(named, request, terminal);
   if (out !== undefined) ensureWritableDirectory('--out', out);
   if (junit !== undefined) assertWritableFile('--junit', junit);
   const options = { data: loadInitialData(scenario, dirname(scenario.file), terminal) };
   const sweep = await terminal.atOnce(() => {
     assertPasses(scenario, options, 'start with `zablab run`');
-    return planSweep(scenario, options, seeds);
+    return planSweep(scenario, options, seeds, request.strategy === 'lasting');
   });
   const start = performance.now();
   const isInterrupted = await runCases(sweep, budgetMs, terminal);
@@ -51,14 +73,10 @@ export async function sweepCommand(request: HuntRequest, terminal: Terminal): Pr
     buildSweepJson(sweep, out === undefined ? null : makeFileNamer(out), performance.now() - start),
     sweep,
   );
-  printResult(terminal, request, { json, ...formatSweep(json, request, terminal) });
-  for (const { file, repro } of json.findings) if (file !== null) writeOutputFile('--out', file, repro);
-  if (junit !== undefined) {
-    const whys = await explainFindings(isInterrupted ? [] : json.findings.filter(failsSweep), options, terminal);
-    writeOutputFile('--junit', junit, formatSweepJUnit(json, whys));
-  }
-  if (json.findings.some(failsSweep)) return EXIT_CODE.failed;
-  return isInterrupted ? EXIT_CODE.interrupted : EXIT_CODE.ok;
+  if (junit === undefined) return { json, testCases: [], isInterrupted };
+
+  const whys = await explainFindings(isInterrupted ? [] : json.findings.filter(failsSweep), options, terminal);
+  return { json, testCases: listSweepTestCases(json, whys), isInterrupted };
 }
 
 async function withCarriedCode(json: SweepJson, { scenario, options }: Sweep): Promise<SweepJson> {

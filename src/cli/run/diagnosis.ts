@@ -1,7 +1,7 @@
 /** Explains what went wrong in a run, and builds its JSON. This is a third of the code that `run` can need, so it loads on demand. */
 import { violationToExplain } from '../../explain/run-in-slices.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
-import { printFailedLine } from '../explain/failed-line.ts';
+import { formatFailedLines, printFailedLine } from '../explain/failed-line.ts';
 import { explainViolationSteps, type ViolationSteps } from '../explain/steps.ts';
 import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -12,6 +12,8 @@ import { buildRunJson } from './run-json.ts';
 export interface Diagnosis {
   readonly steps: ViolationSteps | null;
   readonly known: ReleaseBugs | null;
+  /** What `--quiet` says about the failed lines, in place of their Why?. */
+  readonly failedLines: string;
   /** Prints why a line failed, which belongs below the narration. Returns the run's JSON. */
   readonly finish: () => Promise<object>;
 }
@@ -31,5 +33,5 @@ export async function diagnoseRun(
     const failedLine = isExplained ? await printFailedLine(run, options, played.result, isSilent, terminal) : null;
     return { ...buildRunJson(run, named, played), explanation: steps?.json ?? null, failedLine, knownBugs: known?.ids ?? [] };
   };
-  return { steps, known, finish };
+  return { steps, known, failedLines: played.isComplete ? formatFailedLines(played.result, terminal) : '', finish };
 }

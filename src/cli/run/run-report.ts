@@ -1,7 +1,7 @@
 /** Text output of `zablab run`: the settings before the narration, and the result after it. */
 import { findEndState } from '../../view/end-state.ts';
 import { describeEndState } from '../../view/end-state-text.ts';
-import { joinWithAnd, pluralize } from '../../base/english.ts';
+import { joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
 import { describeViolation, type Violation } from '../../properties/catalog.ts';
@@ -15,10 +15,11 @@ import type { ExecutedRun } from './execute.ts';
 import type { ReleaseBugs } from './release-bugs.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
-import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
+import { failsRun } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { isModelOnly, modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { shortTimeText } from '../../text/time.ts';
+import { groupFailures, summarizeFailure } from '../../text/failures.ts';
 
 export function formatRunHeader(run: Run, { colors, columns }: Terminal): string {
   const { name, about } = run.scenario.document;
@@ -49,7 +50,7 @@ export function violationSentence(run: Run, violation: Violation): string {
 export function formatRunTotals(run: Run, result: RunResult, known: ReleaseBugs | null, { colors }: Terminal): string {
   return [
     measurementsText(result),
-    expectationsText(result, colors.red),
+    expectationsText(result),
     propertiesText(run, result, colors.red),
     releaseBugsText(run, known),
     serversText(result),
@@ -107,20 +108,33 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
 function answerText(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {
   if (!isComplete) return `${colors.yellow('INTERRUPTED')}: the run didn't finish, so it has no verdict.\n`;
   const details = listDetails(run, result);
-  const missed = describeUnmet(result.expectations.filter(({ ok }) => !ok)).map((line) => `  ${line}\n`);
+  const allowed = groupFailures(result.expectations.filter((each) => !each.ok && !failsRun(each)));
+  const missed = allowed.map((each) => `  Missed, which the scenario allows: ${summarizeFailure(each)}\n`);
   const met = result.expectations.length === 0 || missed.length > 0 ? '' : 'every expectation was met, and ';
   const unknown = result.properties.flatMap(({ id, status }) => (status === 'unknown' ? [invariantLabel(id)] : []));
   const doubt = unknown.length === 0 ? '' : `, but ${joinWithAnd(unknown)} ${unknown.length === 1 ? 'is' : 'are'} inconclusive`;
   if (result.ok && details.length === 0) return `${colors.green('OK')}: ${met}no invariant was violated${doubt}.\n${missed.join('')}`;
   const more = details.length > FAILURES_SHOWN ? [`and ${details.length - FAILURES_SHOWN} more`] : [];
   const lines = [...details.slice(0, FAILURES_SHOWN), ...more].map((line) => `  ${line}\n`);
-  const heading = result.ok ? colors.green(passedText(result)) : `${colors.red('FAILED')}:${describeWhatHeld(run, result, known)}`;
+  const heading = result.ok
+    ? colors.green(passedText(result))
+    : `${colors.red('FAILED')}:${countFailedLines(result) || describeWhatHeld(run, result, known)}`;
   return `${heading}\n${lines.join('')}${releaseBugsText(run, known)}`;
 }
 
-/** What failed, or else the violations that the scenario expects. */
+/** Only points to the failures, because their block follows the narration. */
+function countFailedLines({ expectations }: RunResult): string {
+  const failed = expectations.filter(failsRun);
+  if (failed.length === 0) return '';
+
+  const lines = [...new Set(failed.flatMap(({ place }) => (place.line === 0 ? [] : String(place.line))))];
+  const where = lines.length === 0 ? '' : `, on ${lines.length === 1 ? 'line' : 'lines'} ${joinFirstFew(lines)}`;
+  return ` ${failed.length} of ${pluralize(expectations.length, 'expectation')}${where}.`;
+}
+
+/** The unexpected violations, or else those that the scenario expects. */
 function listDetails(run: Run, result: RunResult): string[] {
-  return result.ok ? violationsInEventOrder(result).map((violation) => violatedText(run, violation)) : describeFailures(run, result);
+  return result.ok ? violationsInEventOrder(result).map((violation) => violatedText(run, violation)) : describeUnexpected(run, result);
 }
 
 function describeInconclusive({ properties }: Pick<RunResult, 'properties'>): string[] {
@@ -143,7 +157,7 @@ function bugNoun({ bugs }: ReleaseBugs): string {
   return bugs.some(({ id }) => isModelOnly(id)) ? 'modeled bug' : 'known bug';
 }
 
-function releaseBugsText({ preset }: Run, known: ReleaseBugs | null): string {
+export function releaseBugsText({ preset }: Run, known: ReleaseBugs | null): string {
   if (known === null) return '';
   const { property, bugs, aside } = known;
   const cause = bugs.length === 1 ? `a ${bugNoun(known)}` : `a combination of ${bugs.length} ${bugNoun(known)}s`;
@@ -179,35 +193,22 @@ function measurementsText({ measurements }: RunResult): string {
   return `Measurements:\n${formatTable([...rows].map(([group, cells]) => [group, cells.join(', ')]))}`;
 }
 
-function expectationsText({ expectations }: RunResult, bad: Paint): string {
+function expectationsText({ expectations }: RunResult): string {
   if (expectations.length === 0) return 'Expectations: none\n';
-  const missed = expectations.filter(({ ok }) => !ok);
-  const lines = describeUnmet(missed).map((line) => bad(`  ${line}`));
-  return [`Expectations: ${expectations.length - missed.length} of ${expectations.length} met`, ...lines, ''].join('\n');
-}
-
-/** A line in a `repeat` can fail in the same way many times. */
-function describeUnmet(missed: readonly ExpectationResult[]): string[] {
-  const counts = new Map<string, number>();
-  for (const text of missed.map(unmetExpectationText)) counts.set(text, (counts.get(text) ?? 0) + 1);
-  return [...counts].map(([text, count]) => (count === 1 ? text : `${text}, ${count} times`));
-}
-
-function unmetExpectationText({ text, place, found, mayMiss }: ExpectationResult): string {
-  const verdict = mayMiss === true ? 'not met, which the scenario allows' : 'not met';
-  return escapeControlChars(`${verdict}: ${text}${found === '' ? '' : `: ${found}`} (${place.file}:${place.line}:${place.column})`);
+  return `Expectations: ${expectations.filter(({ ok }) => ok).length} of ${expectations.length} met\n`;
 }
 
 export function violatedText(run: Run, violation: Violation): string {
   return `${invariantLabel(violation.property)} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`;
 }
 
-/** Returns all deviations from the scenario's expectations; empty if the run is ok. */
-export function describeFailures(run: Run, { expectations, unexpected }: RunResult): string[] {
-  return [
-    ...describeUnmet(expectations.filter(failsRun)),
-    ...violationsInEventOrder({ properties: unexpected }).map((violation) => violatedText(run, violation)),
-  ];
+/** Returns one line for each unexpected violation and each failed line; empty if the run is ok. */
+export function describeFailures(run: Run, result: RunResult): string[] {
+  return [...describeUnexpected(run, result), ...groupFailures(result.expectations.filter(failsRun)).map(summarizeFailure)];
+}
+
+export function describeUnexpected(run: Run, { unexpected }: RunResult): string[] {
+  return violationsInEventOrder({ properties: unexpected }).map((violation) => violatedText(run, violation));
 }
 
 /** Returns the violations in the order of their events. */

@@ -13,7 +13,7 @@ import { shortenHistory } from './shorten.ts';
 import { describeRunLimit } from './wordings/lines.ts';
 
 /** Plain data, so it can cross a thread. Control characters are escaped. */
-export interface LineHistory extends Pick<LineFindings, 'event' | 'at' | 'line' | 'place' | 'mismatch' | 'others'> {
+export interface LineHistory extends Pick<LineFindings, 'event' | 'at' | 'line' | 'place' | 'mismatch' | 'times' | 'others'> {
   /** Null unless the history proves it. */
   readonly cause: string | null;
   readonly steps: readonly Omit<CausalStep, 'isDecisive'>[];
@@ -35,7 +35,7 @@ export function* explainLine(
 }
 
 export function concludeLine(findings: LineFindings, { needed, sentences }: Pick<LineReplays, 'needed' | 'sentences'>): LineHistory {
-  const { event, at, line, place, mismatch, others, account, outlook, lateUs, runLimit, state, faultSteps, capitalize } = findings;
+  const { event, at, line, place, mismatch, times, others, account, outlook, lateUs, runLimit, state, faultSteps, capitalize } = findings;
   const fallback = lateUs === null ? null : causeOf('too-early', {});
   const cause = describeCause(account.cause, outlook) ?? describeCause(fallback, outlook);
 
@@ -57,6 +57,7 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
     line,
     place,
     mismatch,
+    times,
     cause: cause === null ? null : escapeControlChars(`${capitalize(cause)}.`),
     ...shortenHistory(steps),
     remarks: remarks.map((remark) => escapeControlChars(remark)),

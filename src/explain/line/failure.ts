@@ -1,10 +1,8 @@
 /** Picks the failed line to explain, and plays a run up to its failure. */
 import { notesOf } from '../../actions/note.ts';
-import { truncateText } from '../../base/text.ts';
 import { expectedCondition, type Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { RESULT_NAMES } from '../../scenario/result-match.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { buildRunResult } from '../../simulation/result.ts';
@@ -29,10 +27,6 @@ export function listConditionTexts(scenario: Scenario, place: SourceLocation): r
 export function conditionTexts(line: ScriptLine): readonly string[] {
   if (line.verb === 'until') return [line.value];
   return line.verb === 'check' ? line.value : [];
-}
-
-export function quoteResult(text: string): string {
-  return RESULT_NAMES.includes(text) ? text : `"${truncateText(text, 80)}"`;
 }
 
 /** The script's come first, since `expect` is about where it ends. A violation that didn't happen has no history, so it's left out. */

@@ -2,7 +2,6 @@
 import type { Action } from '../../actions/action.ts';
 import { withNamedPaths } from '../../actions/named-paths.ts';
 import { notesOf, type EventNote } from '../../actions/note.ts';
-import { escapeControlChars, truncateText } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { followEveryCall } from '../../measurements/state.ts';
@@ -11,19 +10,18 @@ import { DURATION_DEFAULTS } from '../../scenario/defaults.ts';
 import type { Expectation } from '../../scenario/document.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
-import { describeStatField, matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
+import { matchesResult, matchesSequenceResult } from '../../scenario/result-match.ts';
 import { parseLimit } from '../../scenario/workloads/measurement-names.ts';
-import { describeActualState } from '../../simulation/conditions/actual-state.ts';
-import { conditionHolds, mayHoldAfter, readCondition } from '../../simulation/conditions/evaluate-condition.ts';
+import { conditionHolds, mayHoldAfter } from '../../simulation/conditions/evaluate-condition.ts';
 import { scriptStateOf } from '../../simulation/driver.ts';
 import { followLines } from '../../simulation/line-observer.ts';
 import { expectedNotePatterns } from '../../simulation/note-match.ts';
-import type { ExpectationResult } from '../../simulation/outcome.ts';
+import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { timeReached } from '../../simulation/result.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
-import { shortTimeText, timeSpanText } from '../../text/time.ts';
+import { capitalizeSentence } from '../../text/capitalization.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import { findEndState } from '../../view/end-state.ts';
 import { describeEndState } from '../../view/end-state-text.ts';
@@ -33,26 +31,22 @@ import { makeMeasurementRecord, recordMeasurementEvent } from '../measurement/re
 import { splitTime } from '../measurement/time-split.ts';
 import { examineTimeout, type UnfinishedWait } from '../measurement/unfinished-wait.ts';
 import { injectsFault, isSamePlace } from '../replay/suspects.ts';
-import { capitalizeSentence } from '../steps/candidate.ts';
 import { faultsAmong, stepOf, stepsWhere, type Account } from './account.ts';
 import { causeOf, type Outlook } from './cause.ts';
 import { accountForCondition } from './condition.ts';
 import { accountForConnection } from './connection.ts';
-import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict, quoteResult } from './failure.ts';
+import { conditionTexts, expectationAt, listConditionTexts, listFailedLines, playToVerdict } from './failure.ts';
 import { findOutlook, measureTimeUntil } from './outlook.ts';
 import { findNotes, makeLineRecord, makeScene, recordLineEvent, type Moment, type Scene } from './record.ts';
 import { accountForReply, accountForSequence, accountForSilence } from './reply.ts';
 import { accountForOutage, explainStopped, quorumHistory } from './servers.ts';
 import type { RunLimit } from './wordings/lines.ts';
+import { groupFailures, summarizeOtherFailures, type LineFailure } from '../../text/failures.ts';
 
 /** What the run itself shows, before any replay. */
-export interface LineFindings extends Moment {
-  readonly line: string;
-  readonly place: SourceLocation;
+export interface LineFindings extends Moment, LineFailure {
   /** When the line was checked. A run can end some time after its last event. */
   readonly checkedAt: number;
-  /** What was expected, and what happened. */
-  readonly mismatch: string;
   /** Whether the line limits a measurement, so that its result is a figure. */
   readonly isMeasured: boolean;
   readonly account: Account;
@@ -83,19 +77,16 @@ interface Turn {
 }
 
 interface Diagnosis {
-  readonly mismatch: string;
   readonly account: Account;
   /** Tells whether a later moment would satisfy the line. Null if waiting can't. */
   readonly isMet: ((ensemble: Ensemble) => boolean) | null;
 }
 
 interface Failure extends Readonly<Turn> {
-  readonly result: ExpectationResult;
   readonly entry: Expectation | undefined;
   readonly conditions: readonly Condition[];
 }
 
-const OTHERS_MAX = 5;
 const MOMENTARY: readonly Condition['is'][] = ['did', 'noted', 'new-owner', 'in-flight'];
 
 /** `results` must come from a run of the same scenario with the same options. Returns null if no line failed. */
@@ -104,8 +95,9 @@ export function* examineLine(
   options: RunOptions,
   results: readonly ExpectationResult[],
 ): Generator<void, LineFindings | null> {
-  const [first, ...others] = listFailedLines(scenario, results);
-  if (first === undefined) return null;
+  const explainable = listFailedLines(scenario, results);
+  const [first, ...others] = groupFailures([...new Set([...explainable, ...results.filter(failsRun)])]);
+  if (first === undefined || explainable.length === 0) return null;
   const { place } = first;
   const entry = expectationAt(scenario, place);
   const texts = listConditionTexts(scenario, place);
@@ -131,26 +123,24 @@ export function* examineLine(
     now,
     splitTime: splitTime.bind(null, scenario, options),
   };
-  const missed = threshold && { mismatch: result.found, account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
+  const missed = threshold && { account: yield* accountForMeasurement(measuredScene, threshold), isMet: null };
 
   const { decided, scriptDone } = simulation.monitor.outcome;
   const isCutShort = entry === undefined && !scriptDone && !decided.includes(result);
   // The lines of a `repeat` share a place, but not their conditions.
   const failed = turn.line === undefined ? conditions : parseStateConditions(conditionTexts(turn.line), scenario);
-  const { mismatch, account, isMet } =
+  const { account, isMet } =
     isCutShort && scriptStateOf(ensemble.world).phase !== 'waiting'
-      ? diagnoseEarlyEnd(run, result)
-      : (missed ?? diagnose(scene, { ...turn, result, entry, conditions: failed }));
+      ? diagnoseEarlyEnd(run)
+      : (missed ?? diagnose(scene, { ...turn, entry, conditions: failed }));
 
   const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
   const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
   return {
+    ...first,
     event: ensemble.world.events,
     at: ensemble.world.now,
     checkedAt: now,
-    line: escapeControlChars(truncateText(turn.line?.text ?? result.text, 200)),
-    place,
-    mismatch: escapeControlChars(truncateText(threshold === undefined ? capitalizeSentence(mismatch, scene) : mismatch, 400)),
     isMeasured: threshold !== undefined,
     account,
     outlook,
@@ -162,7 +152,7 @@ export function* examineLine(
       ensemble.world.nodes.map(({ index }) => index),
     ),
     hasFaults: hasFaults(),
-    others: describeOtherLines(others, place),
+    others: summarizeOtherFailures(others),
     capitalize: (sentence) => capitalizeSentence(sentence, scene),
   };
 }
@@ -196,12 +186,6 @@ function openRecordedRun(scenario: Scenario, options: RunOptions, place: SourceL
   return { run, simulation, record, measured, timeouts, turn, hasFaults: () => hasFaults };
 }
 
-function describeOtherLines(others: readonly ExpectationResult[], first: SourceLocation): string[] {
-  const elsewhere = others.filter(({ place }) => !isSamePlace(place, first));
-  const texts = [...new Set(elsewhere.map(({ text, place }) => escapeControlChars(`${truncateText(text, 80)} (line ${place.line})`)))];
-  return [...texts.slice(0, OTHERS_MAX), ...(texts.length > OTHERS_MAX ? [`and ${texts.length - OTHERS_MAX} more`] : [])];
-}
-
 /** A limit on a count would also parse as a condition on a server's metric. */
 function parseStateConditions(texts: readonly string[], scenario: Scenario): Condition[] {
   return texts.flatMap((text) => (parseLimit(text, scenario) === null ? (parseCondition(text) ?? []) : []));
@@ -230,10 +214,10 @@ function makeTurnFollower(
   };
 }
 
-function diagnoseEarlyEnd(run: Run, { found }: ExpectationResult): Diagnosis {
+function diagnoseEarlyEnd(run: Run): Diagnosis {
   const isLimited = run.untilUs !== null || run.ensemble.world.now > DURATION_DEFAULTS.runUs / 2;
   const cause = isLimited ? causeOf('run-limit', limitOf(run)) : null;
-  return { mismatch: found, account: { cause, steps: [] }, isMet: null };
+  return { account: { cause, steps: [] }, isMet: null };
 }
 
 function limitOf({ untilUs }: Run): RunLimit {
@@ -242,72 +226,52 @@ function limitOf({ untilUs }: Run): RunLimit {
 
 function diagnose(scene: Scene, failure: Failure): Diagnosis {
   const { ensemble } = scene;
-  const { line, entry, result, conditions } = failure;
+  const { line, entry, conditions } = failure;
   if (line?.verb === 'operation') return diagnoseRequest(scene, failure, line);
   const scope = scriptStateOf(ensemble.world);
   const condition = conditions.find((each) => !conditionHolds(ensemble, each, scope));
   const isTimed = entry !== undefined && 'state' in entry && 'before' in entry;
   if (isTimed && failure.held !== null) {
     const steps = quorumHistory(scene).filter(({ event }) => event <= (failure.held?.event ?? 0));
-    return { mismatch: `It became true only at ${shortTimeText(failure.held.at)}`, account: { cause: null, steps }, isMet: null };
+    return { account: { cause: null, steps }, isMet: null };
   }
-  if (condition === undefined) return { mismatch: result.found, account: accountForOther(scene, failure), isMet: null };
+  if (condition === undefined) return { account: accountForOther(scene, failure), isMet: null };
 
-  const truth = readCondition(ensemble, condition, scope);
-  const when =
-    line?.verb === 'until'
-      ? `Still ${truth} after ${timeSpanText(ensemble.world.now - failure.enteredAt)}`
-      : `${truth === 'unreadable' ? 'Unreadable' : 'False'} ${line === undefined ? 'at the end' : `at ${shortTimeText(ensemble.world.now)}`}`;
-  const mismatch = `${when} (${describeActualState(ensemble, condition, scope.bindings)})`;
   const account = accountForCondition(scene, condition, scope);
   // More time has to satisfy the whole line, and can't be shown to for a measurement.
   const canWait = !isTimed && (line === undefined || conditions.length === conditionTexts(line).length);
   const isMet = canWait ? (later: Ensemble) => conditions.every((each) => conditionHolds(later, each, scope)) : null;
-  if (failure.held === null || failure.held.at > failure.enteredAt || line?.verb !== 'until') return { mismatch, account, isMet };
+  if (failure.held === null || failure.held.at > failure.enteredAt || line?.verb !== 'until') return { account, isMet };
   const cause = causeOf('too-late', { heldAt: failure.held.at, enteredAt: failure.enteredAt }, { because: account.cause });
-  return { mismatch, account: { cause, steps: account.steps }, isMet };
+  return { account: { cause, steps: account.steps }, isMet };
 }
 
-function diagnoseRequest(
-  scene: Scene,
-  { result, calls, enteredAt }: Failure,
-  line: Extract<ScriptLine, { readonly verb: 'operation' }>,
-): Diagnosis {
+function diagnoseRequest(scene: Scene, { calls }: Failure, line: Extract<ScriptLine, { readonly verb: 'operation' }>): Diagnosis {
   const { world, clients } = scene.ensemble;
   const { operation, expect = [] } = line;
   const wanted = expect.map((text) => withNamedPaths(world, text));
   const endsCall = (note: EventNote): note is Extract<EventNote, { readonly type: 'client-returned' | 'client-sequence-done' }> =>
     note.type === (isSequence(operation) ? 'client-sequence-done' : 'client-returned') && calls.has(note.call);
   const ending = notesOf(world.record).find(endsCall);
-  const expected = wanted.length === 0 ? 'a reply' : wanted.map(quoteResult).join(' or ');
   if (ending !== undefined) {
     const { id: event, at, node } = world.record;
     const account =
       ending.type === 'client-returned'
         ? accountForReply(scene, { event, at, node, note: ending }, wanted)
         : accountForSequence(scene, node, ending.call, operation, ending.error);
-    const fields = ending.type === 'client-returned' ? wanted.flatMap((text) => describeStatField(text, ending) ?? []) : [];
-    const actual = fields[0] ?? quoteResult(result.found);
-    return {
-      mismatch: `Expected ${expected}, but ${wanted.length === 0 ? result.found : `got ${actual}`}`,
-      account,
-      isMet: null,
-    };
+    return { account, isMet: null };
   }
   const node = clients.find(({ name }) => name === line.client)?.node ?? -1;
   const call = [...calls].findLast(([, client]) => client === node)?.[0];
   const isDown = notesOf(world.record).some((note) => note.type === 'script' && note.what === 'down');
-  const instead = isDown ? result.found : `no reply came within ${timeSpanText(world.now - enteredAt)}`;
-  const mismatch = wanted.length === 0 && !isDown ? instead : `Expected ${expected}, but ${instead}`;
-  if (node === -1) return { mismatch, account: accountForOutage(scene), isMet: null };
-  if (call === undefined || isDown) return { mismatch, account: accountForConnection(scene, node), isMet: null };
+  if (node === -1) return { account: accountForOutage(scene), isMet: null };
+  if (call === undefined || isDown) return { account: accountForConnection(scene, node), isMet: null };
   const isRight = (note: EventNote): boolean =>
     endsCall(note) &&
     (wanted.length === 0 ? ['ok'] : wanted).some((text) =>
       note.type === 'client-returned' ? matchesResult(text, note) : matchesSequenceResult(text, note),
     );
   return {
-    mismatch,
     account: accountForSilence(scene, node, call, operation),
     isMet: (later) => notesOf(later.world.record).some(isRight),
   };

@@ -4,15 +4,12 @@ import { escapeControlChars } from '../../base/text.ts';
 import { formatTranscriptLine } from '../../simulation/transcript.ts';
 import { wrapText } from '../explanation-text.ts';
 import type { LineHistory } from './explain-line.ts';
+import { summarizeOtherFailures, timesClause, type LineFailure } from '../../text/failures.ts';
 
 /** Like the next function, this returns lines that each end with a line break. */
-export function lineVerdictText(
-  { line, place, mismatch }: Pick<LineHistory, 'line' | 'place' | 'mismatch'>,
-  bold: (text: string) => string,
-  width: number,
-): string {
+export function lineVerdictText({ line, place, mismatch, times }: LineFailure, bold: (text: string) => string, width: number): string {
   return joinLines([
-    `${bold(`✗ ${line}`)} (${escapeControlChars(place.file)}:${place.line})`,
+    `${bold(`✗ ${line}`)} (${escapeControlChars(place.file)}:${place.line}${timesClause(times)})`,
     ...wrapText(mismatch, width - 2).map((each) => `  ${each}`),
     '',
   ]);
@@ -28,8 +25,20 @@ export function lineHistoryText({ cause, steps, omitted, remarks, others }: Line
     ...(omitted === 0 ? [] : [`          (${pluralize(omitted, 'more step')} not shown)`]),
     ...remarks.flatMap((remark) => wrapText(remark, width)),
     ...hint,
-    ...(others.length === 0 ? [] : ['', 'Also failed:', ...others.map((each) => `  ${each}`)]),
+    ...(others.length === 0 ? [] : ['', ...otherFailureLines(others)]),
   ]);
+}
+
+/** Formats failures that get no Why?. */
+export function failuresText([first, ...others]: readonly LineFailure[], bold: (text: string) => string, width: number): string {
+  if (first === undefined) return '';
+
+  const verdict = lineVerdictText(first, bold, width);
+  return others.length === 0 ? `${verdict.trimEnd()}\n` : verdict + joinLines(otherFailureLines(summarizeOtherFailures(others)));
+}
+
+function otherFailureLines(others: readonly string[]): string[] {
+  return ['Also failed:', ...others.map((each) => `  ${each}`)];
 }
 
 function joinLines(lines: readonly string[]): string {

@@ -60,7 +60,8 @@ function accountForGivingUp(scene: Scene, session: string): Account {
 
   const then = rewindScene(scene, givenUp.event);
   // A leader refuses a session from the moment when it proposes its expiry.
-  if (hasSessionEnded(then ?? scene, session) || wasExpiredByServers(scene, session, givenUp.event)) return accountForSessionEnd(scene, session);
+  if (hasSessionEnded(then ?? scene, session) || wasExpiredByServers(scene, session, givenUp.event))
+    return accountForSessionEnd(scene, session);
 
   const asked = scene.evidence.hearings.findLast((each) => each.learner === -1 && isAbout(each, session))?.node;
   if (asked === undefined) return { cause: null, steps: [] };

@@ -145,12 +145,7 @@ function coverWithBackoff(pieces: readonly Piece[], span: Span, outages: OutageL
   return pieces.flatMap((piece) => (['timer', 'unanswered', 'other'].includes(piece.use) ? cover(piece, waits) : piece));
 }
 
-function coverWithOutages(
-  pieces: readonly Piece[],
-  leaderless: readonly Piece[],
-  outages: OutageLog,
-  unexplained: TimeUse,
-): Piece[] {
+function coverWithOutages(pieces: readonly Piece[], leaderless: readonly Piece[], outages: OutageLog, unexplained: TimeUse): Piece[] {
   const phases = leaderless
     .flatMap((each) => outageSpans(each, outages))
     .flatMap(({ from, to, phase }): Piece[] =>
@@ -163,7 +158,8 @@ function coverWithOutages(
   const isMostlyTransfer = sum(transfers.map(lengthOf)) > sum(elections.map(lengthOf)) / 2;
 
   // While a follower on the path waits for its old leader, another server's election isn't what takes the time.
-  const isSyncLimit = ({ use, to }: Piece): boolean => use === 'timer' && outages.timeouts.some(({ by, at }) => by === 'follower' && at === to);
+  const isSyncLimit = ({ use, to }: Piece): boolean =>
+    use === 'timer' && outages.timeouts.some(({ by, at }) => by === 'follower' && at === to);
   const apartFromElections = phases.filter(({ use }) => use !== 'election');
   const overSyncLimit = leaderless.flatMap((each) => cover({ ...each, use: 'timeout' }, apartFromElections));
   const phasesOver = (piece: Piece): Piece[] => {

@@ -3,7 +3,6 @@ import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import { utf8OfBytes, type Bytes } from '../../base/bytes.ts';
 import type { Zxid } from '../../base/zxid.ts';
-import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { ExplanationStep } from './explanation.ts';
 import type { RecordedNote } from './history.ts';
@@ -53,11 +52,4 @@ export function zxidRangeText(zxids: readonly Zxid[], names: NameLookup): string
 
 export function quoteZnodeData(data: Bytes | null): string {
   return data === null ? 'null' : `"${truncateText(utf8OfBytes(data), 20)}"`;
-}
-
-/** Capitalizes a sentence unless it starts with the name of a server or client. */
-export function capitalizeSentence(text: string, { ensemble }: { readonly ensemble: Ensemble }): string {
-  const [word = ''] = text.split(/[ ',:]/, 1);
-  const isName = ensemble.world.nodes.some(({ name }) => name === word) || !/^[a-z]+$/.test(word) || word === 'zxid';
-  return isName ? text : `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }

@@ -4,9 +4,10 @@
  */
 import { escapeControlChars } from '../../base/text.ts';
 import { PROPERTIES_BY_ID } from '../../properties/catalog.ts';
+import { capitalizeSentence } from '../../text/capitalization.ts';
 import { applicationSteps, withFailedLine } from './application-steps.ts';
 import { bugStep, type DecisiveEvent } from './bug-step.ts';
-import { capitalizeSentence, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { causeSteps } from './cause-steps.ts';
 import { isCleared, listMissedFaults } from './cleared-faults.ts';
 import { clientSteps } from './client-steps.ts';

@@ -12,6 +12,8 @@ export interface FieldReader {
   readonly items: (path: YamlPath, example: string) => YamlPath[];
   /** The keys of a mapping, which must be among `known`. */
   readonly keys: (path: YamlPath, example: string, known: readonly string[]) => string[];
+  /** Takes what a scenario's settings do: true, false, yes, or no, in any case. */
+  readonly boolean: (path: YamlPath) => boolean;
   readonly isList: (...path: YamlPath) => boolean;
 }
 
@@ -38,6 +40,11 @@ export function openFields(source: string, file: string): FieldReader {
       const value = valueAt(plain, path);
       if (typeof value === 'string' && /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most) return Number(value);
       throw mustBe(path, `a whole number from ${least} to ${most}`);
+    },
+    boolean: (path) => {
+      const value = text(path, 'true');
+      if (!/^(?:true|yes|false|no)$/i.test(value)) throw error(path, unknownNameMessage('value', value, ['true', 'false']));
+      return /^(?:true|yes)$/i.test(value);
     },
     oneOf: (path, what, known) => {
       const value = text(path, known[0] ?? '');

@@ -34,7 +34,8 @@ export const agreement = defineInvariant({
   types: ['delivered', 'serving'],
   onNote: checkNote,
   sentence: ({ kind, operands: { sid, zxid, expected } }, w) => {
-    if (zxid === expected) return `${w.zxid(zxid)} was used twice: ${w.server(sid)} applied a different transaction than the one that was committed`;
+    if (zxid === expected)
+      return `${w.zxid(zxid)} was used twice: ${w.server(sid)} applied a different transaction than the one that was committed`;
 
     return kind === 'order'
       ? `${w.server(sid)} applied ${w.zxid(zxid)}, but the next committed transaction is ${w.zxid(expected)}`

@@ -101,7 +101,9 @@ function isTurnedOff({ yaml, path }: UnrolledLine, line: Mapping): boolean {
   const other = Object.keys(line).find((key) => !['repeat', 'do', 'off'].includes(key));
   if (other !== undefined) {
     const message = `"repeat" doesn't take "${other}". It takes only "do" and "off". Put the lines to repeat under "do"`;
-    throw inputErrorAt(yaml, [...path, other], message, { place: yaml.keyPlaceOf([...path, other]), isUnwanted: true });
+    const { repeat, ...body } = line;
+    const fix = 'do' in line ? ({ isUnwanted: true } as const) : { at: path, value: { repeat, do: [body] } };
+    throw inputErrorAt(yaml, [...path, other], message, { place: yaml.keyPlaceOf([...path, other]), ...fix });
   }
   const off = booleanSchema.safeParse(line['off'] ?? 'false');
   if (off.success) return off.data;

@@ -1,6 +1,8 @@
 /** The faults that a sweep tries before each script line. Each one ends by itself, so the script needs no other change. */
 import { allowsFault } from '../../actions/chaos-faults.ts';
 import type { ClientFaultKind, EnsembleSpec } from '../../ensemble/spec.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
+import { serverContextOf } from '../../ensemble/views.ts';
 
 export interface SweepFault {
   /** A plural noun for all faults like this one. */
@@ -13,8 +15,30 @@ export interface SweepFault {
 /** What a stall does depends on who has connected where by then, so a sweep repeats these with other seeds. */
 export const STALL_KINDS: readonly string[] = ['short stalls', 'long stalls'];
 
-/** Outlasts the longest fault, and the reconnections after it. */
-export const RECOVERY_LINE = 'wait: 20s';
+/** Outlasts the longest stall, and the reconnections after it. */
+const RECOVERY_SECONDS = 20;
+/** A session expires at the tick after its timeout, which restarts after an election. */
+const EXPIRY_TICKS = 3;
+
+export function writeRecoveryLine(crashSeconds: number): string {
+  return `wait: ${RECOVERY_SECONDS + crashSeconds}s`;
+}
+
+/** Returns for how many seconds a server must stay down to outlast every client's session. */
+export function lastingCrashSeconds(ensemble: Ensemble): number {
+  const askedMs = Math.max(0, ...ensemble.spec.clients.map(({ sessionTimeoutMs }) => sessionTimeoutMs));
+  const lengthsMs = ensemble.servers.map(({ node }) => {
+    const { minSessionTimeoutMs, maxSessionTimeoutMs, tickUs } = serverContextOf(ensemble, node).config;
+    const grantedMs = Math.min(Math.max(askedMs, minSessionTimeoutMs), maxSessionTimeoutMs);
+    return grantedMs + (EXPIRY_TICKS * tickUs) / 1000;
+  });
+  return Math.ceil(Math.max(...lengthsMs) / 1000);
+}
+
+export function listLastingCrashes({ servers }: EnsembleSpec, seconds: number): SweepFault[] {
+  const names = servers.map(({ name }) => name);
+  return faultsOn(names, 'lasting crashes', `goes down for ${seconds} s`, (name) => [`{ kill: ${name}, for: ${seconds}s }`]);
+}
 
 /** Returns the faults with the mildest first. It forces no expiry, because that deletes any ephemeral znode and so says nothing about a script. */
 export function listSweepFaults({ servers, clients }: EnsembleSpec): SweepFault[] {

@@ -21,7 +21,8 @@ export function listScriptSlots(text: string): ScriptSlot[] {
 }
 
 export function formatInsertion({ indent }: ScriptSlot, lines: readonly string[]): string {
-  return lines.map((line) => (indent === null ? ` { ${line} },` : `- ${line} ${MARK}\n${indent}`)).join('');
+  const inBraces = (line: string): string => (line.startsWith('{') ? line : `{ ${line} }`);
+  return lines.map((line) => (indent === null ? ` ${inBraces(line)},` : `- ${line} ${MARK}\n${indent}`)).join('');
 }
 
 /** Returns the text to insert for a new last line; null without a script. */

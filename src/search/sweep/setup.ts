@@ -1,5 +1,5 @@
 /** Tells when a sweep's fault has only spoiled a script's setup, which says nothing about what the script tests. */
-import { isControlVerb } from '../../actions/catalog.ts';
+import { isControlVerb, isFaultVerb } from '../../actions/catalog.ts';
 import { parseCondition, type Condition } from '../../scenario/condition.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { Mishap } from './mishaps.ts';
@@ -8,6 +8,15 @@ import type { Mishap } from './mishaps.ts';
 export function spoilsSetup({ line, kind }: Mishap, lines: readonly ScriptLine[], hasPrograms: boolean): boolean {
   const at = lines.indexOf(line);
   return (kind === 'timeout' || kind === 'connection-error') && at !== -1 && at < findSetupEnd(lines, hasPrograms);
+}
+
+/** Whether a wait timed out before the script's own first fault, so that the script never got to what it tests. */
+export function timesOutBeforeFault({ line, kind }: Mishap, lines: readonly ScriptLine[]): boolean {
+  const at = lines.indexOf(line);
+  // A measured wait may time out without failing.
+  if (kind !== 'timeout' || at === -1 || line.measure !== undefined) return false;
+
+  return at < lines.findIndex(({ verb }) => isFaultVerb(verb));
 }
 
 /** The setup ends at the first action. With programs, it lasts until the script has started them and tests them, or until its first fault. */

@@ -12,6 +12,7 @@ export interface SweepSummary<Finding extends SweepFinding = SweepFinding> {
   readonly notInjected: number;
   readonly derailed: number;
   readonly waitsForRecovery: boolean;
+  readonly strategy?: 'lasting';
 }
 
 /** One run's findings. */
@@ -77,7 +78,7 @@ export function connectionErrorText(findings: readonly SweepFinding[]): string |
 }
 
 /** `whyStopped` follows the cases that didn't run. */
-export function scopeLines({ tried, untried, notInjected, derailed, waitsForRecovery }: SweepSummary, whyStopped = ''): string[] {
+export function scopeLines({ tried, untried, notInjected, derailed, waitsForRecovery, strategy }: SweepSummary, whyStopped = ''): string[] {
   const unchecked = [
     ...(notInjected === 0 ? [] : [`${pluralize(notInjected, 'run')} whose fault couldn't be injected`]),
     ...(derailed === 0 ? [] : [`${pluralize(derailed, 'run')} whose fault spoiled the setup or took away a line's target`]),
@@ -86,9 +87,14 @@ export function scopeLines({ tried, untried, notInjected, derailed, waitsForReco
     ...(Object.keys(tried).length === 0 ? [] : [`Tried: ${countsText(tried)}.`]),
     ...(unchecked.length === 0 ? [] : [`Not checked: ${joinWithAnd(unchecked)}.`]),
     ...(Object.keys(untried).length === 0 ? [] : [`Stopped before: ${countsText(untried)}. ${whyStopped}`.trim()]),
-    'Not tried: combined faults, faults in the middle of a line, partitions, disk faults, and forced expiries.',
+    describeUntried(strategy),
     ...(waitsForRecovery ? [] : ['This scenario depends on when it ends, so a run may end before its servers have recovered.']),
   ];
+}
+
+export function describeUntried(strategy: SweepSummary['strategy']): string {
+  const lasting = strategy === 'lasting' ? '' : 'crashes that outlast a session (--strategy lasting tries them), ';
+  return `Not tried: ${lasting}power losses, pauses, combined faults, faults in the middle of a line, partitions, disk faults, and forced expiries.`;
 }
 
 export function countsText(counts: SweepSummary['tried']): string {

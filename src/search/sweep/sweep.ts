@@ -5,7 +5,7 @@ import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { HeapFullError } from '../../simulation/run-guard.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import { countByKind, listCaseSeries, nextSeries, type CaseSeries } from './cases.ts';
-import { listSweepFaults, RECOVERY_LINE } from './faults.ts';
+import { lastingCrashSeconds, listLastingCrashes, listSweepFaults, writeRecoveryLine } from './faults.ts';
 import { formatInsertion, lineAt, listScriptSlots, planLastLine, type ScriptSlot } from './script-slots.ts';
 import type { SweepSummary } from './summary.ts';
 import { FAILURE_KINDS, runVariant, type Insertion, type SweepFailure, type VariantResult } from './variant.ts';
@@ -23,6 +23,8 @@ export interface SweepFinding extends SweepFailure, Pick<VariantResult, 'uncheck
 export interface Sweep {
   readonly scenario: Scenario;
   readonly options: RunOptions;
+  /** Whether it also tries crashes that outlast a session. */
+  readonly isLasting: boolean;
   readonly series: readonly CaseSeries[];
   /** Number of cases in all series. */
   readonly size: number;
@@ -35,16 +37,28 @@ export interface Sweep {
   done: number;
 }
 
-export function planSweep(scenario: Scenario, options: RunOptions, seeds: readonly string[]): Sweep {
+export function planSweep(scenario: Scenario, options: RunOptions, seeds: readonly string[], isLasting = false): Sweep {
   const { source, document } = scenario;
   const { ensemble, seed: ownSeed } = openRun(scenario, options);
   const otherSeeds = seeds.filter((seed) => seed !== ownSeed);
-  const series = listCaseSeries(listSweepFaults(ensemble.spec), listScriptSlots(source), otherSeeds);
-  const wait = document.until === undefined ? planLastLine(source, RECOVERY_LINE) : null;
+  const crashSeconds = isLasting ? lastingCrashSeconds(ensemble) : 0;
+  const faults = [...listSweepFaults(ensemble.spec), ...(isLasting ? listLastingCrashes(ensemble.spec, crashSeconds) : [])];
+  const series = listCaseSeries(faults, listScriptSlots(source), otherSeeds);
+  const wait = document.until === undefined ? planLastLine(source, writeRecoveryLine(crashSeconds)) : null;
   const waited = wait === null ? null : tryVariant(scenario, [wait], options);
   const recovery = waited?.status === 'checked' && waited.failures.length === 0 ? wait : null;
   const size = series.reduce((sum, each) => sum + each.size, 0);
-  return { scenario, options, series, size, recovery, findings: [], counts: { checked: 0, 'not-injected': 0, derailed: 0 }, done: 0 };
+  return {
+    scenario,
+    options,
+    isLasting,
+    series,
+    size,
+    recovery,
+    findings: [],
+    counts: { checked: 0, 'not-injected': 0, derailed: 0 },
+    done: 0,
+  };
 }
 
 export function runNextCase(sweep: Sweep): void {
@@ -75,6 +89,7 @@ export function summarizeSweep(sweep: Sweep): SweepSummary {
     notInjected: counts['not-injected'],
     derailed: counts.derailed,
     waitsForRecovery: recovery !== null,
+    ...(sweep.isLasting && { strategy: 'lasting' }),
   };
 }
 

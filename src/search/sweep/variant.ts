@@ -8,7 +8,7 @@ import { failsRun } from '../../simulation/outcome.ts';
 import { openRun, runToEnd, type RunOptions } from '../../simulation/run-scenario.ts';
 import { watchScript } from './mishaps.ts';
 import { lineAt, offsetAt } from './script-slots.ts';
-import { spoilsSetup } from './setup.ts';
+import { spoilsSetup, timesOutBeforeFault } from './setup.ts';
 
 export interface Insertion {
   readonly offset: number;
@@ -63,7 +63,8 @@ export function runVariant({ source, file }: Scenario, insertions: readonly Inse
   for (const { text: expectation, place, found } of unmet) {
     const mishap = mishaps.find(({ line }) => line.place === place);
     const kind = mishap === undefined || mishap.kind === 'rejected' ? 'wrong-result' : mishap.kind;
-    if (kind === 'no-target') return { text, status: 'derailed', failures, uncheckedErrors };
+    const isInSetup = added.length > 0 && mishap !== undefined && timesOutBeforeFault(mishap, ownLines);
+    if (kind === 'no-target' || isInSetup) return { text, status: 'derailed', failures, uncheckedErrors };
     failures.push({ kind, expectation, line: lineAt(source, ownOffset(place) ?? 0), found });
     // The later expectations assume that this line did its work.
     if (kind !== 'wrong-result') break;

@@ -29,13 +29,16 @@ function describePausedLeader(ensemble: Ensemble, condition: Condition): string 
 }
 
 function describePausedClient(ensemble: Ensemble, condition: Condition): string | null {
-  const isOnConnection = condition.is === 'connected-to' || ((condition.is === 'client' || condition.is === 'at-least') && condition.state === 'connected');
+  const isOnConnection =
+    condition.is === 'connected-to' || ((condition.is === 'client' || condition.is === 'at-least') && condition.state === 'connected');
   if (!isOnConnection) return null;
 
   const { world, clients } = ensemble;
   const nodes = nodesInCondition(ensemble, condition, scriptStateOf(world).bindings);
   const views = clients.filter(({ node }) => nodes.includes(node)).map(({ node }) => clientView(ensemble, node));
-  const unaware = views.find(({ paused, state, session }) => paused && state === 'CONNECTED' && hasExpired(sessionRecordOf(world), session));
+  const unaware = views.find(
+    ({ paused, state, session }) => paused && state === 'CONNECTED' && hasExpired(sessionRecordOf(world), session),
+  );
   if (unaware === undefined) return null;
 
   return `a paused client whose session had expired. To test the session, write "session of ${unaware.name} not expired"`;

@@ -22,7 +22,7 @@ export interface FailedLine {
   /** Its number in the file. */
   readonly line: number;
   readonly text: string;
-  readonly found: string;
+  readonly mismatch: string;
 }
 
 export interface LiveHistory extends StepHistory {

@@ -150,5 +150,5 @@ test("failures that don't fit beside the verdict are listed at the end", async (
     ['ensemble: { servers: 5 }'],
     [1, 2, 3, 4, 5].map((n) => `check: s${n} is down`),
   );
-  expect([1, 2, 3, 4, 5].map((n) => countOf(out, `not met: check: s${n} `))).toEqual([1, 1, 1, 1, 1]);
+  expect([1, 2, 3, 4, 5].map((n) => countOf(out.slice(out.indexOf('\n✗ ')), ` check: s${n} `))).toEqual([1, 1, 1, 1, 1]);
 });

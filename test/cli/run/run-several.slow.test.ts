@@ -27,10 +27,8 @@ describe('running a directory of scenarios', () => {
     expect({ code, err }).toEqual({ code: 1, err: '' });
     const [summary, ...lines] = out.split('\n');
     expect(lines[0]).toMatch(/^FAILED {2}.*bad\.yml/);
-    expect(lines[1]).toMatch(/^ +not met: \/a = y on all: .*bad\.yml:7:5/);
-    expect(lines[2]).toMatch(/^ +To rerun: zablab run .*bad\.yml/);
-    expect(lines[3]).toMatch(/^ok {6}.*good\.yaml/);
-    expect(lines[4]).toMatch(/^Skipped .*notes\.txt, because/);
+    expect(lines[1]).toMatch(/^ +✗ \/a = y on all \(.*bad\.yml:7\)/);
+    expect(out).toMatch(/\n +To watch: zablab page .*bad\.yml\n\nok {6}.*good\.yaml.*\nSkipped .*notes\.txt, because/);
     expect(summary).toBe('1 passed, 1 failed');
   });
 
@@ -47,7 +45,7 @@ describe('running a directory of scenarios', () => {
     const { code, out } = await zablab(['run', at('good.yaml'), at('deeper'), '--json', '--junit', at('results.xml')]);
     expect(code).toBe(1);
     expect(runsJson.parse(JSON.parse(out))).toMatchObject({ ok: false, runs: [{ ok: true }, { ok: false }], unread: [] });
-    expect(readFileSync(at('results.xml'), 'utf8')).toMatch(/tests="2" failures="1"[\s\S]*message="not met: \/a = y on all/);
+    expect(readFileSync(at('results.xml'), 'utf8')).toMatch(/tests="2" failures="1"[\s\S]*message="\/a = y on all \(line 7\): False/);
   });
 
   test('allows --trace and --client only for a single scenario', async () => {

@@ -45,7 +45,7 @@ describe('the narration', () => {
   test('reports an unmet expectation with its location, and exits with 1', async () => {
     const { code, out } = await zablab(['run', '-', '--level', 'story'], { stdin: fails });
     expect(code).toBe(1);
-    expect(out).toMatch(/\nExpectations: 2 of 3 met\n  not met: s1 is LEADING: s1: FOLLOWING, .* \(<stdin>:8:5\)\n/);
+    expect(out).toMatch(/\n✗ s1 is LEADING \(<stdin>:8\)\n  False at the end \(s1: FOLLOWING, [^]*\nExpectations: 2 of 3 met\n/);
     expect(out).toContain('\nFAILED  ');
   });
 
@@ -228,7 +228,7 @@ describe('run accepts', () => {
     const fragment = await writeFragment({ ...LINK, clicks: [{ after: 10, at: 0, line: '{"kill":"leader"}' }] });
     const { code, out } = await zablab(['run', fragment]);
     expect(code).toBe(1);
-    expect(out).toMatch(/not met: kill: leader: .* \(link:/);
+    expect(out).toMatch(/kill: leader \(link/);
     expect(out).toContain(' is now the leader ');
   });
 });

@@ -181,6 +181,8 @@ export const ORACLES: Readonly<Record<Condition['is'], Readonly<Record<string, O
   },
   'in-flight': {
     'PROPOSAL from s3 to s1 in flight': (w) =>
-      packetsInFlight(w.ensemble.world).some(({ packet, from, to }) => packet.type === 'PROPOSAL' && from === s3(w)[0]!.node && to === s1(w)[0]!.node),
+      packetsInFlight(w.ensemble.world).some(
+        ({ packet, from, to }) => packet.type === 'PROPOSAL' && from === s3(w)[0]!.node && to === s1(w)[0]!.node,
+      ),
   },
 };

@@ -17,7 +17,8 @@ const WRITES = ['admin: unlock /lock', 'app1: lock /lock', 'admin: set /k x', 'a
 const TIMED_FAULTS = ['kill', 'stop', 'restart', 'power-loss', 'pause', 'isolate'];
 const TARGETS = ['leader', 'followers', 's1', 'all'];
 
-const PROGRAM = 'export async function reporter(zk) { for (let reads = 1; reads < 4; reads++) { await zk.sleep(700); zk.report({ reads }); } }';
+const PROGRAM =
+  'export async function reporter(zk) { for (let reads = 1; reads < 4; reads++) { await zk.sleep(700); zk.report({ reads }); } }';
 
 export function generateShortRun(seed: number, hasProgram = false): string {
   const [key, stream] = [makeKey(String(seed)), streamOf('short-runs')];

@@ -9,6 +9,7 @@ import { isAtEnd } from '../../store/story.ts';
 import { withLibrary } from '../../run/load-library.ts';
 import { END_TEXT, STORY_TEXT, verdictText } from '../../text/story.ts';
 import { FirstFailureWhy } from './Rows.tsx';
+import { describeFailure, summarizeFailure } from '../../../src/text/failures.ts';
 
 const Conclusion = lazy(async () => ({ default: (await withLibrary(import('./Conclusion.tsx'))).Conclusion }));
 
@@ -52,9 +53,9 @@ export function EndRow(): ReactElement {
       <div className="story-verdict">
         <output>{verdictText(total - missed.length, total, violated)}</output>
         {isChanged && <p className="muted">{END_TEXT.changed}</p>}
-        {missed.slice(0, MISSED_MAX).map(({ text, found, place, mayMiss }) => (
-          <p key={`${place.line} ${text}`} className={mayMiss === true ? 'muted' : 'error'}>
-            {END_TEXT.missed(text, found)}
+        {missed.slice(0, MISSED_MAX).map((result, i) => (
+          <p key={`${i} ${result.text}`} className={result.mayMiss === true ? 'muted' : 'error'}>
+            {summarizeFailure(describeFailure(result))}
           </p>
         ))}
         {!hasFailedLine && missed.some(({ mayMiss }) => mayMiss !== true) && <FirstFailureWhy />}

@@ -41,7 +41,7 @@ export function LineWhy({ count }: { readonly count: number }): ReactElement {
       {remarks.length > 0 && <p>{remarks.join(' ')}</p>}
       {others.length > 0 && (
         <p className="muted">
-          {TEXT.others}: {others.join(', ')}
+          {TEXT.others}: {others.join('; ')}
         </p>
       )}
     </div>

@@ -204,7 +204,7 @@ export function FailureRow({ failure, isFirst }: { readonly failure: FailedLine;
   return (
     <li className="story-row">
       <Summary margin={timeOf(failure)} onClick={() => goTo(failure.event)}>
-        <b className="error">{FAILED_LINE_TEXT.failed(failure.line)}</b> <code>{failure.text}</code> <small>{failure.found}</small>
+        <b className="error">{FAILED_LINE_TEXT.failed(failure.line)}</b> <code>{failure.text}</code> <small>{failure.mismatch}</small>
       </Summary>
       {isFirst && <FirstFailureWhy />}
     </li>

@@ -20,12 +20,12 @@ export interface SavedTest {
   readonly failure: string | null;
 }
 
-export function writeTest(session: Session, event: number): SavedTest {
+export function writeTest(session: Session, event: number, { checksAnswers = true } = {}): SavedTest {
   const branch = activeBranch(session);
   const end = seek(checkpointsOf(branch.simulation), event);
   const expect = listExpectations(branch.eventLog, end);
   let test: SavedTest = { document: {}, text: '', failure: '' };
-  for (const candidate of listRunDocuments(branch, end)) {
+  for (const candidate of listRunDocuments(branch, end, checksAnswers)) {
     const document = withoutEmptyLists(candidate);
     const { program = [], ...others } = document;
     const text = formatScenarioYaml(withoutEmptyLists({ ...others, expect, program }));

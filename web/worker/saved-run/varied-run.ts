@@ -29,7 +29,8 @@ const SECOND_US = 1_000_000;
 export function writeExperiment(session: Session, event: number, variesTick = false): string {
   const { simulation, eventLog, run } = activeBranch(session);
   const end = seek(checkpointsOf(simulation), event);
-  const { name: _, seed: __, about: ___, ...document } = writeTest(session, event).document;
+  // Another seed or value may well get other answers.
+  const { name: _, seed: __, about: ___, ...document } = writeTest(session, event, { checksAnswers: false }).document;
   const { tickUs } = serverContextOf(end.ensemble, end.ensemble.servers[0]?.node ?? 0).config;
   const { variable, values, changed } = (variesTick ? null : varyStrength(document)) ?? varyTick(document, tickUs);
   const measurements = cardMeasurements(eventLog, end);

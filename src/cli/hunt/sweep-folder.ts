@@ -1,0 +1,130 @@
+/** `zablab hunt FOLDER --sweep`: sweeps each scenario in turn, and reports them like a test suite. */
+import { resolve, sep } from 'node:path';
+import { pluralize } from '../../base/english.ts';
+import { escapeControlChars } from '../../base/text.ts';
+import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
+import { InputError } from '../../scenario/input-error.ts';
+import { parseScenario } from '../../scenario/parse-scenario.ts';
+import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
+import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { writeOutputFile } from '../io/output.ts';
+import { printResult } from '../io/printer.ts';
+import { scenariosIn } from '../io/scenario-files.ts';
+import { readScenarioOrExperiment } from '../io/scenario-input.ts';
+import type { Terminal } from '../io/terminal.ts';
+import { readExperimentKeys } from '../io/variables.ts';
+import type { HuntRequest } from './request.ts';
+import { formatSweep, saveFindings, type SweptScenario } from './sweep-report.ts';
+
+interface UnsweptFile {
+  readonly file: string;
+  readonly message: string;
+}
+
+interface FolderSweep {
+  readonly swept: (SweptScenario & { readonly file: string })[];
+  /** The files that are invalid, or that fail without any added fault. */
+  readonly unread: UnsweptFile[];
+  readonly skipped: UnsweptFile[];
+}
+
+/** An error in one of these would be the same for every file. */
+const COMMON_FLAGS: readonly string[] = ['--preset', '--bug', '--out', '--junit'];
+
+export async function sweepFolder(
+  folder: string,
+  request: HuntRequest,
+  sweepFile: (file: string) => Promise<SweptScenario>,
+  terminal: Terminal,
+): Promise<ExitCode> {
+  const result: FolderSweep = { swept: [], unread: [], skipped: [] };
+  const { swept, unread, skipped } = result;
+
+  for (const file of listFiles(folder, request)) {
+    try {
+      const message = await findReasonToSkip(file, request, terminal);
+      if (message !== null) {
+        skipped.push({ file, message });
+        continue;
+      }
+
+      const one = await sweepFile(file);
+      saveFindings(one.json);
+      swept.push({ file, ...one });
+      if (one.isInterrupted) break;
+    } catch (error) {
+      if (!(error instanceof InputError) || COMMON_FLAGS.includes(error.place.file)) throw error;
+      unread.push({ file, message: error.message });
+    }
+  }
+
+  const code = exitCodeFor(result);
+  const sweeps = swept.map(({ file, json }) => ({ file, ...json }));
+  const json = { formatVersion: 1, ok: code === EXIT_CODE.ok, sweeps, unread, skipped };
+  printResult(terminal, request, { json, answer: summarize(result), rest: formatFiles(result, request, terminal) });
+  if (request.junit !== undefined) writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result)));
+  return code;
+}
+
+/** Leaves out the findings that an earlier sweep has saved in a subfolder. */
+function listFiles(folder: string, { out }: HuntRequest): string[] {
+  const isInside = (path: string, parent: string): boolean => resolve(path).startsWith(resolve(parent) + sep);
+  return scenariosIn(folder).filter((file) => out === undefined || !isInside(out, folder) || !isInside(file, out));
+}
+
+async function findReasonToSkip(file: string, { set = [] }: HuntRequest, terminal: Terminal): Promise<string | null> {
+  const input = await readScenarioOrExperiment(file, terminal);
+  const hasSettings = readExperimentKeys(input).variables.some(({ values }) => values.length > 1);
+  if (hasSettings && set.length === 0) return 'It has several settings, so sweep it by itself with --set.';
+
+  return parseScenario(input.text, file).lines.length === 0 ? 'It has no script.' : null;
+}
+
+function isBroken({ json }: SweptScenario): boolean {
+  return json.findings.some(failsSweep);
+}
+
+function exitCodeFor({ swept, unread }: FolderSweep): ExitCode {
+  if (unread.length > 0 || swept.length === 0) return EXIT_CODE.badInput;
+  if (swept.some(isBroken)) return EXIT_CODE.failed;
+  return swept.some(({ isInterrupted }) => isInterrupted) ? EXIT_CODE.interrupted : EXIT_CODE.ok;
+}
+
+function summarize({ swept, unread }: FolderSweep): string {
+  const hasStopped = swept.some(({ json, isInterrupted }) => isInterrupted || json.budgetToFinish !== undefined);
+  const broken = `The sweep broke ${swept.filter(isBroken).length} of ${pluralize(swept.length, 'scenario')}`;
+  const errors = unread.length === 0 ? '' : ` ${pluralize(unread.length, 'file')} couldn't be swept.`;
+  return `${broken}${hasStopped ? ', but it stopped early' : ''}.${errors}\n`;
+}
+
+function formatFiles({ swept, unread, skipped }: FolderSweep, request: HuntRequest, terminal: Terminal): string {
+  const { red, green } = terminal.colors;
+  const untried = `${describeUntried(request.strategy === 'lasting' ? 'lasting' : undefined)}\n`;
+  const section = (verdict: string, file: string, text: string): string =>
+    `${verdict}  ${escapeControlChars(file)}\n${text.replaceAll(/^(?=.)/gm, '  ')}\n`;
+
+  const reports = swept
+    .toSorted((a, b) => Number(isBroken(b)) - Number(isBroken(a)))
+    .map((one) => {
+      const { answer, rest = '' } = formatSweep(one.json, { ...request, named: one.file }, terminal, true);
+      return section(isBroken(one) ? red('FAILED') : green('ok    '), one.file, answer + rest);
+    });
+
+  return [
+    '\n',
+    ...unread.map(({ file, message }) => section(red('ERROR '), file, `${message}\n`)),
+    ...reports,
+    ...skipped.map(({ file, message }) => section('skipped', file, `${message}\n`)),
+    untried,
+  ].join('');
+}
+
+/** Two scenarios may have the same name, so each test's begins with its file. */
+function listTestCases({ swept, unread, skipped }: FolderSweep): JUnitTestCase[] {
+  const blank = { property: 'sweep', message: null, seconds: 0, repro: '' };
+  return [
+    ...swept.flatMap(({ file, testCases }) => testCases.map((each) => ({ ...each, name: `${file}: ${each.name}` }))),
+    ...unread.map(({ file, message }) => ({ ...blank, name: file, message })),
+    ...skipped.map(({ file, message }) => ({ ...blank, name: file, skipped: message })),
+  ];
+}

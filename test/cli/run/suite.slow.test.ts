@@ -1,0 +1,118 @@
+// A folder of scenarios as a team's test suite.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { escapeXml } from '../../../src/base/xml.ts';
+import { zablab } from '../../support/command-line.ts';
+import { newFolder } from '../../support/folder.ts';
+
+const FAILOVER = `clients: [alice]
+script: [until: all serving, alice: create /a 1, kill: leader, until: new leader, { alice: set /a 2, expect: ok }]
+expect: [/a = 2 on leader]`;
+const LONG_OUTAGE = `ensemble: { servers: 1 }
+clients: [alice]
+script: [until: alice is connected, { stop: s1, for: 20s }]
+expect: [session of alice not expired]`;
+const ONE_SERVER = `clients: [{ name: alice, servers: [s1], faults: [] }]
+script: [until: all serving, alice: create -e /lock, wait: 1s]
+expect: [session of alice not expired]`;
+
+function folderOf(...texts: string[]): string {
+  const folder = newFolder();
+  texts.forEach((text, i) => writeFileSync(join(folder, `${i}.yaml`), text));
+  return folder;
+}
+
+const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
+const whyOf = async (stdin: string) => flatten((await zablab(['run', '-'], { stdin })).out);
+
+test("a folder, many seeds, and JUnit have a single run's block, which that run prints once", async () => {
+  const folder = folderOf(FAILOVER);
+  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+  const { out: single } = await zablab(['run', file, '--seed', '2']);
+  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+  expect(block).toMatch(/Expected ok, but got CONNECTIONLOSS Why\? .* Also failed: \/a = 2 on leader \(line 3\): False at the end/);
+  expect(single).toMatch(/^FAILED: 2 of 4 expectations, on lines 2 and 3\.\n\n/);
+
+  for (const words of [
+    [folder, '--seed', '2'],
+    [file, '--seeds', '1..2'],
+    [folder, '--seeds', '1..2', '--junit', junit],
+  ]) {
+    const { code, out } = await zablab(['run', ...words, '--jobs', '1']);
+    expect([code, flatten(out)]).toEqual([1, expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`)]);
+  }
+  expect(flatten(readFileSync(junit, 'utf8'))).toContain(`Fails in 1 of 2 runs. With seed 2: ${escapeXml(block)}`);
+});
+
+test('the terminal explains three failing files, and JUnit all of them', async () => {
+  const junit = join(newFolder(), 'out.xml');
+  const { out } = await zablab(['run', folderOf(...Array<string>(4).fill(LONG_OUTAGE)), '--junit', junit]);
+
+  expect([out, readFileSync(junit, 'utf8')].map((text) => text.match(/Why\?/g)?.length)).toEqual([3, 4]);
+  expect(out).toMatch(/3\.yaml.*\n {2}✗ session of alice not expired \(line 4\): False at the end .*\n {2}To watch/);
+});
+
+test('a list of presets says which releases fail, and a repeated flag takes the last', async () => {
+  const folder = folderOf(LONG_OUTAGE);
+  const { code, out } = await zablab(['run', folder, '--preset', '3.8.4,3.9.5', '--jobs', '1']);
+
+  expect([code, out]).toEqual([1, expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n')]);
+  expect(out).toMatch(/1 with preset=3.9.5. Passes with preset=3.8.4.[^]*Why\?[^]*0.yaml --seed 1 --preset 3.9.5\n/);
+  expect((await zablab(['run', folder, '--preset', '3.9.5', '--preset', '3.8.4'])).code).toBe(0);
+});
+
+test.for(['nope', '3.8.4,nope'])('--preset %s is reported once', async (preset) => {
+  const { code, out, err } = await zablab(['run', folderOf(FAILOVER, LONG_OUTAGE), '--preset', preset]);
+  expect([code, out, err.match(/unknown preset "nope"/g)?.length]).toEqual([2, '', 1]);
+});
+
+test("a folder's sweep tries lasting crashes only on request", async () => {
+  const sweep = ['hunt', folderOf(ONE_SERVER, 'name: No script'), '--sweep', '--seeds', '1..1'];
+
+  const usual = await zablab(sweep);
+  expect(usual).toMatchObject({
+    code: 0,
+    out: expect.stringMatching(/^The sweep broke 0 of 1 [^]*It has no script[^]*Not tried: crashes that outlast/),
+  });
+
+  const lasting = await zablab([...sweep, '--strategy', 'lasting']);
+  expect(lasting).toMatchObject({
+    code: 1,
+    out: expect.stringMatching(/- \{ kill: s1, for: 16s \}[^]*--strategy lasting[^]*Not tried: power/),
+  });
+});
+
+test.for([
+  [', restart: s1', 0],
+  ['', 1],
+] as const)("a timeout is spoiled setup only before the script's own fault: %s", async ([fault, code]) => {
+  const stdin = `ensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, { until: /a exists on all, within: 9s }${fault}]`;
+  expect(await zablab(['hunt', '-', '--sweep', '--seeds', '1..1'], { stdin })).toMatchObject({ code });
+});
+
+test("too few successes aren't blamed on one lost request if the client was killed", async () => {
+  const out = await whyOf(`clients: [ann]
+script: [until: ann is connected, workload: { clients: ann, do: set / $n, rate: 2/s }, wait: 1s, kill: leader, wait: 100ms, kill: ann, wait: 8s]
+expect: [ann has confirmed above 10]`);
+
+  expect(out).toMatch(/Why\?(?!.*because s3 was killed).*ann is killed/);
+});
+
+test("an expiry is blamed on the leader's long pause", async () => {
+  const out = await whyOf(`timing: realistic
+clients: [{ name: monitor, timeout: 5s }]
+script: [until: all serving, until: monitor is connected, { pause: leader, for: 8s }]
+expect: [session of monitor not expired]`);
+
+  expect(out).toContain('expired while the leader, s3, was paused for 8 s');
+});
+
+test('a reused zxid is blamed on the wipe of its only copy', async () => {
+  const out = await whyOf(`ensemble: { servers: 1 }
+clients: [ann]
+script: [ann: create /a, stop: s1, wipe: s1, start: s1, wait: 1s, kill: ann, start: ann, until: ann is connected]`);
+
+  expect(out).toMatch(/0\.1 was used twice.*The only logged copy of the first 0\.1 was wiped/);
+});
