@@ -14,7 +14,7 @@ const RELEVANT_NOTES: ReadonlySet<EventNote['type']> = new Set(['acted', 'node-u
 
 export function recordQuorumChange(changes: QuorumChange[], ensemble: Ensemble): void {
   const { record } = ensemble.world;
-  if (!notesOf(record).some(({ type }) => RELEVANT_NOTES.has(type))) return;
+  if (!record.isExit && !notesOf(record).some(({ type }) => RELEVANT_NOTES.has(type))) return;
 
   const isPossible = isQuorumPossible(ensemble);
   if (isPossible !== changes.at(-1)?.isPossible) changes.push({ event: record.id, at: record.at, isPossible });

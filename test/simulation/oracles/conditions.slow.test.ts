@@ -14,14 +14,14 @@ const CASES = Object.entries(ORACLES).flatMap(([kind, oracles]) =>
 );
 const SCOPE = { bindings: [], oldEpoch: 1 };
 /** Each run checks one in this many conditions, which keeps it cheap. */
-const STRIDE = 7;
+const STRIDE = repeats(11, 7);
 const PROGRAM_STRIDE = 50;
 
 test('each oracle is listed under its own kind of condition', () => {
   expect(CASES.filter(({ kind, parsed }) => parsed.is !== kind)).toEqual([]);
 });
 
-test('every kind of condition agrees with its oracle after each event', { timeout: 900_000 }, async () => {
+test('every kind of condition agrees with its oracle after each event', async () => {
   await loadPrograms(generateShortRun(1, true));
   const disagreements = new Map<string, string>();
 

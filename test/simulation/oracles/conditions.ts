@@ -52,7 +52,7 @@ const leader: Servers = (w) => {
 const freshest: Servers = (w) => {
   const historyAt = (s: ServerHandle) => w.histories.get(database(w, s).lastProcessedZxid)!;
   const clean = those(w, isLoaded).filter((s) => historyAt(s).every((txn, i) => txn === w.committed[i]));
-  const [best] = clean.toSorted((a, b) => historyAt(b).length - historyAt(a).length);
+  const [best] = clean.toSorted((a, b) => database(w, b).lastProcessedZxid - database(w, a).lastProcessedZxid);
   if (best === undefined) return [];
 
   return historyAt(best).length === w.committed.length || findWorkingQuorum(w.ensemble) !== null ? [best] : [];

@@ -33,7 +33,7 @@ test("an outage's time without a quorum is the time in which none was possible",
 
 test.for([
   ['{ stop: followers, for: 8s }', /8\.00 s with too few servers/],
-  ['{ isolate: s1, for: 1s }, isolate: leader', /^(?=.*1\.00 s with too few servers)(?=.*[89]\.\d+ s [^.]*syncLimit)/],
+  ['{ isolate: s1, for: 1s }, isolate: leader', /^(?=.*1\.0 s with too few servers)(?=.*9\.0 s [^.]*syncLimit)/],
 ] as const)('Why? splits the wait for a leader after %s', async ([faults, split]) => {
   const stdin = `script: [until: all serving, ${faults}, { until: new leader, measure: recovery }]\nexpect: [recovery below 2s]`;
   const { out } = await zablab(['run', '-', '--json'], { stdin });

@@ -44,6 +44,7 @@ export class Witness {
       this.#observeProcess(note, record.node);
       this.#observeHistory(note, record.node);
     }
+    if (record.isExit) this.#processes.delete(record.node);
   }
 
   #observeProcess(note: EventNote, node: number): void {
@@ -51,6 +52,7 @@ export class Witness {
 
     if (note.type === 'node-down') this.#processes.delete(node);
     if (note.type === 'node-paused' || note.type === 'node-resumed') own.isPaused = note.type === 'node-paused';
+    if (note.type === 'calm') for (const each of this.#processes.values()) each.isPaused = false;
     if (note.type === 'serving') own.isServing = note.serving;
     if (note.type === 'client-state') own.connection = note;
     if (note.type === 'client-event') own.events.push(note);
