@@ -110,8 +110,16 @@ export function checkCondition(text: string, outer: Scope, allowsThreshold = fal
   }
 
   const closest = searchConditions(text, text.split(' '), scope, isUsable);
-  const choices = closest.length === 0 ? ['Write it in one of these forms:', ...listNearestForms(text, forms)] : withHeading(closest);
-  fail(scope, `unknown condition "${text}"`, { choices });
+  fail(scope, `unknown condition "${text}"`, { choices: listChoices(closest, listNearestForms(text, forms)) });
+}
+
+/** More forms than this would bury a close match. */
+const FORMS_BESIDE_MATCH_MAX = 3;
+
+function listChoices(closest: readonly string[], forms: readonly string[]): string[] {
+  if (closest.length === 0) return ['Write it in one of these forms:', ...forms];
+  if (forms.length > FORMS_BESIDE_MATCH_MAX) return withHeading(closest);
+  return [...withHeading(closest), 'Or write it in one of these forms:', ...forms];
 }
 
 function withHeading(closest: readonly string[]): string[] {

@@ -16,7 +16,8 @@ export function timesOutBeforeFault({ line, kind }: Mishap, lines: readonly Scri
   // A measured wait may time out without failing.
   if (kind !== 'timeout' || at === -1 || line.measure !== undefined) return false;
 
-  return at < lines.findIndex(({ verb }) => isFaultVerb(verb));
+  // A script moves a client to put it where the fault will strike.
+  return at < lines.findIndex(({ verb }) => isFaultVerb(verb) && verb !== 'move');
 }
 
 /** The setup ends at the first action. With programs, it lasts until the script has started them and tests them, or until its first fault. */

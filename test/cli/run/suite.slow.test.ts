@@ -1,5 +1,6 @@
 // A folder of scenarios as a team's test suite.
 
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -24,6 +25,13 @@ function folderOf(...texts: string[]): string {
   return folder;
 }
 
+/** An experiment's runs need the built command's worker threads. */
+function runBuilt(...words: string[]) {
+  const env = { ...process.env, NO_COLOR: '1' };
+  const { status, stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', 'run', ...words, '--jobs', '1'], { env, encoding: 'utf8' });
+  return { code: status, out: stdout };
+}
+
 const flatten = (text: string) => text.replaceAll(/\s+/g, ' ');
 const whyOf = async (stdin: string) => flatten((await zablab(['run', '-'], { stdin })).out);
 
@@ -40,7 +48,7 @@ test("a folder, many seeds, and JUnit have a single run's block, which that run 
     [file, '--seeds', '1..2'],
     [folder, '--seeds', '1..2', '--junit', junit],
   ]) {
-    const { code, out } = await zablab(['run', ...words, '--jobs', '1']);
+    const { code, out } = runBuilt(...words);
     expect([code, flatten(out)]).toEqual([1, expect.stringContaining(`${block} To watch: zablab page ${file} --seed 2`)]);
   }
   expect(flatten(readFileSync(junit, 'utf8'))).toContain(`Fails in 1 of 2 runs. With seed 2: ${escapeXml(block)}`);
@@ -56,7 +64,7 @@ test('the terminal explains three failing files, and JUnit all of them', async (
 
 test('a list of presets says which releases fail, and a repeated flag takes the last', async () => {
   const folder = folderOf(LONG_OUTAGE);
-  const { code, out } = await zablab(['run', folder, '--preset', '3.8.4,3.9.5', '--jobs', '1']);
+  const { code, out } = runBuilt(folder, '--preset', '3.8.4,3.9.5');
 
   expect([code, out]).toEqual([1, expect.stringContaining('  3.8.4: 1 passed, 0 failed\n  3.9.5: 0 passed, 1 failed\n')]);
   expect(out).toMatch(/1 with preset=3.9.5. Passes with preset=3.8.4.[^]*Why\?[^]*0.yaml --seed 1 --preset 3.9.5\n/);
@@ -88,7 +96,7 @@ test.for([
   [', restart: s1', 0],
   ['', 1],
 ] as const)("a timeout is spoiled setup only before the script's own fault: %s", async ([fault, code]) => {
-  const stdin = `ensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, { until: /a exists on all, within: 9s }${fault}]`;
+  const stdin = `ensemble: { servers: 1 }\nclients: [alice]\nscript: [alice: create /a, move: { client: alice, to: s1 }, { until: /a exists on all, within: 9s }${fault}]`;
   expect(await zablab(['hunt', '-', '--sweep', '--seeds', '1..1'], { stdin })).toMatchObject({ code });
 });
 
