@@ -4,7 +4,7 @@ import type { ExperimentFlags, ExperimentPlan } from '../experiment/options.ts';
 import { makeReplayCommand, printExperiment } from '../experiment/report.ts';
 import type { ExitCode } from '../io/exit-code.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { countFailingRuns, introduceRun, pickFailingRun, repeatRun } from '../experiment/failing-runs.ts';
+import { introduceRun, pickFailingRun, repeatRun } from '../experiment/failing-runs.ts';
 
 export async function runExperimentCommand(
   named: string,
@@ -24,6 +24,6 @@ export async function runExperimentCommand(
 
   const { reportFailure } = await import('./failure-report.ts');
   const { text, command } = await reportFailure(failed, true, terminal);
-  terminal.out(`\n${countFailingRuns(summary)}\n${introduceRun(summary, example)}\n${text}\n${terminal.colors.dim(command)}\n`);
+  terminal.out(`\n${introduceRun(summary, example)}\n${text}\n${terminal.colors.dim(command)}\n`);
   return code;
 }
