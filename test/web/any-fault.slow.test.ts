@@ -270,7 +270,7 @@ test('a saved test is a plain script, and fails without its fault', async () => 
   const session = playToCard([{ partition: [['leader']] }]);
   const { text } = writeTest(session, cardOf(session).event);
   expect(text).not.toMatch(/clicks|carol/);
-  expect((await zablab(['run', '-'], { stdin: text.replace(/partition: .*/, 'say: Nothing') })).out).toContain('FAILED');
+  expect((await zablab(['run', '-'], { stdin: text.replace(/isolate: .*/, 'say: Nothing') })).out).toContain('FAILED');
   const reopened = openSession({ text: writeSharedScenario(session), file: 'shared.yaml', event: cardOf(session).event });
   expect(headlineText(cardOf(reopened), null)).toMatch(/^s3 was isolated/);
 });
