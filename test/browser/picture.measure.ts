@@ -34,7 +34,7 @@ async function saveLabeled(page: Page, path: string): Promise<void> {
       const { right, bottom } = document.querySelector(`[data-pane=${pane}]`)!.getBoundingClientRect();
       const label = document.body.appendChild(document.createElement('b'));
       label.textContent = String(i + 1);
-      label.style.cssText = `position: fixed; z-index: 9; left: ${right - (pane === 'ensemble' || pane === 'timeline' ? 260 : 44)}px; top: ${bottom - (pane === 'story' ? 84 : 36)}px;
+      label.style.cssText = `position: fixed; z-index: 9; left: ${right - (pane === 'ensemble' || pane === 'timeline' ? 260 : 44)}px; top: ${bottom - (pane === 'story' || pane === 'ensemble' ? 84 : 36)}px;
         width: 30px; border-radius: 50%; background: #1d5fbf; color: white; font-size: 18px; line-height: 30px; text-align: center`;
       return label;
     }),
