@@ -136,7 +136,7 @@ test('followers that are up to date add no presses to an election', () => {
 
 test('a line that cuts three links takes one press', () => {
   const frame = stepUntil(sessionAt('sync/sync-03-one-too-many', 1000), (each) => kindOf(each) === 'fault', NOTHING, { nextStep: 1 });
-  expect(stepText(frame.live.progress.current!.facts, false)).toBe('The links from s5 to s2, s3, and s4 were cut.');
+  expect(stepText(frame.live.progress.current!.facts, false)).toBe('The links from s5 to s2, s3, and s4 are cut.');
 });
 
 test('during an election, the caption says what the favorite waits for', () => {
