@@ -43,9 +43,9 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForURL(/#lessons=naming$/);
     await page.reload();
     const demo = page.frameLocator('.course-opening iframe');
-    await demo.getByText('setup creates /services.').waitFor();
+    await demo.getByText(/creates the ephemeral znode/).waitFor();
     await demo.getByRole('button', { name: 'Next' }).click();
-    await demo.getByText(/creates the ephemeral znode .* with “10\.0\.0\.\d”/).waitFor();
+    await demo.getByText(/caller lists and watches/).waitFor();
   });
 
   test('Next walks an application’s rows, and the current one leads to its line of code', async () => {

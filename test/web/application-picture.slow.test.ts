@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { listRepairs } from '../../web/panes/ensemble/application/repairs.ts';
 import { cardState, describeRow, tieLabels } from '../../web/text/application-picture.ts';
+import { applicationStateText, spanLabels } from '../../web/text/application.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { moveTo } from '../../web/worker/seek.ts';
 import { activeBranch, goTo, type Session } from '../../web/worker/session.ts';
@@ -78,15 +79,32 @@ test('a frozen process looks it, and counts down until it thaws', () => {
   expect(cardState(cardOf(playOn(session, 18), 'master1'))).toEqual([]);
 });
 
+test.for([[{ kill: 'master1' }], [{ pause: 'master1' }], [{ isolate: 'master1' }], FREEZE, FREEZE.slice(1)].map((faults) => ({ faults })))(
+  'the caption calls a process what its card does (case %#)',
+  ({ faults }) => {
+    const session = play(appText('master-failover'), 2, ...faults, 2.1);
+    const caption = applicationStateText(frameAt(session, NOTHING).live.application!);
+    expect(caption).toBe(`master1 is ${cardState(cardOf(session, 'master1'))[0]}.`);
+  },
+);
+
+test('an application’s outage names who got stuck, and has no table of latencies', () => {
+  const session = play(appText('master-failover'), 5, ...FREEZE, 18);
+  const { timeline, live } = frameAt(session, { ...NOTHING, timeline: { view: 'whole', cells: 100 } });
+  expect(timeline!.strip[0]!.spans.map((span) => spanLabels(span)[0])).toEqual(['user got stuck']);
+  expect(live.results.at(-1)!.comparison).toBeNull();
+});
+
 test('a countdown stops without a quorum, and says that a new leader has restarted it', () => {
   const session = play(appText('master-failover'), 2, { kill: 'master1' }, 4, { kill: ['s1', 's3'] }, 12);
   expect([pictureOf(session).service, labelsOf(session, 'master1')]).toEqual(['no-quorum', ['owns']]);
-  expect(labelsOf(playOn(session, { start: 's1' }, 14), 'master1')).toEqual(['new leader: ends in']);
+  expect(labelsOf(playOn(session, { start: 's1' }, 14), 'master1')).toEqual(['timer reset: session ends in']);
 });
 
 test('a restarted process’s znode belongs to its old session', () => {
   const session = play(appText('service-registry'), 2, { kill: 'provider2' }, { start: 'provider2' }, 4);
   expect(labelsOf(session, 'provider2')).toEqual(['old session ends in', 'watches']);
+  expect(labelsOf(playOn(session, { kill: 'leader' }, 7), 'provider2')).toContain('old session ends in');
 });
 
 test('a paused process’s watch goes unheard, and is lost with its session', () => {

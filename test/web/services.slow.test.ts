@@ -12,12 +12,12 @@ import { moveTo } from '../../web/worker/seek.ts';
 import { runText } from '../programs/run-program.ts';
 import { zablab } from '../support/command-line.ts';
 import { readStory } from './application-story.ts';
-import { appText, play } from './play-application.ts';
+import { appText, play, playOn } from './play-application.ts';
 import { NOTHING } from './moment.ts';
 
 const AFTER_FAULT: Readonly<Record<string, RegExp>> = {
   'appointing-a-master': /deletes \/active.*watch on \/active fires.*master2 creates the ephemeral znode \/active/s,
-  naming: /caller reads \/services\/provider2 → “10.0.0.2”/,
+  naming: /deletes \/services\/provider1.*caller reads \/services\/provider2 → “10.0.0.2”/s,
   'live-status': /expires, so ZooKeeper deletes \/services\/provider1.*caller’s watch on \/services fires/s,
   configuration: /database refuses worker1’s call: “old password”/,
   synchronization: /expires.*watch on \/lock\/…\d+ fires.*\[…\d+ \(its own\).*“holding”/s,
@@ -25,28 +25,29 @@ const AFTER_FAULT: Readonly<Record<string, RegExp>> = {
   redundancy: /^(?!.*expires).*master1 reconnects with the same session, which still owns \/active/s,
 };
 
-const AFTER_NEXT: Readonly<Record<string, RegExp>> = {
-  naming: /^provider\d creates.*\n.*“registered”.*\ncaller lists.*\ncaller reads.*10\.0\.0\.3/,
-  configuration: /^database sets.*db2.*\n.*watch on \/host fires.*\n.*\n.*secret2/,
+const AFTER_NEXT: Readonly<Record<string, readonly RegExp[]>> = {
+  naming: [/^caller lists/, /^caller reads.*10\.0\.0\.3/],
+  configuration: [/^database sets.*db2/, /watch on \/host fires/, /db2/, /secret2/],
 };
 
-test.for(SERVICES)('$title has a fault that shows it', ({ id, scenario, fault }) => {
+test.for(SERVICES)('$title has a fault that shows it, from the moment that it opens', ({ id, scenario, fault, event }) => {
   const text = appText(scenario.replace('apps/', ''));
   const { lines } = runInfo(play(text)).tries.find((each) => each.text === fault)!;
-  const session = play(text, 3, ...lines.map(({ verb, value }) => ({ [verb]: value })), 13);
-  expect(readStory(session, 3).join('\n')).toMatch(AFTER_FAULT[id]!);
+  const opened = event === undefined ? play(text, 1) : openSession({ text, file: 'app.yaml', seed: null, event });
+  const since = opened.time / 1e6;
+  const session = playOn(opened, ...lines.map(({ verb, value }) => ({ [verb]: value })), 13);
+  expect(readStory(session, since).join('\n')).toMatch(AFTER_FAULT[id]!);
   expect(listCourses().map(([name]) => name)).not.toContain(id);
 });
 
 test.for(SERVICES.filter(({ event }) => event !== undefined))(
-  '$title waits where four presses of Next show it',
+  '$title waits where a few presses of Next show it',
   ({ id, scenario, event }) => {
     const session = openSession({ text: appText(scenario.replace('apps/', '')), file: 'app.yaml', seed: null, event: event! });
-    const sentences = Array.from({ length: 4 }, () => {
+    for (const sentence of AFTER_NEXT[id]!) {
       moveTo(session, { nextStep: 1 });
-      return stepText(frameAt(session, NOTHING).live.progress.current!.facts, false);
-    });
-    expect(sentences.join('\n')).toMatch(AFTER_NEXT[id]!);
+      expect(stepText(frameAt(session, NOTHING).live.progress.current!.facts, false)).toMatch(sentence);
+    }
   },
 );
 

@@ -4,13 +4,12 @@ import type { ApplicationCall } from '../../src/view/application/picture/calls.t
 import type { ApplicationCard } from '../../src/view/application/picture/cards.ts';
 import type { SessionCountdown } from '../../src/view/application/picture/countdown.ts';
 import type { Exchange } from '../../src/view/application/picture/exchanges.ts';
-import type { ProcessStatus } from '../../src/view/application/picture/processes.ts';
 import { sequenceOf } from '../../src/view/application/picture/sequence.ts';
 import type { Tie } from '../../src/view/application/picture/ties.ts';
 import type { ZnodeRow } from '../../src/view/application/picture/tree.ts';
 import type { ServiceState } from '../../src/view/application/stage.ts';
 import type { ErrorCode, WatchEventType } from '../../src/zookeeper/server/protocol.ts';
-import { APPLICATION_TEXT, shortPath } from './application.ts';
+import { APPLICATION_TEXT, shortPath, STATUS_TEXT } from './application.ts';
 
 export const PICTURE_TEXT = {
   zooKeeper: 'ZooKeeper',
@@ -18,20 +17,8 @@ export const PICTURE_TEXT = {
   connectedTo: (server: string) => `via ${server}`,
 } as const;
 
-export const STATUS_TEXT: Readonly<Record<ProcessStatus, string>> = {
-  connected: 'connected',
-  connecting: 'connecting',
-  'cut-off': 'cut off',
-  closed: 'no session',
-  stalled: 'stalled',
-  frozen: 'frozen',
-  paused: 'paused',
-  down: 'down',
-  'not-started': 'not started',
-};
-
 export const SERVICE_NOTICES: Readonly<Record<Exclude<ServiceState, 'working'>, readonly string[]>> = {
-  'no-leader': ['No leader yet: nothing can change or expire', 'No leader: no changes', 'No leader'],
+  'no-leader': ['No leader ready: nothing can change or expire', 'No leader: no changes', 'No leader'],
   'no-quorum': ['No quorum: nothing can change or expire', 'No quorum: no changes', 'No quorum'],
   down: ['No server is up: nothing can change or expire', 'No server is up'],
 };
@@ -73,7 +60,7 @@ export function cardReport({ report, lastRead }: ApplicationCard): string[] {
   return [...values, ...(lastRead === null ? [] : [`read ${shortPath(lastRead)}`])];
 }
 
-export const countdownLabel = ({ isRestarted }: SessionCountdown): string => (isRestarted ? 'new leader: ends in' : 'session ends in');
+export const countdownLabel = ({ isRestarted }: SessionCountdown): string => (isRestarted ? 'session now ends in' : 'session ends in');
 
 export const callLabel = ({ outcome, text }: ApplicationCall): string => (outcome === 'unanswered' ? 'no answer' : text);
 
@@ -124,8 +111,8 @@ function ownLabels(tie: Tie): readonly string[] {
   const number = numberSuffix(tie.paths);
   switch (tie.kind) {
     case 'owns':
-      if (tie.countdown?.isRestarted === true) return [countdownLabel(tie.countdown), 'reset to'];
       if (tie.session === 'old') return tie.countdown === null ? ['its old session owns', 'old session'] : ['old session ends in', 'old:'];
+      if (tie.countdown?.isRestarted === true) return ['timer reset: session ends in', countdownLabel(tie.countdown), 'ends in'];
       return tie.countdown === null ? [`owns${number}`] : [countdownLabel(tie.countdown), 'ends in'];
     case 'watches':
       if (tie.state === 'lost') return ['watch lost'];

@@ -5,6 +5,7 @@ import { timeSpanText } from '../../src/text/time.ts';
 import type { OldSession } from '../../src/view/live/expiry-steps.ts';
 import type { ApplicationCost, ClientWait, Handover, WorkloadCost } from '../../src/view/application/cost.ts';
 import type { ApplicationStatus, RoleHolder } from '../../src/view/application/status.ts';
+import type { ProcessStatus } from '../../src/view/application/picture/processes.ts';
 import type { RoleFacts } from '../../src/view/application/recipe-steps.ts';
 import type { ApplicationSpan } from '../../src/view/timeline/application-lanes.ts';
 import { breakageText, healthItemText } from './application-health.ts';
@@ -19,6 +20,18 @@ export const APPLICATION_TEXT = {
   succeeded: 'succeeded',
   failed: 'failed',
 } as const;
+
+export const STATUS_TEXT: Readonly<Record<ProcessStatus, string>> = {
+  connected: 'connected',
+  connecting: 'connecting',
+  'cut-off': 'cut off',
+  closed: 'no session',
+  stalled: 'stalled',
+  frozen: 'frozen',
+  paused: 'paused',
+  down: 'down',
+  'not-started': 'not started',
+};
 
 /** A sentence with a figure to emphasize. */
 export type Emphasized = readonly [before: string, figure: string, after: string];
@@ -36,6 +49,7 @@ export const shortPath = (path: string): string =>
 /** Labels for a span of the timeline, from longest to shortest. */
 export function spanLabels(span: ApplicationSpan): readonly string[] {
   const { kind, name, from, to } = span;
+  if (kind === 'stall' && span.processes.length > 0) return [`${joinFirstFew(span.processes)} got stuck`, 'Stuck'];
   if (kind === 'stall') return stallLabels(to - from, span.hasResumed).toSpliced(1, 0, 'No writes');
   if (kind === 'outage') return [`${name} waited ${timeSpanText(to - from)}`, timeSpanText(to - from)];
   if (kind === 'leader') return [`${name} leads epoch ${span.epoch}`, `${name} leads`, name];
@@ -58,32 +72,32 @@ function roleClause({ role: { name, recipe, isHolder } }: Pick<RoleHolder, 'role
 }
 
 /** Says that a process believes something that's no longer true; null if none does. */
-export function staleText({ stale, paused }: ApplicationStatus): string | null {
+export function staleText({ stale, absent }: ApplicationStatus): string | null {
   if (stale === null) return null;
   const { name, role, rival } = stale;
   const [one, both] = role.recipe === null ? ['reports', 'report'] : ['acts as', 'act as'];
   const what = role.recipe === null ? quote(role.name) : `the ${role.name} of ${role.recipe}`;
-  if (rival !== null && role.recipe === null && paused.includes(name))
-    return `${rival} is ${what} now. ${name} only believes that it is, because it’s paused.`;
+  const absence = absent.find(({ names }) => names.includes(name));
+  if (rival !== null && role.recipe === null && (absence?.status === 'paused' || absence?.status === 'frozen'))
+    return `${rival} is ${what} now. ${name} only believes that it is, because it’s ${STATUS_TEXT[absence.status]}.`;
   return rival === null
     ? `${name} still ${one} ${what}, but its session has expired.`
     : `${name} and ${rival} both ${both} ${what}, but ${name}’s session has expired.`;
 }
 
 /** Describes the application while ZooKeeper is working. */
-export function applicationStateText({ workloads, holder, overdue, paused, down, health }: ApplicationStatus): string {
+export function applicationStateText({ workloads, holder, overdue, absent, health }: ApplicationStatus): string {
   const broken = health.items.find(({ isBroken }) => isBroken);
   if (broken !== undefined) return healthItemText(broken);
-  const halted = (names: readonly string[], state: string): string[] =>
-    names.length === 0 ? [] : [`${joinFirstFew(names)} ${names.length === 1 ? 'is' : 'are'} ${state}.`];
+
+  const isExplained = health.excuse === 'fault' || absent.length > 0;
   const failing = workloads.find(({ hasJustFailed }) => hasJustFailed);
   const sentences = [
-    ...halted(paused, 'paused'),
-    ...halted(down, 'down'),
+    ...absent.map(({ names, status }) => `${joinFirstFew(names)} ${names.length === 1 ? 'is' : 'are'} ${STATUS_TEXT[status]}.`),
     ...(overdue === null ? [] : [`${overdue.client} is still waiting for ${overdue.workload}.`]),
     ...(failing === undefined ? [] : [`${workloadTitle(failing.name)} failed a moment ago.`]),
     ...(holder === null ? [] : [`${holder.name} ${roleClause(holder)}.`]),
-    ...health.items.filter(({ state }) => state === 'lapsed' && health.excuse !== 'fault').map(healthItemText),
+    ...health.items.filter(({ state }) => state === 'lapsed' && !isExplained).map(healthItemText),
   ];
   return sentences.length === 0 ? 'Click a process to break something.' : sentences.slice(0, 2).join(' ');
 }

@@ -44,7 +44,7 @@ export const SERVICES: readonly [Service, ...Service[]] = [
     task: 'Press Next to follow a lookup.',
     scenario: 'apps/service-registry',
     fault: 'Kill a provider',
-    event: 449,
+    event: 856,
     keywords: ['name service', 'service discovery'],
   },
   {

@@ -4,7 +4,7 @@ import { isRunning } from '../../ensemble/health.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { hasApplication, hasPrograms, isSessionExpired, latestAt, type ApplicationHistory } from './history.ts';
-import { isFrozen } from './picture/stalls.ts';
+import { findStatus, type ProcessStatus } from './picture/processes.ts';
 import type { Role } from './roles.ts';
 import type { ApplicationHealth } from './health.ts';
 
@@ -12,6 +12,8 @@ export interface RoleHolder {
   readonly name: string;
   readonly role: Role;
 }
+
+const ABSENCES = ['paused', 'frozen', 'stalled', 'down', 'cut-off'] as const satisfies readonly ProcessStatus[];
 
 export interface ApplicationStatus {
   readonly hasPrograms: boolean;
@@ -28,8 +30,8 @@ export interface ApplicationStatus {
   readonly stale: (RoleHolder & { readonly rival: string | null }) | null;
   /** The oldest measured request of a running process, once it has taken LONG_WAIT_US. */
   readonly overdue: { readonly client: string; readonly workload: string } | null;
-  readonly paused: readonly string[];
-  readonly down: readonly string[];
+  /** The processes that a fault keeps from working, by the status on their cards. */
+  readonly absent: readonly { readonly status: ProcessStatus; readonly names: readonly string[] }[];
 }
 
 export const LONG_WAIT_US = 5_000_000;
@@ -43,9 +45,10 @@ export function applicationStatus(
 ): ApplicationStatus | null {
   if (!hasApplication(ensemble, history)) return null;
   const { world } = ensemble;
-  const processes = ensemble.clients.flatMap(({ node, name }) => {
+  const processes = ensemble.clients.flatMap((client) => {
+    const { node, name } = client;
     const change = latestAt(history.processes.get(node), world.events);
-    return change === undefined ? [] : { node, name, ...change };
+    return change === undefined ? [] : { node, name, ...change, status: findStatus(ensemble, client) };
   });
   const holders = processes.flatMap(({ role, ...rest }) => (role?.isHolder === true ? { ...rest, role } : []));
   const peersOf = ({ name, role }: RoleHolder): typeof holders =>
@@ -76,7 +79,9 @@ export function applicationStatus(
         ? null
         : { name: stale.name, role: stale.role, rival: rivals.length === 1 ? (rivals.find(isSteady)?.name ?? null) : null },
     overdue: overdue === undefined ? null : { client: nodeOf(world, overdue.node).name, workload: overdue.workload },
-    paused: processes.flatMap(({ name, node, status }) => (status === 'paused' || isFrozen(world, node) ? name : [])),
-    down: processes.flatMap(({ name, status }) => (status === 'down' ? name : [])),
+    absent: ABSENCES.flatMap((status) => {
+      const names = processes.flatMap((each) => (each.status === status ? each.name : []));
+      return names.length === 0 ? [] : { status, names };
+    }),
   };
 }

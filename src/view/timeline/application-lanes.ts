@@ -13,11 +13,12 @@ import type { AxisRange } from './axis.ts';
 import { leaderSpans } from './leaders.ts';
 import { requestMarks, type RequestMark } from './request-marks.ts';
 
-/** `name` is the role, the client that waited, or ZooKeeper's leader. In a stall, no client could write. */
+/** `name` is the role, the client that waited, or ZooKeeper's leader. In a stall, no write was answered. */
 export type ApplicationSpan = AxisRange & { readonly name: string } & (
     | { readonly kind: 'holder' | 'role' | 'down' | 'outage' }
     | { readonly kind: 'leader'; readonly epoch: number }
-    | { readonly kind: 'stall'; readonly hasResumed: boolean }
+    /** `processes` names those that tried, if the run has programs. The others may have had nothing to write. */
+    | { readonly kind: 'stall'; readonly hasResumed: boolean; readonly processes: readonly string[] }
   );
 
 export interface ApplicationLane {

@@ -132,7 +132,7 @@ export function timelineViewModel(
     requests,
     stalls,
     application: hasApplication(ensemble, eventLog.live.application) ? { lanes: applicationLanes(eventLog, ensemble, laneWindow) } : null,
-    strip: stripLanes(requests ?? [], stalls, leaderSpans(eventLog, ensemble, laneWindow)),
+    strip: stripLanes(requests ?? [], stallSpans(eventLog, ensemble, stalls), leaderSpans(eventLog, ensemble, laneWindow)),
     allFaults: joinedSpans(faults, window, 'all'),
     network: joinedSpans(faults, window, -1),
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
@@ -140,9 +140,18 @@ export function timelineViewModel(
   };
 }
 
-function stripLanes(requests: readonly RequestMark[], stalls: TimelineViewModel['stalls'], leaders: ApplicationSpan[]): ApplicationLane[] {
+function stallSpans({ live }: EventLog, ensemble: Ensemble, stalls: TimelineViewModel['stalls']): ApplicationSpan[] {
+  return stalls.map((stall) => {
+    // A request near the end, such as the one that ended the stall, wasn't stuck.
+    const stuck = hasPrograms(ensemble) ? within(live.requests.requests, { from: stall.from, to: stall.to - STUCK_US }) : [];
+    const nodes = new Set(stuck.flatMap(({ isProbe, node }) => (isProbe ? node : [])));
+    const processes = ensemble.clients.flatMap(({ node, name }) => (nodes.has(node) ? name : []));
+    return { ...stall, kind: 'stall', name: '', processes };
+  });
+}
+
+function stripLanes(requests: readonly RequestMark[], spans: ApplicationSpan[], leaders: ApplicationSpan[]): ApplicationLane[] {
   const writes = requests.filter(({ isWrite, outcome }) => isWrite && (outcome === 'confirmed' || outcome === 'lost'));
-  const spans = stalls.map((stall): ApplicationSpan => ({ ...stall, kind: 'stall', name: '' }));
   return [
     { name: 'Clients', node: null, spans, requests: writes, expiries: [] },
     { name: 'ZooKeeper', node: null, spans: leaders, requests: [], expiries: [] },

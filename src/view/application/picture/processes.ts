@@ -115,7 +115,7 @@ function isSilent({ ensemble: { world }, quorum }: PictureMoment, { node, client
   return quorum === null || !quorum.members.some((member) => member.node === server);
 }
 
-function findStatus({ world, servers }: Ensemble, { node, client }: ClientHandle): ProcessStatus {
+export function findStatus({ world, servers }: Ensemble, { node, client }: ClientHandle): ProcessStatus {
   const { power, paused, process } = peek(world.parts, nodeOf(world, node).part);
   if (power !== 'up') return process === 0 ? 'not-started' : 'down';
   if (paused) return 'paused';
