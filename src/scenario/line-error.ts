@@ -74,7 +74,7 @@ function rollingError(yaml: ParsedYaml, path: YamlPath): InputError | null {
   if (path[0] !== 'script' || servers === undefined || isRecord(servers)) return null;
 
   // `repeat` can't go through a role that changes during the run.
-  const repeat = /\b(?:followers|rest)\b/.test(String(servers)) ? 'all' : servers;
+  const repeat = /\b(?:followers|rest)\b/.test(JSON.stringify(servers)) ? 'all' : servers;
   const value = { repeat, do: [{ stop: '$it' }, { start: '$it' }, { until: 'all serving' }] };
   const message = `a line can't have "rolling". To restart one server at a time, use "repeat"`;
   return inputErrorAt(yaml, path, message, { place: yaml.keyPlaceOf(path), at: line, value });
