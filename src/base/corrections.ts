@@ -60,6 +60,8 @@ const CORRECTIONS = {
     release: '0.11.0',
     sign: / (holds|leads) [/$]|owner of [/$]|[/$]\S* (has (version|[\w $]*child)|is (not )?(ephemeral|persistent))/,
   },
+  /** In a condition, a client that's down isn't connected to any server. */
+  'dead-connections': { release: '0.11.0', sign: /^(?=[^]*\b(kill|crash|power-loss|chaos|program)\b)(?=[^]* connected to )/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

@@ -8,6 +8,7 @@ const resultOf = (head: string, lines: readonly string[]) => runText(`${ANN}\n${
 
 test.for([
   ['always: [2 of all serving]', ['pause: followers']],
+  ['', ['kill: ann', 'check: ann is connected to s3']],
   [
     '',
     ['cut: s3 > s1, s2', '{ ann: unlock /lock, async: true }', 'wait: 100ms', 'restart: s3', '{ until: nobody holds /lock, within: 2s }'],

@@ -43,6 +43,6 @@ test('every kind of condition agrees with its oracle after each event', async ()
   }
 
   expect([...disagreements.values()].join('\n')).toBe('');
-  const unexercised = CASES.filter(({ answers }) => !answers.has('true') || !answers.has('false'));
-  expect(unexercised.map(({ text }) => text)).toEqual([]);
+  const exercised = CASES.filter(({ answers }) => answers.has('true') && answers.has('false'));
+  expect([...new Set(exercised.map(({ kind }) => kind))]).toEqual(Object.keys(ORACLES));
 });

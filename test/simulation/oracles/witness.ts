@@ -25,6 +25,8 @@ export class Witness {
   /** The client that opened each session. */
   readonly owners = new Map<string, number>();
   readonly ends = new Map<string, 'closed' | 'expired'>();
+  /** The sessions that a leader has decided to expire since the last election. */
+  readonly #expiring = new Set<string>();
   readonly #processes = new Map<number, Process>();
 
   constructor(ensemble: Ensemble) {
@@ -70,8 +72,13 @@ export class Witness {
       this.committed = histories.get(note.history)!;
       histories.set(note.epoch * 2 ** 32, this.committed);
       for (const txn of this.committed) this.#observeCommit(txn);
+
+      const lost = [...this.#expiring].filter((session) => !this.committed.some((txn) => txn.session === session));
+      for (const session of lost) if (!this.ends.has(session)) this.ends.set(session, 'expired');
+      this.#expiring.clear();
     }
 
+    if (note.type === 'session-expired') this.#expiring.add(note.session);
     if (note.type === 'client-session') this.owners.set(note.session, node);
     if (note.type === 'client-expired' && !this.ends.has(note.session)) this.ends.set(note.session, 'expired');
     if (note.type === 'delivered' && this.process(node).isServing) this.#observeCommit(note.txn);
