@@ -61,7 +61,10 @@ function describeFailingSeeds({ experiment, rows }: Summary, fails: (run: RunOut
   if (example === undefined) return [];
   const setting = describeSettings(experiment, [example.setting]);
   const text = `${nameSeeds(failing, runs.length)} ${failing.length === 1 ? 'fails' : 'fail'}${setting === '' ? '' : ` with ${setting}`}.`;
-  return [{ status: 'failed', text, occurrences: [], example }];
+
+  const others = rows.flatMap((own, i) => (own !== runs && own.some(fails) ? i : []));
+  const elsewhere = others.length === 0 ? '' : ` Runs also fail with ${describeSettings(experiment, others)}.`;
+  return [{ status: 'failed', text: text + elsewhere, occurrences: [], example }];
 }
 
 function nameSeeds(runs: readonly RunOutcome[], total: number): string {

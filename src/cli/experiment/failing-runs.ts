@@ -1,4 +1,4 @@
-/** Repeats one failing run of an experiment so that it can be explained, and counts the others. */
+/** Counts an experiment's failures, and repeats a run with each so that it can be reported. */
 import { dirname } from 'node:path';
 import { formatCount, joinFirstFew, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
@@ -6,7 +6,6 @@ import { describeSetting, describeSettings } from '../../experiment/describe-run
 import { describeRun, listSetAssignments, settingAt } from '../../experiment/experiment.ts';
 import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
 import type { Summary } from '../../experiment/summary.ts';
-import { invariantLabel } from '../../properties/names.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { loadInitialData } from '../io/run-input.ts';
@@ -16,7 +15,16 @@ import { executeRun } from '../run/execute.ts';
 import type { FailedRun } from '../run/failure-report.ts';
 import type { ExperimentPlan } from './options.ts';
 
-const OTHERS_MAX = 5;
+interface DistinctFailure {
+  /** An invariant's ID, an expectation's text, or an error. */
+  readonly name: string;
+  /** How many runs have it. */
+  readonly count: number;
+  /** The first of the runs in which the fewest other failures come before it. */
+  readonly example: RunOutcome;
+  /** How many come before it there. A run explains only its first. */
+  readonly position: number;
+}
 
 /** A violation matters more than a failed line. A run that ended with an error has nothing to explain. */
 export function pickFailingRun({ runs }: Summary): RunOutcome | undefined {
@@ -65,25 +73,27 @@ export function introduceRun({ experiment }: Summary, run: RunOutcome): string {
   return escapeControlChars(`With ${describeRun(experiment, run)}:`);
 }
 
-/** Returns a line for each failure that the explained run doesn't have. */
-export function listOtherFailures({ experiment, runs }: Summary, explained: RunOutcome | undefined): string[] {
-  const shown = explained === undefined ? [] : nameFailures(explained);
-  const others = new Map<string, { readonly first: RunOutcome; readonly count: number }>();
+/** Returns each failure that the explained run doesn't have, starting with those that come first in a run. */
+export function listOtherFailures({ runs }: Summary, explained: RunOutcome): DistinctFailure[] {
+  const shown = nameFailures(explained);
+  const failures = new Map<string, DistinctFailure>();
 
   for (const run of runs) {
-    for (const name of nameFailures(run).filter((each) => !shown.includes(each))) {
-      const { first = run, count = 0 } = others.get(name) ?? {};
-      others.set(name, { first, count: count + 1 });
+    for (const [position, name] of nameFailures(run).entries()) {
+      const known = failures.get(name);
+      const best = known !== undefined && known.position <= position ? known : { name, example: run, position };
+      failures.set(name, { ...best, count: (known?.count ?? 0) + 1 });
     }
   }
 
-  const lines = [...others].map(([name, { first, count }]) =>
-    escapeControlChars(`${name} (in ${pluralize(count, 'run')}, such as ${describeRun(experiment, first)})`),
-  );
-  return lines.length > OTHERS_MAX ? [...lines.slice(0, OTHERS_MAX), `and ${lines.length - OTHERS_MAX} more`] : lines;
+  return [...failures.values()].filter(({ name }) => !shown.includes(name)).sort((a, b) => a.position - b.position);
 }
 
-function nameFailures({ crash, violated, unmet, excused }: RunOutcome): string[] {
-  if (crash !== null) return [`Ended with an error: ${crash}`];
-  return [...violated.map((id) => `${invariantLabel(id)} violated`), ...unmet.filter((text) => !excused.includes(text))];
+export function introduceOtherFailure(summary: Summary, { count, example }: DistinctFailure): string {
+  return `Another failure occurs in ${pluralize(count, 'run')}. ${introduceRun(summary, example)}`;
+}
+
+export function nameFailures({ crash, violated, unmet, excused }: RunOutcome): string[] {
+  if (crash !== null) return [escapeControlChars(`Ended with an error: ${crash}`)];
+  return [...violated, ...unmet.filter((text) => !excused.includes(text))];
 }

@@ -38,6 +38,15 @@ export async function reportFailure(failed: FailedRun, isExplained: boolean, ter
   };
 }
 
+/** Summarizes only the violation of the invariant with this ID, or the expectations with this text. */
+export function summarizeNamedFailure({ run, played: { result } }: FailedRun, name: string): string[] {
+  return describeFailures(run, {
+    ...result,
+    unexpected: result.unexpected.filter(({ id }) => id === name),
+    expectations: result.expectations.filter(({ text }) => text === name),
+  });
+}
+
 export function listSummaries(summaries: readonly string[]): string {
   return summaries.map((summary) => `✗ ${summary}`).join('\n');
 }

@@ -10,12 +10,20 @@ import type { ExperimentJson } from '../experiment/experiment-json.ts';
 import { executeExperiment } from '../experiment/execute.ts';
 import { planExperiment, type ExperimentFlags, type ExperimentPlan } from '../experiment/options.ts';
 import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts';
-import { hasPassed } from '../../experiment/outcome.ts';
+import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
 import { readScenarioOrExperiment } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { describeInputError } from '../io/scenario-code.ts';
-import { countFailingRuns, introduceRun, listOtherFailures, pickFailingRun, repeatRun } from '../experiment/failing-runs.ts';
-import { listSummaries, reportFailure, type FailureReport } from './failure-report.ts';
+import {
+  countFailingRuns,
+  introduceOtherFailure,
+  introduceRun,
+  listOtherFailures,
+  pickFailingRun,
+  repeatRun,
+  nameFailures,
+} from '../experiment/failing-runs.ts';
+import { listSummaries, reportFailure, summarizeNamedFailure, type FailureReport } from './failure-report.ts';
 
 export interface FileResult {
   readonly file: string;
@@ -33,15 +41,31 @@ export interface FileFailure extends FailureReport {
   /** For an experiment: the lines that count the failing runs, and say which one is reported. */
   readonly counts?: readonly string[];
   /** For an experiment: the failures that only other runs have. */
-  readonly others?: readonly string[];
+  readonly others?: readonly FileFailure[];
+  /** How many more of those there are. */
+  readonly omitted?: number;
 }
 
+export interface SuiteFlags extends ExperimentFlags {
+  readonly junit?: string;
+}
+
+interface ExperimentFile {
+  readonly file: string;
+  readonly plan: ExperimentPlan;
+  readonly flags: SuiteFlags;
+  readonly terminal: Terminal;
+}
+
+/** Each costs another run. */
+const OTHERS_MAX = 5;
+
 /** Returns null for Ctrl-C. */
-export async function runFile(file: string, flags: ExperimentFlags, isExplained: boolean, terminal: Terminal): Promise<FileResult | null> {
+export async function runFile(file: string, flags: SuiteFlags, isExplained: boolean, terminal: Terminal): Promise<FileResult | null> {
   try {
     const input = await readScenarioOrExperiment(file, terminal);
     const plan = planExperiment(input, flags, terminal);
-    if (plan !== null) return await runExperimentFile(file, plan, flags, isExplained, terminal);
+    if (plan !== null) return await runExperimentFile({ file, plan, flags, terminal }, isExplained);
 
     const { scenario, options, link } = parseRunInput(input, flags, terminal);
     const { level, ...how } = parseNarrationFlags(flags);
@@ -60,13 +84,8 @@ export async function runFile(file: string, flags: ExperimentFlags, isExplained:
   }
 }
 
-async function runExperimentFile(
-  file: string,
-  plan: ExperimentPlan,
-  flags: ExperimentFlags,
-  isExplained: boolean,
-  terminal: Terminal,
-): Promise<FileResult | null> {
+async function runExperimentFile(source: ExperimentFile, isExplained: boolean): Promise<FileResult | null> {
+  const { file, plan, flags, terminal } = source;
   const executed = await executeExperiment(plan, flags, terminal);
   const { summary } = executed;
   if (!summary.isComplete) return null;
@@ -77,15 +96,43 @@ async function runExperimentFile(
   const result = { file, json: buildExperimentJson(executed, replay), failingPresets };
   if (failing[0] === undefined) return { ...result, failure: null };
 
-  const example = pickFailingRun(summary);
-  const others = listOtherFailures(summary, example);
-  if (example === undefined) {
-    return { ...result, failure: { summaries: others, text: listSummaries(others), command: `To rerun: ${replay(failing[0])}` } };
+  const example = pickFailingRun(summary) ?? failing[0];
+  const report = await reportRun(source, example, isExplained);
+  if (report === null) return null;
+
+  const distinct = listOtherFailures(summary, example);
+  const others: FileFailure[] = [];
+  for (const other of distinct.slice(0, OTHERS_MAX)) {
+    // The terminal explains only one run of a file.
+    const needsWhy = flags.junit !== undefined && other.position === 0;
+    const own = await reportRun(source, other.example, needsWhy, other.name);
+    if (own === null) return null;
+    others.push({ ...own, counts: [introduceOtherFailure(summary, other)] });
   }
 
-  const failed = await repeatRun(plan, example, file, flags, terminal);
+  const counts = [countFailingRuns(summary), introduceRun(summary, example)];
+  return { ...result, failure: { ...report, counts, others, omitted: distinct.length - others.length } };
+}
+
+/** Returns null for Ctrl-C. With `name`, it summarizes only that failure. */
+async function reportRun(
+  { file, plan, flags, terminal }: ExperimentFile,
+  run: RunOutcome,
+  isExplained: boolean,
+  name?: string,
+): Promise<FailureReport | null> {
+  if (run.crash !== null) {
+    const summaries = nameFailures(run);
+    const replay = makeReplayCommand(plan.experiment, file, flags);
+    return { summaries, text: listSummaries(summaries), command: `To rerun: ${replay(run)}` };
+  }
+
+  const failed = await repeatRun(plan, run, file, flags, terminal);
   if (failed === null) return null;
 
-  const counts = [countFailingRuns(summary), introduceRun(summary, example)];
-  return { ...result, failure: { ...(await reportFailure(failed, isExplained, terminal)), counts, others } };
+  const report = await reportFailure(failed, isExplained, terminal);
+  if (name === undefined) return report;
+
+  const summaries = summarizeNamedFailure(failed, name);
+  return { ...report, summaries, text: isExplained ? report.text : listSummaries(summaries) };
 }

@@ -7,18 +7,16 @@ import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { writeOutputFile } from '../io/output.ts';
 import type { RunJson, RunsJson } from './run-json.ts';
-import type { ExperimentFlags } from '../experiment/options.ts';
 import { wholeFileLocation } from '../io/scenario-input.ts';
 import { printResult, type CommandResult } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { assertInputsSurvive } from '../io/overwrite.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
 import { isFolder, otherFilesIn, scenariosIn } from '../io/scenario-files.ts';
-import { runFile, type FileFailure, type FileResult } from './file-result.ts';
+import { runFile, type FileFailure, type FileResult, type SuiteFlags } from './file-result.ts';
 import { listSummaries } from './failure-report.ts';
 
-export interface RunSeveralFlags extends ExperimentFlags {
-  readonly junit?: string;
+export interface RunSeveralFlags extends SuiteFlags {
   readonly watch?: boolean;
 }
 
@@ -109,9 +107,15 @@ function summarizePresets(results: readonly FileResult[], presets: readonly stri
   return lines.join('');
 }
 
-function formatFailure({ counts = [], summaries, text, others = [], command }: FileFailure, isWhole: boolean): string {
-  const elsewhere = others.length === 0 ? [] : ['Failed in other runs:', ...others.map((line) => INDENT + line)];
-  return [...counts, isWhole ? text : listSummaries(summaries), command, ...elsewhere].join('\n').trimEnd();
+/** Explains that many of the file's reported runs, and summarizes the rest. */
+function formatFailure(failure: FileFailure, explainedMax: number): string {
+  const { others = [], omitted = 0 } = failure;
+  const reports = [failure, ...others].map(({ counts = [], summaries, text, command }, i) =>
+    [...counts, i < explainedMax ? text : listSummaries(summaries), command].join('\n'),
+  );
+
+  const more = omitted === 0 ? [] : [`--json lists ${pluralize(omitted, 'more failure')}.`];
+  return [...reports, ...more].join(explainedMax === 0 ? '\n' : '\n\n').trimEnd();
 }
 
 function formatFile({ file, json, failure }: FileResult, isExplained: boolean, { colors }: Terminal): string {
@@ -121,7 +125,7 @@ function formatFile({ file, json, failure }: FileResult, isExplained: boolean, {
   const indent = failure === null ? '          ' : INDENT;
   const lines = [
     ...[...warnings, ...timingCaveatsOf(json)].map((line) => escapeControlChars(line)),
-    ...(failure === null ? [] : formatFailure(failure, isExplained || json === null).split('\n')),
+    ...(failure === null ? [] : formatFailure(failure, isExplained || json === null ? 1 : 0).split('\n')),
     ...(isExplained ? [''] : []),
   ];
   return `${verdict}  ${escapeControlChars(file)}${time}\n${lines.map((line) => `${(indent + line).trimEnd()}\n`).join('')}`;
@@ -164,6 +168,6 @@ function toJunitResult({ file, json, failure }: FileResult): JUnitTestCase {
     property: 'scenario',
     message: failure && [...(failure.counts ?? []), failure.summaries.join('; ')].join(' '),
     seconds: (json?.wallMs ?? 0) / 1000,
-    repro: failure === null ? '' : stripVTControlCharacters(formatFailure(failure, true)),
+    repro: failure === null ? '' : stripVTControlCharacters(formatFailure(failure, Infinity)),
   };
 }

@@ -55,9 +55,14 @@ export function isAboutContent(condition: Condition): condition is ContentCondit
   return source !== 'run' && source !== 'operand';
 }
 
+/** Whether a server can answer even while it's down. */
+export function readsDisk(condition: ContentCondition): boolean {
+  return SOURCES[condition.is] === 'disk' || (condition.is === 'zxid' && condition.which !== 'applied');
+}
+
 export function canAnswer(ensemble: Ensemble, condition: ContentCondition, node: number, access: TreeAccess): boolean {
   const source = SOURCES[condition.is];
-  if (source === 'disk' || (condition.is === 'zxid' && condition.which !== 'applied')) return true;
+  if (readsDisk(condition)) return true;
 
   if (!isUp(ensemble, node)) return false;
   if (source === 'metrics') return servingChain(serverContextOf(ensemble, node)) !== null;

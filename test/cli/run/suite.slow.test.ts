@@ -54,6 +54,34 @@ test("a folder, many seeds, and JUnit have a single run's block, which that run 
   expect(flatten(readFileSync(junit, 'utf8'))).toContain(` of 2 runs. With seed 2: ${escapeXml(block)}`);
 });
 
+test("a failure that only other seeds have gets its line, values, and command, and a single run's block in JUnit", async () => {
+  const folder = folderOf(FAILOVER.replace('kill:', 'check: /a exists on all, kill:'));
+  const [file, junit] = [join(folder, '0.yaml'), join(newFolder(), 'out.xml')];
+  const { out } = runBuilt(folder, '--seeds', '1..2', '--preset', '3.8.4', '--junit', junit);
+
+  expect(out.match(/Why\?/g)).toHaveLength(1);
+  expect(flatten(out)).toContain(
+    `in 1 run. With seed 2: ✗ alice: set /a 2 (line 2): Expected ok, but got CONNECTIONLOSS To watch: zablab page ${file} --seed 2`,
+  );
+
+  const { out: single } = await zablab(['run', file, '--seed', '2', '--preset', '3.8.4']);
+  const block = flatten(/^✗ [^]*?(?=\n\nFAILED)/m.exec(single)![0]);
+  expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
+});
+
+test("one file's result names every release that fails", () => {
+  const { out } = runBuilt(join(folderOf(FAILOVER), '0.yaml'), '--seeds', '1..2', '--preset', '3.8.4,3.9.5');
+  expect(out).toContain('Seed 2 fails with preset=3.8.4. Runs also fail with preset=3.9.5.');
+});
+
+test("a failure quotes a dead server's disk, but not its memory", async () => {
+  const out = await whyOf(`clients: [ann]
+script: [until: ann is connected, wait: 1s, kill: s1]
+expect: [s1 has applied 1.1, s1 has logged 1.2]`);
+
+  expect(out).toMatch(/Unreadable at the end \(s1: down\).*False at the end \(s1: 1\.1\)/);
+});
+
 test('the terminal explains three failing files, and JUnit all of them', async () => {
   const junit = join(newFolder(), 'out.xml');
   const { out } = await zablab(['run', folderOf(...Array<string>(4).fill(LONG_OUTAGE)), '--junit', junit]);
