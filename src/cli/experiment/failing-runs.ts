@@ -1,6 +1,6 @@
 /** Counts an experiment's failures, and repeats a run with each so that it can be reported. */
 import { dirname } from 'node:path';
-import { formatCount, joinFirstFew, pluralize } from '../../base/english.ts';
+import { formatCount, joinWithAnd, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { describeSetting, describeSettings } from '../../experiment/describe-runs.ts';
 import { describeRun, listSetAssignments, settingAt } from '../../experiment/experiment.ts';
@@ -14,6 +14,8 @@ import type { Terminal } from '../io/terminal.ts';
 import { executeRun } from '../run/execute.ts';
 import type { FailedRun } from '../run/failure-report.ts';
 import type { ExperimentPlan } from './options.ts';
+
+const SETTINGS_MAX = 3;
 
 interface DistinctFailure {
   /** An invariant's ID, an expectation's text, or an error. */
@@ -61,12 +63,16 @@ export function countFailingRuns({ experiment, rows, runs }: Summary): string {
   const total = `Fails in ${formatCount(countIn(runs))} of ${pluralize(runs.length, 'run')}`;
   if (rows.length === 1) return `${total}.`;
 
-  const failing = rows.flatMap((own, i) =>
-    countIn(own) === 0 ? [] : `${formatCount(countIn(own))} with ${describeSetting(experiment, i)}`,
-  );
+  const failing = rows.map((own, setting) => ({ setting, count: countIn(own) })).filter(({ count }) => count > 0);
+  const shares = failing
+    .slice(0, SETTINGS_MAX)
+    .map(({ setting, count }) => `${formatCount(count)} with ${describeSetting(experiment, setting)}`);
+  const rest = failing.slice(SETTINGS_MAX).reduce((sum, { count }) => sum + count, 0);
+  if (rest > 0) shares.push(`${formatCount(rest)} with other settings`);
+
   const passing = rows.flatMap((own, i) => (countIn(own) === 0 ? i : []));
   const passes = passing.length === 0 ? '' : ` Passes with ${describeSettings(experiment, passing)}.`;
-  return escapeControlChars(`${total}: ${joinFirstFew(failing)}.${passes}`);
+  return escapeControlChars(`${total}: ${joinWithAnd(shares)}.${passes}`);
 }
 
 export function introduceRun({ experiment }: Summary, run: RunOutcome): string {

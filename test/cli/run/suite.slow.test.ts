@@ -69,6 +69,11 @@ test("a failure that only other seeds have gets its line, values, and command, a
   expect(flatten(readFileSync(junit, 'utf8'))).toContain(escapeXml(block));
 });
 
+test('the failing runs of many settings add up', () => {
+  const { out } = runBuilt(folderOf('expect: [s1 is down]'), '--seeds', '1..2', '--preset', '3.8.3,3.8.4,3.9.4,3.9.5', '--quiet');
+  expect(out).toMatch(/Fails in 8 of 8 runs: (2 with preset=\S+, ){3}and 2 with other settings\./);
+});
+
 test("one file's result names every release that fails", () => {
   const { out } = runBuilt(join(folderOf(FAILOVER), '0.yaml'), '--seeds', '1..2', '--preset', '3.8.4,3.9.5');
   expect(out).toContain('Seed 2 fails with preset=3.8.4. Runs also fail with preset=3.9.5.');
