@@ -20,3 +20,6 @@ export const isRunPlaying = ({ playback }: Pick<State, 'playback'>): boolean => 
 
 /** Whether the play button pauses. */
 export const isRunning = ({ playback }: State): boolean => playback.kind === 'playing' || 'to' in playback;
+
+/** Whether an operation takes so long that the playback bar shows its progress. */
+export const isUnderWay = ({ playback }: State): boolean => 'to' in playback || playback.kind === 'waiting';

@@ -14,7 +14,7 @@ script:
   - c1: reconfig -members "server.1=s1:2888:3888;2181,server.2=s2:2888:3888;2181,server.3=s3:2888:3888;2181,server.4=s4:2888:3888;2181"
     async: true
   - wait: 70ms
-  - partition: [ [ s2 ] ]
+  - partition: [[s2]]
   - c1: reconfig -members
       "server.1=s1:2888:3888;2181,server.2=s2:2888:3888:observer;2181,server.3=s3:2888:3888:observer;2181,server.4=s4:2888:3888;2181"
     async: true

@@ -44,7 +44,8 @@ export async function checkSequences(subject: keyof typeof SUBJECTS, numRuns: nu
     expect(patient.getState().notices.filter(({ kind }) => kind === 'bug')).toEqual([]);
     expect(workOf(hurried), 'hurried').toEqual(workOf(patient));
 
-    await checkRoundTrips(patient);
+    // A lesson's last button leads to Learn, which shows no run.
+    if (patient.getState().route.page === 'workbench') await checkRoundTrips(patient);
   });
   await fc.assert(property, { numRuns });
 }

@@ -9,6 +9,7 @@ import { formatLessonProgress } from '../../run/lesson-progress.ts';
 import { loadRun } from '../../run/load-run.ts';
 import type { Turn } from '../../run/queue.ts';
 import { clickOrigins } from '../../store/state.ts';
+import { isUnderWay } from '../../store/playback.ts';
 import { getState } from '../../store/store.ts';
 import { describeChange, describeDivergence, SAME_RUN_TEXT } from '../../text/editor.ts';
 import { seedForEditedText } from './worker-requests.ts';
@@ -25,8 +26,8 @@ const COMPARED_EVENTS_MAX = 60;
 
 /** Resolves to the summary, or to null if the text can't run. */
 export async function rerunScenario(request: RerunRequest): Promise<string | null> {
-  // That ends a long jump.
-  pause();
+  // The new run doesn't wait for a long jump, or for the old run's steps.
+  if (isUnderWay(getState())) pause();
   return (await enqueuePaused((turn) => rerun(turn, request))) ?? null;
 }
 

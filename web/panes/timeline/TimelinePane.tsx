@@ -5,7 +5,7 @@ import { pause, step } from '../../run/controller.ts';
 import { stepNarration } from '../../run/next-step.ts';
 import { togglePlay } from '../../run/play.ts';
 import { playbackView } from '../../store/playback-bar.ts';
-import { isRunning } from '../../store/playback.ts';
+import { isRunning, isUnderWay } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
 import { hasCaptionInBar } from '../../store/visible-panes.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
@@ -21,7 +21,7 @@ export function Timeline(): ReactElement {
   const isNarrow = useStore((state) => state.isNarrow);
   const view = useStore(playbackView);
   const hasCaption = useStore(hasCaptionInBar);
-  const isJumping = useStore(({ playback }) => 'to' in playback || playback.kind === 'waiting');
+  const isJumping = useStore(isUnderWay);
   return (
     <div className="timeline" data-view={view} data-narrow={isNarrow || undefined} data-caption={hasCaption || undefined}>
       <Buttons isNarrow={isNarrow} hasEvents={!isNarrow && view !== 'strip'} />
