@@ -26,6 +26,22 @@ script:
   - start: s4
 `;
 
+const MOVED = `name: Three writes arrive after their session has moved
+clients: [{ name: alice, servers: s1 }]
+script:
+  - until: all serving
+  - alice: create /a
+  - hold: { type: REQUEST, from: s1, to: s3 }
+  - { alice: set /a 1, async: true }
+  - { alice: set /a 2, async: true }
+  - { alice: set /a 3, async: true }
+  - wait: 100ms
+  - move: { client: alice, to: s3 }
+  - until: alice is connected to s3
+  - release: { type: REQUEST, from: s1, to: s3 }
+  - wait: 1s
+`;
+
 function storyAt(session: Session, second: number): string {
   const { rows } = frameAt(playTo(session, second), NOTHING).live.progress;
   return listStoryRows(rows)
@@ -45,6 +61,16 @@ test.for([
   ['stop', 's1', 's1 has shut down'],
 ] as const)('after "%s %s", a client is disconnected because %s', ([verb, server, reason]) => {
   expect(storyAt(playTo(openLive(), 2, { [verb]: server }), 5)).toContain(`is disconnected because ${reason}.`);
+});
+
+test("late requests through a session's old server are rejected in one row", () => {
+  const session = openSession({ text: MOVED, file: 'moved.yaml' });
+  expect(storyAt(session, 5).match(/^.*rejects a request.*$/gm)).toEqual([
+    expect.stringMatching(/^s3 rejects a request from alice.s session because it came through a server that no longer owns the session/),
+  ]);
+
+  const notes = activeBranch(session).eventLog.entries.flatMap((entry) => entry.notes);
+  expect(notes.filter(({ type }) => type === 'session-moved')).toHaveLength(3);
 });
 
 test("a script's faults have one wording, and follow what they waited for", () => {

@@ -87,8 +87,8 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
   const sentence = subject + lines.map(({ note, text }) => explainHangUp(eventLog, node, note, names) ?? text).join('; ');
-  // Every request that was still on its way through the session's old server is rejected in turn.
-  const last = live.steps.at(-1)?.facts;
+  // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in between.
+  const last = live.steps.findLast(({ facts }) => facts.kind === 'event')?.facts;
   if (lines[0]?.note.type === 'session-moved' && last?.kind === 'event' && last.sentence === sentence) return;
 
   const step = singleStep(event, { kind: 'event', sentence });
