@@ -91,3 +91,15 @@ test('a long counter keeps its last two digits', () => {
   } as const;
   expect(labelsOf(planColumns([segment], { ...LAPTOP, width: 120 }, [], 'readable'))).toBe('… ’99 ’00 ’01');
 });
+
+test('a server is called cut off whether or not it is behind', () => {
+  const session = playTo(openLive(), 2, { isolate: 's1' });
+  expect(logsOf(session).rows.map((row) => lagText(row, 1))).toEqual(['is cut off from s3.', '', '']);
+  expect(lagText(logsOf(playTo(session, 5)).rows[0]!, 1)).toMatch(/^is \d+ behind and cut off from s3\.$/);
+});
+
+test('a record still names its client after the session has expired', () => {
+  const session = playTo(playTo(openLive(), 1, { isolate: 'alice' }), 20, { heal: 'all' });
+  const { columns } = logsOf(playTo(session, 25), { width: 3400 });
+  expect(columns.flatMap(({ txn }) => (txn?.type === 'closeSession' ? txn.client : []))).toEqual(['alice']);
+});

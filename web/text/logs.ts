@@ -28,6 +28,7 @@ export const LOG_LEGEND_TEXT = {
   applied: 'Committed, and applied to this server’s znode tree',
   'on all': 'Committed, on every server, and applied by those that are running',
   diverged: 'Not in the newest leader’s history',
+  received: 'Just sent by the leader to repair this log',
   snapshot: 'In a snapshot instead of the log',
   discarded: 'Removed by TRUNC, or replaced by a snapshot',
   lost: 'Erased by a power loss',
@@ -59,7 +60,7 @@ export function serverGroupName(role: LogRow['role'], servers: number): string {
 export function epochTitles({ epoch, lastEpoch, leader, start }: EpochSpan): [string, ...string[]] {
   if (lastEpoch > epoch) return [`Epochs ${epoch}–${lastEpoch}`, start === 0 ? 'Earlier' : `E${epoch}–${lastEpoch}`];
   const name = `Epoch ${epoch}`;
-  return leader === '' ? [name, `E${epoch}`] : [`${name} · leader ${leader}`, `${name} · ${leader}`, name, `E${epoch}`];
+  return leader === '' ? [name, `E${epoch}`] : [`${name} · led by ${leader}`, `${name} · ${leader}`, name, `E${epoch}`];
 }
 
 export const zxidRangeText = ({ from, to }: ZxidRange): string => (from === to ? zxidText(from) : `${zxidText(from)}–${zxidText(to)}`);
@@ -152,11 +153,15 @@ export function isPlainFork(remark: LogStatus | null): remark is LogDivergence {
   return remark?.kind === 'diverged' && remark.how === 'abandoned' && remark.acks === null && remark.after >= 0;
 }
 
-/** What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running and up to date. */
-export function lagText({ role, behind, remark }: LogRow, count: number): string {
-  const isCutOff = remark?.kind === 'behind' && remark.isCutOff;
-  const state = role === 'down' || role === 'paused' ? role : isCutOff && 'cut off';
-  const parts = [state, behind > 0 && `${formatCount(behind)} behind`].filter((part) => part !== false);
+/** What follows the names of `count` servers, such as `is down and 15 behind.` Returns '' for one that's running, connected, and up to date. */
+export function lagText({ role, behind, cutOffFrom, remark }: LogRow, count: number): string {
+  const isHalted = role === 'down' || role === 'paused';
+  const parts = [
+    isHalted && role,
+    behind > 0 && `${formatCount(behind)} behind`,
+    !isHalted && cutOffFrom !== null && `cut off from ${cutOffFrom}`,
+  ].filter((part) => part !== false);
+
   const lag = parts.length === 0 ? [] : [`${count === 1 ? 'is' : 'are'} ${parts.join(' and ')}`];
   const clauses = isPlainFork(remark) ? [`diverged after ${zxidText(remark.after)}`, ...lag] : lag;
   return clauses.length === 0 ? '' : `${clauses.join(', and ')}.`;

@@ -34,7 +34,7 @@ export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segme
   const { logs, newest, hasLeader } = comparison;
   const outstanding = outstandingProposals(ensemble);
   const acking = listAckSenders(ensemble, outstanding);
-  const deaf = new Set(hasLeader ? blockedDirections(ensemble).flatMap(([from, to]) => (from === newest.view.node ? [to] : [])) : []);
+  const cutOff = listCutOff(ensemble, comparison);
   const candidate = hasLeader ? undefined : mostUpToDateLog(logs.filter(({ view }) => view.power === 'up' && view.state !== 'OBSERVING'));
   return logs.map((log, row): LogStatus | null => {
     const { node, power, state, lastLoggedZxid, lastSyncedZxid } = log.view;
@@ -46,10 +46,15 @@ export function logStatuses(ensemble: Ensemble, comparison: LogComparison, segme
     if (oldest !== undefined) return { kind: 'acks', zxid: oldest.txn.zxid, acks: oldest.acks.length, waiting: proposals.length };
     if (log === candidate && state === 'LOOKING' && segments.length > 0) return { kind: 'best-candidate' };
     const records = countBehind(comparison, segments, row);
-    if (records > 0) return { kind: 'behind', records, isCutOff: deaf.has(node) };
+    if (records > 0) return { kind: 'behind', records, isCutOff: cutOff.has(node) };
     if (lastSyncedZxid < lastLoggedZxid) return { kind: 'unsynced' };
     return acking.has(node) ? { kind: 'ack-in-flight' } : null;
   });
+}
+
+/** Returns the nodes that can't hear the latest leader. */
+export function listCutOff(ensemble: Ensemble, { newest, hasLeader }: LogComparison): Set<number> {
+  return new Set(hasLeader ? blockedDirections(ensemble).flatMap(([from, to]) => (from === newest.view.node ? [to] : [])) : []);
 }
 
 /** Counts the committed records that the newest history has and this row's log lacks. */

@@ -10,13 +10,13 @@ import { committedUpTo } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { lossesSinceWipe } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
-import { sessionOwnerName } from '../record/session-owners.ts';
+import { recordedOwnerName } from '../record/session-owners.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
 import { groupByKey, type ZxidRange } from './collapse.ts';
 import { planColumns, type CellSize, type ColumnRequest, type PlannedColumn, type Traffic } from './columns.ts';
 import { outstandingProposals } from './proposals.ts';
 import { findCellRepair, repairStatus, type CellRepair } from './repair.ts';
-import { countBehind, mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
+import { countBehind, listCutOff, mostUpToDateLog, logStatuses, type LogStatus } from './status.ts';
 import { isStored, splitIntoSegments, type LogCell } from './segments.ts';
 import { readServerLog, txnAt, type ServerLog } from './server-log.ts';
 
@@ -65,6 +65,8 @@ export interface LogRow {
   readonly cells: readonly LogRowCell[];
   /** Number of committed records that its log lacks. */
   readonly behind: number;
+  /** The latest leader's name, if this server can't hear it. */
+  readonly cutOffFrom: string | null;
   readonly remark: LogStatus | null;
 }
 
@@ -98,6 +100,7 @@ export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: Lo
   const shown = all.slice(-request.limit);
 
   const remarks = logStatuses(ensemble, comparison, segments);
+  const cutOff = listCutOff(ensemble, comparison);
   const proposals = outstandingProposals(ensemble).flatMap((each) => each.proposals);
   const rows = logs.map((log, i) => ({
     node: log.view.node,
@@ -106,13 +109,14 @@ export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: Lo
     vote: roleOf(log) === 'looking' ? voteOf(ensemble, log.view.node) : '',
     cells: shown.flatMap(({ cells }) => cells[i] ?? []),
     behind: countBehind(comparison, segments, i),
+    cutOffFrom: cutOff.has(log.view.node) ? newest.view.name : null,
     remark: remarks[i] ?? null,
   }));
   return {
     size,
     columns: shown.map(({ cells: _cells, ...column }) => ({
       ...column,
-      txn: column.from === column.to ? summarizeTxn(ensemble, [newest, ...logs], column.from) : null,
+      txn: column.from === column.to ? summarizeTxn(ensemble, eventLog, [newest, ...logs], column.from) : null,
       acks: proposals.find(({ txn }) => txn.zxid === column.from)?.acks.length ?? null,
     })),
     rows: rows.map((row) => withRepair(row, shown, rejoins)),
@@ -197,12 +201,13 @@ function voteOf(ensemble: Ensemble, node: number): string {
   return stage === 'idle' ? '' : (ensemble.servers.findLast(({ sid }) => sid === proposal.leader)?.name ?? '');
 }
 
-function summarizeTxn(ensemble: Ensemble, sources: readonly ServerLog[], zxid: Zxid): TxnSummary | null {
+function summarizeTxn(ensemble: Ensemble, eventLog: EventLog, sources: readonly ServerLog[], zxid: Zxid): TxnSummary | null {
   const [txn] = sources.flatMap(({ runs, removed }) => txnAt(runs, zxid) ?? txnAt(removed, zxid) ?? []);
   if (txn === undefined) return null;
 
   const body = bodyOf(txn);
   const changes = znodeChangesOf(txn).slice(0, PATHS_MAX);
   const paths = changes.length === 0 && 'path' in body ? [body.path] : changes.map(({ path }) => path);
-  return { type: body.type, client: sessionOwnerName(ensemble, txn.session), paths, data: (changes[0]?.text ?? '').slice(0, DATA_MAX) };
+  const client = recordedOwnerName(ensemble, eventLog.sessionOwners, txn.session);
+  return { type: body.type, client, paths, data: (changes[0]?.text ?? '').slice(0, DATA_MAX) };
 }

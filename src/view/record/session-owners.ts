@@ -28,3 +28,9 @@ export function namesWithSessionOwners(ensemble: Ensemble): NameLookup {
 export function sessionOwnerName(ensemble: Ensemble, session: string): string {
   return findOwningClient(ensemble, session)?.name ?? sessionHex(session);
 }
+
+/** Returns the name of the client that opened the session, even if it has another by now. `owners` has each session's node. */
+export function recordedOwnerName(ensemble: Ensemble, owners: ReadonlyMap<string, number>, session: string): string {
+  const owner = owners.get(session);
+  return ensemble.clients.find(({ node }) => node === owner)?.name ?? sessionOwnerName(ensemble, session);
+}

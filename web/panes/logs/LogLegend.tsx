@@ -2,14 +2,14 @@
 import type { ReactElement } from 'react';
 import type { RecordFill } from '../../../src/view/logs/record-fill.ts';
 import type { LogCell } from '../../../src/view/logs/segments.ts';
-import type { LogRow } from '../../../src/view/logs/view-model.ts';
+import type { LogRow, LogRowCell } from '../../../src/view/logs/view-model.ts';
 import { LOG_LEGEND_TEXT, LOGS_TEXT } from '../../text/logs.ts';
 
 interface Sample {
   readonly name: keyof typeof LOG_LEGEND_TEXT;
   readonly storage?: LogCell['storage'];
   readonly fill?: RecordFill;
-  readonly matches?: (cell: LogCell) => boolean;
+  readonly matches?: (cell: LogRowCell) => boolean;
 }
 
 const SAMPLES: readonly Sample[] = [
@@ -18,6 +18,7 @@ const SAMPLES: readonly Sample[] = [
   { name: 'applied', fill: 'applied' },
   { name: 'on all', fill: 'on-all' },
   { name: 'diverged', matches: ({ isDiverged }) => isDiverged },
+  { name: 'received', fill: 'on-all', matches: ({ repair }) => repair === 'arrived' },
   { name: 'snapshot', storage: 'snapshot', fill: 'on-all', matches: ({ storage }) => storage === 'snapshot' },
   { name: 'discarded', storage: 'truncated', matches: ({ storage }) => storage === 'truncated' || storage === 'obsolete' },
   { name: 'lost', storage: 'lost', matches: ({ storage }) => storage === 'lost' },

@@ -46,7 +46,7 @@ export function buildLogGridRows(
   const groups = groupByKey(annotated, (row) =>
     rows.length <= SEPARATE_ROWS_MAX || isSeparate(row.node) || row.marks.length > 0 || row.callout !== null
       ? null
-      : `${row.side} ${row.role} ${cellsKey(row.cells)} ${JSON.stringify(row.remark)}`,
+      : `${row.side} ${row.role} ${row.cutOffFrom} ${cellsKey(row.cells)} ${JSON.stringify(row.remark)}`,
   );
   const blocks = groups.map(([{ remark, callout, cells, side }]) =>
     remark?.kind === 'diverged' && callout === null ? JSON.stringify([side, remark]) + cellsKey(cells) : null,
