@@ -79,7 +79,7 @@ test('a fault in the last line, and a failed line, are part of the story', () =>
 
   const [failure, other] = frameAt(session, NOTHING).live.progress.failedLines;
   expect([failure, other]).toMatchObject([
-    { line: 1, text: 'check: s1 is LEADING', found: expect.stringContaining('FOLLOWING') },
+    { line: 1, text: 'check: s1 is LEADING', mismatch: expect.stringContaining('FOLLOWING') },
     undefined,
   ]);
   moveTo(session, { event: failure!.event - 1 });
