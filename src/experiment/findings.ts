@@ -31,12 +31,10 @@ export interface Finding {
 
 const SEEDS_NAMED_MAX = 5;
 
-/** Lists warnings first, then expectations, and then invariants. Known causes are in the answer instead. */
-export function listFindings(summary: Summary): Finding[] {
-  return [...listWarnings(summary, () => true), ...listExpectations(summary, () => true), ...listInvariants(summary)];
-}
-
-/** Like `listFindings`, but leaves out what the table of lines shows. One finding names the seeds that fail there. */
+/**
+ * Lists warnings first, then expectations, and then invariants. Known causes are in the answer instead. It leaves out what the table of lines
+ * shows, and one finding names the seeds that fail there.
+ */
 export function listRemarks(summary: Summary): Finding[] {
   const { runs } = summary;
   const isMeasured = listAsked(summary).length > 0;

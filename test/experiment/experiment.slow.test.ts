@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatAnswer } from '../../src/experiment/answer.ts';
 import { countRuns, parseExperiment, runKeyAt } from '../../src/experiment/experiment.ts';
-import { listFindings } from '../../src/experiment/findings.ts';
+import { listRemarks } from '../../src/experiment/findings.ts';
 import { buildResultsJson } from '../../src/experiment/json.ts';
 import { crashedOutcome, type RunOutcome } from '../../src/experiment/outcome.ts';
 import { log10 } from '../../src/experiment/plot/axis.ts';
@@ -152,7 +152,7 @@ describe('the results', () => {
       const summary = summarize(EXPERIMENT, order);
       return [
         formatCsv(summary),
-        listFindings(summary),
+        listRemarks(summary),
         buildResultsJson(summary, () => ({})),
         formatExperimentSvg(summary, 'recovery', null),
       ];
@@ -181,7 +181,7 @@ describe('the results', () => {
       [4, 11],
     ]);
     const runs = [a!, { ...b!, violated: ['I-LOSS'] }, { ...c!, inconclusive: ['I-LIN'] }, crashedOutcome(d!, new Error('boom')), e!];
-    const findings = listFindings(summarize(EXPERIMENT, runs));
+    const findings = listRemarks(summarize(EXPERIMENT, runs));
     expect(
       findings.map(({ text, occurrences }) => [
         text,
@@ -238,5 +238,5 @@ test("a limit that's met by a count that isn't final says so", () => {
     crash: null,
     measurements: [{ name: 'elections', kind: 'count', unit: 'count', value: 0, isPending }],
   }));
-  expect(listFindings(summarize(experiment, runs))[0]!.text).toBe('Met: elections below 1 (not final in 1 run)');
+  expect(listRemarks(summarize(experiment, runs))[0]!.text).toBe('Met: elections below 1 (not final in 1 run)');
 });

@@ -5,7 +5,7 @@ import { deepStrictEqual } from 'node:assert';
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { countRuns, parseExperiment, runKeyAt, settingAt } from '../../src/experiment/experiment.ts';
-import { listFindings } from '../../src/experiment/findings.ts';
+import { listRemarks } from '../../src/experiment/findings.ts';
 import { findMeasurement, measureRun, type RunOutcome } from '../../src/experiment/outcome.ts';
 import type { StoredResults } from '../../src/experiment/stored-results.ts';
 import { findUnit, mainMeasurement, summarize, type Summary } from '../../src/experiment/summary.ts';
@@ -65,7 +65,7 @@ export function experimentResults(name: string): string {
   const outcomes = Array.from({ length: countRuns(experiment) }, (_, i) => measure(i));
   const summary = summarize(experiment, outcomes);
   deepStrictEqual(
-    listFindings(summary).filter(({ status }) => status !== 'passed' && status !== 'excused'),
+    listRemarks(summary).filter(({ status }) => status !== 'passed' && status !== 'excused'),
     [],
   );
   const main = storeResults(summary, mainMeasurement(summary));

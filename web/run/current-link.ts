@@ -26,12 +26,14 @@ export function currentLink(isOnTheWay = isRunPlaying(getState()) && getState().
   };
 }
 
-/** What the event alone doesn't say: that the clock has moved on, or that the run has been to a failure further ahead. */
-function refineMoment({ cursor, verdict }: State): Pick<RunLink, 'time' | 'head'> {
+/** What the event alone doesn't say: that the clock has moved on, or that the run has been to a failure or an end further ahead. */
+function refineMoment({ cursor, verdict, outlook, clicks }: State): Pick<RunLink, 'time' | 'head'> {
   const time = Math.floor(cursor.time);
-  const failedAt = (verdict.violation ?? verdict.failedLines)?.event ?? 0;
-  const isKnownFromPast = verdict.scope !== 'whole' && failedAt > cursor.event && failedAt <= cursor.head;
-  return { ...(time > cursor.at && { time }), ...(isKnownFromPast && { head: failedAt }) };
+  const failures = verdict.scope === 'whole' ? [] : [verdict.violation, verdict.failedLines];
+  const unforeseen = [...failures, clicks.length > 0 ? outlook.end : null].map((moment) => moment?.event ?? 0);
+  const head = Math.max(0, ...unforeseen.filter((event) => event <= cursor.head));
+
+  return { ...(time > cursor.at && { time }), ...(head > cursor.event && { head }) };
 }
 
 function choicesOf({ preset, mutations, mode }: Overrides, seed: string | undefined): LinkOverrides {
