@@ -51,7 +51,12 @@ export function processStepText({ client, acts }: ProcessFacts): string {
 export function foldedText({ steps: [{ facts }], others, repeats }: StepRow): string {
   if (facts.kind !== 'process') return '';
 
-  const remarks = others.length === 0 ? [] : [`Likewise for ${joinFirstFew(others)}.`];
+  // Rows are folded whatever their processes store, but the sentence quotes the first one's value.
+  const changes = facts.acts.flatMap((act) => (act.kind === 'write' ? act.changes : []));
+  const quotesValue = changes.some(({ kind, value }) => kind === 'create' && value !== '' && value !== facts.client);
+  const ownValues = others.length === 1 ? ', with its own value' : ', with their own values';
+
+  const remarks = others.length === 0 ? [] : [`Likewise for ${joinFirstFew(others)}${quotesValue ? ownValues : ''}.`];
   if (repeats !== null) remarks.push(`${formatCount(repeats.count)} more like this, the last at ${tenthsText(repeats.lastAt)}.`);
   return remarks.join(' ');
 }
@@ -72,7 +77,9 @@ function wordAct(client: string, act: PlacedAct, previous: Act | undefined): Wor
     case 'rejected':
       return wordRejection(client, act);
     case 'watch':
-      return { sentence: `${client}’s watch on ${shortPath(act.path)} ${WATCH_EVENTS[act.change]}` };
+      return {
+        sentence: `${client}’s watch ${act.isPersistent ? 'that covers' : 'on'} ${shortPath(act.path)} ${WATCH_EVENTS[act.change]}`,
+      };
     case 'strike':
       return { sentence: strikeText(client, act) };
     case 'unfrozen':

@@ -41,7 +41,8 @@ export type Act =
   | ReadAct
   /** `isUnknown` is set for a write that may have succeeded anyway. */
   | ({ readonly kind: 'rejected'; readonly error: ErrorCode; readonly owner: Owner | null; readonly isUnknown: boolean } & RequestName)
-  | { readonly kind: 'watch'; readonly change: WatchEventType | WatchRemovedType; readonly path: string }
+  /** A persistent watch may be on an ancestor of the path. */
+  | { readonly kind: 'watch'; readonly isPersistent: boolean; readonly change: WatchEventType | WatchRemovedType; readonly path: string }
   /** A fault that was waiting for a message has met one. */
   | ({
       readonly kind: 'strike';

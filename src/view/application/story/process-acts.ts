@@ -102,7 +102,9 @@ function deliveryActs(eventLog: EventLog, ensemble: Ensemble, hasOutput: boolean
 
   if (input.type === 'watched') {
     const setter = story.watches.get(`${node} ${input.path}`)?.at(-1);
-    return [{ kind: 'watch', change: input.event, path: input.path, place: setter?.place ?? null }];
+    return [
+      { kind: 'watch', change: input.event, path: input.path, isPersistent: input.consumed.length === 0, place: setter?.place ?? null },
+    ];
   }
 
   const request = findRequest(story, node, input.call);
