@@ -162,3 +162,17 @@ test.each([3, 17])("an endless run of %i servers gets no tick before its script'
   await page.settle();
   expect(statusOf(page)).toBe('partial');
 });
+
+test('the way back from the fix finds its event among several of the same time', async () => {
+  const page = await openPage(BUG);
+  for (const server of ['s2', 's3']) void page.performLine('pause', server);
+  page.step(-1);
+  await page.settle();
+  const { event, at, nextAt } = page.getState().cursor;
+  expect(nextAt).toBe(at);
+
+  page.setBugsEnabled(false);
+  page.setBugsEnabled(true);
+  await page.settle();
+  expect(page.getState().cursor.event).toBe(event);
+});
