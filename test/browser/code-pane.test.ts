@@ -51,7 +51,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText('Add a file…').click();
     await page.getByLabel('File name').fill('extra');
     await saveScreenshot(page, 'code-new-file');
-    await button(page, 'More faults').click();
+    await button(page, 'Add').click();
     const rewrite = async (marker: string, source: string) => {
       await line(page, marker).click();
       await page.keyboard.press('ControlOrMeta+A');
