@@ -74,8 +74,8 @@ export async function printFailedLine(
 }
 
 /** Returns the failed lines without a Why?; empty if there are none. */
-export function formatFailedLines({ expectations }: RunResult, { colors, columns }: Terminal): string {
-  return failuresText(groupFailures(expectations.filter(failsRun)), colors.bold, columns);
+export function formatFailedLines({ expectations }: RunResult, { colors, columns }: Terminal, countMax = Infinity): string {
+  return failuresText(groupFailures(expectations.filter(failsRun)).slice(0, countMax), colors.bold, columns);
 }
 
 /** Returns null on Ctrl-C, if no line failed, or if an unexpected violation came first, because that has its own explanation. */

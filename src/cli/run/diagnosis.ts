@@ -12,7 +12,7 @@ import { buildRunJson } from './run-json.ts';
 export interface Diagnosis {
   readonly steps: ViolationSteps | null;
   readonly known: ReleaseBugs | null;
-  /** What `--quiet` says about the failed lines, in place of their Why?. */
+  /** What `--quiet` says about the first failed line, in place of its Why?. The verdict counts the others. */
   readonly failedLines: string;
   /** Prints why a line failed, which belongs below the narration. Returns the run's JSON. */
   readonly finish: () => Promise<object>;
@@ -33,5 +33,5 @@ export async function diagnoseRun(
     const failedLine = isExplained ? await printFailedLine(run, options, played.result, isSilent, terminal) : null;
     return { ...buildRunJson(run, named, played), explanation: steps?.json ?? null, failedLine, knownBugs: known?.ids ?? [] };
   };
-  return { steps, known, failedLines: played.isComplete ? formatFailedLines(played.result, terminal) : '', finish };
+  return { steps, known, failedLines: played.isComplete ? formatFailedLines(played.result, terminal, 1) : '', finish };
 }
