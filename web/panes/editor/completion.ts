@@ -63,7 +63,11 @@ function insertExample(view: EditorView): boolean {
 }
 
 async function hoverHelp(view: EditorView, pos: number): Promise<Tooltip | null> {
-  const hint = await fetchHoverHint(view.state.doc.toString(), pos);
+  const { doc } = view.state;
+  const hint = await fetchHoverHint(doc.toString(), pos);
+  // Another scenario may have opened while the worker was busy.
+  if (view.state.doc !== doc) return null;
+
   // The editor takes a result for part of its line.
   if (hint === null || view.dom.querySelector(':is(.cm-notice, .cm-step):hover') !== null) return null;
   const { from, to, title, text, form } = hint;
