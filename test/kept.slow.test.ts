@@ -170,7 +170,12 @@ test('a recording in which programs are paused and killed replays exactly', asyn
 
 test("the address of an experiment's page in version 0.4.0 still holds its text", async () => {
   const read = await readLink(textOf('experiment-0.4.0.fragment').trim());
-  expect(read).toMatchObject({ isChanged: false, link: { scenario: { text: textOf('experiment.yaml') } } });
+  // It pauses a server and waits for `serving`, so it keeps that version's meaning of the word.
+  const text = `${textOf('experiment.yaml')}traceVersion: 0.4.0\n`;
+  expect(read).toMatchObject({ isChanged: false, link: { scenario: { text } } });
+  expect(await zablab(['run', '-', '--jobs', '1'], { stdin: text })).toMatchObject({
+    out: expect.stringContaining('failed with fault=pause'),
+  });
 });
 
 test('serve accepts a script that version 0.4.0 saved', async () => {
