@@ -120,7 +120,8 @@ test.for<[string, RegExp]>([
   ['ann: get -w /w; ann: set /w 1; ann: set /w 2; check: ann received exactly 2 events', /fires only once/],
   ['eve: addWatch /w; disconnect: eve; ann: set /w 1; wait: 3s; check: eve received exactly 1 events', /doesn't report what it missed/],
   ['ann: get -w /w; ann: set -v 7 /w 1; check: ann received exactly 1 events', /had failed with BADVERSION/],
-  [`${REPLAY}; check: /w has version 0`, /s3 had replayed bob's set \/w y .* uncommitted/],
+  [`${REPLAY}; check: /w has version 0`, /s1 and s2 were down/],
+  [`bob: set /w x; ${REPLAY}; check: /w = x on s3`, /s3 had replayed bob's set \/w y .* uncommitted/],
   ['{ ann: create -s /w/n-, as: first }; { ann: ls /w, expect: "[$first]" }', /the whole path \/w\/n-0000000002/],
 ])('"%s" gets its cause', ([lines, cause]) => {
   expect(explain(`${WORKERS}; ${lines}`.split('; '))?.cause).toMatch(cause);
