@@ -7,9 +7,8 @@ import { stoppingPoint } from '../store/outline.ts';
 import { PAUSED, STOPPED, isRunPlaying } from '../store/playback.ts';
 import { currentPosition, type State } from '../store/state.ts';
 import { getState, update } from '../store/store.ts';
-import { bringStoryForward, keepsCodeInFront } from '../store/story.ts';
+import { bringStoryForward } from '../store/story.ts';
 import { shareUnchanged } from '../store/structural-sharing.ts';
-import { withPaneFirst } from '../store/visible-panes.ts';
 import { writeAddress } from './address-bar.ts';
 import { animateTo, showTime } from './clock.ts';
 import { dismiss, notify, notifyActionFailed } from './notify.ts';
@@ -39,7 +38,8 @@ function storeSnapshot({ frame, facts, run, branches, clicks, lastActionText, bu
 
   update((draft) => {
     Object.assign(draft, parts);
-    storeFacts(draft, facts, isSameBranch);
+    storeFacts(draft, facts);
+    if (isSameBranch && callsForStory(frame, before)) bringStoryForward(draft);
     if (isSameBranch || branch === undefined) return;
 
     draft.scenario.overrides = castDraft(branch.overrides);
@@ -48,15 +48,16 @@ function storeSnapshot({ frame, facts, run, branches, clicks, lastActionText, bu
 }
 
 /** A lesson leads up to its violation by itself, so it gets no explanation. */
-export function storeFacts(draft: Draft<State>, facts: BranchFacts, isSameBranch = true): void {
+export function storeFacts(draft: Draft<State>, facts: BranchFacts): void {
   const before = getState();
   const isLesson = before.lessonProgress !== null;
   Object.assign(draft, shareUnchanged(before, isLesson ? { ...facts, explanation: null, missingFacts: null } : facts));
+}
 
-  // Someone who is editing the scenario shouldn't lose their tab at every keystroke.
-  const isNewViolation = isSameBranch && before.verdict.violation === null && facts.verdict.violation !== null;
-  const isEditing = before.isEditing || keepsCodeInFront(before);
-  if (isNewViolation && !isLesson && !isEditing) draft.recentPanes = withPaneFirst(draft.recentPanes, 'story');
+/** Whether the run has reached a violation for the first time. Someone who is editing shouldn't lose their tab at every keystroke. */
+function callsForStory({ invariants: { first } }: RunSnapshot['frame'], before: State): boolean {
+  const isNew = first !== null && first.event > before.cursor.head;
+  return isNew && before.lessonProgress === null && !before.isEditing;
 }
 
 /** Ends the beat at its last event, or when it has waited too long for that. */

@@ -184,6 +184,7 @@ export async function beginRun(
     await (await import('./lesson.ts')).beginLesson(turn, step);
   } else if (options.opensAtStory === true && isAboutViolation(getState())) {
     setPlayback(PAUSED);
+    if (!getState().isEditing) update(bringStoryForward);
     await awaitSteps(turn);
     // The user may have begun to present it in the meantime.
     if (isAboutViolation(getState())) await move(turn, { firstStep: true });

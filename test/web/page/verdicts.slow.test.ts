@@ -176,3 +176,11 @@ test('the way back from the fix finds its event among several of the same time',
   await page.settle();
   expect(page.getState().cursor.event).toBe(event);
 });
+
+test("a verdict that arrives late leaves the reader's tab in front", async () => {
+  const page = startPage(`${BUG}&e=694`, { delayMs: 50 });
+  await page.pass(60);
+  page.showPane('inspect');
+  await page.settle();
+  expect([statusOf(page), page.getState().recentPanes[0]]).toEqual(['violation-ahead', 'inspect']);
+});
