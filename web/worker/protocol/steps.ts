@@ -13,7 +13,8 @@ import { describeLoggedStep, logSteps, makeStepLog, type StepLog } from '../../.
 import { at } from '../../../src/spec/state.ts';
 import type { RuleName } from '../../../src/spec/step.ts';
 import { countUpToEvent } from '../../../src/view/record/binary-search.ts';
-import { findMissingFact, knownExplanation } from '../facts/branch-facts.ts';
+import { knownExplanation } from '../facts/branch-facts.ts';
+import { continueExplanation } from '../facts/explanation.ts';
 import { leadingViolationOf } from '../facts/findings.ts';
 import { previewBranch } from '../preview.ts';
 import { activeBranch, cursorEvent, eventCount, EVENTS_PER_REQUEST, type Session } from '../session.ts';
@@ -48,9 +49,11 @@ const replays = new WeakMap<ScenarioSimulation, Replay>();
 
 export function protocolAt(session: Session): ProtocolViewModel {
   const branch = activeBranch(session);
-  if (staysSealed(branch.run.mutations, knownExplanation(branch)?.causes.flat() ?? [])) {
-    const isAwaitingCauses = leadingViolationOf(branch) !== null && findMissingFact(session) !== null;
-    return { isDone: !isAwaitingCauses, event: 0, firings: [], end: null, isSealed: true };
+  if (staysSealed(branch.run.mutations, [])) {
+    const violation = leadingViolationOf(branch);
+    const isDone = violation === null || !continueExplanation(session, violation);
+    const causes = knownExplanation(branch)?.causes.flat() ?? [];
+    if (staysSealed(branch.run.mutations, causes)) return { isDone, event: 0, firings: [], end: null, isSealed: true };
   }
 
   const cursor = cursorEvent(session);
