@@ -69,7 +69,7 @@ export function runWalkBatch(seed: number, decisions: Decisions, options: BatchO
   }
 }
 
-/** Each move is rehearsed anew, so an interruption can hit the same step even if other bugs have changed its time. */
+/** Each move is rehearsed again, so an interruption can hit the same step even if other bugs have changed its time. */
 function repeatMoves(walk: Walk, vocabulary: Vocabulary, moveSeeds: readonly string[]): HuntRunResult {
   for (const seed of moveSeeds) takeMove(walk, vocabulary, seed);
   finishWalk(walk);

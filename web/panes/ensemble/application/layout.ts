@@ -83,7 +83,7 @@ function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLayout, 'p
   }));
 
   const pitch = Math.min(ROW.pitchMax, (stage.height - 2 * MARGIN - headHeight) / Math.max(1, counts.znodes));
-  // A small tree grows downward. Centering it anew would move every row.
+  // A small tree grows downward. Recentering it would move every row.
   const centered = counts.znodes <= 1 ? 1 : Math.max(SMALL_TREE_ROWS, counts.znodes);
   const top = Math.max(MARGIN + headHeight, (stage.height - centered * pitch) / 2);
   const height = stage.width < WIDTH.slim ? clamp(29, pitch - 4, ROW.height) : clamp(22, pitch - 6, ROW.height);
