@@ -4,6 +4,7 @@ import type { PropertyViewModel } from '../../src/view/invariants/view-model.ts'
 export const VIOLATION_TEXT = {
   steps: 'Steps that lead to the violation',
   working: 'Working out how this happened…',
+  brokenInvariant: 'Broken rule:',
   breaksRule: 'breaks a rule of Zab',
   bug: 'Bug',
   fix: 'Fix',

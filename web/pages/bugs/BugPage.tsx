@@ -8,6 +8,7 @@ import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../text/bugs.ts';
 import { BrokenRuleCard } from '../../panes/protocol/BrokenRuleCard.tsx';
+import { BrokenInvariant } from '../../panes/violation/BrokenInvariant.tsx';
 import { BugVersusFix } from '../../panes/violation/BugVersusFix.tsx';
 import { QueryNotes } from '../search/QueryNotes.tsx';
 import { allBugs, findBug, type CatalogBug } from './catalog.ts';
@@ -98,7 +99,7 @@ function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
               {contrast !== null && sequel !== '' && <p className="muted">{sequel}</p>}
               {kind === 'violation' && (
                 <p className="muted">
-                  <span className="tag bad">{invariant.id}</span> {invariant.statement}
+                  <BrokenInvariant invariant={invariant} />
                 </p>
               )}
             </div>
