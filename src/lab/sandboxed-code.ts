@@ -36,12 +36,22 @@ export interface SandboxedCode extends ModuleExports {
   readonly close: () => void;
 }
 
-/** The function `caller` read `field` from an argument that has only the `known` ones. */
-export interface UnknownField {
-  readonly caller: string;
+/** The code read `field` from a value that has only the `known` ones. */
+interface FieldRead {
   readonly field: string;
   readonly known: readonly string[];
 }
+
+export interface UnknownArgumentField extends FieldRead {
+  /** The function that got the argument. */
+  readonly caller: string;
+}
+
+interface UnknownStatField extends FieldRead {
+  readonly place: SourceLocation;
+}
+
+export type UnknownField = UnknownArgumentField | UnknownStatField;
 
 /** Result of a client call: a value, or an error code. A wait that a watch ended also has the event's type. */
 export type ClientAnswer = { readonly value: unknown; readonly event?: string | undefined } | { readonly error: string };

@@ -296,8 +296,10 @@ export type MultiResult = string | Stat | null;
 
 /** Metadata of a znode, as ZooKeeper defines it. */
 export interface Stat {
+  /** How often the data has changed. zkCli prints it as `dataVersion`. */
   readonly version: number;
   readonly cversion: number;
+  /** How often the ACL has changed. zkCli prints it as `aclVersion`. */
   readonly aversion: number;
   readonly czxid: number;
   readonly mzxid: number;

@@ -65,7 +65,7 @@ export type Report = readonly (readonly [name: string, value: string])[];
 /** A program that exceeds a `limit` is stopped until its process restarts. After the others, it continues. */
 export type FailureKind = 'assertion' | 'exception' | 'limit';
 
-export type WarningCause = 'rejection' | 'measure' | 'request' | 'ended-watch';
+export type WarningCause = 'rejection' | 'measure' | 'request' | 'ended-watch' | 'stat-field';
 
 /** A likely mistake that doesn't change the run's verdict. */
 export interface ProgramWarning {

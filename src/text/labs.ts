@@ -1,4 +1,7 @@
 /** Texts of course labs, which compare a student's answers with the correct ones. */
+import type { SourceLine } from '../programs/program.ts';
+import { atLine, sourceLineText } from './narration/programs.ts';
+import { shortTimeText } from './time.ts';
 import { pluralize } from '../base/english.ts';
 import { epochOf, zxidText } from '../base/zxid.ts';
 import type { SyncPlan } from '../zookeeper/zab/sync-plan.ts';
@@ -58,6 +61,9 @@ export const LAB_TEXT = {
   notCounted: (title: string): string => `no better than the starter yet (${title})`,
   unknownField: (caller: string, field: string, meant: string | null, known: readonly string[]): string =>
     `Your \`${caller}\` reads \`${truncateText(field, 40)}\`, but there's no such field. ${meant === null ? `The fields are ${known.join(', ')}.` : `Did you mean \`${meant}\`?`}`,
+  warningAt: (place: SourceLine, warning: string): string => `Warning for ${sourceLineText(place)}: ${warning}`,
+  print: (atUs: number, client: string, place: SourceLine | null, text: string): string =>
+    `${shortTimeText(atUs)}, ${client}${atLine(place)}: ${text}`,
   sameError: 'The same error as above.',
   nobodyServes:
     "the ensemble doesn't recover after the faults end, because servers have exited. With ZooKeeper's own code, it does recover",

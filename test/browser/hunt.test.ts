@@ -215,7 +215,7 @@ suite('browser', findChromium(), (chromium) => {
     await found.getByRole('button', { name: 'Open at the violation' }).click();
     await page
       .locator('.story')
-      .getByText(/Line \d+: zk.assert/)
+      .getByText(/Line \d+ of \S+: zk.assert/)
       .waitFor();
     expect(problems).toEqual([]);
   });

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { STARTER } from '../lab/repair/fixes.ts';
 import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
@@ -144,6 +145,23 @@ suite('browser', findChromium(), (chromium) => {
     const prompt = page.waitForEvent('dialog').then(async (dialog) => (await dialog.accept(), dialog.type()));
     await page.reload();
     expect(await prompt).toBe('beforeunload');
+  });
+
+  test("lab 5: the last prints stand with the failure, and a Stat's fields complete", async () => {
+    const page = await open('#labs=repair');
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(STARTER.replace("zk.report({ role: 'booking' });", "console.log('BOOKING', job); $&"));
+    await program.press('ControlOrMeta+Enter');
+    await page.locator('.first-mistake pre', { hasText: /repair\.ts:\d+: BOOKING/ }).waitFor();
+    await saveScreenshot(page, 'labs-prints');
+
+    await program.press('ControlOrMeta+End');
+    await page.keyboard.insertText('stat.');
+    await program.press('Control+Space');
+    await page.getByRole('option', { name: 'numChildren' }).waitFor();
+    expect(await page.getByRole('option', { name: /^string/ }).count()).toBe(0);
+    expect(problems).toEqual([]);
   });
 
   test("an instructor's lab opens from data in the page, and shows what the failing call printed", async () => {

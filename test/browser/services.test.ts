@@ -55,7 +55,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(await storyRows(page).locator('[aria-current=step]').innerText()).toMatch(/worker1 .* deletes \/lock\/…0/);
     expect(await accessibilityViolations(page)).toEqual([]);
 
-    await page.getByRole('button', { name: /^Line \d+$/ }).click();
+    await page.getByRole('button', { name: /^[\w-]+\.ts:\d+$/ }).click();
     expect(await page.getByTitle('The current step comes from this line').innerText()).toContain('zk.delete');
   });
 

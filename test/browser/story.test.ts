@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
     await dropText(page, 'name: Unmet\nscript:\n  - until: all serving\n  - check: s1 is LEADING\n');
     await titled(page, 'Unmet').waitFor();
     await runCommand(page, '1s');
-    await button(page, /Line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
+    await button(page, /Scenario line 4 failed: check: s1 is LEADING .*FOLLOWING/).waitFor();
     await storyRows(page).getByText('Why?').click();
     await storyRows(page).locator('.line-why').waitFor();
     await saveScreenshot(page, 'story-failed-line');

@@ -48,6 +48,14 @@ test('a misspelled field comes before its symptoms', async () => {
   expect(out).toMatch(/Fix this first.*\n.*no such field[^]*candidate: \{ leader: \d, zxid: \d\.\d, electionEpoch: \d+, peerEpoch: \d \}/);
 });
 
+test("a lock that uses zkCli's name for a Stat's field is told its line", async () => {
+  const source = `export const release = async () => {}, guardedSet = release;
+    export const acquire = async (zk, root) => zk.create(root + '/' + zk.name + (await zk.exists('/')).dataVersion);`;
+  expect(await report('lock', source)).toMatch(
+    /Fix this first.*\n.*lock\.ts:2: a Stat has no field "dataVersion"\. Did you mean version\?/,
+  );
+});
+
 test("a lock's mistake names the call's arguments", async () => {
   const { marks } = await gradeOf('lock', starterOf('lock'), 1);
   expect(marks[0]?.call).toMatch(/^acquire was called with\n {2}zk.name: "bob-\d+"\n {2}root: "\/\S+"$/);

@@ -33,6 +33,25 @@ test('the hunt catches a fix that only suits its scenario', async () => {
   });
 });
 
+test("a failure comes with the student's last prints, but not the lab's own", async () => {
+  const source = edited(STARTER, [["zk.report({ role: 'booking' });", 'for (let i = 1; i <= 7; i++) console.log(i); $&']]);
+  const line = source.split('\n').findIndex((text) => text.includes('console.log')) + 1;
+  const shop = `${LAB.files['shop.ts']}\nsetInterval(() => console.log('tick'), 100);`;
+  const { marks } = await grade(source, { ...LAB.files, 'shop.ts': shop });
+
+  const printed = [3, 4, 5, 6, 7].map((i) => expect.stringMatching(new RegExp(`^[\\d.]+ s, worker\\d at repair.ts:${line}: ${i}$`)));
+  expect(marks[0]?.output).toEqual(printed);
+});
+
+test("zkCli's name for the version is pointed out with its line", async () => {
+  const source = edited(REPAIRED, [['stat.version', 'stat.dataVersion']]);
+  const line = source.split('\n').findIndex((text) => text.includes('dataVersion')) + 1;
+  const { points, marks } = await grade(source);
+
+  expect(points).toBe(30);
+  expect(marks[3]?.why).toContain(`Warning for repair.ts:${line}: a Stat has no field "dataVersion". Did you mean version?`);
+});
+
 test.for([
   'export function frontend() {} export function worker() {}',
   'export function frontend(zk) { zk.assert = () => {}; zk.onCall(() => {}); } export function worker(zk) { zk.report({ booked: 9 }); }',

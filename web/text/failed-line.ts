@@ -4,8 +4,8 @@ import { pluralize } from '../../src/base/english.ts';
 export const FAILED_LINE_TEXT = {
   count: (lines: number): string => `${pluralize(lines, 'line')} failed`,
   why: 'Why?',
-  place: (line: number): string => `Line ${line}`,
-  failed: (line: number): string => `Line ${line} failed:`,
+  place: (line: number): string => `Scenario line ${line}`,
+  failed: (line: number): string => `Scenario line ${line} failed:`,
   working: 'Replaying the run…',
   unknown: 'Zablab couldn’t explain this line.',
   history: 'What led up to it',

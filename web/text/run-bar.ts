@@ -76,5 +76,5 @@ export const LAB_RUN_TEXT = { withBug: 'Your code', withFix: 'ZooKeeper’s code
 
 export const WARNINGS_TEXT = {
   count: (count: number): string => pluralize(count, 'warning'),
-  place: (line: number): string => (line === 0 ? 'Warning' : `Warning for line ${line}`),
+  place: (line: number): string => (line === 0 ? 'Warning' : `Warning for scenario line ${line}`),
 } as const;

@@ -41,7 +41,6 @@ export const STORY_TEXT = {
   offer: 'Follow a demonstration, one step at a time',
   pressNext: 'Press Next, or N, for each step.',
   stale: 'stale',
-  line: (line: number, file: string | null): string => (file === null ? `Line ${line}` : `${file}:${line}`),
   stopTraffic: (client: string): string => `Stop ${client}’s traffic`,
 } as const;
 

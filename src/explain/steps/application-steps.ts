@@ -52,7 +52,7 @@ export function withFailedLine({ violation, ensemble }: ViolationEvidence, step:
   const { place, client, node } = violation.operands;
   const files = ensemble.spec.clients.find(({ name }) => name === client)?.program?.files ?? {};
   const code = place === null ? undefined : files[place.file]?.split('\n')[place.line - 1];
-  const sentences = place === null || code === undefined ? [] : [`Line ${place.line}: ${truncateText(code.trim(), 160)}`];
+  const sentences = place === null || code === undefined ? [] : [`Line ${place.line} of ${place.file}: ${truncateText(code.trim(), 160)}`];
   const callouts = (step.callouts ?? []).map((callout) => ({ ...callout, node }));
   return { ...step, node, servers: [], callouts, sentences, place };
 }

@@ -16,7 +16,7 @@ export function assertNeedsWork(lab: ApplicationLab, starter: string): void {
     const text = embedApplication(lab, scenario, starter);
     const { document } = parseScenario(text, file);
     // Some mistakes in a scenario are reported only when it runs.
-    findFailure({ file, text });
+    findFailure(lab, { file, text });
     const programs = (document.clients ?? []).flatMap((client) => clientProgramOf(document, client) ?? []).map(({ files }) => files);
     if (!programs.some((files) => Object.hasOwn(files, submissionFileName(lab))))
       throw refuse('no client runs the student\'s code. Write "program: starter.ts", or import that file in your own program.');
@@ -33,7 +33,7 @@ export function assertNeedsWork(lab: ApplicationLab, starter: string): void {
 
 function passesWith(lab: ApplicationLab, scenario: ApplicationLab['hunted'][number], source: string): boolean {
   try {
-    return findFailure({ ...scenario, text: embedApplication(lab, scenario, source) }) === null;
+    return findFailure(lab, { ...scenario, text: embedApplication(lab, scenario, source) }) === null;
   } catch (error) {
     // The lab's programs may import more than functions.
     if (error instanceof InputError) return false;

@@ -1,5 +1,4 @@
 /** Grades an application: each public scenario as it's written, and then hunts that continue every scenario with random faults. */
-import { notesOf } from '../../actions/note.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { collectFiles } from '../../programs/files.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
@@ -15,10 +14,11 @@ import { LAB_TEXT } from '../../text/labs.ts';
 import { describeSymptoms } from '../failure.ts';
 import type { GradedItem, GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
+import { collectClues, lastError, lastPrints, makeClues } from './clues.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
 import { invariantLabel } from '../../properties/names.ts';
 
-type Failure = Pick<GradedItem, 'why' | 'scenario' | 'event'>;
+type Failure = Pick<GradedItem, 'why' | 'scenario' | 'event' | 'output'>;
 
 const PASSED: Failure = { why: [], scenario: null };
 /** Maximum number of candidates to try when a counterexample is minimized. */
@@ -47,59 +47,51 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
 export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, GradedItem[]> {
   const { source, scenarios, seed, seeds, isPractice = false } = task;
   const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
-  const failures = embedded.slice(0, scenarios.length).map(findFailure);
+  const failures = embedded.slice(0, scenarios.length).map((scenario) => findFailure(lab, scenario));
   const marks = scenarios.map(({ file }, i): GradedItem => {
     const of = publicPoints(lab, i, scenarios.length);
     return lap({ title: file, points: failures[i] === null ? of : 0, of, ...(failures[i] ?? PASSED) });
   });
   const failure = marks.some(({ why }) => why.length > 0)
     ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
-    : (findFirstFailure(embedded.slice(scenarios.length)) ?? (yield* hunt(embedded, seed, seeds)));
+    : (findFirstFailure(lab, embedded.slice(scenarios.length)) ?? (yield* hunt(lab, embedded, seed, seeds)));
   const of = lab.points.hidden;
   return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
 }
 
-function findFirstFailure(scenarios: readonly PublicScenario[]): Failure | null {
+function findFirstFailure(lab: ApplicationLab, scenarios: readonly PublicScenario[]): Failure | null {
   for (const scenario of scenarios) {
-    const failure = findFailure(scenario);
+    const failure = findFailure(lab, scenario);
     if (failure !== null) return failure;
   }
   return null;
 }
 
 /** Runs a scenario that has its programs in it. Returns null if it passes. */
-export function findFailure({ file, text }: PublicScenario): Failure | null {
+export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario): Failure | null {
   const run = openRun(parseScenario(text, file));
   const names = makeNameLookup(run.ensemble);
-  // A checker retries failed calls, so a function that always throws would look like one that hangs.
-  const lastErrors = new Map<string, string>();
-  let hasProgramFailed = false;
-  const result = runToEnd(run, ({ world }) => {
-    for (const note of notesOf(world.record)) {
-      if (note.type === 'program-failed') hasProgramFailed = true;
-      if (note.type !== 'call-answered') continue;
-      const client = names.node(world.record.node);
-      lastErrors.delete(client);
-      if ('code' in note.outcome) lastErrors.set(client, LAB_TEXT.lastAnswer(client, note.outcome.message));
-    }
-  });
+  const clues = makeClues(submissionFileName(lab));
+  const result = runToEnd(run, ({ world }) => collectClues(clues, world.record, names));
   if (result.ok && result.violation === null) return null;
-  const errors = hasProgramFailed ? [] : [...lastErrors.values()].slice(-1);
+
+  const event = result.violation?.violation?.event ?? result.events;
   return {
-    why: [...describeSymptoms(run, result).slice(0, 1), ...errors],
+    why: [...describeSymptoms(run, result).slice(0, 1), ...lastError(clues), ...clues.unknownFields],
     scenario: text,
-    event: result.violation?.violation?.event ?? result.events,
+    event,
+    output: lastPrints(clues, event),
   };
 }
 
 /** The runs take turns among the scenarios. One counterexample is enough, because a real mistake fails only a few runs. */
-function* hunt(scenarios: readonly PublicScenario[], first: number, seeds: number): Generator<number, Failure | null> {
+function* hunt(lab: ApplicationLab, scenarios: readonly PublicScenario[], first: number, seeds: number): Generator<number, Failure | null> {
   const runners = scenarios.map(makeRunner);
   for (let done = 0; done < seeds; done++) {
     yield done;
     const { result, find } = runners[done % runners.length]?.(first + done) ?? {};
     if (find !== undefined && find !== null) {
-      const shown = find.repro === null ? null : yield* minimize(find.repro, done);
+      const shown = find.repro === null ? null : yield* minimize(lab, find.repro, done);
       return shown ?? { why: [LAB_TEXT.unrepeatable(invariantLabel(find.property))], scenario: null };
     }
     if (result?.isUndecided === true) return { why: [LAB_TEXT.tooBusy], scenario: null };
@@ -121,10 +113,10 @@ function makeRunner({ file, text }: PublicScenario): SeedRunner {
 }
 
 /** The result expects no violation, so that it passes once the program is fixed. */
-function* minimize(counterexample: string, done: number): Generator<number, Failure | null> {
+function* minimize(lab: ApplicationLab, counterexample: string, done: number): Generator<number, Failure | null> {
   const file = 'failing-run.yaml';
   const job = prepareShrinkJob(counterexample, file);
   for (let tried = 0; tried < CANDIDATES_MAX && job?.passes.next().done === false; tried++) yield done;
   const smallest = parseScenario(job === null ? counterexample : currentShrinkResult(job).text, file);
-  return findFailure({ file, text: formatScenarioYaml(readRunKeys(smallest)) });
+  return findFailure(lab, { file, text: formatScenarioYaml(readRunKeys(smallest)) });
 }

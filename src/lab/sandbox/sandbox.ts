@@ -17,6 +17,8 @@ import type { AsyncCallState, SandboxedCode, UnknownField } from '../sandboxed-c
 import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { linkScript } from '../../library/sandbox/link-script.ts';
 import { withoutComments } from '../../programs/files.ts';
+import stat from '../../library/sandbox/guest/stat.ts?raw';
+import type { UnknownStatRead } from './guest/client.ts';
 import client from './guest/client.ts?raw';
 import globals from './guest/globals.ts?raw';
 import main from './guest/main.ts?raw';
@@ -42,7 +44,7 @@ let prelude: string | null = null;
 
 /** The script that runs before the untrusted code, which therefore can't replace the functions that it uses. */
 function preludeFor(script: string): string {
-  prelude ??= linkScript('OUTPUT_LINE_MAX, expectsChanged', [globals, client, main], 'entries');
+  prelude ??= linkScript('OUTPUT_LINE_MAX, expectsChanged', [globals, stat, client, main], 'entries');
   return `${prelude}(${OUTPUT_LINE_MAX}, ${expectsChanged(script)})`;
 }
 
@@ -124,7 +126,7 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
     exports: exportedNames(context, code),
     read: (name) => run('read', name),
     output: () => printed.lines,
-    ...trackCalls(run, remembered),
+    ...trackCalls(file, run, remembered),
     drive: (name, args, received) => remembered(`${name}${JSON.stringify([args, received])}`, () => drive(name, args, received)),
     close: () => {
       for (const handle of [own, code]) handle.dispose();
@@ -136,6 +138,7 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
 
 /** Calls exported functions, and keeps the arguments as JSON, because servers later modify the lists that they passed. */
 function trackCalls(
+  file: string,
   run: (how: string, name: string, args: string) => unknown,
   remembered: ReturnType<typeof rememberAnswers>,
 ): Pick<SandboxedCode, 'call' | 'lastCall' | 'findUnknownFields'> {
@@ -151,7 +154,11 @@ function trackCalls(
       });
     },
     lastCall: () => last && { name: last.name, args: JSON.parse(last.json) as unknown[] },
-    findUnknownFields: () => probed.flatMap(({ name, json }) => run('probe', name, json) as UnknownField[]),
+    findUnknownFields: () => {
+      const ofArguments = probed.flatMap(({ name, json }) => run('probe', name, json) as UnknownField[]);
+      const ofStats = run('unknownStatReads', '', '') as UnknownStatRead[];
+      return [...ofArguments, ...ofStats.map(({ field, known, stack }) => ({ field, known, place: locationInStack(stack, file) }))];
+    },
   };
 }
 

@@ -15,6 +15,7 @@ import events from './guest/events.ts?raw';
 import globals from './guest/globals.ts?raw';
 import main from './guest/main.ts?raw';
 import markers from './guest/markers.ts?raw';
+import stat from './guest/stat.ts?raw';
 import state from './guest/state.ts?raw';
 import { linkScript } from './link-script.ts';
 
@@ -37,7 +38,7 @@ let builtIns: string | null = null;
 export function guestScript(): string {
   return (guest ??= linkScript(
     'host, toBuffer',
-    [...CONSTANTS, state, bridge, markers, logging, client, globals, events, main],
+    [...CONSTANTS, state, bridge, markers, logging, stat, client, globals, events, main],
     'entries',
   ));
 }

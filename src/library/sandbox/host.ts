@@ -5,6 +5,7 @@ import { DEFAULT_CALL_TIMEOUT_MS, refusalFailure } from '../../programs/calls.ts
 import { checkDurationArgument, checkWorkloadName, parseReport } from '../client/arguments.ts';
 import { makeRandom } from '../client/random.ts';
 import { REQUESTS, ZooKeeperError, type ClientRequest } from '../client/requests.ts';
+import { describeUnknownStatField } from '../client/stat-fields.ts';
 import { Watchers } from '../client/watchers.ts';
 import {
   mainFileOf,
@@ -24,6 +25,8 @@ import { findLimitBehind } from './missing-features.ts';
 const TEXT_MAX = 1000;
 /** Longer waits are as good as endless, and this keeps times exact. */
 const WAIT_MAX_US = 1e15;
+
+const OPERATIONS_WITH_STATS: readonly string[] = ['getData', 'exists', 'setData', 'multi'];
 
 /** Other ZooKeeper clients' names for the same methods. */
 const FAMILIAR_NAMES = new Map(
@@ -91,6 +94,10 @@ export class Host {
       return this.#warn(cause === 'measure' ? cause : 'rejection', message, this.#lines.current(false));
     },
     warnOfEndedWatch: (path, marker) => this.#warn('ended-watch', path, this.#lines.markers[Number(marker)] ?? null),
+    unknownStatField: (field, known) => {
+      const mistake = describeUnknownStatField(clip(field), listTexts(known));
+      if (mistake !== null) this.#warn('stat-field', mistake, this.#lines.current(false));
+    },
     withdraw: (id) => {
       const warning = this.#warnings[Number(id)];
       if (warning !== undefined) this.#act({ type: 'warn', warning, isWithdrawn: true });
@@ -183,7 +190,8 @@ export class Host {
       if (typeof value === 'string') return { json: JSON.stringify(value) };
       const isWatching = this.#watchers.add(request.operation, reply.error, id);
       const json = JSON.stringify(value, (_, each: unknown) => (each instanceof Uint8Array ? undefined : each));
-      return { json, isWatching, bytes: reply.result?.op === 'getData' ? (reply.result.data ?? '') : undefined };
+      const hasStats = OPERATIONS_WITH_STATS.includes(request.operation.op);
+      return { json, isWatching, hasStats, bytes: reply.result?.op === 'getData' ? (reply.result.data ?? '') : undefined };
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
       return { error: { message: error.message, code: error.code, path: error.path } };

@@ -31,6 +31,7 @@ export function describeProgramWarning({ cause, message, place }: ProgramWarning
     rejection: `had an unhandled rejection${at}: ${message}`,
     measure: `had an error in a measured request${at}: ${message}`,
     request: `made a malformed request${at}: ${message}`,
+    'stat-field': `read undefined${at}, because ${message}`,
     'ended-watch': `kept waiting${at} after its watch on ${message} had ended with its session. Use untilChange, which also returns when the session ends`,
   }[cause];
 }

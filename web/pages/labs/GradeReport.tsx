@@ -109,7 +109,11 @@ function Feedback({ mark, why, onOpen }: FeedbackProps): ReactElement {
         </pre>
       )}
       {(scenario !== null || plan !== undefined) && <Button onPress={onOpen}>{LABS_TEXT.show}</Button>}
-      {output.length > 0 && <pre>{[LABS_TEXT.output, ...output].join('\n')}</pre>}
+      {output.length > 0 && (
+        <pre>
+          <LinkedPlaces text={[LABS_TEXT.output, ...output].join('\n')} />
+        </pre>
+      )}
       {story !== undefined && (
         <details>
           <summary>{LABS_TEXT.narration}</summary>

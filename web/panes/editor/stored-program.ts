@@ -84,7 +84,7 @@ export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, opt
 
 /** Completes the declarations in `source`, each with its comment. */
 export function completeDeclarations(source: string): CompletionSource {
-  const declared = /(?:\/\*\* (.*?) \*\/\s*)?(?:readonly|export (?:const|function|interface|type)) (\w+)\??(.*)/g;
+  const declared = /(?:\/\*\* (.*?) \*\/\s*)?(?:readonly(?= \w+\??:)|export (?:const|function|interface|type)) (\w+)\??(.*)/g;
   const known = new Map<string, Completion>();
   for (const [, info = '', label = '', type = ''] of source.matchAll(declared))
     if (!known.has(label))

@@ -15,7 +15,16 @@ import { arrivalText, clientStatus, messageTitle } from '../../text/ensemble.ts'
 import { clientSubtitle, injectFaultLabel, REAL_CLIENT_SUBTITLE, serverSubtitle, serverTitle } from '../../text/menus.ts';
 import { clientHeading } from '../../text/traffic.ts';
 import { performEnsembleActions, type EnsembleAction } from './actions.ts';
-import { clientMenu, messageMenu, packetsMenu, requestMenuItems, serverMenu, type ActionMenuItem, type MenuSections } from './menus.ts';
+import {
+  clientMenu,
+  messageMenu,
+  narrowSubmenu,
+  packetsMenu,
+  requestMenuItems,
+  serverMenu,
+  type ActionMenuItem,
+  type MenuSections,
+} from './menus.ts';
 import { nodeName } from './lookups.ts';
 
 const LinkPopover = lazy(async () => ({ default: (await import('./settings/LinkPopover.tsx')).LinkPopover }));
@@ -94,7 +103,7 @@ function allowedItems(items: readonly ActionMenuItem[]): ActionMenuItem[] {
   };
   return items.flatMap((item) => {
     const inner = item.items && allowedItems(item.items);
-    if (inner !== undefined) return inner.length === 0 ? [] : [{ ...item, items: inner }];
+    if (inner !== undefined) return narrowSubmenu(item, inner);
     return (item.opens === undefined ? (item.actions ?? []).every(isAllowed) : mayChangeLinks(state)) ? [item] : [];
   });
 }

@@ -1,4 +1,5 @@
 /** The `Client` of lab 4. It only lists calls, watches, and sleeps, and the host answers them one at a time. */
+import { observeStats } from '../../../library/sandbox/guest/stat.ts';
 
 /** Whether the code expects every change to have the type `Changed`. */
 declare const expectsChanged: boolean;
@@ -45,8 +46,19 @@ export const client = {
     new Promise((resolve) => waiting.sleeps.push({ ms: Math.max(0, Math.min(Math.floor(Number(ms) || 0), SLEEP_MAX_MS)), resolve })),
 };
 
+export interface UnknownStatRead {
+  readonly field: string;
+  readonly known: readonly string[];
+  readonly stack: string;
+}
+
+export const unknownStatReads: UnknownStatRead[] = [];
+
+const recordStatRead = (field: string, known: readonly string[], stack: string): void =>
+  void unknownStatReads.push({ field, known, stack });
+
 export const answerCall = (call: Call, answer: Answer): void => {
-  if (!('error' in answer)) return call.resolve(answer.value);
+  if (!('error' in answer)) return call.resolve(call.method === 'children' ? answer.value : observeStats(answer.value, recordStatRead));
   // A failed call sets no watch.
   waiting.watches = waiting.watches.filter((each) => each.call !== call);
   call.reject(Object.assign(new Error(answer.error), { code: answer.error }));

@@ -1,5 +1,5 @@
 /** The functions that sandbox.ts calls. Each takes the untrusted module, the name of an export, and JSON. */
-import { answerCall, client, waiting, wake, type Answer } from './client.ts';
+import { answerCall, client, unknownStatReads, waiting, wake, type Answer } from './client.ts';
 import { parse, stringify } from './globals.ts';
 
 type Module = Readonly<Record<string, unknown>>;
@@ -58,6 +58,7 @@ export const entries = {
   read: (code: Module, name: string): string => stringify(code[name]),
   call: (code: Module, name: string, args: string): string => stringify(apply(functionNamed(code, name), undefined, parse(args))),
   probe,
+  unknownStatReads: (): string => stringify(unknownStatReads),
   start: (code: Module, name: string, args: string): void => {
     [waiting.calls, waiting.watches, waiting.sleeps, outcome, missing, hasExpired] = [[], [], [], null, '', false];
     const [who, ...rest] = parse(args) as unknown[];

@@ -1,6 +1,7 @@
 /** The `Client` that a program gets. The host checks its arguments. */
 import { NO_SESSION } from '../../../zookeeper/server/protocol.ts';
 import { ask, attempt, background, codeOf, define, isBug, misuse, needFunction, show, stringify, warn } from './bridge.ts';
+import { isProbe } from './stat.ts';
 import { guest, listeners, pending, type Callback } from './state.ts';
 
 declare const REQUEST_NAMES: readonly string[];
@@ -81,9 +82,6 @@ for (const method of REQUEST_NAMES) {
     return begin('request', [method, args[0], true], needFunction(`${method}'s watcher`, args[1]));
   });
 }
-
-/** `await` and JSON look for these on any object. */
-const isProbe = (key: string | symbol): boolean => typeof key !== 'string' || key === 'then' || key === 'toJSON';
 
 export const zk: object = new Proxy(client, {
   get: (_, key): unknown => (key in client || isProbe(key) ? Reflect.get(client, key) : ask('unknownMember', [key, Object.keys(client)])),

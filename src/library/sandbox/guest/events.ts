@@ -3,6 +3,7 @@ import { NO_SESSION } from '../../../zookeeper/server/protocol.ts';
 import { ask, attempt, background, codeOf, crash, fieldOf, isBug, parse, show, stringify, toBytes } from './bridge.ts';
 import { client, endSession, isOver, zk } from './client.ts';
 import { waits, ZooKeeperError } from './markers.ts';
+import { observeStats, type UnknownReadListener } from './stat.ts';
 import { guest, listeners, pending, watchers, type Callback, type Wait } from './state.ts';
 
 interface StartEvent {
@@ -19,6 +20,7 @@ interface SettleEvent {
   readonly bytes?: string;
   readonly error?: object;
   readonly isWatching?: boolean;
+  readonly hasStats?: boolean;
 }
 
 /** The `await` that follows a read probably waits for its watch. It's stranded if the session ends, until it settles or a new watch is set. */
@@ -26,20 +28,25 @@ export const stranded = new Map<Wait, { readonly path: unknown; warning?: unknow
 
 const fromJson = (json: string): unknown => (json === '' ? undefined : parse(json));
 
-const settle = ({ id, json = '', bytes, error, isWatching }: SettleEvent): void => {
+const warnOfStatField: UnknownReadListener = (field, known, stack) => void ask('unknownStatField', [field, known], stack);
+
+const settle = ({ id, json = '', bytes, error, isWatching, hasStats }: SettleEvent): void => {
   const call = pending.get(id);
   if (call === undefined) throw new Error('the host settled an unknown call');
   const { resolve, reject, stack, watcher, path, askedIn } = call;
   pending.delete(id);
   if (isWatching) watchers.set(id, { watcher, path, askedIn, answeredIn: guest.turn });
   if (error !== undefined) return reject?.(Object.assign(new ('path' in error ? ZooKeeperError : Error)(), error, { stack }));
-  if (bytes === undefined) return resolve(fromJson(json));
+
+  const result = hasStats ? observeStats(fromJson(json), warnOfStatField) : fromJson(json);
+  if (bytes === undefined) return resolve(result);
+
   let data: Uint8Array | undefined;
   resolve({
     get data() {
       return (data ??= toBytes(bytes));
     },
-    ...(parse(json) as object),
+    ...(result as object),
   });
 };
 
