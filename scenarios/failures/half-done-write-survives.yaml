@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: An uncommitted write survives
 about: >
-  The leader crashes before committing a write. This time one follower has logged it, although its ack never arrived. That follower has the longest
+  The leader dies before sending a write's COMMIT. One follower has logged it, although its ack never arrived. That follower has the longest
   history, so it wins the election, and everything in a new leader's log gets committed. The client got CONNECTIONLOSS, which means that the write may
   or may not have happened. In this run, it did.
 clients:

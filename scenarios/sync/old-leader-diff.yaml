@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: Log repair with DIFF
 about: >
-  s3 led until it was cut off. The others elected s2, and Bob changed /flag twice. Now s3 is back, and its log is missing both writes.
+  s3 led until it was cut off. The others elected s2, and Bob changed /flag twice. Now the offline server is back, and has to catch up on both writes.
 clients:
   - { name: alice, servers: s3, timeout: 40s }
   - { name: bob, servers: s2, timeout: 40s }

@@ -97,18 +97,20 @@ function hunts(measured: Measurements): string {
 A default hunt tries about ${firstMinuteSeeds(speed)} seeds in its minute on ${speed.machine.cores} cores. Once its code is compiled, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
 
 \`npx zablab bench all-bugs --cpu-limit 60s\` hunts each cataloged bug that violates an invariant, from seed 1. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
-by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}. It misses ${missed.length === 0 ? 'none' : joinWithAnd(missed)}.
+by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}.
+
+Other seeds would miss other bugs. These miss ${missed.length === 0 ? 'none' : joinWithAnd(missed)}.
 
 \`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the rest,
 ${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlanted(measured, 'unchanged')} never changed one. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
 
+To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
+
 \`npm run hunt:release\` counts alarms, which are violations that no known bug explains:
 
 ${table(['Preset or application', 'Seeds', 'Alarms'], alarmRows)}
-An alarm can be a new bug or a flawed check, so [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper. The one in the table
-(seed 950006011) came from a check that's now corrected. Seeds 8800730, 730002000, and 930006017 still raise one: with \`leaderConnectDelayDuringRetryMs: 0\`, a follower can keep giving up
-before its leader listens. The hunt names that setting as their cause.
-To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
+Other seeds may raise an alarm. It can be a new bug, a flawed check, or a setting that stops ZooKeeper too, such as \`leaderConnectDelayDuringRetryMs: 0\`.
+So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it to ZooKeeper.
 `;
 }
 

@@ -5,7 +5,7 @@ import { DEFAULT_CALL_TIMEOUT_MS, refusalFailure } from '../../programs/calls.ts
 import { checkDurationArgument, checkWorkloadName, parseReport } from '../client/arguments.ts';
 import { makeRandom } from '../client/random.ts';
 import { REQUESTS, ZooKeeperError, type ClientRequest } from '../client/requests.ts';
-import { describeUnknownStatField } from '../client/stat-fields.ts';
+import { describeUnknownStatField, locateFieldRead } from '../client/stat-fields.ts';
 import { Watchers } from '../client/watchers.ts';
 import {
   mainFileOf,
@@ -96,7 +96,10 @@ export class Host {
     warnOfEndedWatch: (path, marker) => this.#warn('ended-watch', path, this.#lines.markers[Number(marker)] ?? null),
     unknownStatField: (field, known) => {
       const mistake = describeUnknownStatField(clip(field), listTexts(known));
-      if (mistake !== null) this.#warn('stat-field', mistake, this.#lines.current(false));
+      if (mistake === null) return;
+
+      const place = this.#lines.current(false);
+      this.#warn('stat-field', mistake, place && locateFieldRead(place, this.#program.files[place.file] ?? '', clip(field)));
     },
     withdraw: (id) => {
       const warning = this.#warnings[Number(id)];

@@ -41,7 +41,7 @@ test("the README has the sidebar's chapters of guides, in the same order", () =>
   expect(readme.match(/(?<=^## ).*/gm)!.slice(0, 5)).toEqual(titles.slice(1, 6));
 });
 
-test.for(['0.5.0', '0.7.0'])("every address of %s's manual leads to a page and heading that exist", (version) => {
+test.for(['0.5.0', '0.7.0', '0.10.0'])("every address of %s's manual leads to a page and heading that exist", (version) => {
   const lines = readFileSync(`test/kept/manual-addresses-${version}.txt`, 'utf8').trim().split('\n');
   const targets = lines
     .map((line) => line.split(' '))
@@ -66,9 +66,9 @@ test('every release in the changelog has a date, and opens with one to three hig
   expect(releases.filter((text) => !opening.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
 });
 
-test('after its highlights, a release has its upgrade steps, and then a few groups of other changes', () => {
+test('after its highlights, a release has its upgrade steps, and then only corrected results, one per line', () => {
   const upgrades = readFileSync('CHANGELOG.md', 'utf8').split(/^## /m).slice(1, -1);
-  const order = /^.+\n\n(\* .+\n)+\nWhen you upgrade:\n\n(\* .+\n)+\n((Corrected results|Also new):\n\n(\* \*\*.+\n){1,8}\n)*$/;
+  const order = /^.+\n\n(\* .+\n)+\nWhen you upgrade:\n\n(\* .+\n)+\n(Corrected results:\n\n(\* .{1,200}\n)+\n)?$/;
   expect(upgrades.filter((text) => !order.test(text)).map((text) => text.split('\n')[0])).toEqual([]);
 });
 
