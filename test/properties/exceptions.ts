@@ -166,6 +166,13 @@ export const EXCEPTIONS: readonly Exception[] = [
     change('current-epoch', () => ({ epoch: 2 })),
   ],
   [
+    'I-SESS',
+    'A write through a server that its client has left',
+    "The client moved to a deposed leader or its learner, so the write's leader never heard of that",
+    falseAlarm('client-moves-to-a-deposed-leader'),
+    change('current-epoch', () => ({ epoch: 2 })),
+  ],
+  [
     'I-EXP',
     'The expiry of a connected client',
     "It comes within 2 × `syncLimit` ticks and one session timeout of a fault, or the client's server has a deposed leader",

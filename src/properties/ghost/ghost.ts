@@ -95,7 +95,7 @@ export interface SessionGhost {
   owner: number;
   /** Event that connected the session to `owner`. */
   ownerEvent: number;
-  /** Newest established epoch at `ownerEvent`. */
+  /** Newest established epoch at `ownerEvent`, or -1 if `owner` was still in an older one. */
   ownerEpoch: number;
 }
 

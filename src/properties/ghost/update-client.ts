@@ -50,5 +50,11 @@ function onState(ghost: GhostState, client: ClientGhost, { state, session, serve
   const known = getOrCreateSessionGhost(ghost, session);
   known.owner = server;
   known.ownerEvent = where.event;
-  known.ownerEpoch = ghost.maxEstablished;
+  known.ownerEpoch = hasDeposedLeader(ghost, server) ? -1 : ghost.maxEstablished;
+}
+
+/** Such a server revalidates a session with its old leader, so the newest one never hears of the move. */
+function hasDeposedLeader({ servers, maxEstablished }: GhostState, node: number): boolean {
+  const epoch = servers[node]?.currentEpoch ?? -1;
+  return epoch > 0 && epoch < maxEstablished;
 }
