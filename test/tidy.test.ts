@@ -3,6 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { noBareText } from './tidy/bare-text.ts';
 import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, upwardLayers, wrongRows } from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
@@ -15,7 +16,7 @@ import { noneLeftOut, onlyNode, orphans, uniqueNames } from './tidy/tests.ts';
 import { webLayers } from './tidy/web-layers.ts';
 import { textInWebText } from './tidy/words.ts';
 
-const layerRules = [knownFolders, allowedLayers, extensions, allowedPackages, noCycles, webLayers, textInWebText];
+const layerRules = [knownFolders, allowedLayers, extensions, allowedPackages, noCycles, webLayers, textInWebText, noBareText];
 const pureRules = [noBannedNames, noAsync, exactMathOnly, noLocale, sortWithComparator];
 const shapeRules = [shortFiles, shortFunctions, refusedTypeScript, casts, noBarrels, noMarks, americanSpelling];
 const testRules = [uniqueNames, noneLeftOut, onlyNode];

@@ -1,6 +1,7 @@
 /** Starts the workbench and opens the run that the address names. */
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
+import { readNamesFrom } from './browser/translation/names.ts';
 import { WIDE_SCREEN_QUERY, NARROW_SCREEN_QUERY, TALL_SCREEN_QUERY } from './browser/use-media.ts';
 import { App } from './App.tsx';
 import { startWorker } from './run/connection.ts';
@@ -59,6 +60,7 @@ function beginEmbedded(): void {
 
 export async function openWorkbench(place: HTMLElement): Promise<void> {
   startWorker(restartWorker);
+  readNamesFrom(() => getState().run?.nodes ?? []);
   restoreTheme();
   restoreLanes();
   followWindowSize();

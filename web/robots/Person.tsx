@@ -28,7 +28,7 @@ export function PersonFigure({ name, at, width, caption = '', className = '', ti
         {button !== undefined && <button type="button" {...button} className="figure-button" />}
       </div>
       <p className="robot-caption">
-        <b>{name}</b> {caption}
+        <b translate="no">{name}</b> {caption}
       </p>
       {children}
     </div>

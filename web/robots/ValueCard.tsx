@@ -20,7 +20,9 @@ export function ValueCard({ look, text, children }: Props): ReactElement {
   return (
     <div className="value-card" data-look={look}>
       {children !== undefined && <small>{children}</small>}
-      <span className={width > 22 ? 'longer' : width > 14 ? 'long' : ''}>{text}</span>
+      <span className={width > 22 ? 'longer' : width > 14 ? 'long' : ''} translate={look === 'missing' ? 'yes' : 'no'}>
+        {text}
+      </span>
     </div>
   );
 }

@@ -28,7 +28,7 @@ export function Button({ variant, icon, label, keys, hasMenu, isOn, isBig, class
       {...rest}
     >
       {icon !== undefined && <Icon name={icon} />}
-      {children}
+      <>{children}</>
       {hasMenu === true && <Icon name="down" />}
     </AriaButton>
   );

@@ -74,13 +74,13 @@ export function Pane<Id extends string>({
 }
 
 /** Shows a short muted text after the pane's title. Outside a pane, it shows nothing. */
-export function PaneNote({ children }: { readonly children: ReactNode }): ReactNode {
+export function PaneNote({ children }: { readonly children: ReactNode }): ReactElement | null {
   const slot = useContext(Slots)?.note ?? null;
-  return slot === null ? null : createPortal(children, slot);
+  return slot === null ? null : createPortal(<>{children}</>, slot);
 }
 
 /** Shows controls at the right of the pane's header. Outside a pane, it shows nothing. */
-export function PaneControls({ children }: { readonly children: ReactNode }): ReactNode {
+export function PaneControls({ children }: { readonly children: ReactNode }): ReactElement | null {
   const slot = useContext(Slots)?.controls ?? null;
-  return slot === null ? null : createPortal(children, slot);
+  return slot === null ? null : createPortal(<>{children}</>, slot);
 }

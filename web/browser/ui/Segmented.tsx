@@ -34,7 +34,7 @@ export function SegmentedControl<Id extends string | number>({
     >
       {options.map((option) => (
         <ToggleButton key={option.id} id={option.id} className="ui-segment">
-          {option.label}
+          <>{option.label}</>
         </ToggleButton>
       ))}
     </ToggleButtonGroup>

@@ -46,7 +46,7 @@ export function Tabs<Id extends string>({ label, tabs, value, covered, onChange,
                 className={`ui-tab ${tab.isBad === true ? 'ui-bad' : ''}`}
                 {...(tab.id === value && { ref: scrollToTab })}
               >
-                {tab.label}
+                <>{tab.label}</>
               </Tab>
             ))}
           </TabList>

@@ -1,6 +1,7 @@
 /** Renders one page of the manual. HTML in the Markdown stays text. */
 import Markdown, { RuleType, type MarkdownToJSX } from 'markdown-to-jsx/react';
 import { useState, type ReactElement, type ReactNode } from 'react';
+import { createElement } from '../../browser/translation/jsx-runtime.ts';
 import { DOCS_TEXT } from '../../text/docs.ts';
 import { CodeBlock } from './CodeBlock.tsx';
 import { headingAnchor, resolveImage, resolveLink, type DocPage } from './pages.ts';
@@ -19,7 +20,7 @@ export function DocText({ page, onOpen }: Props): ReactElement {
   const renderRule: MarkdownToJSX.Options['renderRule'] = (next, node, _, { key }) =>
     node.type === RuleType.codeBlock ? <CodeBlock key={key} language={node.lang ?? ''} code={node.text} onOpen={onOpen} /> : next();
   return (
-    <Markdown options={{ disableParsingRawHTML: true, slugify: headingAnchor, wrapper: null, overrides, renderRule }}>
+    <Markdown options={{ disableParsingRawHTML: true, slugify: headingAnchor, wrapper: null, overrides, renderRule, createElement }}>
       {page.text.replaceAll(/^<!--[^]*?-->$/gm, '')}
     </Markdown>
   );

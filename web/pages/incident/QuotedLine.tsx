@@ -13,7 +13,7 @@ type LogLocation = Pick<LogQuote, 'file' | 'line'>;
 export function QuotedLogLine({ quote }: { readonly quote: LogQuote }): ReactElement {
   const { atMs, message, exception } = quote;
   return (
-    <div className="incident-quote">
+    <div className="incident-quote" translate="no">
       <LogLocationLink place={quote} />
       <time>{atMs === 0 ? '' : formatTimeOfDay(atMs)}</time>
       <span>{[message, exception ?? ''].filter((text) => text !== '').join('\n')}</span>
@@ -25,7 +25,9 @@ export function LogLocationLink({ place }: { readonly place: LogLocation }): Rea
   const { file, line } = place;
   return (
     <DialogTrigger>
-      <Button className="incident-link incident-place">{`${file.replace(/^.*\//, '')}:${line}`}</Button>
+      <Button className="incident-link incident-place">
+        <>{`${file.replace(/^.*\//, '')}:${line}`}</>
+      </Button>
       <Popover title={`${file}:${line}`}>
         <ExcerptLines place={place} />
       </Popover>
@@ -41,7 +43,7 @@ function ExcerptLines({ place: { file, line } }: { readonly place: LogLocation }
   const numbered = excerpt.lines.map((text, i) => ({ text, number: excerpt.first + i }));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, so the keyboard must reach it
-    <ol className="incident-excerpt" start={excerpt.first} tabIndex={0}>
+    <ol className="incident-excerpt" translate="no" start={excerpt.first} tabIndex={0}>
       {numbered.map(({ text, number }) => (
         <li key={number} aria-current={number === line ? 'true' : undefined}>
           {text}

@@ -18,7 +18,7 @@ export function ExpandableText({ text }: { readonly text: string }): ReactElemen
   const [isOpen, setOpen] = useState(false);
   const isCut = !isOpen && text.length > TEXT_MAX;
   return (
-    <div className="trace-value">
+    <div className="trace-value" translate="no">
       <code>{isCut ? truncateText(text, TEXT_MAX) : text}</code>{' '}
       {isCut && (
         <button type="button" className="link trace-link" onClick={() => setOpen(true)}>

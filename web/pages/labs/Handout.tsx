@@ -1,12 +1,13 @@
 /** Renders a lab's handout and its hints. HTML in the Markdown stays text. */
 import Markdown from 'markdown-to-jsx/react';
 import { useState, type ReactElement, type ReactNode } from 'react';
+import { createElement } from '../../browser/translation/jsx-runtime.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { LABS_TEXT, nextHintText } from '../../text/labs.ts';
 
 /** The page has its own title and the lab's, so the handout's headings start at the third level. */
 const overrides = { h1: Heading, h2: Heading, h3: Subheading, a: Link, img: Image };
-const OPTIONS = { disableParsingRawHTML: true, forceBlock: true, wrapper: null, overrides };
+const OPTIONS = { disableParsingRawHTML: true, forceBlock: true, wrapper: null, overrides, createElement };
 
 export function Handout({ text, hints }: { readonly text: string; readonly hints: readonly string[] }): ReactElement {
   const [shown, setShown] = useState(0);
@@ -39,7 +40,7 @@ function Subheading({ children }: { readonly children: ReactNode }): ReactElemen
 }
 
 /** The site doesn't include a lab's other files, so only links to scenarios, the manual, and the web work. */
-function Link({ href = '', children }: { readonly href?: string; readonly children: ReactNode }): ReactNode {
+function Link({ href = '', children }: { readonly href?: string; readonly children: ReactNode }): ReactElement {
   if (/^#(s|docs)=/.test(href)) {
     return (
       <a className="link" href={href}>
@@ -47,7 +48,7 @@ function Link({ href = '', children }: { readonly href?: string; readonly childr
       </a>
     );
   }
-  if (!/^https?:/.test(href)) return children;
+  if (!/^https?:/.test(href)) return <>{children}</>;
   return (
     <a className="link" href={href} target="_blank" rel="noreferrer">
       {children}

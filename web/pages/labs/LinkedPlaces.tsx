@@ -1,5 +1,5 @@
 /** Text in which each place in the open lab's files, such as `sync.ts:34:5`, leads to its line. */
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import { submissionFileName } from '../../../src/lab/lab.ts';
 import type { SourceLocation } from '../../../src/scenario/input-error.ts';
 import { revealInProgram } from '../../panes/editor/stored-program.ts';
@@ -10,10 +10,10 @@ import { followLine, splitAtPlaces } from './places.ts';
 import { programOf } from './program.ts';
 import { useLab } from './selected-lab.ts';
 
-export function LinkedPlaces({ text }: { readonly text: string }): ReactNode {
+export function LinkedPlaces({ text }: { readonly text: string }): ReactElement {
   const lab = useLab();
   const { grade, problem } = useGrading();
-  if (lab === undefined) return text;
+  if (lab === undefined) return <>{text}</>;
 
   const reveal = ({ file, line, column }: SourceLocation): void => {
     if (file !== submissionFileName(lab)) return showGivenFile(lab, file, line);
@@ -21,7 +21,7 @@ export function LinkedPlaces({ text }: { readonly text: string }): ReactNode {
     revealInProgram({ line: isFromGrade ? followLine(line, grade.source, loadProgram(programOf(lab))) : line, column });
   };
 
-  return splitAtPlaces(text, [submissionFileName(lab), ...givenFileNames(lab)]).map(({ offset, text: part, place }) =>
+  const parts = splitAtPlaces(text, [submissionFileName(lab), ...givenFileNames(lab)]).map(({ offset, text: part, place }) =>
     place === null ? (
       part
     ) : (
@@ -30,4 +30,5 @@ export function LinkedPlaces({ text }: { readonly text: string }): ReactNode {
       </button>
     ),
   );
+  return <>{parts}</>;
 }

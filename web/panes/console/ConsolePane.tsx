@@ -139,7 +139,7 @@ function Entry({ entry: { event, at, kind, lines, stat }, name, isStop }: EntryP
         onClick={() => goTo(event)}
         title={CONSOLE_TEXT.event(event)}
       >
-        <span>
+        <span translate={kind === 'state' ? 'yes' : 'no'}>
           {kind === 'state' && `${name} `}
           {kind === 'asked' && <b>{name}&gt; </b>}
           {lines.length === 0 ? CONSOLE_TEXT.silent : lines.join('\n')}

@@ -82,6 +82,7 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
       {answer !== '' && (
         <textarea
           className="zk-answer"
+          translate="no"
           readOnly
           value={answer}
           rows={Math.min(ANSWER_ROWS, answer.split('\n').length + 1)}
@@ -92,9 +93,16 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
         {error}
       </output>
       <div className="text-field" data-long={text.length > LONG_COMMAND_MIN || undefined}>
-        {canChooseClient ? <ClientChoice node={node} /> : <b aria-hidden="true">{name}&gt;</b>}
+        {canChooseClient ? (
+          <ClientChoice node={node} />
+        ) : (
+          <b aria-hidden="true" translate="no">
+            {name}&gt;
+          </b>
+        )}
         <textarea
           className="zk-input"
+          translate="no"
           rows={Math.max(text.split('\n').length, Math.ceil(text.length / CHARACTERS_PER_ROW))}
           value={text}
           onChange={(event) => writeCommand(event.target.value)}
@@ -225,7 +233,7 @@ export function CommandButtons({ label, words, before = '', after = '' }: Comman
   return (
     <fieldset className="zk-commands" aria-label={label}>
       {words.map((word) => (
-        <button key={word} type="button" onClick={(event) => choose(word, event.currentTarget)}>
+        <button key={word} type="button" translate="no" onClick={(event) => choose(word, event.currentTarget)}>
           {word}
         </button>
       ))}

@@ -115,7 +115,7 @@ interface ActionMenuItemsProps {
   readonly onDone?: (() => void) | undefined;
 }
 
-export function ActionMenuItems({ items, onOpen, onDone }: ActionMenuItemsProps): ReactNode {
+export function ActionMenuItems({ items, onOpen, onDone }: ActionMenuItemsProps): ReactElement[] {
   const run = (actions: readonly EnsembleAction[]): void => {
     void performEnsembleActions(actions);
     onDone?.();

@@ -58,8 +58,12 @@ export function ResultCards({ shows }: { readonly shows: 'all' | 'overlay' | 'ro
 }
 
 /** For screen readers. It leaves out a running figure, or every revision would be announced. */
-export function ResultSummary({ result }: { readonly result: FaultResult }): string {
-  return `${situationText(result)} ${result.isRunning ? RESULT_TEXT.running : words.impactText(result).join('')}`;
+export function ResultSummary({ result }: { readonly result: FaultResult }): ReactElement {
+  return (
+    <>
+      {situationText(result)} {result.isRunning ? RESULT_TEXT.running : words.impactText(result).join('')}
+    </>
+  );
 }
 
 export function ResultRow({ result, opensStory = false }: { readonly result: FaultResult; readonly opensStory?: boolean }): ReactElement {

@@ -109,7 +109,7 @@ export const PastRow = memo(({ row, reason, isCurrent, isStop }: PastProps): Rea
 });
 
 /** A process's name stands out, so that its rows are easy to follow among the others'. */
-function Sentence({ text, step: { facts } }: { readonly text: string; readonly step: Step }): ReactNode {
+function Sentence({ text, step: { facts } }: { readonly text: string; readonly step: Step }): ReactElement {
   const name = facts.kind === 'process' && text.startsWith(facts.client) ? facts.client : '';
   // Browsers would break the line between a sequential znode's ellipsis and its number.
   const pieces = text.slice(name.length).split(/(…\d+)/);

@@ -1,5 +1,5 @@
 /** A znode's value, with the parts marked in which it differs from another version. */
-import type { ReactElement, ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { ValuePiece } from '../../../src/view/znodes/value-diff.ts';
 import type { ZnodeState } from '../../../src/view/znodes/znode-facts.ts';
 
@@ -8,8 +8,8 @@ export function versionStatus(state: ZnodeState | null): 'uncommitted' | 'stale'
   return state?.status === 'current' ? undefined : state?.status;
 }
 
-export function MarkedText({ pieces }: { readonly pieces: readonly ValuePiece[] }): ReactNode {
-  return pieces.map(({ text, isMarked }, i) => (isMarked ? <mark key={`${i} ${text.length}`}>{text}</mark> : text));
+export function MarkedText({ pieces }: { readonly pieces: readonly ValuePiece[] }): ReactElement {
+  return <>{pieces.map(({ text, isMarked }, i) => (isMarked ? <mark key={`${i} ${text.length}`}>{text}</mark> : text))}</>;
 }
 
 export function Excerpt({ state }: { readonly state: ZnodeState }): ReactElement {

@@ -88,7 +88,7 @@ export function ZnodeRow(props: Props): ReactElement {
       <span className="znode-label">
         <span className="znode-line">
           {row.skipped !== null && <SkippedSiblings parent={row.skipped} />}
-          {folded === 0 && <b>{props.matches.includes(key) ? markMatch(props.name, props.find) : props.name}</b>}{' '}
+          {folded === 0 && <b translate="no">{props.matches.includes(key) ? markMatch(props.name, props.find) : props.name}</b>}{' '}
           {hasData && <Excerpt state={shown} />}{' '}
           <HiddenZnodes
             row={row}
@@ -123,7 +123,7 @@ function markMatch(name: string, find: string): ReactNode {
 
 type PartProps = Pick<Props, 'row' | 'tree'>;
 
-function VersionLines({ row: { facts, lines }, tree }: PartProps): ReactNode {
+function VersionLines({ row: { facts, lines }, tree }: PartProps): ReactElement[] {
   return facts.versions.slice(0, lines - 1).map((version) => {
     const { state, nodes } = version;
     const status = versionStatus(state);
@@ -145,7 +145,11 @@ function HiddenZnodes({ row, tree, width }: PartProps & { readonly width: number
   const rest = row.children + row.folded - names.length;
   return (
     <Toggle row={row} tree={tree} className="znode-hidden">
-      {names.length > 0 && <span className="znode-names">{names.join(', ')}</span>}{' '}
+      {names.length > 0 && (
+        <span className="znode-names" translate="no">
+          {names.join(', ')}
+        </span>
+      )}{' '}
       {rest > 0 && <span className="tag">{words.hiddenCountText(rest, names.length > 0)}</span>}
     </Toggle>
   );

@@ -5,6 +5,7 @@ import { Icon } from '../../../browser/icons.tsx';
 import { boundNames } from '../../../store/current-step.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
+import { WithLiterals } from './Literals.tsx';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 
 export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): ReactElement | null {
@@ -18,7 +19,7 @@ export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): Reac
         <li key={i} data-state={item.state}>
           <i>{item.state !== 'open' && <Icon name={item.state === 'met' ? 'check' : 'x'} size={12} />}</i>
           <span>
-            {smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))}
+            <WithLiterals text={smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))} />
             <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
             {item === next && item.found !== '' && <small className="muted"> ({item.found})</small>}
           </span>

@@ -16,6 +16,7 @@ import { Checklist } from './Checklist.tsx';
 import { ChallengeClock } from './ChallengeClock.tsx';
 import { LessonEnd } from './LessonEnd.tsx';
 import { LessonText } from './LessonText.tsx';
+import { WithLiterals } from './Literals.tsx';
 import { findOnward } from './onward.ts';
 import { OnwardLinks } from './OnwardLinks.tsx';
 import { StepOutcome } from './Outcome.tsx';
@@ -56,7 +57,7 @@ export function Lesson({
         </div>
         {beat.ask !== null && (
           <p className="lesson-ask" tabIndex={-1}>
-            {beat.ask}
+            <WithLiterals text={beat.ask} />
           </p>
         )}
         <AnswerChoices progress={progress} beat={beat} />
@@ -127,7 +128,7 @@ function Hint({ text }: { readonly text: string }): ReactElement {
   if (isShown)
     return (
       <p className="lesson-hint" ref={reveal}>
-        {text}
+        <WithLiterals text={text} />
       </p>
     );
   return (

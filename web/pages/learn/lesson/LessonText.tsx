@@ -2,6 +2,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { splitHeading } from '../../../../src/scenario/lesson/beats.ts';
 import { splitAtGlossaryTerms } from '../../../../src/text/glossary.ts';
+import { isCommandName, WithLiterals } from './Literals.tsx';
 import { useGlossaryTerms } from './use-terms.ts';
 import './lesson.css';
 
@@ -18,12 +19,14 @@ const HEADLINE_MAX = 48;
 export function LessonText({ text, className, heading: Heading }: Props): ReactElement {
   const { open, id, around, button } = useGlossaryTerms();
   const withTerms = (sentences: string): ReactNode =>
-    splitAtGlossaryTerms(sentences).map(({ text: part, term, end }) =>
+    splitAtGlossaryTerms(sentences).map(({ text: part, term, end }, i) =>
       term === null ? (
-        part
+        <WithLiterals key={i} text={part} />
       ) : (
         <span key={term.word} className="glossary-term">
-          <button {...button(term)}>{part}</button>
+          <button {...button(term)} translate={isCommandName(part) ? 'no' : 'yes'}>
+            {part}
+          </button>
           {end}
         </span>
       ),
@@ -32,7 +35,9 @@ export function LessonText({ text, className, heading: Heading }: Props): ReactE
   return (
     <div {...around}>
       {Heading !== undefined && (
-        <Heading className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}>{first}</Heading>
+        <Heading className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}>
+          <WithLiterals text={first} />
+        </Heading>
       )}
       {rest !== '' && <p className={className}>{withTerms(rest)}</p>}
       {open !== null && (

@@ -1,5 +1,5 @@
 /** How a step ended: whether the answer was right and why, or who solved the challenge. */
-import { lazy, Suspense, useEffect, useRef, type ReactElement, type ReactNode } from 'react';
+import { lazy, Suspense, useEffect, useRef, type ReactElement } from 'react';
 import { substituteNamesInText } from '../../../../src/scenario/lesson/beats.ts';
 import type { Loss } from '../../../../src/simulation/lesson/step-history.ts';
 import { SOLVED_BY_READER } from '../../../run/beat.ts';
@@ -9,6 +9,7 @@ import { scriptLineText } from '../../../text/branches.ts';
 import { useStore } from '../../../store/store.ts';
 import { GUIDE_TEXT } from '../../../text/guide.ts';
 import { LessonText } from './LessonText.tsx';
+import { WithLiterals } from './Literals.tsx';
 import { smartQuotes, type LessonStepProps } from './step.ts';
 
 const StepExperiment = lazy(async () => ({ default: (await import('./StepExperiment.tsx')).StepExperiment }));
@@ -85,11 +86,15 @@ function LossFeedback({ loss: { why, replay }, event }: { readonly loss: Loss; r
   );
 }
 
-function Feedback({ title, children = null }: { readonly title: string; readonly children?: ReactNode }): ReactElement {
+function Feedback({ title, children = null }: { readonly title: string; readonly children?: string | null }): ReactElement {
   return (
     <div className="lesson-feedback">
       <b>{title}</b>
-      {children !== null && <p>{children}</p>}
+      {children !== null && (
+        <p>
+          <WithLiterals text={children} />
+        </p>
+      )}
     </div>
   );
 }

@@ -70,11 +70,15 @@ function RowContent({ row, wrong, nameLength }: ContentProps): ReactElement {
     <>
       <span className="app-znode-name">
         <i className={znode?.isEphemeral === true ? 'is-ephemeral' : undefined} />
-        <span>{shortenMiddle(rowName(row), nameLength)}</span>
+        <span translate="no">{shortenMiddle(rowName(row), nameLength)}</span>
       </span>{' '}
       <span className="app-znode-value">
-        {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s>{znode.oldValue}</s>}{' '}
-        {znode !== null && znode.value !== '' && <b className={znode.isFresh ? 'is-fresh' : undefined}>{znode.value}</b>}
+        {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s translate="no">{znode.oldValue}</s>}{' '}
+        {znode !== null && znode.value !== '' && (
+          <b className={znode.isFresh ? 'is-fresh' : undefined} translate="no">
+            {znode.value}
+          </b>
+        )}
       </span>
       {wrong !== undefined && <strong>{wrong}</strong>}
     </>

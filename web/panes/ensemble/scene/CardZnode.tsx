@@ -96,7 +96,7 @@ function Value({ znode: { value }, values, room, fontSizes }: Props & { readonly
   if (value === null) return <span>{firstToFit([SERVER_TEXT.missing, SERVER_CARD_TEXT.none], room)}</span>;
   const { text, fontSize } = fitValue(value, values, room, fontSizes);
   return (
-    <span className={classNames('subject-value', fontSize === LARGE_TYPE && 'is-large')} style={{ fontSize }}>
+    <span className={classNames('subject-value', fontSize === LARGE_TYPE && 'is-large')} style={{ fontSize }} translate="no">
       {text}
     </span>
   );
