@@ -1,5 +1,7 @@
 /** Everything but the home page: the site header, the run bar, and the current page. */
 import { lazy, Suspense, useEffect, type ReactElement, type ReactNode } from 'react';
+import { announcementStore } from './browser/announce.ts';
+import { startAtHeading } from './browser/keep-focus.ts';
 import { Modal } from './browser/ui/Modal.tsx';
 import { replaceOpenRun, defaultRun } from './run/open-run.ts';
 import { PAGE_COMPONENTS } from './shell/catalog.ts';
@@ -29,8 +31,7 @@ function screenOf({ route: { page }, isProjecting, lessonProgress }: State): key
 }
 
 function titleOf({ route: { page }, run }: State): string {
-  const titles: Partial<Record<string, string>> = SITE_TEXT;
-  const title = showsRun(page) ? run?.name : titles[page];
+  const title = showsRun(page) ? run?.name : SITE_TEXT[page];
   return title === undefined ? PRODUCT_NAME : `${title} · ${PRODUCT_NAME}`;
 }
 
@@ -43,9 +44,12 @@ export function App(): ReactElement {
   const subject = useStore(({ route, run, navigations }) => (showsRun(route.page) ? run : navigations));
   useEffect(listenToKeys, []);
   useEffect(() => void (document.title = title), [title]);
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies
+  useEffect(startAtHeading, [screen]);
+  const isFullWorkbench = screen === 'workbench' && !lacksRun && EMBEDDED === null;
   return (
-    <Root>
-      {screen === 'workbench' && !lacksRun && EMBEDDED === null && <SkipLinks />}
+    <Root scrolls={isFullWorkbench || (screen === 'compare' && EMBEDDED === null)}>
+      {isFullWorkbench && <SkipLinks />}
       {screen !== 'present' && (
         <header className="page-header">
           {EMBEDDED === null ? <SiteHeader /> : <EmbedBar />}
@@ -73,11 +77,11 @@ export function App(): ReactElement {
 }
 
 /** Publishes the current event and hash as attributes up to sixty times a second, without rendering its children again. */
-function Root({ children }: { readonly children: ReactNode }): ReactElement {
+function Root({ scrolls, children }: { readonly scrolls: boolean; readonly children: ReactNode }): ReactElement {
   const phase = useStore((state) => state.phase);
   const cursor = useStore((state) => state.cursor);
   return (
-    <div className="page" data-phase={phase} data-event={cursor.event} data-hash={cursor.hash}>
+    <div className="page" data-scrolls={scrolls || undefined} data-phase={phase} data-event={cursor.event} data-hash={cursor.hash}>
       {children}
     </div>
   );
@@ -94,8 +98,13 @@ function HelpDialog(): ReactElement {
 }
 
 function Announcement(): ReactElement {
-  const said = useStore((state) => state.announcement);
-  return <output className="hidden">{said}</output>;
+  const { text, count } = announcementStore.use();
+  // The data attribute keeps React Aria from hiding it behind a popup.
+  return (
+    <output className="hidden" aria-live="polite" data-live-announcer="true">
+      <span key={count}>{text}</span>
+    </output>
+  );
 }
 
 function OpeningStatus({ className }: { readonly className: string }): ReactElement {

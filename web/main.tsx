@@ -1,4 +1,5 @@
 /** Entry point. Opens the home page or the workbench, depending on the address, so that the home page doesn't pay for the workbench's libraries. */
+import { keepFocus } from './browser/keep-focus.ts';
 import { isHomePage } from './pages/home/challenge-link.ts';
 import { listenToDrops } from './site/drop.ts';
 import { addressOf } from './store/route.ts';
@@ -12,6 +13,8 @@ import './site/site.css';
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
 const place = root;
+
+keepFocus();
 
 let markReady: () => void;
 const workbenchReady = new Promise<void>((resolve) => (markReady = resolve));

@@ -25,8 +25,10 @@ import { getState, update } from './store/store.ts';
 import { EMBED_TEXT } from './text/embed.ts';
 import './browser/ui/ui.css';
 import './shell/frame/frame.css';
+import './shell/frame/low-window.css';
 import './shell/notices.css';
 import './shell/palette/palette.css';
+import './style/forced-colors.css';
 
 function followWindowSize(): void {
   const narrow = matchMedia(NARROW_SCREEN_QUERY);

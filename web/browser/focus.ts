@@ -34,10 +34,10 @@ const TEXT_INPUTS = 'input:not([type=range], [type=checkbox]), textarea, select,
 const POPUPS = '[role=menu], [role=dialog]';
 
 /** Focuses an element that has just loaded, unless the user is typing elsewhere or has opened a menu or dialog. */
-export function takeFocus(element: HTMLElement): void {
+export function takeFocus(element: HTMLElement, options?: FocusOptions): void {
   const busy = document.activeElement;
   const opened = busy?.closest(POPUPS) ?? null;
-  if (busy?.matches(TEXT_INPUTS) !== true && (opened === null || opened.contains(element))) element.focus();
+  if (busy?.matches(TEXT_INPUTS) !== true && (opened === null || opened.contains(element))) element.focus(options);
 }
 
 export function watchFocus(): () => void {

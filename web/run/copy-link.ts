@@ -1,4 +1,5 @@
 /** Makes the link to the current moment. */
+import { announce } from '../browser/announce.ts';
 import { copyText } from '../browser/clipboard.ts';
 import { update } from '../store/store.ts';
 import { COPIED_LABEL } from '../text/page.ts';
@@ -22,8 +23,6 @@ export async function currentUrl(): Promise<string> {
 /** Copies the link to the clipboard. Without clipboard access, opens the dialog from which the user can copy it by hand. */
 export async function copyLink(): Promise<void> {
   const isCopied = await copyText(await currentUrl());
-  update((draft) => {
-    if (isCopied) draft.announcement = COPIED_LABEL;
-    else draft.popup = 'share';
-  });
+  if (isCopied) announce(COPIED_LABEL);
+  else update((draft) => void (draft.popup = 'share'));
 }

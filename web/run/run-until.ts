@@ -1,5 +1,6 @@
 /** "Run until": searches forward or backward for an event that meets a stop condition. */
-import { update } from '../store/store.ts';
+import { announce } from '../browser/announce.ts';
+import { getState, update } from '../store/store.ts';
 import { getWorkerClient } from './connection.ts';
 import { enqueuePaused, send } from './controller.ts';
 import { isUserWaiting, type Turn } from './queue.ts';
@@ -20,10 +21,10 @@ async function search(turn: Turn, text: string, direction: 1 | -1): Promise<bool
   const result = reply.type === 'frame' ? reply.search : undefined;
   update((draft) => {
     if (reply.type === 'refused') draft.runUntil.problem = reply.message;
-    if (result === undefined) return;
+    if (result === undefined || result.found) return;
 
-    if (result.found) draft.announcement = words.foundAtText(text, draft.cursor.event);
-    else draft.runUntil.problem = result.isQuiet ? words.RUN_UNTIL_TEXT.nothingComes : words.notFoundText(result.looked, direction);
+    draft.runUntil.problem = result.isQuiet ? words.RUN_UNTIL_TEXT.nothingComes : words.notFoundText(result.looked, direction);
   });
+  if (result?.found === true) announce(words.foundAtText(text, getState().cursor.event));
   return result?.found === true;
 }

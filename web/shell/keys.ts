@@ -1,4 +1,5 @@
 /** Keyboard shortcuts of the page. Keys that the focused element needs are left to it. */
+import { isShortcutOff } from '../store/single-keys.ts';
 import { hasLeftoverFocus, isKeyHandledByFocus, returnFocus, watchFocus } from '../browser/focus.ts';
 import { maximize, showPane, showPage, showPopup, showPrompt, togglePresentation } from '../run/navigate.ts';
 import { step } from '../run/controller.ts';
@@ -23,8 +24,7 @@ export function listenToKeys(): () => void {
   const unwatch = watchFocus();
   document.addEventListener('keydown', onKeyDownCapture, { signal, capture: true });
   document.addEventListener('keydown', onKeyDown, { signal });
-  // Firefox clicks a button when Space is released, even if the key press was handled here.
-  document.addEventListener('keyup', (event) => event.key === ' ' && !isKeyHandledByFocus(event) && event.preventDefault(), { signal });
+  document.addEventListener('keyup', onKeyUp, { signal });
   return () => {
     unwatch();
     listening.abort();
@@ -44,7 +44,7 @@ function onKeyDownCapture(event: KeyboardEvent): void {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  if (event.defaultPrevented || event.altKey) return;
+  if (event.defaultPrevented || event.altKey || isShortcutOff(event)) return;
   if (event.key === 'Escape') {
     closeTopmost();
     return;
@@ -60,6 +60,11 @@ function onKeyDown(event: KeyboardEvent): void {
     else undo();
   } else if (!handleRunKey(event.key, event.shiftKey) && !(hasRunBar(state) && open(event.key))) return;
   event.preventDefault();
+}
+
+/** Firefox clicks a button when Space is released, even if the key press was handled here. */
+function onKeyUp(event: KeyboardEvent): void {
+  if (event.key === ' ' && !isShortcutOff(event) && !isKeyHandledByFocus(event)) event.preventDefault();
 }
 
 /** Closes the topmost of these: a popup, the presentation, the comparison, or a maximized pane. */

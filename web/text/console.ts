@@ -14,6 +14,7 @@ export const CONSOLE_TEXT = {
   open: 'Open a new session',
   answer: 'Answer to the four-letter word',
   silent: 'ok',
+  spoken: (client: string, output: string): string => `${client}: ${output}`,
   stat: 'Stat',
   event: (event: number): string => `Jump to event ${event}`,
   completions: 'Completions',

@@ -10,6 +10,7 @@ import type { RecordingInfo } from '../protocol/protocol.ts';
 
 export const EDITOR_TEXT = {
   label: 'Scenario (YAML)',
+  shortWayOut: 'To leave, press Esc and then Tab',
   wayOut: `To leave the editor, press Escape and then Tab. ${MOD}+Enter runs the text, and Ctrl+Space shows completions.`,
   keys: 'Ctrl+Space completes · Alt+Enter skips a line',
   errorKeys: `${MOD}+. uses the example`,

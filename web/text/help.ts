@@ -7,6 +7,7 @@ export const HELP_TEXT = {
   title: 'Help',
   contents: 'keyboard shortcuts, legend, and glossary',
   shortcuts: 'Shortcuts',
+  singleKeys: 'Single-key shortcuts',
   legend: 'Legend',
   glossary: 'Glossary',
   about:

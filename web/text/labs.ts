@@ -10,6 +10,7 @@ export const LABS_TEXT = {
   givenScenarios: 'Scenarios',
   editor: 'Your program',
   grade: 'Grade',
+  grading: 'Grading your program…',
   stop: 'Stop',
   save: 'Save',
   reset: 'Start over',

@@ -77,7 +77,8 @@ export const NO_CLIENT_ERROR = 'Only a client can change the membership, and thi
 
 export const NO_RUN_ERROR = 'no run is open';
 export const ACTION_FAILED_TITLE = 'That didn’t work';
-export const actionDoneText = (verb: string, value: string): string => `Done: ${verb} ${value}`;
+export const actionDoneText = (verb: string, value: string, isRequest: boolean): string =>
+  `${isRequest ? 'Sent' : 'Done'}: ${verb} ${value}`;
 
 export const RECONFIG_ENABLED_NOTICE = {
   title: 'Reconfig is now enabled',

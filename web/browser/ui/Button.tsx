@@ -34,7 +34,7 @@ export function Button({ variant, icon, label, keys, hasMenu, isOn, isBig, class
   );
   if (label === undefined) return button;
   return (
-    <TooltipTrigger delay={600} closeDelay={0}>
+    <TooltipTrigger delay={600} closeDelay={150}>
       {button}
       <Tooltip className="ui-tooltip" offset={6}>
         {label} {keys !== undefined && <kbd>{keys}</kbd>}

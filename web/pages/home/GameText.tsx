@@ -19,7 +19,7 @@ export function GameText({ play }: { readonly play: HomeGame }): ReactElement {
     case 'write':
       return (
         <SetupText headline={HOME_TEXT.write.headline} why={HOME_TEXT.write.why}>
-          <button type="submit" form={NOTE_FORM_ID} className="front-go">
+          <button type="submit" form={NOTE_FORM_ID} className="front-go" data-inherits-focus>
             {MAIN_BUTTON_TEXT.save}
           </button>
         </SetupText>
@@ -41,7 +41,7 @@ export function GameText({ play }: { readonly play: HomeGame }): ReactElement {
 
 function KillLeaderButton(): ReactElement {
   return (
-    <button type="button" className="front-go" onClick={() => void performHomeAction({ act: 'kill', of: ['s3'] })}>
+    <button type="button" className="front-go" data-inherits-focus onClick={() => void performHomeAction({ act: 'kill', of: ['s3'] })}>
       {MAIN_BUTTON_TEXT.killFirst}
     </button>
   );
@@ -121,6 +121,7 @@ function ResultText({ play }: { readonly play: HomeGame }): ReactElement {
         <button
           type="button"
           className="front-go"
+          data-inherits-focus
           onClick={() => (next === null ? showFilmstripFrame(0, true) : performNextAction(next.does, play.note))}
         >
           {next?.text ?? BUG_FILMSTRIP_TEXT.watchNext}

@@ -2,6 +2,7 @@
 import { useEffect, type ReactElement } from 'react';
 import { truncateText } from '../../../src/base/text.ts';
 import { timeText } from '../../../src/text/time.ts';
+import { isShortcutOff } from '../../store/single-keys.ts';
 import { isKeyHandledByFocus } from '../../browser/focus.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import '../../panes/timeline/timeline.css';
@@ -76,6 +77,8 @@ const togglePlayback = (): void => (traceViewerStore.get().isPlaying ? pause() :
 function onKeyDown(event: KeyboardEvent): void {
   const { key, shiftKey } = event;
   if (event.defaultPrevented || event.altKey || event.ctrlKey || event.metaKey || isKeyHandledByFocus(event)) return;
+  if (isShortcutOff(event)) return;
+
   const node = shiftKey ? currentNode() : -1;
   if (key === 'ArrowLeft') step(-1, node);
   else if (key === 'ArrowRight') moveForward(() => step(1, node));

@@ -116,7 +116,7 @@ function Program({ lab }: { readonly lab: LoadedLab }): ReactElement {
     <>
       <div className="actions">
         <code>{submissionFileName(lab)}</code>
-        <output className="gap muted num">{runs === null ? '' : practiceRunsText(Math.min(runs, most), most)}</output>
+        <span className="gap muted num">{runs === null ? '' : practiceRunsText(Math.min(runs, most), most)}</span>
         <Button onPress={() => toggleReset(programOf(lab))}>{canUndoReset ? LABS_TEXT.undoReset : LABS_TEXT.reset}</Button>
         <Button onPress={() => downloadBlob(new Blob([loadProgram(programOf(lab))], { type: 'text/plain' }), submissionFileName(lab))}>
           {LABS_TEXT.save}

@@ -16,12 +16,15 @@ import {
 } from '../../../src/lab/lab.ts';
 import { isManualPlan, PRACTICE_SEEDS, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
 import { embedStudentCode } from '../../../src/lab/embed-code.ts';
+import { indexOfFirstMistake, mainReasons } from '../../../src/lab/first-mistake.ts';
+import { LAB_TEXT } from '../../../src/text/labs.ts';
+import { announce } from '../../browser/announce.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
 import { replaceOpenRun, type OpenRunOutcome } from '../../run/open-run.ts';
 import { labRunStore } from '../../run/lab-run.ts';
 import { notify } from '../../run/notify.ts';
-import { LABS_TEXT, sumMarks } from '../../text/labs.ts';
+import { gradeText, LABS_TEXT, sumMarks } from '../../text/labs.ts';
 import { saveLabVisit } from '../../store/course.ts';
 import { saveScore } from '../../store/lab-scores.ts';
 import { loadProgram } from '../../store/saved-program.ts';
@@ -62,6 +65,7 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
   const mine = startJobClient();
   worker = mine;
   grading.set({ runs: 0, runsMax: maxGradingRuns(lab, practiceRunCount(lab)), grade: null });
+  announce(LABS_TEXT.grading);
   const task = {
     ...taskForLab(lab),
     source: loadProgram(programOf(lab)),
@@ -75,11 +79,20 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
     else show((await mine.run('grade', task, ({ runs }) => grading.set({ runs }))).marks);
     keepScore(lab);
+    announceGrade();
     grading.set({ runs: null });
   } catch (error) {
     grading.set({ runs: null, problem: jobFailureMessage(error) });
+    announce(jobFailureMessage(error));
   }
   mine.end();
+}
+
+function announceGrade(): void {
+  const marks = grading.get().grade?.marks ?? [];
+  const first = marks[indexOfFirstMistake(marks)];
+  const mistake = first === undefined ? [] : [`${LAB_TEXT.fixFirst}:`, ...mainReasons(first).slice(0, 2)];
+  announce([`${gradeText(marks, true)}.`, ...mistake].join(' ').replaceAll('`', ''));
 }
 
 /** A single step of lab 7 doesn't count as a score for the lab. */

@@ -29,7 +29,7 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   const isPromptInText = isNarrow && beat.ask === null && besides.includes('console');
   const names = besides.filter((pane) => !isPromptInText || pane !== 'console');
   const prompt = isPromptInText ? (
-    <div className="lesson-prompt">
+    <div className="lesson-prompt" aria-live="off">
       <LessonPanes Pane={Pane} names={['console']} beat={beat} run={run} />
     </div>
   ) : null;

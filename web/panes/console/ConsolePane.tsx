@@ -11,6 +11,7 @@ import { consoleStart } from '../../store/current-step.ts';
 import { update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
 import { CommandButtons, ConsolePrompt } from './Prompt.tsx';
+import { SpokenReplies } from './SpokenReplies.tsx';
 
 export function ConsolePane(): ReactElement {
   const node = useStore((state) => state.consoleNode);
@@ -40,6 +41,7 @@ function Console({ node, isFixed = false }: { readonly node: number; readonly is
           <button type="button" onClick={() => void actAndPlay('open', name)}>
             {CONSOLE_TEXT.open}
           </button>
+          <SpokenReplies />
         </p>
       ) : (
         <>

@@ -1,6 +1,7 @@
 /** The zkCli prompt, in Story and in a client's console. Up and Down recall commands, Tab completes them, and Enter alone is Next. */
 import { useEffect, useId, useState, type KeyboardEvent, type ReactElement } from 'react';
 import type { CommandCompletion } from '../../../src/view/console/completion.ts';
+import { announce } from '../../browser/announce.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { redo, undo } from '../../run/branches.ts';
 import { ask, sendQuery } from '../../run/connection.ts';
@@ -15,6 +16,7 @@ import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { CONSOLE_TEXT } from '../../text/console.ts';
 import { rewriteErrorForConsole } from './console-syntax.ts';
+import { isAnsweredSince, listenForReply, SpokenReplies } from './SpokenReplies.tsx';
 import type { State } from '../../store/state.ts';
 import './console.css';
 
@@ -117,6 +119,7 @@ export function ConsolePrompt({ canChooseClient = false }: { readonly canChooseC
           aria-describedby={errorId}
         />
       </div>
+      <SpokenReplies />
       {sentAt !== null && <PauseAtReply node={node} sentAt={sentAt} />}
     </div>
   );
@@ -166,9 +169,7 @@ function useCompletion(node: number, text: string): CommandCompletion | null {
 function PauseAtReply({ node, sentAt }: { readonly node: number; readonly sentAt: number }): null {
   const entries = useQuery('console', { node })?.entries ?? [];
   const isPlaying = useStore(isRunPlaying);
-  const replies = entries.filter(({ kind }) => kind === 'answered' || kind === 'failed');
-  // The reply to an earlier request of the script may come first.
-  const isAnswered = replies.some(({ event }) => event > sentAt) && replies.length >= entries.filter(({ kind }) => kind === 'asked').length;
+  const isAnswered = isAnsweredSince(entries, sentAt);
   useEffect(() => {
     if (isAnswered && getState().lessonProgress?.phase !== 'running') pause();
     if (isAnswered || !isPlaying) promptStore.set({ sentAt: null });
@@ -192,19 +193,26 @@ async function submit(client: string): Promise<void> {
 }
 
 async function runCommand(turn: Turn, client: string, command: string): Promise<void> {
-  const { selection, consoleNode, scenario } = getState();
+  const before = getState();
+  const { selection, consoleNode, scenario } = before;
   promptStore.set({ scenario });
   const selected = selection?.kind === 'server' ? selection.node : null;
   const mayBeWord = /^[a-z]{4}(?:\s+\w\S*)?$/.test(command);
   const answer = mayBeWord ? await ask(turn, 'fourLetterWord', { text: command, selected, client: consoleNode }) : null;
-  if (typeof answer === 'string') return promptStore.set({ answer });
+  if (typeof answer === 'string') {
+    announce(answer);
+    return promptStore.set({ answer });
+  }
+
   promptStore.set({ isJustSent: true });
   // `connect` belongs to zkCli itself, so it isn't an operation of the client.
   const [, server] = /^connect\s+(\S+)$/.exec(command) ?? [];
   const error = await (server === undefined ? performAction(turn, client, command) : performAction(turn, 'move', { client, to: server }));
-  if (error !== null) promptStore.set({ error: rewriteErrorForConsole(error, command), text: promptStore.get().text || command });
+  if (error !== null) return promptStore.set({ error: rewriteErrorForConsole(error, command), text: promptStore.get().text || command });
+
+  listenForReply(client, before);
   // A challenge has its own clock.
-  else if (!isRunPlaying(getState()) && !isInChallenge(getState())) {
+  if (!isRunPlaying(getState()) && !isInChallenge(getState())) {
     const sentAt = getState().cursor.event;
     resume(turn);
     promptStore.set({ sentAt });

@@ -14,6 +14,9 @@ const HIGHLIGHTS = HighlightStyle.define([
   { tag: [tags.punctuation, tags.separator, tags.squareBracket, tags.brace, tags.meta], color: 'var(--muted)' },
 ]);
 
+/** In pixels. The cursor stays above the note that says how to leave. */
+const WAY_OUT_HEIGHT = 18;
+
 export function baseExtensions(label: string, onRun: () => void): Extension[] {
   return [
     lineNumbers(),
@@ -37,6 +40,8 @@ export function baseExtensions(label: string, onRun: () => void): Extension[] {
     ]),
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': EDITOR_TEXT.wayOut, spellcheck: 'false', tabindex: '0' }),
+    EditorView.editorAttributes.of({ 'data-way-out': EDITOR_TEXT.shortWayOut }),
+    EditorView.scrollMargins.of(() => ({ bottom: WAY_OUT_HEIGHT })),
     EditorView.domEventHandlers({ beforeinput: replaceSelected }),
   ];
 }

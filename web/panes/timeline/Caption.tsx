@@ -1,8 +1,8 @@
 /** The sentence about the current moment, unless Story already shows it. */
-import { useEffect, useState, type ReactElement } from 'react';
+import { useEffect, useEffectEvent, useState, type ReactElement } from 'react';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
-import { getState, useStore } from '../../store/store.ts';
+import { useStore } from '../../store/store.ts';
 import { markedSentence } from '../story/contents.ts';
 
 /** During playback, a sentence is announced to screen readers only if it stays for this long. */
@@ -12,20 +12,25 @@ export function Caption(): ReactElement {
   const whole = useStore(currentCaption);
   const marked = useStore(markedSentence);
   const text = whole.startsWith(marked) ? whole.slice(marked.length).trimStart() : whole;
-  // A countdown is announced once, not with every tenth of a second.
-  const key = useStore((state) => (isRunPlaying(state) ? state.caption?.key : undefined)) ?? whole;
-  const isPlaying = useStore(isRunPlaying);
-  const [spoken, setSpoken] = useState('');
-  useEffect(() => {
-    const timer = setTimeout(() => setSpoken(key === '' ? '' : currentCaption(getState())), isPlaying ? ANNOUNCE_AFTER_MS : 0);
-    return () => clearTimeout(timer);
-  }, [key, isPlaying]);
   return (
     <>
       <p className="timeline-caption" title={text} data-long={text.length > 100 ? 'very' : text.length > 84 || undefined}>
         <span>{text}</span>
       </p>
-      <output className="hidden">{spoken}</output>
+      <SpokenCaption text={whole} />
     </>
   );
+}
+
+export function SpokenCaption({ text }: { readonly text: string }): ReactElement {
+  // A countdown is announced once, not with every tenth of a second.
+  const key = useStore((state) => (isRunPlaying(state) ? state.caption?.key : undefined)) ?? text;
+  const isPlaying = useStore(isRunPlaying);
+  const [spoken, setSpoken] = useState('');
+  const readText = useEffectEvent(() => text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSpoken(key === '' ? '' : readText()), isPlaying ? ANNOUNCE_AFTER_MS : 0);
+    return () => clearTimeout(timer);
+  }, [key, isPlaying]);
+  return <output className="hidden">{spoken}</output>;
 }

@@ -1,5 +1,6 @@
 /** Presentation mode: one large sentence with the stage and the timeline, readable from the back of a lecture hall. */
 import type { ReactElement } from 'react';
+import { SpokenCaption } from '../../panes/timeline/Caption.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { EnsemblePane } from '../../panes/ensemble/EnsemblePane.tsx';
 import { togglePresentation } from '../../run/navigate.ts';
@@ -69,6 +70,7 @@ function SlideText({ slide }: { readonly slide: Slide }): ReactElement {
           ))}
         </ol>
       )}
+      <SpokenCaption text={[words.heading, ...words.points.flatMap(({ subject, text }) => [subject, text])].join(' ')} />
     </div>
   );
 }

@@ -35,7 +35,7 @@ export function LessonText({ text, className, heading: Heading }: Props): ReactE
   return (
     <div {...around}>
       {Heading !== undefined && (
-        <Heading className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}>
+        <Heading tabIndex={-1} data-holds-focus className={first.length > HEADLINE_MAX ? 'lesson-headline is-long' : 'lesson-headline'}>
           <WithLiterals text={first} />
         </Heading>
       )}

@@ -1,6 +1,6 @@
 /**
- * Moves the keyboard focus through a lesson: to a new question, to the button after its answer, and to the end of the lesson. The focus moves only if
- * it is already inside the lesson.
+ * Moves the keyboard focus through a lesson: to a new question or challenge, to the button after an answer, and to the end of the lesson. The
+ * focus moves only if it is already inside the lesson.
  */
 import { useEffect, useRef, type RefObject } from 'react';
 import type { LessonStepProps } from './step.ts';
@@ -25,6 +25,8 @@ export function useLessonFocus(box: RefObject<HTMLElement | null>, { progress, b
 /** Selector of the element to focus; null to leave the focus on the pressed button, which also runs the next step. */
 function focusSelector({ progress: { phase }, beat }: LessonStepProps, isLast: boolean): string | null {
   if (isLast && (phase === 'over' || beat.isStill)) return '.lesson-end';
+  // Next has just become "Show me a solution".
+  if (beat.isGoal && (phase === 'setup' || phase === 'told')) return '.lesson-headline';
   if (beat.ask === null) return null;
   return phase === 'told' ? '.lesson-ask' : phase === 'over' ? '.lesson-actions > :last-child' : null;
 }
