@@ -117,7 +117,7 @@ suite('browser', findChromium(), (chromium) => {
   });
 
   test('a card keeps three buttons and a menu, and says when rows are out of view', async () => {
-    const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 400 } });
+    const page = await openAt(900, 'basics/live-ensemble', { ...LAPTOP, viewport: { width: 1366, height: 520 } });
     await button(page, 'Isolate the leader').click();
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');

@@ -43,9 +43,15 @@ suite('browser', findChromium(), (chromium) => {
     await page.waitForURL(/#lessons=naming$/);
     await page.reload();
     const demo = page.frameLocator('.course-opening iframe');
-    await demo.getByText(/creates the ephemeral znode/).waitFor();
+    await demo
+      .getByRole('paragraph')
+      .getByText(/creates the ephemeral znode/)
+      .waitFor();
     await demo.getByRole('button', { name: 'Next' }).click();
-    await demo.getByText(/caller lists and watches/).waitFor();
+    await demo
+      .getByRole('paragraph')
+      .getByText(/caller lists and watches/)
+      .waitFor();
   });
 
   test('Next walks an application’s rows, and the current one leads to its line of code', async () => {

@@ -7,6 +7,7 @@ import { TRACE_TEXT } from '../../web/text/trace.ts';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
+import { startTranslator } from './translator.ts';
 import { dropText, saveScreenshot, openPanel, region, titled, workbench } from './workbench.ts';
 
 const FILE = 'test/kept/lab/applied-twice.trace.json';
@@ -31,6 +32,7 @@ suite('browser', findChromium(), (chromium) => {
 
   async function openTrace(text: string, options: BrowserContextOptions = WIDE): Promise<Page> {
     const page = await open('#recap', options);
+    await startTranslator(page);
     await dropText(page, text, 'renamed.txt');
     await titled(page, 'Step 2: Persistence').waitFor();
     return page;

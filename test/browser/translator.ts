@@ -1,9 +1,9 @@
 // Imitates a browser's page translation. It keeps the words, so that tests can still find them.
 
-import type { Page } from 'playwright-core';
+import type { Frame, Page } from 'playwright-core';
 
 /** From now on, each text that's offered for translation leaves the page as soon as it appears, and a `font` element takes its place. */
-export function startTranslator(page: Page): Promise<void> {
+export function startTranslator(page: Page | Frame): Promise<void> {
   return page.evaluate(() => {
     const translate = (node: Node): void => {
       if (node instanceof Element && !node.matches('font, script, noscript, textarea, select, svg')) node.childNodes.forEach(translate);

@@ -28,6 +28,7 @@ test.for([
   ['host the site for my students', 'teaching#host-the-site-for-your-students'],
   ['multiple datacenters', 'scenario-format#sites'],
   ['which versions are supported', 'concepts#bugs-and-presets'],
+  ['does it work with a screen reader', 'teaching#accessibility'],
   ['instalation', 'installation'],
   ['does it run on Windows', 'limits#platforms'],
   ['how do I export grades to Moodle', 'grading#moodle'],

@@ -43,7 +43,11 @@ export function MutationPicker({ selected, onChange }: Props): ReactElement {
         <Input placeholder={HUNT_TEXT.mutationExample} />
         <Popover className="ui-pop" placement="bottom start" maxHeight={320}>
           <ListBox<(typeof items)[number]> className="ui-menu">
-            {({ title }) => <ListBoxItem className="ui-item">{title}</ListBoxItem>}
+            {({ title }) => (
+              <ListBoxItem className="ui-item" textValue={title}>
+                <>{title}</>
+              </ListBoxItem>
+            )}
           </ListBox>
         </Popover>
       </ComboBox>

@@ -113,7 +113,7 @@ function Cell({ row: { node, names, marks }, column, cell, isWide, isRepairing, 
       className="log-cell"
       tabIndex={-1}
       title={title}
-      aria-label={title}
+      aria-label={word === '' ? title : `${title} (${word})`}
       onClick={() => (from === to ? void jumpTo(node, from) : onUnfold(column))}
     >
       <span

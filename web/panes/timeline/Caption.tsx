@@ -1,5 +1,6 @@
 /** The sentence about the current moment, unless Story already shows it. */
 import { useEffect, useEffectEvent, useState, type ReactElement } from 'react';
+import { EMBEDDED } from '../../store/embed.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { useStore } from '../../store/store.ts';
@@ -27,7 +28,8 @@ export function SpokenCaption({ text }: { readonly text: string }): ReactElement
   const key = useStore((state) => (isRunPlaying(state) ? state.caption?.key : undefined)) ?? text;
   const isPlaying = useStore(isRunPlaying);
   const [spoken, setSpoken] = useState('');
-  const readText = useEffectEvent(() => text);
+  // An embed that plays by itself mustn't talk over the page around it.
+  const readText = useEffectEvent(() => (EMBEDDED === null || document.hasFocus() ? text : ''));
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(key === '' ? '' : readText()), isPlaying ? ANNOUNCE_AFTER_MS : 0);
     return () => clearTimeout(timer);

@@ -1,11 +1,12 @@
 /** The only header of a page that's embedded with `caption`. With `next`, it also has the buttons to step and to play. */
 import type { ReactElement } from 'react';
+import { SpokenCaption } from '../../panes/timeline/Caption.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { stepNarration } from '../../run/next-step.ts';
 import { togglePlay } from '../../run/play.ts';
 import { isRunning } from '../../store/playback.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
-import { EMBEDDED } from '../../store/embed.ts';
+import { EMBEDDED, isEmbedded } from '../../store/embed.ts';
 import { useStore } from '../../store/store.ts';
 import { PAUSE_LABEL, PLAY_LABEL } from '../../text/time.ts';
 import { TIMELINE_TEXT } from '../../text/timeline.ts';
@@ -16,6 +17,7 @@ export function CaptionBar(): ReactElement {
   return (
     <div className="caption-bar">
       <p>{text}</p>
+      {!isEmbedded('timeline') && <SpokenCaption text={text} />}
       {EMBEDDED?.names.includes('next') === true && <StepButtons />}
     </div>
   );
