@@ -6,7 +6,7 @@
  *
  * It can't see a text that a component returns, or that goes to a portal or to one of React Aria's controls. Put those in a fragment: `<>{text}</>`.
  */
-import { Fragment, type ElementType, type Key, type ReactElement } from 'react';
+import type { ElementType, Key, ReactElement } from 'react';
 import * as react from 'react/jsx-runtime';
 import { isName } from './names.ts';
 
@@ -15,7 +15,7 @@ type Props = Readonly<Record<string, unknown>>;
 const CODE_TAGS = new Set(['code', 'kbd', 'pre', 'samp']);
 const SVG_TEXT_TAGS = new Set<ElementType>(['text', 'textPath', 'tspan']);
 
-export { Fragment };
+export const Fragment = react.Fragment;
 
 export function jsx(type: ElementType, props: Props, key?: Key): ReactElement {
   return react.jsx(type, translatableProps(type, props), key);
