@@ -18,11 +18,14 @@ import { isHeapFullError } from '../../simulation/run-guard.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import { runHuntChunk, type HuntTask } from '../workers/hunt-chunk.ts';
-import { openThreadPool, openWorkerPool } from '../workers/pool.ts';
-import { HAS_WORKER_SCRIPT, startHuntWorker } from '../workers/start-hunt-worker.ts';
+import { openWorkerPool } from '../workers/pool.ts';
+import { HAS_WORKER_SCRIPT, openHuntThreads, startHuntWorker, type HuntThreads } from '../workers/start-hunt-worker.ts';
 import type { OtherCheckout } from './against.ts';
 
-export type HuntRunner = TaskRunner<HuntTask, ChunkReport>;
+export interface HuntRunner extends TaskRunner<HuntTask, ChunkReport> {
+  /** The threads that run the chunks, if they're in this process. */
+  readonly threads?: HuntThreads;
+}
 
 /** Opens the workers of a hunt. Throws InputError if the queue's Redis server does not answer. */
 export async function openHuntRunner({ queue, jobs }: HuntOptions, terminal: Terminal): Promise<HuntRunner> {
@@ -30,11 +33,11 @@ export async function openHuntRunner({ queue, jobs }: HuntOptions, terminal: Ter
     const { openHuntQueue } = await import('../queue/work-queue.ts');
     return openHuntQueue(queue, terminal);
   }
+  if (!HAS_WORKER_SCRIPT) return makeLocalTaskRunner(jobs, openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, runHuntChunk));
+
   // Even one job gets a thread, because a run that hangs in this one would block Ctrl-C.
-  const pool = HAS_WORKER_SCRIPT
-    ? openThreadPool<HuntTask, ChunkReport>(jobs, startHuntWorker)
-    : openWorkerPool<HuntTask, ChunkReport>(jobs, startHuntWorker, runHuntChunk);
-  return makeLocalTaskRunner(jobs, pool);
+  const threads = openHuntThreads(jobs);
+  return { ...makeLocalTaskRunner(jobs, threads), threads };
 }
 
 /** Interval at which the command checks for Ctrl-C while workers run, in milliseconds. */

@@ -11,8 +11,8 @@ import { withRefinementFailure, type RefinementProgress } from '../../search/hun
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
-import { openThreadPool } from '../workers/pool.ts';
-import { attempt, refineUntil, type RefineOrder, type RefineTask } from '../workers/refine-task.ts';
+import { customMutationFiles } from '../workers/custom-mutations.ts';
+import { attempt, makeSharedRefinement, readSharedProgress, refineUntil, type RefineOrder } from '../workers/refine-task.ts';
 import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
 import { violationLabels } from '../../explain/steps/headlines.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
@@ -20,7 +20,7 @@ import { findSettingCause } from '../../explain/needed-settings.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { HAS_WORKER_SCRIPT, startHuntWorker } from '../workers/start-hunt-worker.ts';
+import { HAS_WORKER_SCRIPT, openHuntThreads } from '../workers/start-hunt-worker.ts';
 
 /** Returns the work that's left after the search. A run that's only listed needs no minimizing, unless that could change which bugs it needs. */
 export function planRefinements({ hunt, options }: HuntContext, startMs: number): RefineOrder[] {
@@ -45,7 +45,9 @@ export function describeRefinements(orders: readonly RefineOrder[]): string {
 export async function refineCounterexamples(orders: readonly RefineOrder[], context: HuntContext, terminal: Terminal): Promise<boolean> {
   if (orders.length === 0) return false;
   const progress = makeProgressLine(terminal);
-  const refine = HAS_WORKER_SCRIPT && context.options.jobs > 1 && orders.length > 1 ? refineOnThreads : refineInTurn;
+  const isParallel = context.options.jobs > 1 && orders.length > 1;
+  // The search's threads have compiled the simulator already, which takes seconds. But only in this one can Ctrl-C interrupt a user's endless rule.
+  const refine = HAS_WORKER_SCRIPT && (isParallel || customMutationFiles().length === 0) ? refineOnThreads : refineInTurn;
   await refine(orders, context, progress, terminal);
   progress.clear();
   return terminal.breathe();
@@ -75,26 +77,31 @@ async function refineOnThreads(
   progress: ProgressLine,
   terminal: Terminal,
 ): Promise<void> {
-  const { options, code } = context;
-  const shared = { isStopped: new Int32Array(new SharedArrayBuffer(4)), runs: new Int32Array(new SharedArrayBuffer(4)) };
-  const pool = openThreadPool<RefineTask, HuntCounterexample>(Math.min(options.jobs, orders.length), startHuntWorker);
+  const { options, code, runner } = context;
+  const shared = makeSharedRefinement();
+  if (await terminal.breathe()) return;
+
+  const threads = runner.threads ?? openHuntThreads(Math.min(options.jobs, orders.length));
   // A counterexample that kills its threads is still reported, as not minimized.
   const tasks = orders.map((order) => ({
     found: order.found,
-    running: pool
-      .run({ ...order, code, shared })
+    running: threads
+      .refine({ ...order, code, shared })
       .catch((error: unknown) => withRefinementFailure(order.found, 'minimizing', `its thread failed. ${String(error)}`)),
   }));
   try {
     for (const [done, { found, running }] of tasks.entries()) {
       do {
         if (await terminal.breathe()) Atomics.store(shared.isStopped, 0, 1);
-        progress.show(() => `finished ${done} of ${tasks.length} after ${formatCount(Atomics.load(shared.runs, 0))} runs`);
+
+        const runs = Atomics.load(shared.allRuns, 0);
+        if (tasks.length > 1) progress.show(() => `finished ${done} of ${tasks.length} after ${formatCount(runs)} runs`);
+        else if (runs > 0) progress.show(() => progressText(found, readSharedProgress(shared)));
       } while ((await Promise.race([running, pause(INTERRUPT_POLL_MS, null, { ref: false })])) === null);
       replaceCounterexample(context, found, await running);
     }
   } finally {
-    await pool.close();
+    if (threads !== runner.threads) await threads.close();
   }
 }
 

@@ -15,10 +15,23 @@ export interface RefineOrder {
   readonly deadlineMs: number;
 }
 
+/** Shared memory, because a busy worker reads no messages. Each array has one number. */
+type SharedRefinement = Readonly<Record<'isStopped' | 'allRuns' | 'isExtending' | 'runs' | 'deviations', Int32Array>>;
+
+export function makeSharedRefinement(): SharedRefinement {
+  const cell = (): Int32Array => new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  return { isStopped: cell(), allRuns: cell(), isExtending: cell(), runs: cell(), deviations: cell() };
+}
+
+/** Returns the progress of the task that reported last. */
+export function readSharedProgress({ isExtending, runs, deviations }: SharedRefinement): RefinementProgress {
+  const stage = Atomics.load(isExtending, 0) === 1 ? 'extending' : 'minimizing';
+  return { stage, runs: Atomics.load(runs, 0), deviations: Atomics.load(deviations, 0) };
+}
+
 export interface RefineTask extends RefineOrder {
   readonly code: string | null;
-  /** Shared memory, because a busy worker reads no messages. Each array has one number. */
-  readonly shared: { readonly isStopped: Int32Array; readonly runs: Int32Array };
+  readonly shared: SharedRefinement;
 }
 
 /** When the watchdog first looks at a step, which can consist of several runs. */
@@ -63,8 +76,11 @@ function bestResult({ result, extended }: Refinement): HuntCounterexample {
 export async function runRefineTask({ shared, ...order }: RefineTask): Promise<HuntCounterexample> {
   const isStopped = (): boolean => Atomics.load(shared.isStopped, 0) === 1;
   if (isStopped()) return order.found;
-  return refineUntil(order, () => {
-    Atomics.add(shared.runs, 0, 1);
+  return refineUntil(order, ({ stage, runs, deviations }) => {
+    Atomics.store(shared.isExtending, 0, Number(stage === 'extending'));
+    Atomics.store(shared.runs, 0, runs);
+    Atomics.store(shared.deviations, 0, deviations);
+    Atomics.add(shared.allRuns, 0, 1);
     return isStopped();
   });
 }

@@ -70,8 +70,8 @@ const RUNS_FOR_A_WRITE = 150;
 /** Toward those limits, a batch of walks counts as this many runs. */
 const WALKS_PER_SEED = 50;
 
-/** Number of seeds to try before minimizing a long script, and how many times shorter one has to be to replace it. */
-const SEEDS_FOR_A_SHORT_START = 12;
+/** Number of seeds to try while a script is long, and how many times shorter one has to be to replace it. */
+const SEEDS_FOR_A_SHORT_START = 100;
 const SHORT_START_FACTOR = 3;
 
 function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, few: number): Generator<void> {
@@ -84,10 +84,16 @@ function* allPasses(smallest: SmallestCounterexample, settings: HuntSettings, fe
 
   // The strategy that found the bug is the only one known to reach it. Its part of `full` has no acceptance phase.
   const part = (property === 'I-WORK' && foundBy !== 'lasting' && foundBy !== 'walks' ? null : findStrategy(foundBy)) ?? 'full';
-  const isVaried = settings.strategy === 'varied' && settings.script === undefined;
-  const needsVaried = isVaried && part !== 'walks' && !(yield* switchToPlainRun(smallest, settings, part));
+  const first = smallest.open;
+  const isPlanned = part !== 'walks' && settings.script === undefined;
+  const isVaried = isPlanned && settings.strategy === 'varied';
+
+  // `full` gives the same seed the same faults, without `varied`'s load and settings. It chooses their targets again, which removing lines can't do.
+  if (isVaried) switchToRun(smallest, settings, 'full', seed);
+  if (isPlanned) yield* seekShortStart(smallest, settings, part);
   yield* smallest.open.passes;
 
+  const needsVaried = isVaried && smallest.open === first;
   const runOther = makeFinder(smallest.find, settings, needsVaried ? 'varied' : part);
   const runForWrite = makeFinder(smallest.find, settings, settings.strategy);
   const lacksWrite = (): boolean => property === 'I-LOSS' && smallest.find.kind !== 'stray' && !losesWrite(smallest.open);
@@ -134,33 +140,32 @@ function makeFinder(
   };
 }
 
+/** Makes that run the one to minimize, if it shows the same harm. */
+function switchToRun(smallest: SmallestCounterexample, settings: HuntSettings, strategy: StrategyName, seed: number): void {
+  const other = makeFinder(smallest.find, settings, strategy)(seed);
+  const isAsGood = other?.find.kind === smallest.find.kind && (losesWrite(other.open) || !losesWrite(smallest.open));
+  if (isAsGood) Object.assign(smallest, other);
+}
+
 /**
- * Looks for the same violation in a run without `varied`'s load and settings, and makes that the one to minimize. Returns whether any such plain
- * run shows it. Minimizing takes dozens of runs per line, so a long script is worth trying a few other seeds first.
+ * While the script is long, takes turns between minimizing it and trying other seeds for a much shorter one. Some long scripts collapse in a few
+ * runs and others resist a thousand, and only trying tells them apart.
  */
-function* switchToPlainRun(smallest: SmallestCounterexample, settings: HuntSettings, part: PlannedStrategy): Generator<void, boolean> {
+function* seekShortStart(smallest: SmallestCounterexample, settings: HuntSettings, part: PlannedStrategy): Generator<void> {
   const { find } = smallest;
-  const switchTo = (strategy: StrategyName, seed: number): boolean => {
-    const plain = makeFinder(find, settings, strategy)(seed);
-    const isAsGood = plain?.find.kind === find.kind && (losesWrite(plain.open) || !losesWrite(smallest.open));
-    if (isAsGood) Object.assign(smallest, plain);
-    return isAsGood;
-  };
-  // `full` gives the same seed the same faults. It chooses their targets again, which removing script lines can't do.
-  let isPlainEnough = switchTo('full', find.seed);
-
   const decisions = decisionsForBugs({ preset: 'fixed', mutations: find.mutations, without: [] });
-  for (let seed = find.seed; seed < find.seed + SEEDS_FOR_A_SHORT_START && sizeOf(smallest.open) > MEDIUM_LINES_MAX; seed++) {
-    yield;
-    const plan = makeHuntPlan(part, String(seed), settings.ensemble);
-    // Writing a counterexample takes several more runs, so only a much shorter run gets one.
-    const ran = runCatchingCrash(seed, () => runHuntPlan(plan, decisions, { stops: true, properties: [find.property] }));
-    if (!('acts' in ran) || ran.violations[0]?.violation?.kind !== find.kind) continue;
 
-    isPlainEnough = true;
-    if (ran.acts.length * SHORT_START_FACTOR <= sizeOf(smallest.open)) switchTo(part, seed);
+  for (let seed = find.seed; seed < find.seed + SEEDS_FOR_A_SHORT_START && sizeOf(smallest.open) > MEDIUM_LINES_MAX; seed++) {
+    const actsMax = sizeOf(smallest.open) / SHORT_START_FACTOR;
+    const plan = makeHuntPlan(part, String(seed), settings.ensemble);
+    const ran = runCatchingCrash(seed, () => runHuntPlan(plan, decisions, { stops: true, actsMax, properties: [find.property] }));
+    const isShortStart = 'acts' in ran && ran.acts.length <= actsMax && ran.violations[0]?.violation?.kind === find.kind;
+    if (isShortStart) switchToRun(smallest, settings, part, seed);
+    yield;
+
+    smallest.open.passes.next();
+    yield;
   }
-  return isPlainEnough;
 }
 
 function* keepIfBetter(smallest: SmallestCounterexample, { find, open }: ShrinkableFind): Generator<void> {

@@ -115,6 +115,7 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
     needsMutations: !isFixedToo,
     isApplication: keepsSetup,
     refused: new Set(),
+    checkpoints: [],
     runs: 0,
     events: 0,
     broke: null,

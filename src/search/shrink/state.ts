@@ -3,6 +3,7 @@
  * them.
  */
 import { formatDuration } from '../../base/duration.ts';
+import type { Checkpoints } from './checkpoints.ts';
 import { withKey, type PlainMapping } from './document.ts';
 import { runShrinkCandidate, type Reproduction, type WantedViolation } from './oracle.ts';
 
@@ -28,6 +29,7 @@ export interface ShrinkState {
   readonly isApplication: boolean;
   /** Rejected candidates, as JSON. */
   readonly refused: Set<string>;
+  readonly checkpoints: Checkpoints;
   runs: number;
   events: number;
   /** Message of the first internal error that a candidate caused. Null if there was none. */
@@ -63,6 +65,7 @@ function run(shrinking: ShrinkState, candidate: PlainMapping): Reproduction | nu
     shrinking.isApplication ? candidate : withExtendedEndTime(candidate, least.at),
     wanted,
     EVENT_LIMIT_FACTOR * least.events + EVENT_LIMIT_MARGIN,
+    shrinking.checkpoints,
   );
   shrinking.runs += 1;
   shrinking.events += events;

@@ -5,21 +5,24 @@ import { runChunk } from '../../../src/search/hunt/chunk.ts';
 import { addChunkReport, makeHunt, nextChunkTask } from '../../../src/search/hunt/hunt-state.ts';
 import { startRefinement } from '../../../src/search/hunt/refine.ts';
 
-test('a long run that resists minimizing is replaced by a short one first', () => {
+// Minimizing the first run that shows the harm would take over 3,000 runs for the first, and over 1,300 for the second.
+test.for([
+  { bug: 'ZOOKEEPER-4643', seed: 303_001, runsMax: 800, deviations: 7 },
+  { bug: 'ZOOKEEPER-2845', seed: 11, runsMax: 250, deviations: 5 },
+])('a long run of $bug that resists minimizing is replaced by a short one first', ({ bug, seed, runsMax, deviations }) => {
   const settings = {
     preset: 'fixed',
-    mutations: ['ZOOKEEPER-4643'],
+    mutations: [bug],
     without: [],
     strategy: 'varied',
     properties: [],
     ensemble: null,
   } as const;
-  const hunt = makeHunt({ settings, first: 303_001, last: 303_001, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
+  const hunt = makeHunt({ settings, first: seed, last: seed, shard: { index: 1, of: 1 }, goesOn: false, inSeedOrder: true });
   const task = nextChunkTask(hunt)!;
   addChunkReport(hunt, runChunk(task, { now: () => 0, supervise: (run) => run() }), task, 0);
 
-  // Minimizing the first run that shows the harm ends at 17 lines, and getting to 7 that way takes over 3,000 runs.
   const { refinement, steps } = startRefinement(hunt.found[0]!, settings);
-  for (let runs = 0; runs < 800; runs++) steps.next();
-  expect(refinement.result()).toMatchObject({ shrunk: true, property: 'I-LOSS', brokenRule: 'I-SPEC', deviations: 7 });
+  for (let runs = 0; runs < runsMax; runs++) steps.next();
+  expect(refinement.result()).toMatchObject({ shrunk: true, property: 'I-LOSS', brokenRule: hunt.found[0]!.property, deviations });
 });
