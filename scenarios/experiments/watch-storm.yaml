@@ -2,7 +2,7 @@
 name: What does a watch storm cost other clients?
 about: >
   Twenty hosts join a registry, and every watcher lists it again whenever its watch fires. Another client's reads wait behind those listings,
-  unless the watchers back off for a random time.
+  unless the watchers back off for a random time. The backoff is its limit in milliseconds.
 preset: 3.9.5
 timing: realistic
 vary:

@@ -11,12 +11,12 @@ import { describeReplies, findQuestion, measureWait } from './line-answer.ts';
 import { compareLines, haveRepliesDiffered, haveWaitsDiffered, type ComparedLine } from './line-table.ts';
 import { computeSpread, dependsOnSetting, listAsked, type Figure, type Spread, type Summary } from './summary.ts';
 
-/** Returns the sentences in pieces; empty if there's nothing to say yet. */
-export function composeAnswer(summary: Summary, name: string): AnswerPart[] {
+/** Returns each sentence in pieces; empty if there's nothing to say yet. */
+function composeAnswer(summary: Summary, name: string, tellsExcused: boolean): AnswerPart[][] {
   const { runs, isComplete } = summary;
   const isMeasured = listAsked(summary).length > 0;
   const kind = computeSpread(runs, name)?.median.measured.kind ?? 'count';
-  const plainHarm = describeHarm(summary, kind);
+  const plainHarm = describeHarm(summary, kind, null, tellsExcused);
   const harm = isMeasured || plainHarm.length === 0 ? plainHarm : describeHarm(summary, kind, findQuestion(summary));
   const stated = isMeasured ? listStated(summary, name) : [];
   const sentences = [
@@ -27,15 +27,22 @@ export function composeAnswer(summary: Summary, name: string): AnswerPart[] {
   ];
   return sentences
     .filter((sentence) => sentence.length > 0)
-    .flatMap((sentence, i) => {
+    .map((sentence, i) => {
       const [first = '', ...rest] = i === 0 && !isComplete ? ['so far, ', ...sentence] : sentence;
       return [i === 0 ? '' : ' ', typeof first === 'string' ? first.charAt(0).toUpperCase() + first.slice(1) : first, ...rest, '.'];
     })
-    .map((piece) => (typeof piece === 'string' ? { text: piece, isFigure: false } : piece));
+    .map((pieces) => pieces.map((piece) => (typeof piece === 'string' ? { text: piece, isFigure: false } : piece)));
+}
+
+/** Returns the answer's first sentence and the rest. A miss that the experiment allows doesn't displace a measurement, since the findings list it. */
+export function splitAnswer(summary: Summary, name: string): { readonly headline: AnswerPart[]; readonly details: AnswerPart[] } {
+  const [headline = [], ...details] = composeAnswer(summary, name, listAsked(summary).length === 0);
+  return { headline, details: details.flat() };
 }
 
 export function formatAnswer(summary: Summary, name: string): string {
-  return composeAnswer(summary, name)
+  return composeAnswer(summary, name, true)
+    .flat()
     .map(({ text }) => text)
     .join('');
 }

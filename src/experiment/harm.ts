@@ -32,7 +32,12 @@ interface Service extends RequestBasis {
 }
 
 /** `kind` is that of the measurement that the rest of the answer is about. The replies to a `question` follow any lost data. */
-export function describeHarm(summary: Summary, kind: MeasurementKind, question: ComparedLine | null = null): Sentence[] {
+export function describeHarm(
+  summary: Summary,
+  kind: MeasurementKind,
+  question: ComparedLine | null = null,
+  tellsExcused = true,
+): Sentence[] {
   const services = summary.runs.flatMap((run) =>
     listWorkloads(run.measurements).map(({ workload, outage, requests }): Service => ({
       ...requests,
@@ -56,13 +61,14 @@ export function describeHarm(summary: Summary, kind: MeasurementKind, question: 
     }
     return [...byRuns].map(([where, own]) => say(joinFirstFew(workloadsOf(own).map((name) => `"${name}"`)), where, own));
   };
+  const areMissesExcused = summary.runs.every(({ unmet, excused }) => unmet.length === excused.length);
   const isAboutSpeed = kind === 'latency' || kind === 'throughput';
   return [
     ...describeLoss(summary),
     ...describeBlame(summary),
     ...(question === null ? [] : [describeReplies(summary, question)]),
     ...describeFailedLines(summary, question),
-    ...describeUnmet(summary),
+    ...(tellsExcused || !areMissesExcused ? describeUnmet(summary) : []),
     ...describeEndStates(summary, question !== null),
     ...describeKnownCauses(summary),
     ...about(

@@ -1,6 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { StoredResults } from '../../src/experiment/stored-results.ts';
+import { formatAnswer, splitAnswer } from '../../src/experiment/answer.ts';
+import { summarize } from '../../src/experiment/summary.ts';
+import { restoreResults, type StoredResults } from '../../src/experiment/stored-results.ts';
+import { readHeaderField } from '../../src/scenario/header.ts';
+import { LEADING_MEASUREMENTS } from '../../web/pages/what-if/leading-measurement.ts';
 import { plotCaption } from '../../web/text/what-if.ts';
 
 const FOLDER = 'web/pages/what-if/results';
@@ -12,4 +16,23 @@ test("every stored plot has a written caption, and any other quotes its script's
   });
   expect(captions.filter((caption) => caption.includes('“'))).toEqual([]);
   expect(plotCaption('own', 'after outage', ['lost'])).toBe('“after outage”, by “lost”');
+});
+
+test('the question about the cost of more servers leads with stored results for writes', () => {
+  const leading = LEADING_MEASUREMENTS.get(readHeaderField(readFileSync('scenarios/experiments/ensemble-size.yaml', 'utf8'), 'name'));
+  expect(leading).toBe('writes throughput');
+  expect(readFileSync(`${FOLDER}/ensemble-size.generated.json`, 'utf8')).toContain(`"measurement":"${leading}"`);
+});
+
+test.for([
+  [true, /^The median "app outage" reaches [^(]+\([^)]+\)\.$/],
+  [false, /^The expectation "quick" failed in every run\.$/],
+] as const)("the headline is one sentence, which is about a miss only if that isn't allowed (allowed: %s)", ([isAllowed, wanted]) => {
+  const { experiment, runs } = restoreResults(JSON.parse(readFileSync(`${FOLDER}/failover.generated.json`, 'utf8')) as StoredResults);
+  const missed = runs.map((run) => ({ ...run, unmet: ['quick'], excused: isAllowed ? ['quick'] : [] }));
+  const summary = summarize(experiment, missed);
+
+  const { headline } = splitAnswer(summary, 'app outage');
+  expect(headline.map(({ text }) => text).join('')).toMatch(wanted);
+  expect(formatAnswer(summary, 'app outage')).toContain('"quick" failed');
 });

@@ -25,7 +25,7 @@ const CAPTIONS: Readonly<Record<string, string>> = {
   'session-timeout: app expired': 'Expired sessions, by pause and session timeout',
   'slow-disks: app p50': 'Write latency, by which disks are slow',
   'three-sites: after outage': 'Outage of writes, by the site that’s lost',
-  'watch-storm: probe p50': 'Read latency, by watchers and their backoff',
+  'watch-storm: probe p50': 'Read latency, by watchers and their backoff in ms',
 };
 
 /** `id` is that of the experiment's page. An experiment that isn't built in gets its script's names, in quotes. */

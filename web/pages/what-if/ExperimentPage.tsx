@@ -1,9 +1,10 @@
 /** One experiment: its settings or its text, and its results as they arrive. */
-import { lazy, Suspense, useEffect, useState, type ReactElement } from 'react';
+import { lazy, Suspense, useEffect, useState, type ReactElement, type ReactNode } from 'react';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { copyText } from '../../browser/clipboard.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
+import { builtInExperiments } from '../../run/open-experiment.ts';
 import { addressOf } from '../../store/route.ts';
 import { useStore } from '../../store/store.ts';
 import { COPIED_LABEL } from '../../text/page.ts';
@@ -24,18 +25,21 @@ export function ExperimentPage(): ReactElement {
   useEffect(() => void loadExperiment(wanted), [wanted]);
   // After an edit, the old results stay until the new ones are ready, so that the focus isn't lost.
   if (id === wanted && !isEverShown) setEverShown(true);
-  if (id === null || (id !== wanted && !isEverShown)) return <output className="empty">{EXPERIMENT_TEXT.loading}</output>;
+  if (id === null || (id !== wanted && !isEverShown)) {
+    // A built-in experiment's question is known before a worker has checked its settings.
+    const builtIn = builtInExperiments().find((each) => each.id === wanted);
+    return (
+      <div className="site-page experiment-page">
+        <Heading title={builtIn?.title} text={builtIn?.text ?? ''} />
+        <output className="experiment-card experiment-loading muted">{EXPERIMENT_TEXT.loading}</output>
+      </div>
+    );
+  }
+
   const isEditing = isEditorOpen || summary === null;
   return (
     <div className="site-page experiment-page">
-      <a className="experiment-back" href={addressOf('experiments')}>
-        <Icon name="left" size={12} /> {EXPERIMENT_TEXT.back}
-      </a>
-      <div className="experiment-head">
-        <div>
-          <h1 className="display">{summary?.experiment.name || EXPERIMENT_TEXT.untitled}</h1>
-          <p className="lede">{readHeaderField(text, 'about')}</p>
-        </div>
+      <Heading title={summary?.experiment.name} text={text}>
         {summary !== null && (
           <div className="actions">
             <Button icon="code" isOn={isEditing} onPress={() => setEditorOpen(!isEditorOpen)}>
@@ -44,7 +48,7 @@ export function ExperimentPage(): ReactElement {
             <ShareButton key={id} />
           </div>
         )}
-      </div>
+      </Heading>
       {isEditing && (
         <Suspense fallback={null}>
           <ExperimentEditor id={id} text={text} error={error} onRun={() => setEditorOpen(false)} />
@@ -57,6 +61,30 @@ export function ExperimentPage(): ReactElement {
         </div>
       )}
     </div>
+  );
+}
+
+interface HeadingProps {
+  readonly title: string | undefined;
+  /** The experiment's scenario. */
+  readonly text: string;
+  readonly children?: ReactNode;
+}
+
+function Heading({ title, text, children }: HeadingProps): ReactElement {
+  return (
+    <>
+      <a className="experiment-back" href={addressOf('experiments')}>
+        <Icon name="left" size={12} /> {EXPERIMENT_TEXT.back}
+      </a>
+      <div className="experiment-head">
+        <div>
+          <h1 className="display">{title || EXPERIMENT_TEXT.untitled}</h1>
+          <p className="lede">{readHeaderField(text, 'about')}</p>
+        </div>
+        {children}
+      </div>
+    </>
   );
 }
 

@@ -10,6 +10,7 @@ import type { LibraryScenario } from '../../run/scenarios.ts';
 import { addressOf } from '../../store/route.ts';
 import { GALLERY_TEXT, plotCaption } from '../../text/what-if.ts';
 import { searchWorkerCount } from '../../worker/jobs/job-client.ts';
+import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
 import { stopExperiment } from './run-experiment.ts';
 import { findStoredResults } from './stored-results.ts';
 import './gallery.css';
@@ -51,7 +52,7 @@ export function GalleryPage(): ReactElement {
 }
 
 function Card({ experiment: { id, title, text } }: { readonly experiment: LibraryScenario }): ReactElement {
-  const results = findStoredResults(id);
+  const results = findStoredResults(id, LEADING_MEASUREMENTS.get(title));
   return (
     <li>
       {results !== undefined && <Thumbnail id={id} results={results} />}

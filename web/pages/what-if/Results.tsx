@@ -1,6 +1,7 @@
 /** An experiment's answer, a dot for each run, its lines' results, and what held or didn't. */
 import { useMemo, useRef, useState, type ReactElement } from 'react';
-import { composeAnswer } from '../../../src/experiment/answer.ts';
+import { splitAnswer } from '../../../src/experiment/answer.ts';
+import type { AnswerPart } from '../../../src/experiment/describe-runs.ts';
 import { listAssignments, settingAt } from '../../../src/experiment/experiment.ts';
 import { listRemarks } from '../../../src/experiment/findings.ts';
 import { tabulateLines } from '../../../src/experiment/line-table.ts';
@@ -19,6 +20,7 @@ import { downloadBlob, scenarioFileName } from '../../panes/editor/download.ts';
 import { notify } from '../../run/notify.ts';
 import { EXPERIMENT_TEXT as TEXT } from '../../text/what-if.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
+import { LEADING_MEASUREMENTS } from './leading-measurement.ts';
 import { Lines } from './Lines.tsx';
 import { openExperimentRun } from './run-experiment.ts';
 import { createStore } from '../../browser/create-store.ts';
@@ -38,17 +40,20 @@ export function Results({ summary }: Props): ReactElement {
   const room = useRef<HTMLDivElement>(null);
   const { width } = useSize(room);
   const { name: chosen } = choice.use();
-  const name = useMemo(() => listAsked(summary).find((each) => each === chosen) ?? mainMeasurement(summary), [summary, chosen]);
+  const name = useMemo(() => choosePlotted(summary, chosen), [summary, chosen]);
   const rowHeight = rows.length > 6 || width < 520 ? 46 : 72;
   const plot = useMemo(() => layOutSpread(summary, name, { width, rowHeight }), [summary, name, width, rowHeight]);
-  const answer = composeAnswer(summary, name);
+  const { headline, details } = splitAnswer(summary, name);
   const isMeasured = listAsked(summary).length > 0;
   const lines = useMemo(() => tabulateLines(summary), [summary]);
   return (
     <section className="experiment-card experiment-results" aria-label={TEXT.results}>
       <p className="experiment-answer">
-        {answer.length === 0 && <span className="muted">{runs.length === 0 ? TEXT.waiting : TEXT.unmeasured(name)}</span>}
-        {answer.map(({ text, isFigure }, i) => (isFigure ? <b key={i}>{text}</b> : text))}
+        {headline.length === 0 && <span className="muted">{runs.length === 0 ? TEXT.waiting : TEXT.unmeasured(name)}</span>}
+        <span className="experiment-headline">
+          <AnswerText parts={headline} />
+        </span>
+        <AnswerText parts={details} />
       </p>
       {isMeasured && (
         <div className="experiment-tools">
@@ -80,6 +85,16 @@ export function Results({ summary }: Props): ReactElement {
       {!isMeasured && <Exports summary={summary} name={null} />}
     </section>
   );
+}
+
+function choosePlotted(summary: Summary, chosen: string | null): string {
+  const asked = listAsked(summary);
+  const leading = LEADING_MEASUREMENTS.get(summary.experiment.name);
+  return asked.find((each) => each === chosen) ?? asked.find((each) => each === leading) ?? mainMeasurement(summary);
+}
+
+function AnswerText({ parts }: { readonly parts: readonly AnswerPart[] }): ReactElement {
+  return <>{parts.map(({ text, isFigure }, i) => (isFigure ? <b key={i}>{text}</b> : text))}</>;
 }
 
 function RunTooltip({ summary, run, name }: Props & { readonly run: RunOutcome; readonly name: string }): ReactElement {
