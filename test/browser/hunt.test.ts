@@ -45,7 +45,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: /^The sweep broke 1 expectation in \d+ runs$/ }).waitFor();
     await page.getByText(/Not tried: .*combined faults/).waitFor();
     expect(await accessibilityViolations(page)).toEqual([]);
-    await page.getByRole('button', { name: 'Open in the editor' }).click();
+    await page
+      .getByRole('heading', { name: /^Connection error at line \d+: .*\/j/ })
+      .first()
+      .waitFor();
+    await page.getByRole('button', { name: 'Open in the editor' }).first().click();
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
   });
 

@@ -24,10 +24,12 @@ interface Props {
 
 export function SweepResults({ hunt: { phase, problem }, sweep: { name, progress } }: Props): ReactElement {
   const findings = progress?.findings ?? [];
-  const faults = groupByFault(findings.filter(failsSweep));
+  const errors = findings.filter((finding) => !failsSweep(finding));
+  // Each line with a connection error has a card of its own, which quotes it.
+  const faults = [...groupByFault(findings.filter(failsSweep)), ...errors.map((first) => ({ first, later: [] }))];
   const isRunning = phase === 'running';
-  const connectionErrors = connectionErrorText(findings.filter((finding) => !failsSweep(finding)));
-  const notes = isRunning || progress === null ? [] : [...(connectionErrors === null ? [] : [connectionErrors]), ...scopeLines(progress)];
+  const connectionErrors = connectionErrorText(errors);
+  const notes = isRunning || progress === null ? [] : scopeLines(progress);
   const verdict = progress === null ? (problem === '' ? VERDICT_TEXT.noRun : VERDICT_TEXT.sweepFailed) : verdictText(progress);
   return (
     <>
@@ -35,7 +37,12 @@ export function SweepResults({ hunt: { phase, problem }, sweep: { name, progress
         <h2 aria-live="polite">{isRunning ? VERDICT_TEXT.sweeping : verdict.replace(/\.$/, '')}</h2>
         {progress !== null && <p>{isRunning ? VERDICT_TEXT.swept(progress.runs, progress.size) : VERDICT_TEXT.tested(`"${name}"`)}</p>}
         {problem !== '' && <p className="error">{stripPosition(problem)}</p>}
-        {notes.length > 0 && <p className="muted small">{notes.join(' ')}</p>}
+        {connectionErrors !== null && <p>{connectionErrors}</p>}
+        {notes.map((note) => (
+          <p key={note} className="muted small">
+            {note}
+          </p>
+        ))}
       </section>
       {faults.length > 0 && (
         <ul className="hunt-results" aria-label={HUNT_TEXT.found}>
@@ -52,7 +59,7 @@ function SweepFault({ fault, name }: { readonly fault: FaultFindings<SweepFindin
   const { added, repro, kind } = fault.first;
   const { before, after } = describeFault(fault);
   return (
-    <li className="hunt-card counterexample">
+    <li className={failsSweep(fault.first) ? 'hunt-card counterexample' : 'hunt-card counterexample is-harmless'}>
       <div>
         <h2>{titleText(fault.first)}</h2>
         {before.map((text) => (
