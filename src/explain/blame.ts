@@ -1,6 +1,6 @@
 /** Says who is at fault for a violation: the application, ZooKeeper, or some of its bugs. */
 import { joinWithAnd } from '../base/english.ts';
-import { findMutation } from '../mutations/catalog.ts';
+import { findMutation, MUTATIONS } from '../mutations/catalog.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { invariantLabel } from '../properties/names.ts';
 import { isApplication } from '../simulation/application-rules.ts';
@@ -11,6 +11,12 @@ import { describeModelOnly } from '../text/bugs/model-only.ts';
 /** `run` must have reached the violation. Returns '' if the answer is obvious or unknown. */
 export function describeBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {
   return `${assignBlame(run, violation, causes)} ${describeModelOnly(causes.flat())}`.trim();
+}
+
+/** Returns the blamed bugs that are in the catalog. An application may need a bug only for its timing, so it has none. */
+export function listKnownBugs({ property }: Violation, [bugs = []]: Explanation['causes']): string[] {
+  if (property === 'I-APP') return [];
+  return weighBugs(bugs, property).blamed.filter((id) => MUTATIONS.some((bug) => bug.id === id && bug.properties.length > 0));
 }
 
 function assignBlame(run: Run, violation: Violation, causes: Explanation['causes']): string {

@@ -36,7 +36,7 @@ export function explanationText({ headline, invariant, blame, steps }: Explanati
   ]);
   return [
     bold(headline),
-    `${invariant.id}: ${invariant.statement}`,
+    `Broken rule ${invariant.id}: ${invariant.statement}`,
     ...(blame === '' ? [] : wrapText(blame, width)),
     '',
     ...lines,
@@ -74,7 +74,7 @@ export function explanationMarkdown({ headline, invariant, blame, steps }: Expla
   return [
     `## ${headline}`,
     '',
-    `**${invariant.id}**: ${escapeMarkdown(invariant.statement)}`,
+    `**Broken rule ${invariant.id}**: ${escapeMarkdown(invariant.statement)}`,
     '',
     ...(blame === '' ? [] : [escapeMarkdown(blame), '']),
     ...items,

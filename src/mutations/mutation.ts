@@ -92,6 +92,10 @@ export function staysSealed(mutations: readonly Mutation[], causes: readonly str
   return mutations.some(({ id, isSealed }) => isSealed === true && !causes.includes(id));
 }
 
+export function decisionNameOf(edit: DecisionEdit): string {
+  return 'set' in edit ? edit.set : edit.plan;
+}
+
 export class MutationConflict extends Error {
   override readonly name = 'MutationConflict';
 }

@@ -39,6 +39,11 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('n');
     }
     await button(page, 'Keep running').waitFor();
+    await page.getByRole('region', { name: VIOLATION_TEXT.ending }).getByText('The fix is to fsync the history').waitFor();
+    const replay = page.getByText('Also without “kill s3”');
+    expect(await replay.isVisible()).toBe(false);
+    await page.getByText('3 of the 4 faults were enough').click();
+    await replay.waitFor();
     expect(await accessibilityViolations(page, '.story')).toEqual([]);
     expect(await eventOf(page)).toBe(VIOLATED_AT);
 
@@ -84,7 +89,8 @@ suite('browser', findChromium(), (chromium) => {
   test('the index filters bugs by harm and release, and searches them', async () => {
     const page = await openPage('#museum');
     const row = (id: string): Locator => page.getByRole('row', { name: new RegExp(id) });
-    await row('ZOOKEEPER-4643').waitFor();
+    await row('ZOOKEEPER-4643').getByText('3.8.5, 3.9.2').waitFor();
+    for (const harm of ['truncated', 'lost its lock', 'no snapshot']) await page.locator('.bug-picture').getByText(harm).first().waitFor();
     await page.getByLabel(BUGS_PAGE_TEXT.release, { exact: true }).selectOption('3.9.2');
     await row('ZOOKEEPER-4643').waitFor({ state: 'detached' });
     await page.getByLabel(BUGS_PAGE_TEXT.release, { exact: true }).selectOption('3.8.0');

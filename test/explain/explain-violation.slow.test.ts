@@ -15,6 +15,7 @@ import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-sce
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
+import { calloutFlaws, cardFlaws } from './picture-flaws.ts';
 
 function read(name: string): Scenario {
   const [file, text] = SHIPPED.find(([each]) => each === `scenarios/${name}.yaml`)!;
@@ -27,9 +28,11 @@ function explain(scenario: Scenario, options: RunOptions = {}, violation?: Viola
 
 /** The note that a step's event must have if its title matches. */
 const CLAIMS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null) => boolean])[] = [
-  [/^\w+ commits ([\d.]+)$/, (note, zxid) => note.type === 'committed' && note.zxid === zxid],
-  [/^\w+ commits ([\d.]+) by starting/, (note, zxid) => note.type === 'established' && note.history >= zxid!],
-  [/^\w+ proposes ([\d.]+)$/, (note, zxid) => note.type === 'broadcast' && note.zxid === zxid],
+  [/^\w+ commits ([\d.]+), (?!.* by starting)/, (note, zxid) => note.type === 'committed' && note.zxid === zxid],
+  [/^\w+ commits ([\d.]+), .* by starting/, (note, zxid) => note.type === 'established' && note.history >= zxid!],
+  [/^\w+ proposes ([\d.]+), /, (note, zxid) => note.type === 'broadcast' && note.zxid === zxid],
+  [/^\w+ logs ([\d.]+), /, (note, zxid) => note.type === 'logged' && note.zxid === zxid],
+  [/ calls .* → (?!proposed as|no reply yet|rejected by|.*arrives later)/, (note) => note.type === 'client-returned'],
   [/ wins the election$/, (note) => note.type === 'elected'],
   [/^\w+ sends \w+ an? /, (note) => note.type === 'sync-plan'],
   [/ (?:is|are) killed$/, (note) => note.type === 'node-down' && note.how === 'kill'],
@@ -45,7 +48,7 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
   const simulation = openSimulation(openRun(scenario, { traced: true }));
   const { ensemble } = simulation;
   const has = (node: number, zxid: number): boolean => logView(ensemble, node).some((each) => each.zxid === zxid);
-  for (const { event, at, node, title, text, sequel, zxids } of steps) {
+  for (const { kind, event, at, node, title, text, sequel, zxids } of steps) {
     advanceSimulation(simulation, { events: event - ensemble.world.events });
     const { record } = ensemble.world;
     if (record.id !== event || record.at !== at) flaws.push(`"${title}" is out of order`);
@@ -55,7 +58,7 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
       ensemble.servers.some((each) => each.name === name && serverView(ensemble, each.node).state === 'LEADING');
     if (sitting !== undefined && !leads(sitting)) flaws.push(`"${text}" isn't true`);
     if (title.includes(' truncates ') && zxids.some((zxid) => has(node, zxid))) flaws.push(`"${title}" isn't true`);
-    for (const [pattern, isProof] of CLAIMS) {
+    for (const [pattern, isProof] of kind === 'bug' ? [] : CLAIMS) {
       const match = pattern.exec(title);
       const isProven = (): boolean => record.node === node && notesOf(record).some((note) => isProof(note, parseZxid(match?.[1] ?? '')));
       if (match !== null && event !== end && !isProven()) flaws.push(`"${title}" isn't true`);
@@ -78,7 +81,7 @@ test("ZOOKEEPER-4643's steps say why the write is lost, and mark where it's miss
   await expect(explanationText(explanation, String)).toMatchFileSnapshot('../golden/cli/steps.txt');
 });
 
-test('every violation of every bug has a few true steps, and together they cover all but two invariants', () => {
+test('every violation of every bug has a few true steps and labels, and together they cover all but two invariants', () => {
   const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
   const covered = new Set<string>();
   const flaws = [...names, 'failures/stale-sync'].flatMap((name) => {
@@ -90,8 +93,9 @@ test('every violation of every bug has a few true steps, and together they cover
     return wanted.flatMap((violation) => {
       covered.add(violation.property);
       const explanation = explain(scenario, {}, violation);
-      const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ kind }) => kind === 'bug');
-      return [...flawsOf(scenario, explanation), ...(lacksBug ? ['no bug step'] : [])].map(
+      const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
+      const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
+      return [...flawsOf(scenario, explanation), ...pictured, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
         (flaw) => `${name} ${violation.property}: ${flaw}`,
       );
     });
@@ -122,7 +126,20 @@ test('a wrong digest is traced to the znode that differs', () => {
 });
 
 test("a write that only a new leader's history commits is shown as committed", () => {
-  expect(explain(read('bugs/zookeeper-4646')).steps.map(({ title }) => title)).toContain('s3 commits 1.3 by starting epoch 2');
+  expect(explain(read('bugs/zookeeper-4646')).steps.map(({ title }) => title)).toContainEqual(
+    expect.stringMatching(/^s3 commits 1\.3, alice's .*, by starting epoch 2$/),
+  );
+});
+
+test.for([
+  ['truncation-across-epochs', /^s2 sends s3 a snapshot, and s3 joins epoch 3 without 1\.4$/m],
+  ['zookeeper-2845', /DIFF, and s3 joins epoch 2 without 1\.3$/m],
+  ['log-before-propose', /^s3 logs 1\.3, alice's/m],
+  ['zookeeper-2003', /commits 1\.2, [^]* transaction 1\.1 or 1\.2$/],
+  ['rolled-log-not-fsynced', /^A server can't restart\n[^]*s1 can't start/],
+] as const)('the headings of %s show what its verdict names', ([name, wanted]) => {
+  const { headline, steps } = explain(read(`bugs/${name}`));
+  expect([headline, ...steps.map(({ title }) => title)].join('\n')).toMatch(wanted);
 });
 
 test("an explanation works in slices, so a long run doesn't block its caller", () => {
@@ -163,6 +180,6 @@ test.for([
     `check: I-STUCK\nclients: [{ name: alice, servers: s1 }]\nscript: [until: all serving, alice: create /a, ${lines}]`,
   );
   const explanation = explain(scenario);
-  expect(explanation.headline).toBe(headline);
+  expect(explanation).toMatchObject({ headline, knownBugs: [] });
   expect(flawsOf(scenario, explanation)).toEqual([]);
 });

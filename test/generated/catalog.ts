@@ -7,10 +7,12 @@ import { apiPage } from './api.ts';
 import { benchmarksPage } from './benchmarks.ts';
 import { readmeWithFigures } from './readme.ts';
 import { bugEvidencePage } from './bug-evidence.ts';
+import { bugMistakes } from './bug-mistakes.ts';
 import { COURSE_FILES } from './course.ts';
 import { editableRules } from './editable-rules.ts';
 import { EXPERIMENT_NAMES, experimentResults, resultsPath } from './experiment-results.ts';
 import { factsWithStatuses } from './facts.ts';
+import { featuredBugs } from './featured-bugs.ts';
 import { publishedFingerprints } from './fingerprints.ts';
 import { glossaryPage } from './glossary.ts';
 import { historicBugFilm, homeOpening, parsedScenario } from './home.ts';
@@ -35,6 +37,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'src/cli/lab/published.generated.json': json(publishedFingerprints),
   'src/cli/list/facts.json': factsWithStatuses,
   'src/cli/list/rules.generated.json': rulesJson,
+  'src/text/bugs/mistakes.generated.json': json(bugMistakes),
   'web/pages/home/bug.generated.json': json(historicBugFilm),
   'web/pages/home/opening.generated.json': json(homeOpening),
   'web/pages/hunt/rules.generated.json': json(editableRules),
@@ -55,6 +58,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
 
 /** These take many runs, so the slow tier checks them. */
 export const SLOW_FILES: Readonly<Record<string, Generator>> = {
+  'web/pages/bugs/featured.generated.json': featuredBugs,
   'web/pages/learn/cards.generated.json': lessonCards,
   'src/search/effect/rule-scenarios.generated.json': json(scenariosByRule),
   'web/pages/zab/bugs.generated.json': json(bugsByCondition),

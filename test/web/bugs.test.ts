@@ -1,6 +1,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { allBugs, findBug, searchBugs } from '../../web/pages/bugs/catalog.ts';
+import { listBugEndings } from '../../web/panes/violation/bug-endings.ts';
 import { fillLibrary } from '../../web/run/scenarios.ts';
 import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../web/text/bugs.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
@@ -23,4 +25,11 @@ test("an application's own bug isn't described as a teaching example, or as a bu
   const [mistake, teaching] = [findBug('lock-without-fencing')!, findBug('commit-with-minority')!];
   expect([BUGS_PAGE_TEXT.origin(mistake), BUGS_PAGE_TEXT.origin(teaching)]).toEqual(['Client mistake', 'Teaching example']);
   expect(BUG_PAGE_TEXT.releasesText(mistake)).toContain('any release');
+});
+
+test("a story ends with a bug's description only in the scenario that it describes, and with its fix in any run", () => {
+  const { id, scenario, symptom, fix } = findBug('no-ahead-check')!;
+  const { about = '' } = parseScenario(scenario!.text, 'bug.yaml').document;
+  expect(listBugEndings(['vote-without-epoch', id], about)).toMatchObject([{ id, symptom, fix }]);
+  expect(listBugEndings([id], 'A hunt found this.')).toMatchObject([{ id, symptom: null, fix }]);
 });

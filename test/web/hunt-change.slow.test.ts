@@ -105,7 +105,7 @@ test('the page and the terminal explain the harm, and not the wrong state that c
   expect([brokenRule, property, explained?.explanation.invariant.id]).toEqual(['I-CFG', 'I-LOSS', 'I-LOSS']);
   expect(violated.indexOf('I-LOSS')).toBeGreaterThan(0);
   const { out } = await zablab(['explain', '-'], { stdin: repro });
-  expect(out).toMatch(/^I-LOSS: [^]*^The change \(my-change@\w+\) is:\n {2}export const containsQuorum/m);
+  expect(out).toMatch(/^Broken rule I-LOSS: [^]*^The change \(my-change@\w+\) is:\n {2}export const containsQuorum/m);
 });
 
 test('a follower that misses a proposal is headlined as that, and not as an internal error', async () => {
@@ -130,7 +130,7 @@ test("a write that only a leader's start commits has a step for that", async () 
   await loadSandboxIfNeeded(text);
   const steps = explainFile(text)!.explanation.steps.map((step) => `${step.title}: ${step.text}`);
   expect(steps.join('\n')).toMatch(
-    /^s3 commits 1\.4 by starting epoch 4: .* But s3 takes its history to end at 1\.3\.[^]*without committed/m,
+    /^s3 commits 1\.4, .*, by starting epoch 4: .* But s3 takes its history to end at 1\.3\.[^]*without committed/m,
   );
 });
 

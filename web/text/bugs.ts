@@ -18,7 +18,7 @@ const isPullRequest = ({ id }: BugSummary): boolean => id.startsWith('pr-');
 export const FEATURED_BUGS: Readonly<Record<string, { readonly title: string; readonly text: string }>> = {
   'ZOOKEEPER-4643': { title: 'A committed write disappears', text: 'No disk fails. Badly timed crashes are enough.' },
   'lock-without-fencing': { title: 'A client writes without its lock', text: 'Alice resumes after a long pause and finishes her write.' },
-  'ZOOKEEPER-3231': { title: 'Cleanup deletes the only backup', text: 'It keeps three snapshots, and all three are incomplete.' },
+  'ZOOKEEPER-3231': { title: 'Cleanup deletes the only backup', text: "No complete snapshot is left, so s1 can't start." },
 };
 
 export const BUGS_PAGE_TEXT = {

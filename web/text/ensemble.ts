@@ -10,7 +10,7 @@ import type { ClientSubject, ServerSubject } from '../../src/view/stage/subject.
 import { truncateText } from '../../src/base/text.ts';
 import type { VoteComparison } from '../../src/view/stage/election.ts';
 import { comparisonTag } from './election.ts';
-import { gapText, rejoinStages } from './rejoin.ts';
+import { gapText, LOST_COMMIT_WORDINGS, rejoinStages } from './rejoin.ts';
 import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
 
 const ROLES: Readonly<Record<DisplayRole, string>> = {
@@ -76,8 +76,12 @@ export function subjectRemarks(subject: ServerSubject | undefined, comparison?: 
     write === null ? '' : `${write.zxid} ${stages?.join(' and ') || 'not fsynced'}`,
     acks === null ? '' : SERVER_TEXT.acks(acks.from.length, acks.needed),
     comparison === undefined ? '' : comparisonTag(comparison, false),
-    ...(rejoin === undefined ? [] : [gapText(rejoin), ...rejoinStages(rejoin).map(({ label, isDone }) => (isDone ? label : ''))]),
+    ...(rejoin === undefined ? [] : [gapText(rejoin), ...rejoinRemarks(rejoin)]),
   ].filter((remark) => remark !== '');
+}
+
+function rejoinRemarks(rejoin: RejoinProgress): string[] {
+  return rejoin.hasLostCommit ? [LOST_COMMIT_WORDINGS[0]] : rejoinStages(rejoin).flatMap(({ label, isDone }) => (isDone ? label : []));
 }
 
 /** What's unusual about a server's copy of a znode, longest wording first. */

@@ -51,6 +51,8 @@ function parcelLabel({ mode, epoch, header, count, ends }: Extract<SyncPart, { r
   return { ...common, text: 'go back to', chips: [{ zxid: target, value: header.value }], short: `TRUNC to ${target}` };
 }
 
+export const LOST_COMMIT_WORDINGS = ['lost committed data', 'lost data'] as const;
+
 export function rejoinStages({
   isCompared,
   isRepaired,

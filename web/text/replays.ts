@@ -14,19 +14,22 @@ import { listText } from './lists.ts';
 /** `chosen` has the faults under the names that the menus gave them. */
 export function reportCosts(found: NeededFaults<Cost> | Doubt, chosen: readonly FaultAction[], until: number): ReplayReport {
   const suspects = typeof found === 'string' ? [] : found.suspects;
-  const plainName = ({ actions, isChaos }: Suspect): string =>
-    isChaos ? 'chaos' : `“${clickText(chosen.filter(({ event }) => actions.some((each) => each.event === event)))}”`;
-  const nameOf = (suspect: Suspect): string => {
-    const name = plainName(suspect);
-    return suspects.some((other) => other !== suspect && plainName(other) === name)
-      ? `${name} at ${shortTimeText(suspect.actions[0].at)}`
-      : name;
-  };
+  const nameOf = (suspect: Suspect): string => nameFault(suspect, suspects, chosen);
   const describeOutcome = (cost: Cost, actual: Cost): string =>
     costText(cost, actual) === costText(actual, actual) ? 'the same' : costText(cost, actual);
   const report = reportReplays(found, { nameOf, describeOutcome });
   if (typeof found === 'string') return report;
   return { ...report, summary: `By ${shortTimeText(until)}, ${costText(found.actual, found.actual)}. ${report.summary}` };
+}
+
+/** Names a fault as Story does, with its time if another has the same name. */
+export function nameFault(suspect: Suspect, all: readonly Suspect[], chosen?: readonly FaultAction[]): string {
+  const plainName = ({ actions, isChaos }: Suspect): string =>
+    isChaos ? 'chaos' : `“${clickText(chosen?.filter(({ event }) => actions.some((each) => each.event === event)) ?? actions)}”`;
+
+  const name = plainName(suspect);
+  const isAmbiguous = all.some((other) => other !== suspect && plainName(other) === name);
+  return isAmbiguous ? `${name} at ${shortTimeText(suspect.actions[0].at)}` : name;
 }
 
 function costText(cost: Cost, actual: Cost): string {

@@ -8,6 +8,7 @@ export const VIOLATION_TEXT = {
   breaksRule: 'breaks a rule of Zab',
   bug: 'Bug',
   fix: 'Fix',
+  ending: 'The bug and its fix',
   replay: 'Replay from step 1',
   compare: 'Compare with the fix',
   anomalies: "ZooKeeper may not be at fault, because this run does something that TCP can't do:",

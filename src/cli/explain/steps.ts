@@ -64,7 +64,7 @@ export async function explainViolationSteps(
   options: RunOptions,
   violation: Violation | null,
   terminal: Terminal,
-  explain = explainViolation,
+  explain: (scenario: Run['scenario'], options: RunOptions, violation: Violation) => Generator<void, Explanation> = explainViolation,
 ): Promise<ViolationSteps | null> {
   if (violation === null) return null;
   const explanation = await finishInterruptibly(explain(run.scenario, options, violation), violation.property, terminal);

@@ -101,7 +101,7 @@ function makeFullNarration(run: Run, level: NarrationLevel, reasonsOf: Reasons):
 
 /** Adds a line for the decision that causes the violation, before whatever that event did. */
 function withStrike(lines: readonly NarratedLine[], step: ExplanationStep, names: NameLookup): NarratedLine[] {
-  const { event, at, node, text: question, contrast } = step;
+  const { event, at, node, text: question, contrast, mistake = 'hits the bug' } = step;
   const answers = contrast === null ? [] : [`Bug: ${contrast.bug.join(' → ')}`, `Fix: ${contrast.fix.join(' → ')}`];
   const strike: NarratedLine = {
     event,
@@ -109,7 +109,7 @@ function withStrike(lines: readonly NarratedLine[], step: ExplanationStep, names
     subject: node < 0 ? '' : names.node(node),
     note: null,
     isStrike: true,
-    text: node < 0 ? 'the bug takes effect' : 'hits the bug',
+    text: node < 0 ? 'the bug takes effect' : mistake,
     reasons: [question, ...answers].filter((reason) => reason !== ''),
   };
   return [...lines.filter((line) => line.event < event), strike, ...lines.filter((line) => line.event >= event)];

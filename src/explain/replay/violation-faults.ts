@@ -19,6 +19,9 @@ import { faultsUpTo, lineOfSuspect, type Suspect } from './suspects.ts';
 
 export type ViolationFaults = NeededFaults<readonly Violation[]> | Doubt;
 
+/** Names one of a run's faults, so that it differs from the others. */
+export type FaultNamer = (suspect: Suspect, all: readonly Suspect[]) => string;
+
 export function findViolationFaults(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, ViolationFaults> {
   return findNeededFaultsOverSeeds(inquireIntoViolation(scenario, options, violation), openRun(scenario, options).seed);
 }
@@ -46,7 +49,11 @@ export function inquireIntoViolation(
 }
 
 /** Null if the run has no faults. */
-export function reportViolationFaults(faults: ViolationFaults, violation: Violation): ReplayReport | null {
+export function reportViolationFaults(
+  faults: ViolationFaults,
+  violation: Violation,
+  nameFault: FaultNamer = quoteLine,
+): ReplayReport | null {
   if (typeof faults !== 'string' && faults.suspects.length === 0) return null;
   const describeOutcome = (found: readonly Violation[]): string => {
     if (found.some((each) => isAlike(each, violation))) return `${violation.property} is still violated`;
@@ -55,9 +62,12 @@ export function reportViolationFaults(faults: ViolationFaults, violation: Violat
       ? 'no violation'
       : `a different violation, of ${joinWithAnd(found.map(({ property }) => invariantLabel(property)))}`;
   };
-  const nameOf = (suspect: Suspect): string =>
-    `"${lineOfSuspect(suspect)?.text ?? suspect.actions[0].text}" at ${shortTimeText(suspect.actions[0].at)}`;
-  return reportReplays(faults, { nameOf, describeOutcome });
+  const all = typeof faults === 'string' ? [] : faults.suspects;
+  return reportReplays(faults, { nameOf: (suspect) => nameFault(suspect, all), describeOutcome });
+}
+
+function quoteLine(suspect: Suspect): string {
+  return `"${lineOfSuspect(suspect)?.text ?? suspect.actions[0].text}" at ${shortTimeText(suspect.actions[0].at)}`;
 }
 
 function isAlike(a: Violation, b: Violation): boolean {

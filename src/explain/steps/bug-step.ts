@@ -1,6 +1,8 @@
 /** Builds the explanation step at which an injected bug decides the outcome, including what the fixed code would have done. */
 import type { TraceEvent } from '../../actions/trace-event.ts';
 import { decisionQuestion, type DifferingDecision } from '../../text/decisions/questions.ts';
+import type { Mutation } from '../../mutations/mutation.ts';
+import { describeMistake } from '../../text/bugs/mistakes.ts';
 import { describeDecisionContext } from '../../view/compare/headline.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { callStep } from './client-steps.ts';
@@ -14,6 +16,8 @@ import { txnText } from './write-steps.ts';
 export interface DecisiveEvent {
   readonly event: TraceEvent;
   readonly decisions: readonly DifferingDecision[];
+  /** The bugs that the fix removes. */
+  readonly bugs: readonly Mutation[];
 }
 
 /** Display labels for the steps of every plan. A plan is a decision whose value is an ordered list of steps. */
@@ -36,7 +40,7 @@ const PLAN_STEP_LABELS: Readonly<Record<string, string>> = {
   'pass-on': 'ack',
 };
 
-export function bugStep(evidence: ViolationEvidence, { event, decisions }: DecisiveEvent): StepCandidate {
+export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }: DecisiveEvent): StepCandidate {
   const { ensemble, names } = evidence;
   const moment = describeDecisionContext([event], ensemble, names);
   const requested = decisions.flatMap((decision) => {
@@ -48,13 +52,16 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions }: Decis
   const answers = first === undefined ? null : { bug: [first.mine], fix: [first.theirs] };
   const plans = decision === undefined ? null : planContrast(decision);
   const isServer = ensemble.servers.some(({ node }) => node === event.node);
+  const mistake = decision === undefined || event.node < 0 ? null : describeMistake(bugs, decision.name);
+
   return {
     kind: 'bug',
     weight: STEP_WEIGHTS.bug,
     event: event.id,
     at: event.at,
     node: event.node,
-    title: event.node < 0 ? 'The bug takes effect' : `${moment.who} hits the bug`,
+    title: event.node < 0 ? 'The bug takes effect' : `${moment.who} ${mistake ?? 'hits the bug'}`,
+    ...(mistake !== null && { mistake }),
     sentences: first === undefined ? replySentences(evidence, event) : [first.question],
     contrast: answers === null || (plans !== null && !['Yes', 'No'].includes(first?.mine ?? '')) ? plans : answers,
     [isServer ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],

@@ -80,7 +80,7 @@ function watchSteps(evidence: ViolationEvidence, client: number): StepCandidate[
       ...step,
       title: `${names.node(client)} watches ${watched}`,
       sentences: [`${step.title}.`, ...step.sentences],
-      callouts: [{ node: client, text: `Watches ${watched}` }],
+      callouts: [{ node: client, text: `Set a watch on ${watched}` }],
     },
   ];
 }

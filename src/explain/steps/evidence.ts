@@ -1,4 +1,5 @@
 /** Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that it concerns. */
+import { traceEventOf } from '../../actions/trace-event.ts';
 import { counterOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
@@ -8,7 +9,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import { listLostTxns } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
 import type { CallIdentity } from '../../properties/history/history.ts';
-import { violationLabels, type ViolationLabels } from './headlines.ts';
+import { FAILED_START_LABELS, violationLabels, type ViolationLabels } from './headlines.ts';
 import { notesOfType, latestNote, type RunHistory } from './history.ts';
 import { findMismatchedZnode, type MismatchedZnode } from './digest-mismatch.ts';
 
@@ -56,12 +57,19 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
   const sids = valuesOf('sid', 'leader', 'second', 'first', 'sids', 'servers').filter((each) => typeof each === 'number');
   const servers = sids.length > 0 ? sids.map((sid) => nodeOfSid(ensemble, sid)) : impliedServers(replayed, clients);
   const wrongZnode = violation.kind === 'digest' ? findMismatchedZnode(replayed, servers[0] ?? -1) : null;
-  const harm = violationLabels(violation.property, violation);
+  const harm = { ...violationLabels(violation.property, violation), ...(findFatalGap(replayed) && FAILED_START_LABELS) };
   const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) => path.startsWith('/'));
   const lostWrite = findLostWrite(replayed);
   const zxids = (lostWrite === null ? (harm.zxids ?? []) : [lostWrite]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
   const names = withSessionOwners(makeNameLookup(ensemble), history);
   return { ...replayed, harm, names, servers, clients, sessions, calls, zxids: unique(zxids), paths: unique(paths), wrongZnode };
+}
+
+/** Returns the gap in a server's log, if I-CODE reports one that keeps it from starting. */
+export function findFatalGap({ violation, ensemble }: ReplayedRun): { readonly zxid: Zxid; readonly expected: Zxid } | undefined {
+  const { notes } = traceEventOf(ensemble.world.record);
+  if (violation.property !== 'I-CODE' || !notes.some(({ type }) => type === 'refused-to-start')) return undefined;
+  return notes.filter((note) => note.type === 'bad').find(({ why }) => why === 'hole-in-committed-log');
 }
 
 /** I-LOSS names the first missing transaction, which may only have opened a session. Returns the first missing one that changed a znode. */

@@ -10,6 +10,8 @@ export interface StepCallout {
   readonly node: number;
   /** For example "Truncated 1.3 to match s1". At most about 50 characters. */
   readonly text: string;
+  /** The event that makes it true, if that isn't its step's. */
+  readonly since?: number;
 }
 
 /** What a server did at a buggy decision, and what it does with the fix. Each is a list of short actions in order. */
@@ -40,6 +42,8 @@ export interface ExplanationStep {
   readonly paths: readonly string[];
   readonly callouts: readonly StepCallout[];
   readonly contrast: BugFixContrast | null;
+  /** What a cataloged bug makes the step's node do, such as "saves its epoch before its log". */
+  readonly mistake?: string;
   /** The line of a client's program that the step is about. */
   readonly place: SourceLine | null;
   /** The lines of the script that injected the step's faults, or made its request. */
@@ -71,6 +75,8 @@ export interface Explanation {
   readonly brokenRule: BrokenRule | null;
   /** Sets of bugs that each cause the violation, the responsible one first. Empty if it needs no bug, or if the run is too long to tell. */
   readonly causes: readonly (readonly string[])[];
+  /** The cataloged bugs that are to blame, which leaves out sealed bugs and users' own code. */
+  readonly knownBugs: readonly string[];
   /** Which faults were needed. Null if the run has none, or if it wasn't replayed without them. */
   readonly replays: ReplayReport | null;
   /** A sentence that says who is at fault. Empty if that's obvious or unknown. */

@@ -16,6 +16,7 @@ export interface ViolationLabels {
 }
 
 export const MISSING_TXN_LABEL = 'missing';
+export const FAILED_START_LABELS: ViolationLabels = { headline: "A server can't restart", node: "can't start" };
 
 const APPLICATION_HEADLINES: Readonly<Record<ViolationFor<'I-APP'>['kind'], string>> = {
   assertion: 'The application failed an assertion',
@@ -115,7 +116,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
     zxids: ['zxid' in found.operands ? found.operands.zxid : found.operands.version],
     ...(found.kind === 'without-quorum' ? { record: 'no quorum' } : { node: 'wrong configuration' }),
   }),
-  'I-BOOT': () => ({ headline: "A server can't restart", node: "can't start" }),
+  'I-BOOT': ({ operands }) => ({ ...FAILED_START_LABELS, ...(operands.why === 'log-without-snapshot' && { node: 'no snapshot' }) }),
   'I-LIVE': livenessLabels,
   'I-MUTEX': (found) =>
     found.kind === 'two-holders'

@@ -15,7 +15,7 @@ import { electionSteps } from './election-steps.ts';
 import { gatherEvidence, unique, type ViolationEvidence, type ReplayedRun } from './evidence.ts';
 import type { Explanation, ExplanationStep } from './explanation.ts';
 import { notableFaults, thenSentence, whileDownClause } from './fault-sentences.ts';
-import { crashSentences, describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
+import { crashSentences, crashVerb, describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
 import { storageSteps } from './storage-steps.ts';
 import { violationStep } from './violation-step.ts';
 import { transactionSteps } from './write-steps.ts';
@@ -28,7 +28,7 @@ const STEP_COUNT = { min: 2, max: 4 } as const;
 export function buildExplanation(
   replayed: ReplayedRun,
   deciding: DecisiveEvent | null,
-): Omit<Explanation, 'brokenRule' | 'causes' | 'blame' | 'replays'> {
+): Omit<Explanation, 'brokenRule' | 'causes' | 'knownBugs' | 'blame' | 'replays'> {
   const evidence = gatherEvidence(replayed);
   const { violation, harm } = evidence;
   const { step: last, marks } = violationStep(evidence);
@@ -68,11 +68,15 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
     const end = chosen[i + 1]?.kind === 'violation' ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
     const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation');
     const step = candidateToStep(candidate, i + 1, evidence);
+    const crash = after.flatMap(({ crashes }) => crashes).find(({ node }) => node === buggy && candidate.kind === 'bug');
     const sequel = [
       ...thenSentence(notableFaults(evidence, after, concerned), step.at),
-      ...(candidate.kind === 'bug' ? crashAfterBugSentences(evidence, after, buggy) : []),
+      ...(crash === undefined ? [] : crashSentences(evidence, crash)),
     ];
-    return { ...step, sequel: escapeControlChars(sequel.join(' ')) };
+
+    // Many mistakes are harmless without the crash that follows, and this one has no heading of its own.
+    const title = crash === undefined || step.mistake === undefined ? step.title : `${step.title}, and then ${crashVerb(crash)}`;
+    return { ...step, title, sequel: escapeControlChars(sequel.join(' ')) };
   });
 }
 
@@ -106,17 +110,12 @@ function withEarlierFaults(
   return [...faultSteps(evidence, [{ ...opening, role: 'fault' }], concerned), ...steps];
 }
 
-/** Says in which state a crash left the server that had just hit the bug. */
-function crashAfterBugSentences(evidence: ViolationEvidence, faults: readonly FaultDescription[], buggy: number): string[] {
-  const crash = faults.flatMap(({ crashes }) => crashes).find(({ node }) => node === buggy);
-  return crash === undefined ? [] : crashSentences(evidence, crash);
-}
-
 function candidateToStep(candidate: StepCandidate, number: number, evidence: ViolationEvidence): Omit<ExplanationStep, 'sequel'> {
   const { kind, event, at, node, servers = [], clients = [], zxids = [], paths = [], callouts = [], contrast = null } = candidate;
   const title = escapeControlChars(capitalizeSentence(candidate.title, evidence));
   const text = escapeControlChars(candidate.sentences.join(' '));
-  const { place = null, actionEvents = [] } = candidate;
+  const { place = null, actionEvents = [], mistake } = candidate;
   const scriptLines = unique(actionEvents.flatMap((each) => evidence.scriptLines.get(each) ?? []));
-  return { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast, place, scriptLines };
+  const step = { number, kind, event, at, title, text, node, servers, clients, zxids, paths, callouts, contrast, place, scriptLines };
+  return mistake === undefined ? step : { ...step, mistake };
 }

@@ -17,6 +17,7 @@ export function storageSteps(evidence: ViolationEvidence, buggy: number): StepCa
   return [
     ...truncated,
     ...synced.filter(({ servers = [], event }) => !truncated.some((each) => each.node === servers[1] && each.event > event)),
+    ...discardSteps(evidence, server),
     ...recoverySteps(evidence, server, weight),
     ...purgeSteps(evidence, server),
   ];
@@ -26,9 +27,26 @@ function latestSync({ history, ensemble }: ViolationEvidence, node: number, upTo
   return notesOfType(history, 'sync-plan').findLast(({ event, note }) => event <= upTo && nodeOfSid(ensemble, note.sid) === node);
 }
 
-function syncSteps(evidence: ViolationEvidence, node: number, weight: number): StepCandidate[] {
+/** Returns a step for the synchronization at which a server gave up the transaction that later came back. */
+function discardSteps(evidence: ViolationEvidence, node: number): StepCandidate[] {
+  const { history, names, violation } = evidence;
+  if (violation.kind !== 'resurfaced') return [];
+
+  const { zxid, epoch } = violation.operands;
+  const joined = notesOfType(history, 'current-epoch').find((each) => each.node === node && each.note.epoch === epoch);
+  const elected = joined && latestNote(history, 'elected', node, joined.event);
+  if (joined === undefined || elected === undefined) return [];
+
+  // A server that led the epoch was never synchronized with it.
+  const outcome = `${names.node(node)} joins epoch ${epoch} without ${names.zxid(zxid)}`;
+  return syncSteps(evidence, node, STEP_WEIGHTS.subject, joined.event)
+    .filter(({ event }) => event > elected.event)
+    .map((step) => ({ ...step, title: `${step.title}, and ${outcome}`, zxids: [zxid] }));
+}
+
+function syncSteps(evidence: ViolationEvidence, node: number, weight: number, upTo = Infinity): StepCandidate[] {
   const { names } = evidence;
-  const sync = latestSync(evidence, node);
+  const sync = latestSync(evidence, node, upTo);
   if (sync === undefined) return [];
   const { mode, proposals, peerLastZxid, lastProcessedZxid, zxid } = sync.note;
   const leader = names.node(sync.node);

@@ -1,5 +1,4 @@
 /** Builds the last step of an explanation, and the marks that highlight what's wrong at that moment. */
-import { traceEventOf } from '../../actions/trace-event.ts';
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';
@@ -10,7 +9,7 @@ import { describeResult } from '../../text/narration/operations.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { subjectAndVerb, quoteZnodeData, type StepCandidate } from './candidate.ts';
-import { unique, type ViolationEvidence } from './evidence.ts';
+import { findFatalGap, unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
 import { MISSING_TXN_LABEL } from './headlines.ts';
 import { notesOfType } from './history.ts';
@@ -53,12 +52,17 @@ export function violationStep(evidence: ViolationEvidence): { readonly step: Ste
 }
 
 /** Returns the violation's title. If a gap in a server's log keeps it from starting, the title names that symptom instead. */
-function violationTitle({ violation, names, ensemble }: ViolationEvidence): string {
-  const { node, notes } = traceEventOf(ensemble.world.record);
-  const gap = notes.find((note) => note.type === 'bad' && note.why === 'hole-in-committed-log');
-  if (violation.property !== 'I-CODE' || gap?.type !== 'bad' || !notes.some(({ type }) => type === 'refused-to-start'))
-    return describeViolation(violation, names);
-  return `${names.node(node)} can't start because its log has a gap: ${names.zxid(gap.zxid)} is where ${names.zxid(gap.expected)} should be`;
+function violationTitle(evidence: ViolationEvidence): string {
+  const { violation, names, ensemble, harm, zxids } = evidence;
+  const gap = findFatalGap(evidence);
+  if (gap !== undefined) {
+    const place = `${names.zxid(gap.zxid)} is where ${names.zxid(gap.expected)} should be`;
+    return `${names.node(ensemble.world.record.node)} can't start because its log has a gap: ${place}`;
+  }
+
+  // The steps follow the first lost write to a znode, which needn't be the first lost transaction.
+  const followed = violation.kind === 'lost' ? zxids.filter((zxid) => zxid !== harm.zxids?.[0]) : [];
+  return [describeViolation(violation, names), ...followed.map(names.zxid)].join(' or ');
 }
 
 /** Says why a zxid was used twice, if every server that had logged it was wiped in between. */

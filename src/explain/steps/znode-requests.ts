@@ -65,7 +65,9 @@ export function withZnodeRequests(
     group.members.push(request);
     groups.set(slot, group);
   }
-  const added = [...groups.values()].map(({ position, members }) => requestStep(evidence, position, members, paths));
+  const added = [...groups.values()].map(({ position, members }) =>
+    requestStep(evidence, awaitReply(position, members[0]?.reply, [...told, ...faults]), members, paths),
+  );
   return [...added, ...told].sort((a, b) => a.event - b.event);
 }
 
@@ -161,6 +163,12 @@ function positionOf(evidence: ViolationEvidence, { sent, reply, proposal }: Trac
   return { ...stepPosition(moment), node: sent.node };
 }
 
+/** A heading quotes the reply, so its step waits for that, unless something else is told in between. */
+function awaitReply(position: Position, reply: Reply | undefined, told: readonly { readonly event: number }[]): Position {
+  if (reply === undefined || told.some(({ event }) => position.event <= event && event < reply.event)) return position;
+  return stepPosition(reply);
+}
+
 function requestStep(
   evidence: ViolationEvidence,
   position: Position,
@@ -168,6 +176,7 @@ function requestStep(
   paths: readonly string[],
 ): StepCandidate {
   const [title = '', ...later] = requests.map((request) => describeRequest(evidence, request));
+  const isReplyLater = (requests[0]?.reply?.event ?? 0) > position.event;
   const submissions = notesOfType(evidence.history, 'acted').filter(({ note: { action } }) =>
     requests.some(({ sent }) => action.type === 'invoke' && action.node === sent.node && action.call === sent.note.call),
   );
@@ -175,7 +184,7 @@ function requestStep(
     ...position,
     kind: 'request',
     weight: STEP_WEIGHTS.related,
-    title,
+    title: isReplyLater ? `${title}, which arrives later` : title,
     sentences: later.map((each) => `Then ${each}.`),
     clients: unique(requests.map(({ sent }) => sent.node)),
     paths,

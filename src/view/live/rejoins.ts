@@ -1,11 +1,12 @@
 /** The servers that are rejoining their leader, or just have. Their cards and the Logs pane tell that story. */
 import { peek } from '../../base/parts.ts';
+import { epochOf } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { processStatus, serverAt } from '../../ensemble/views.ts';
 import { countZxids } from '../logs/collapse.ts';
 import { findLogGap, hasGap } from '../logs/gap.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { CommittedCounters } from '../record/commits.ts';
+import type { CommitRecord, CommittedCounters } from '../record/commits.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { findSyncOutcome } from './sync-outcome.ts';
 import { RECENT_SYNCS_MAX, syncsUpTo, type LogReport, type Sync } from './syncs.ts';
@@ -23,6 +24,8 @@ export interface RejoinProgress {
   readonly isCompared: boolean;
   readonly isRepaired: boolean;
   readonly isServing: boolean;
+  /** Whether matching the leader has cost it a committed transaction, which is no repair. */
+  readonly hasLostCommit: boolean;
   /** The transactions that it still lacks, and those that it has but shouldn't. */
   readonly behind: number;
   readonly extra: number;
@@ -71,13 +74,23 @@ function findRejoinState(ensemble: Ensemble, { node, link }: LogReport): Rejoin[
   return learner.running ? 'serving' : 'under-way';
 }
 
-export function rejoinProgress(rejoins: readonly Rejoin[]): RejoinProgress[] {
+export function rejoinProgress(rejoins: readonly Rejoin[], commits: CommitRecord): RejoinProgress[] {
   return rejoins
     .filter(({ state }) => state !== 'interrupted')
     .map(({ report, sync, state, ...facts }) => ({
       node: report.node,
       isCompared: sync !== null,
       isServing: state === 'serving',
+      hasLostCommit: sync !== null && facts.extra === 0 && discardsCommit(sync, commits),
       ...facts,
     }));
+}
+
+function discardsCommit({ gap, epoch, event }: Sync, { txns }: CommitRecord): boolean {
+  // The leader sends its own proposals again, and a zxid that both logs have may be committed only in the leader's version.
+  const gone = gap.extra.filter(({ from, to }) => epochOf(from) < epoch && !gap.missing.some((each) => each.from <= to && from <= each.to));
+  return gone.some(({ from, to }) => {
+    const commit = txns.findLast((each) => each.event <= event && each.txn.zxid <= to);
+    return commit !== undefined && commit.txn.zxid >= from;
+  });
 }

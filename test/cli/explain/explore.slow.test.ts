@@ -30,7 +30,7 @@ test('explore exits with 1 on a violation, prints the steps, and writes a file t
   ]);
   expect(code).toBe(1);
   expect(out).toContain('I-CODE (no impossible states) violated after 18 steps: ');
-  expect(out).toMatch(/ {2}s1 hits the bug\n[^]* {3}18 {2}s1.QuorumPeer.read COMMIT\(1.3\)\n/);
+  expect(out).toMatch(/ {2}s1 fails on the COMMIT .*\n[^]* {3}18 {2}s1.QuorumPeer.read COMMIT\(1.3\)\n/);
   expect(await zablab(['replay', file])).toMatchObject({ code: 0, out: expect.stringContaining('Reproduced ') });
 });
 

@@ -46,7 +46,7 @@ test('a sweep names every file that it saves, and `explain` tells why each one f
 
 test.for([
   ['--preset 3.9.5', /Missed by this hunt: /],
-  ['--bug read-only-serves-uncommitted', /hits the bug/],
+  ['--bug read-only-serves-uncommitted', /s3 +returns a write that was never committed/],
 ] as const)('the last command that hunt %s suggests shows what it missed', async ([flags, shown]) => {
   const { out } = await zablab(['hunt', ...flags.split(' '), '--runs', '1', '--jobs', '1', '--no-shrink', '--out', newFolder()]);
   expect((await zablab(/ zablab (.*)\n$/.exec(out)![1]!.split(' '))).out).toMatch(shown);

@@ -115,7 +115,7 @@ code: { three-acks: 'export const commits = (isQuorum, acks) => acks.length >= 3
 check: I-STUCK
 ensemble: { ${SHORT_TICKS}, reconfigEnabled: true, skipACL: true }
 script: [until: all serving, c1: ls /, { c1: reconfig -remove 3, async: true }, wait: 3s, { c1: create /a, async: true }, wait: 2s]`,
-    /commits 1\.2 .*reconfig/,
+    /commits 1\.2, .*reconfig/,
   ],
   [
     "says why an election's winner never leads",

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { readBuiltInScenario } from '../../../src/cli/io/scenario-input.ts';
 import { currentCaption } from '../../../web/run/playback/caption.ts';
 import { runStatus } from '../../../web/store/run-status.ts';
-import { countLabeledSteps } from '../../../web/store/state.ts';
+import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
+import { labeledEvent } from '../../../web/store/state.ts';
 import { storyPlace } from '../../../web/store/story.ts';
 import { zablab } from '../../support/command-line.ts';
 import { fileWith, linkTo, save, script, startPaused } from './commands.ts';
@@ -127,7 +128,10 @@ test('a lecture keeps its answer at its question, and Present shows no step befo
 
   const page = await openPage(BUG);
   const { title } = page.getState().explanation!.steps[0]!;
-  const shown = () => [countLabeledSteps(page.getState()), currentCaption(page.getState()).startsWith(title)];
+  const shown = () => [
+    labeledStepsAt(page.getState().explanation!.steps, labeledEvent(page.getState())).length,
+    currentCaption(page.getState()).startsWith(title),
+  ];
   expect(shown()).toEqual([1, true]);
   page.togglePresentation();
   expect(shown()).toEqual([0, false]);

@@ -1,5 +1,5 @@
 /** One bug: what goes wrong, the steps of its run, the fix, the affected releases, and the evidence. */
-import { useMemo, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { BUG_CATEGORY_TEXT } from '../../../src/text/bugs/releases.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
@@ -16,7 +16,7 @@ import { openBugComparison, openBugHunt, openBugInConsole, playBugScenario } fro
 import { ReleaseGrid } from './Releases.tsx';
 import { StepDiagram } from './StepDiagram.tsx';
 import { CopyBugLink } from './CopyBugLink.tsx';
-import { useBugRuns } from './use-bug-runs.ts';
+import { useBugRun } from './use-bug-run.ts';
 import './bugs.css';
 
 export function BugPage(): ReactElement {
@@ -73,7 +73,7 @@ function BugArticle({ bug }: { readonly bug: CatalogBug }): ReactElement {
 }
 
 function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
-  const [run] = useBugRuns(useMemo(() => [bug], [bug]));
+  const run = useBugRun(bug);
   if (bug.scenario === null || run === null) return null;
   if (typeof run === 'string') return <p className="bug-steps error">{BUG_PAGE_TEXT.failed(run)}</p>;
   if (run === undefined) return <output className="bug-waiting muted">{BUG_PAGE_TEXT.running}</output>;

@@ -10,8 +10,8 @@ import { addressOf } from '../../store/route.ts';
 import { BUGS_PAGE_TEXT, FEATURED_BUGS } from '../../text/bugs.ts';
 import { allBugs, findBug, searchBugs, type CatalogBug } from './catalog.ts';
 import { ReleaseBar, ReleaseBarHeading } from './Releases.tsx';
-import { StepDiagram } from './StepDiagram.tsx';
-import { useBugRuns } from './use-bug-runs.ts';
+import { StepDiagram, type PicturedRun } from './StepDiagram.tsx';
+import featured from './featured.generated.json';
 import { QueryNotes } from '../search/QueryNotes.tsx';
 import './bugs.css';
 
@@ -22,6 +22,8 @@ interface Filter {
   readonly isUnfixed: boolean;
   readonly query: string;
 }
+
+const PREVIEWS = featured as unknown as Readonly<Record<string, PicturedRun>>;
 
 const NO_FILTER: Filter = { category: 'all', release: '', isUnfixed: false, query: '' };
 /** The filter outlives the page, so that it's still set after a visit to a bug. */
@@ -63,25 +65,21 @@ export function BugsPage(): ReactElement {
 }
 
 function FeaturedBugs(): ReactElement {
-  const bugs = useMemo(() => Object.keys(FEATURED_BUGS).flatMap((id) => findBug(id) ?? []), []);
-  const runs = useBugRuns(bugs);
+  const bugs = Object.keys(FEATURED_BUGS).flatMap((id) => findBug(id) ?? []);
   return (
     <ul className="bugs-featured" aria-label={BUGS_PAGE_TEXT.featured}>
-      {bugs.map((bug, i) => {
-        const run = runs[i];
-        return (
-          <li key={bug.id} className="bug-card">
-            <StepDiagram run={typeof run === 'object' ? run : null} index={-1} />
-            <div className="bug-card-text">
-              <span className="bug-label">{bug.evidence.tickets[0] ?? BUGS_PAGE_TEXT.origin(bug)}</span>
-              <h2 className="serif">
-                <a href={addressOf('bug', bug.id)}>{FEATURED_BUGS[bug.id]?.title}</a>
-              </h2>
-              <p className="muted">{FEATURED_BUGS[bug.id]?.text}</p>
-            </div>
-          </li>
-        );
-      })}
+      {bugs.map((bug) => (
+        <li key={bug.id} className="bug-card">
+          <StepDiagram run={PREVIEWS[bug.id] ?? null} index={-1} />
+          <div className="bug-card-text">
+            <span className="bug-label">{bug.evidence.tickets[0] ?? BUGS_PAGE_TEXT.origin(bug)}</span>
+            <h2 className="serif">
+              <a href={addressOf('bug', bug.id)}>{FEATURED_BUGS[bug.id]?.title}</a>
+            </h2>
+            <p className="muted">{FEATURED_BUGS[bug.id]?.text}</p>
+          </div>
+        </li>
+      ))}
     </ul>
   );
 }
@@ -163,7 +161,7 @@ function BugTable({ bugs }: { readonly bugs: readonly CatalogBug[] }): ReactElem
               {bug.isInMaster ? (
                 <b>{BUGS_PAGE_TEXT.unfixed}</b>
               ) : (
-                (bug.fixes.at(-1) ?? <span className="muted">{BUGS_PAGE_TEXT.unreleased}</span>)
+                bug.fixes.join(', ') || <span className="muted">{BUGS_PAGE_TEXT.unreleased}</span>
               )}
             </td>
           </tr>

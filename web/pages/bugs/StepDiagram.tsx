@@ -1,11 +1,17 @@
 /** The ensemble at one step of a bug's run. */
 import type { ReactElement } from 'react';
+import type { ExplanationStep, ViolationMark } from '../../../src/explain/steps/explanation.ts';
 import { EnsembleScene } from '../../panes/ensemble/Scene.tsx';
 import type { ExplainedRun } from '../../worker/jobs/explain-file.ts';
 import { ApplicationScene } from '../../panes/ensemble/application/ApplicationScene.tsx';
 
+/** As much of an explained run as its pictures need. */
+export interface PicturedRun extends Pick<ExplainedRun, 'stages'> {
+  readonly explanation: { readonly steps: readonly Pick<ExplanationStep, 'kind' | 'at'>[]; readonly marks: readonly ViolationMark[] };
+}
+
 /** Messages in flight are left out, because they would cover the servers. Shows an empty frame while the run is still being computed. `index` counts from the end if it's negative. */
-export function StepDiagram({ run, index }: { readonly run: ExplainedRun | null; readonly index: number }): ReactElement {
+export function StepDiagram({ run, index }: { readonly run: PicturedRun | null; readonly index: number }): ReactElement {
   const stage = run?.stages.at(index);
   const step = run?.explanation.steps.at(index);
   if (run === null || stage === undefined || step === undefined) return <div className="bug-picture" />;

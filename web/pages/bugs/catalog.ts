@@ -2,13 +2,12 @@
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
 import type { Mutation } from '../../../src/mutations/mutation.ts';
 import { fixingReleasesAfter, isInReleases, releasesSince } from '../../../src/mutations/releases.ts';
-import { readHeaderField } from '../../../src/scenario/header.ts';
-import { makeBugCatalogEntry, bugScenarioId } from '../../../src/text/bugs/entry.ts';
 import { bugEvidenceOf, type BugEvidence } from '../../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, type BugCategory } from '../../../src/text/bugs/releases.ts';
 import { bugDocument } from '../../../src/text/search/documents.ts';
 import { searchDocuments, makeSearchIndex, type SearchDocument, type SearchIndex } from '../../../src/text/search/search-index.ts';
-import { findScenario, libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
+import { describeBug } from '../../run/bug-description.ts';
+import { libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
 
 export interface CatalogBug extends SearchDocument {
   readonly id: string;
@@ -43,12 +42,7 @@ function catalog(): NonNullable<typeof cache> {
 function toCatalogBugs(mutation: Mutation): CatalogBug[] {
   const { id, harm, versions, properties } = mutation;
   if (harm === null || harm === 'none') return [];
-  const scenario = findScenario(bugScenarioId(mutation));
-  const entry = makeBugCatalogEntry(
-    mutation,
-    scenario === null ? null : { name: scenario.title, about: readHeaderField(scenario.text, 'about') },
-  );
-  const [symptom = '', ...fix] = entry.symptom.split(/ (?=The fix )/);
+  const { entry, scenario, symptom, fix } = describeBug(mutation);
   const evidence = bugEvidenceOf(mutation);
   return [
     {
@@ -56,7 +50,7 @@ function toCatalogBugs(mutation: Mutation): CatalogBug[] {
       id,
       title: entry.title.replace(`${id}: `, ''),
       symptom,
-      fix: fix.join(' '),
+      fix,
       category: bugCategory(harm, evidence.isSecurity),
       breaks: properties,
       evidence,

@@ -1,5 +1,6 @@
 /** The scene of the open run, with its menus, its selection, and the marks of a violation. */
 import { lazy, Suspense, useCallback, useMemo, useRef, useState, type KeyboardEvent, type ReactElement, type RefObject } from 'react';
+import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { zxidText } from '../../../src/base/zxid.ts';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { useMediaQuery } from '../../browser/use-media.ts';
@@ -9,7 +10,7 @@ import { showPane } from '../../run/navigate.ts';
 import { setSelection } from '../../run/select.ts';
 import { isEmbedded } from '../../store/embed.ts';
 import { isRunPlaying } from '../../store/playback.ts';
-import { visibleMarks, type MenuTarget, countLabeledSteps } from '../../store/state.ts';
+import { visibleMarks, type MenuTarget, labeledEvent } from '../../store/state.ts';
 import { mayPerform } from '../../store/current-step.ts';
 import { getState, update, useStore } from '../../store/store.ts';
 import { isFollowingStep } from '../../store/story.ts';
@@ -66,7 +67,7 @@ function CurrentScene(): ReactElement {
   const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
   const clock = useMemo(() => ({ subscribe: onTick, now: shownTime, isStill }), [isStill]);
   const explanation = useStore((state) => state.explanation);
-  const reached = useStore(countLabeledSteps);
+  const reached = useStore(labeledEvent);
   const whole = useStore((state) => state.stage);
   const pace = useStore((state) => (isRunPlaying(state) && (state.pace.factor >= 1 || state.speed === null) ? state.pace : null));
   const isFollowing = useStore(isFollowingStep) || (pace !== null && pace.step !== null);
@@ -109,7 +110,7 @@ function CurrentScene(): ReactElement {
       live={live}
       selection={selection}
       marked={marked}
-      steps={explanation?.steps.slice(0, reached) ?? []}
+      steps={labeledStepsAt(explanation?.steps ?? [], reached)}
       showsIdleLinks={showsIdleLinks}
     />
   );

@@ -1,12 +1,13 @@
 /** The grid of the Logs pane. It's one tab stop, and the arrow keys move within it. */
 // oxlint-disable jsx-a11y/prefer-tag-over-role -- hatching and remarks span rows and columns, which needs a CSS grid instead of a table
 import { useState, type KeyboardEvent, type ReactElement } from 'react';
+import { labeledStepsAt } from '../../../src/explain/steps/callouts.ts';
 import { zxidText } from '../../../src/base/zxid.ts';
 import type { LogColumn, LogViewModel } from '../../../src/view/logs/view-model.ts';
 import { orderSides } from '../../../src/view/stage/side-order.ts';
 import { setSelection } from '../../run/select.ts';
 import { stepFocus, useHighlight, type Highlight } from '../../run/highlight.ts';
-import { countLabeledSteps } from '../../store/state.ts';
+import { labeledEvent } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 import { columnTitle, describeColumn, epochTitles, LOGS_TEXT, zxidRangeText } from '../../text/logs.ts';
 import { CommitLine } from './CommitLine.tsx';
@@ -27,10 +28,10 @@ export function LogGrid({ logs, room, onUnfold }: Props): ReactElement {
   const chosen = useHighlight();
   const highlight = { ...chosen, zxid: useStore((state) => stepFocus(state)?.zxid) ?? chosen.zxid };
   const steps = useStore((state) => state.explanation?.steps) ?? [];
-  const reached = useStore(countLabeledSteps);
+  const reached = useStore(labeledEvent);
   const [isMerged, setMerged] = useState(true);
   const sides = orderSides(useStore((state) => state.stage)).map(({ servers }) => servers);
-  const rows = buildLogGridRows(logs, steps.slice(0, reached), marks, (node) => !isMerged || highlight.nodes.includes(node), sides);
+  const rows = buildLogGridRows(logs, labeledStepsAt(steps, reached), marks, (node) => !isMerged || highlight.nodes.includes(node), sides);
   const widths = columnWidths(logs, room);
   const selection = columns.map((column) => isSelected(column, highlight));
   const isLagUntold = ({ remark }: LogGridRow): boolean =>

@@ -11,6 +11,27 @@ export function Replays({ report: { summary, rows } }: { readonly report: Replay
   return (
     <section className="replays" aria-label={REPLAY_TEXT.title}>
       <p>{summary}</p>
+      <ReplayRows rows={rows} />
+    </section>
+  );
+}
+
+/** Only the summary, until the reader asks for the rows. */
+export function FoldedReplays({ report }: { readonly report: ReplayReport }): ReactElement {
+  if (report.rows.length === 0) return <Replays report={report} />;
+  return (
+    <details className="replays-fold">
+      <summary>{report.summary}</summary>
+      <section className="replays" aria-label={REPLAY_TEXT.title}>
+        <ReplayRows rows={report.rows} />
+      </section>
+    </details>
+  );
+}
+
+function ReplayRows({ rows }: Pick<ReplayReport, 'rows'>): ReactElement {
+  return (
+    <>
       {rows.map(({ label, outcome, events, branch }) => {
         const text = (
           <span>
@@ -26,6 +47,6 @@ export function Replays({ report: { summary, rows } }: { readonly report: Replay
           </button>
         );
       })}
-    </section>
+    </>
   );
 }

@@ -2,6 +2,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
+import { VIOLATION_TEXT } from '../../text/violation.ts';
 import './violation.css';
 
 interface Props {
@@ -9,19 +10,21 @@ interface Props {
   readonly at: number;
   readonly title: string;
   readonly isBad: boolean;
+  /** Whether the title says what a bug did. */
+  readonly isBug?: boolean;
   readonly isCurrent: boolean;
   readonly onSelect: () => void;
   readonly children: ReactNode;
 }
 
-export function StepItem({ number, at, title, isBad, isCurrent, onSelect, children }: Props): ReactElement {
+export function StepItem({ number, at, title, isBad, isBug = false, isCurrent, onSelect, children }: Props): ReactElement {
   return (
     <li className={isBad ? 'violation-last' : undefined} aria-current={isCurrent ? 'step' : undefined}>
       <StepBadge step={number} isBad={isBad} />
       <div>
         <time>{shortTimeText(at)}</time>
         <button type="button" onClick={onSelect}>
-          {title}
+          {isBug && <span className="tag bad">{VIOLATION_TEXT.bug}</span>} <span>{title}</span>
         </button>
         {children}
       </div>

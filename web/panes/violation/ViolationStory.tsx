@@ -1,9 +1,10 @@
 /** Story's account of the run's leading violation: the verdict, and the numbered steps that lead to it. */
-import type { ReactElement } from 'react';
+import { lazy, Suspense, type ReactElement } from 'react';
 import type { Explanation, ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { goTo } from '../../run/controller.ts';
 import { hasBugsEnabled } from '../../run/bug-toggle.ts';
+import { withLibrary } from '../../run/load-library.ts';
 import { play } from '../../run/play.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { replayFromFirstStep } from '../../run/violation.ts';
@@ -13,12 +14,15 @@ import { END_TEXT } from '../../text/story.ts';
 import { VIOLATION_TEXT } from '../../text/violation.ts';
 import { BrokenRuleCard } from '../protocol/BrokenRuleCard.tsx';
 import { compareWithFix } from './compare-with-fix.ts';
+import { BrokenInvariant } from './BrokenInvariant.tsx';
 import { BugVersusFix } from './BugVersusFix.tsx';
 import { StepItem } from './StepItem.tsx';
 import { RESULT_TEXT } from '../../text/fault-result.ts';
 import { canCarryRunOn, saveAsTest } from '../result/actions.ts';
-import { Replays } from '../result/Replays.tsx';
+import { FoldedReplays } from '../result/Replays.tsx';
 import './violation.css';
+
+const BugEnding = lazy(async () => ({ default: (await withLibrary(import('./BugEnding.tsx'))).BugEnding }));
 
 export function ViolationVerdict({ explanation: { headline, invariant, blame } }: { readonly explanation: Explanation }): ReactElement {
   // I-APP's statement lists every kind of rule, and the headline already names the broken one.
@@ -27,7 +31,13 @@ export function ViolationVerdict({ explanation: { headline, invariant, blame } }
     <>
       <h3 className="story-title">{headline}</h3>
       <p>
-        <span className="tag bad">{invariant.id}</span> {isApplications ? blame : invariant.statement}
+        {isApplications ? (
+          <>
+            <span className="tag bad">{invariant.id}</span> {blame}
+          </>
+        ) : (
+          <BrokenInvariant invariant={invariant} />
+        )}
       </p>
       {blame !== '' && !isApplications && <p>{blame}</p>}
     </>
@@ -36,7 +46,7 @@ export function ViolationVerdict({ explanation: { headline, invariant, blame } }
 
 /** The steps that the cursor has reached last are open. Several can share an event. */
 export function ViolationSteps({ explanation }: { readonly explanation: Explanation }): ReactElement {
-  const { steps, brokenRule, replays } = explanation;
+  const { steps, brokenRule, replays, knownBugs } = explanation;
   const last = steps.at(-1);
   const reached = useStore(({ cursor }) => steps.findLast(({ event }) => event <= cursor.event)?.event ?? -1);
   const isPast = useStore(({ cursor }) => cursor.event > (last?.event ?? 0));
@@ -47,13 +57,14 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
   return (
     <ol className="violation-steps" aria-label={VIOLATION_TEXT.steps}>
       {steps.map((step) => {
-        const { number, kind, event, at, title } = step;
+        const { number, kind, event, at, title, mistake } = step;
         const isOpen = event === reached;
         return (
           <StepItem
             key={number}
             {...{ number, at, title }}
             isCurrent={isOpen && !isPast}
+            isBug={mistake !== undefined}
             isBad={kind === 'violation'}
             onSelect={() => goTo(event)}
           >
@@ -63,7 +74,12 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
               <BrokenRuleCard brokenRule={brokenRule} target={() => goTo(brokenRule.event)} />
             )}
             {isOpen && step === last && <Anomalies />}
-            {isOpen && step === last && replays !== null && <Replays report={replays} />}
+            {isOpen && step === last && knownBugs.length > 0 && (
+              <Suspense>
+                <BugEnding bugs={knownBugs} />
+              </Suspense>
+            )}
+            {isOpen && step === last && replays !== null && <FoldedReplays report={replays} />}
             {isOpen && step === last && !isPast && (
               <div className="violation-end">
                 <b>{END_TEXT.title}</b>
