@@ -30,7 +30,8 @@ test('a sentence stays whole, and only code and names are kept from a translator
   expect(html('p', 's1', ' leads epoch ', 2)).toBe('<p>s1 leads epoch 2</p>');
   expect(html('p', plainElement('br'), 's1', ' leads')).toContain('>s1 leads</span>');
   expect(html('code', 'a word')).toContain('translate="no"');
-  for (const name of ['/party/dishes', 's2', 'NEWLEADER', 'I-LOSS', 'dataVersion']) expect(html('b', name)).toContain('translate="no"');
+  for (const name of ['/party/dishes', 's2', 'NEWLEADER', 'I-LOSS', 'dataVersion', 'set /flag green'])
+    expect(html('b', name)).toContain('translate="no"');
   expect(html('b', 'Leader')).toBe('<b>Leader</b>');
 });
 
@@ -38,6 +39,7 @@ test.for([
   ['Start with “ls /party”. A cook is in /party/cook.', ['ls /party', '/party/cook']],
   ['Wait, and then type set /note “Meet at 9”.', ['set /note “Meet at 9”']],
   ['Use create -e -s /booth/x-, and delete it with multi { delete /a }.', ['create -e -s /booth/x-', 'multi { delete /a }']],
+  ['Find it with ls and get.', ['ls', 'get']],
   ['The cook is “alice”', ['alice']],
   ['Get a read/write lock, and set it free.', []],
 ] as const)('a lesson keeps what there is to type in: %s', ([text, literals]) => {

@@ -19,16 +19,19 @@ export function Checklist({ progress }: Pick<LessonStepProps, 'progress'>): Reac
         <li key={i} data-state={item.state}>
           <i>{item.state !== 'open' && <Icon name={item.state === 'met' ? 'check' : 'x'} size={12} />}</i>
           {/* The key makes a screen reader announce the whole sentence with its new state. */}
-          <span key={item.state}>
-            <WithLiterals text={smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))} />
-            <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
-            {item === next && item.found !== '' && (
-              <small className="muted" aria-live="off">
-                {' '}
-                ({item.found})
-              </small>
-            )}
-          </span>
+          <p>
+            {' '}
+            <span key={item.state}>
+              <WithLiterals text={smartQuotes(substituteNamesInText(item.text, boundNames({ lessonProgress: progress, run })))} />
+              <span className="hidden">{GUIDE_TEXT.goalStates[item.state]}</span>
+              {item === next && item.found !== '' && (
+                <small className="muted" aria-live="off">
+                  {' '}
+                  ({item.found})
+                </small>
+              )}
+            </span>
+          </p>
         </li>
       ))}
     </ul>

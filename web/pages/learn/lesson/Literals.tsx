@@ -1,11 +1,13 @@
 /** A lesson's sentences, in which a translator leaves commands, paths, and values as the reader has to type them. */
 import type { ReactElement } from 'react';
+import { VERB } from '../../../browser/translation/names.ts';
 
-const VERB = String.raw`(?:create|delete|deleteall|get|ls|multi|set|stat|sync|addWatch|getAcl|setAcl|reconfig)\b`;
 const PATH = String.raw`/(?:[\w/.-]*[\w-])?`;
 const FORMS = [
   `(?<=“)${VERB}[^”]*(?=”)`,
   '(?<= (?:is|to) “)[^”]+(?=”)',
+  `(?<=with )${VERB}(?! [-/{])`,
+  `(?<=with ${VERB} and )${VERB}`,
   String.raw`multi \{[^}]*\}`,
   // Most verbs are English too, so only "type" or a flag shows that one starts a command.
   String.raw`(?<=[Tt]ype )${VERB}(?: -\w)* ${PATH}(?: “[^”]*”| \w+(?=[.,]|$))?`,
