@@ -55,7 +55,8 @@ export function RecapPage(): ReactElement {
             <dl>
               {terms.map(([term, meaning]) => (
                 <div key={term} data-place={placeName(term)}>
-                  <dt>{term}</dt> <dd>{meaning}</dd>
+                  <dt>{term}</dt>
+                  <dd> {meaning}</dd>
                 </div>
               ))}
             </dl>
