@@ -81,7 +81,16 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
       await found.scrollIntoViewIfNeeded();
     },
   ],
-  ['learn', '#learn', (page) => page.getByRole('button', { name: 'Close the demo' }).click()],
+  [
+    'services',
+    '#lessons=cluster-management',
+    async (page) => {
+      const demo = page.frameLocator('.course-opening iframe');
+      await demo.getByRole('button', { name: 'Kill a worker' }).click();
+      await demo.getByRole('button', { name: /^Restart/ }).waitFor();
+    },
+  ],
+  ['learn', '#learn', (page) => page.getByRole('link', { name: 'Close the demo' }).click()],
   [
     'lecture',
     '#s=failures/leader-crash',

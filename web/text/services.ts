@@ -30,7 +30,7 @@ export const SERVICES: readonly [Service, ...Service[]] = [
     id: 'appointing-a-master',
     title: 'Appointing a master',
     question: 'Who’s in charge?',
-    answer: 'Whoever owns /active is the master. The standby watches it, and takes over when it’s deleted.',
+    answer: 'The owner of /active is the master. The standby watches it, and takes over when it’s deleted.',
     task: 'Kill the active master.',
     scenario: 'apps/master-failover',
     fault: 'Kill the active master',

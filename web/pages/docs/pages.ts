@@ -49,7 +49,7 @@ const CHAPTERS = [
   ['learn', ['workbench']],
   ['script', ['scenarios', 'why', 'experiments', 'applications', 'library']],
   ['teach', ['teaching', 'labs', 'grading', 'own-labs', 'lessons']],
-  ['hunt', ['hunting', 'own-bugs', 'distributed-hunts']],
+  ['hunt', ['hunting', 'lost-write', 'own-bugs', 'distributed-hunts']],
   ['real', ['testing', 'testing-applications', 'real-clients', 'found-bugs', 'real-servers', 'server-logs', 'operating']],
   [
     'reference',

@@ -18,6 +18,7 @@ export const SUBJECTS: Readonly<Record<string, string>> = {
   labs: 'exercises, assignments, homework, student',
   grading: 'autograder, marks, scores, submissions, Canvas, plagiarism',
   hunting: 'fuzzing, random testing, Jepsen, counterexample, model checking',
+  'lost-write': 'new bug found by Zablab, promoted observer',
   'own-bugs': 'change the protocol, modify Zab, custom rule, variant, research',
   'server-logs': 'production outage, incident, root cause, postmortem, log analyzer, corrupt data',
   operating: 'production, operations, upgrade, safe version, maintenance, validate configuration',
