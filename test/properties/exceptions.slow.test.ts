@@ -51,3 +51,8 @@ test.for([
     expect(violation('I-CAUSE', afterFault(head), alteration)).not.toBeNull();
   }
 });
+
+test("a stopped tracker's expiry doesn't justify a close", () => {
+  const asLate = change('session-expired', () => ({ isLate: true }));
+  expect(JSON.stringify(violation('I-REF', script(['kill: alice', 'wait: 15s']), asLate))).toContain('unasked-close');
+});

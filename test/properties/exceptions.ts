@@ -311,6 +311,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   ],
   [
     'I-REF',
+    'An expiry just after an election',
+    'The leader had begun it in an earlier term, and never proposes the close',
+    falseAlarm('bucket-finished-in-the-next-term'),
+    change('session-expired', () => ({ isLate: false })),
+  ],
+  [
+    'I-REF',
     "Watches that `setWatches` doesn't restore",
     'It fails with SESSIONEXPIRED, after an expiry or a close of that session',
     falseAlarm('watches-of-an-expired-session'),

@@ -44,15 +44,19 @@ export function updateSessionEnds(ends: SessionEnds, ghost: GhostState, note: Ev
       if (note.why === 'opened') ends.closingClients.delete(node);
       return;
     case 'session-expired':
-      return recordExpiry(ends, note.session, ghost.servers[node]);
+      return recordExpiry(ends, note.session, ghost.servers[node], note.isLate);
     case 'local-session':
       return note.what === 'expired' ? recordExpiry(ends, note.session, ghost.servers[node]) : undefined;
     default:
   }
 }
 
-function recordExpiry({ expiries }: SessionEnds, session: string, server: ServerGhost | undefined): void {
-  if (server !== undefined) expiries.set(session, [...(expiries.get(session) ?? []), { node: server.node, epoch: server.acceptedEpoch }]);
+function recordExpiry({ expiries }: SessionEnds, session: string, server: ServerGhost | undefined, isLate = false): void {
+  if (server === undefined) return;
+
+  // A stopped tracker's expiry justifies no close, even if its server leads again.
+  const epoch = isLate ? -1 : server.acceptedEpoch;
+  expiries.set(session, [...(expiries.get(session) ?? []), { node: server.node, epoch }]);
 }
 
 /** Whether the session's client may have closed it, or a server may have expired it. */
