@@ -193,3 +193,8 @@ function insertAfter(plan: Plan, step: string, after: string): Plan {
 function indexOfStep(plan: Plan, step: string): number {
   return plan.findIndex((entry) => entry === step || (typeof entry !== 'string' && entry.includes(step)));
 }
+
+/** Whether a mutation counts as one of the catalog's bugs, unlike a release's harmless quirk or a user's own change. */
+export function isHarmful(mutation: Mutation): mutation is Mutation & { readonly harm: Exclude<BugImpact, 'none'> } {
+  return mutation.harm !== null && mutation.harm !== 'none';
+}

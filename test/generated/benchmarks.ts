@@ -139,7 +139,7 @@ function roughly(value: number): string {
   return rounded >= 1000 ? formatCount(rounded) : String(rounded);
 }
 
-export function firstMinuteSeeds(speed: BenchJson): string {
+function firstMinuteSeeds(speed: BenchJson): string {
   return roughly(figureOf(speed, 'first-minute').value);
 }
 

@@ -3,22 +3,23 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { formatCount, pluralize } from '../../src/base/english.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
-import { countPlanted, findingSeeds, firstMinuteSeeds } from './benchmarks.ts';
+import { isHarmful } from '../../src/mutations/mutation.ts';
+import { countPlanted, findingSeeds } from './benchmarks.ts';
 import type { Measurements } from './measurements.ts';
 
 /** The folders whose scenarios docs/fidelity.md repeats with a real server. */
 const COMPARED_FOLDERS = ['basics', 'failures', 'services'];
 
 export function readmeWithFigures(readme: string, measured: Measurements, fidelity = readFileSync('docs/fidelity.md', 'utf8')): string {
-  const lines = { 'real servers': realServersLine(fidelity), hunts: huntsLine(measured), alarms: alarmsLine(measured) };
+  const lines = { fidelity: fidelityLine(fidelity), 'real bugs': realBugsLine(), hunts: huntsLine(measured), alarms: alarmsLine(measured) };
   return Object.entries(lines).reduce((text, [name, line]) => {
     const mark = `<!-- generated: ${name} -->`;
     if (!text.includes(mark)) throw new Error(`README.md has no line with ${mark}`);
-    return text.replace(new RegExp(`^.*${mark}$`, 'm'), `* ${line} ${mark}`);
+    return text.replace(new RegExp(`^.*${mark}$`, 'm'), `${line} ${mark}`);
   }, readme);
 }
 
-function realServersLine(fidelity: string): string {
+function fidelityLine(fidelity: string): string {
   const [, asModel, asPreset, different] = /^\| s1, usually a follower \| (\d+) \| (\d+) \| (\d+) /m.exec(fidelity)!.map(Number);
   const same = asModel! + asPreset!;
   const candidates = COMPARED_FOLDERS.flatMap((folder) => readdirSync(`scenarios/${folder}`)).length;

@@ -1,6 +1,6 @@
 /** The bug catalog: each bug's text, evidence, and affected releases, and a search over them. */
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
-import type { Mutation } from '../../../src/mutations/mutation.ts';
+import { isHarmful, type Mutation } from '../../../src/mutations/mutation.ts';
 import { fixingReleasesAfter, isInReleases, releasesSince } from '../../../src/mutations/releases.ts';
 import { bugEvidenceOf, type BugEvidence } from '../../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, type BugCategory } from '../../../src/text/bugs/releases.ts';
@@ -40,8 +40,9 @@ function catalog(): NonNullable<typeof cache> {
 }
 
 function toCatalogBugs(mutation: Mutation): CatalogBug[] {
+  if (!isHarmful(mutation)) return [];
+
   const { id, harm, versions, properties } = mutation;
-  if (harm === null || harm === 'none') return [];
   const { entry, scenario, symptom, fix } = describeBug(mutation);
   const evidence = bugEvidenceOf(mutation);
   return [
