@@ -38,15 +38,7 @@ export function describeHarm(
   question: ComparedLine | null = null,
   tellsExcused = true,
 ): Sentence[] {
-  const services = summary.runs.flatMap((run) =>
-    listWorkloads(run.measurements).map(({ workload, outage, requests }): Service => ({
-      ...requests,
-      run,
-      workload,
-      outageUs: outage.value ?? 0,
-      isUnfinished: outage.atLeast !== undefined,
-    })),
-  );
+  const services = listServices(summary);
   const about = (isAffected: (each: Service) => boolean, say: (who: string, where: string, own: Service[]) => Sentence): Sentence[] => {
     const affected = services.filter(isAffected);
     // Workloads share a sentence only if it's about the same runs.
@@ -102,6 +94,18 @@ export function describeHarm(
       ],
     ),
   ];
+}
+
+function listServices(summary: Summary): Service[] {
+  return summary.runs.flatMap((run) =>
+    listWorkloads(run.measurements).map(({ workload, outage, requests }): Service => ({
+      ...requests,
+      run,
+      workload,
+      outageUs: outage.value ?? 0,
+      isUnfinished: outage.atLeast !== undefined,
+    })),
+  );
 }
 
 function describeKnownCauses(summary: Summary): Sentence[] {

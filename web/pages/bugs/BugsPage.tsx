@@ -10,8 +10,8 @@ import { addressOf } from '../../store/route.ts';
 import { BUGS_PAGE_TEXT, FEATURED_BUGS } from '../../text/bugs.ts';
 import { allBugs, findBug, searchBugs, type CatalogBug } from './catalog.ts';
 import { ReleaseBar, ReleaseBarHeading } from './Releases.tsx';
-import { StepDiagram, type PicturedRun } from './StepDiagram.tsx';
-import featured from './featured.generated.json';
+import { StepDiagram } from './StepDiagram.tsx';
+import { PREVIEWS } from './previews.ts';
 import { QueryNotes } from '../search/QueryNotes.tsx';
 import './bugs.css';
 
@@ -22,8 +22,6 @@ interface Filter {
   readonly isUnfixed: boolean;
   readonly query: string;
 }
-
-const PREVIEWS = featured as unknown as Readonly<Record<string, PicturedRun>>;
 
 const NO_FILTER: Filter = { category: 'all', release: '', isUnfixed: false, query: '' };
 /** The filter outlives the page, so that it's still set after a visit to a bug. */
