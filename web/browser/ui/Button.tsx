@@ -37,7 +37,9 @@ export function Button({ variant, icon, label, keys, hasMenu, isOn, isBig, class
     <TooltipTrigger delay={600} closeDelay={150}>
       {button}
       <Tooltip className="ui-tooltip" offset={6}>
-        {label} {keys !== undefined && <kbd>{keys}</kbd>}
+        <>
+          {label} {keys !== undefined && <kbd>{keys}</kbd>}
+        </>
       </Tooltip>
     </TooltipTrigger>
   );
