@@ -109,10 +109,12 @@ function rejoinClaims(session: Session, { stage, live }: Frame): Claim[] {
   const { node, leaderNode } = facts.sync;
   const wanted = treeOn(session, leaderNode);
   const { text } = syncLabel(stage.messages.find(({ sync, from }) => sync?.kind === 'ack' && from === node)!.sync!);
+  const hasBugs = activeBranch(session).run.mutations.length > 0;
   const isRepaired = stage.rejoins.some((rejoin) => rejoin.node === node && rejoin.isRepaired);
   return [
     { says: text, isTrue: !text.includes('on my disk') || treeAfterPowerLoss(session, node) === wanted },
     ...(isRepaired ? [{ says: 'repaired', isTrue: treeOn(session, node) === wanted }] : []),
+    ...(stage.rejoins.some(({ hasLostCommit }) => hasLostCommit) ? [{ says: 'lost data', isTrue: hasBugs }] : []),
   ];
 }
 
