@@ -125,7 +125,7 @@ export function buildRunResult(run: Run, simulation: ScenarioSimulation): RunRes
     expectations,
     measurements,
     warnings: listWarnings(run, simulation, hasEnded(simulation)),
-    timingCaveat: describeTimingCaveat(run.scenario, monitor.outcome.account.timingGaps, measurements),
+    timingCaveat: describeTimingCaveat(run.scenario, monitor.outcome.account.timingGaps, measurements, monitor.checker.violations),
     violation: unexpected[0] ?? violated[0] ?? null,
     unexpected,
     servers: ensemble.servers.map(({ node, preset }) => {

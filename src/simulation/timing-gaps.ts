@@ -1,6 +1,7 @@
 /** Notices when a run with simple timing does something that realistic timing would judge differently. */
 import { restoresLinks, type EventNote } from '../actions/note.ts';
 import type { Ensemble } from '../ensemble/ensemble.ts';
+import { isServer } from '../ensemble/views.ts';
 import { hasLossyLink } from '../kernel/link-path.ts';
 import { openLinks } from '../kernel/network-faults.ts';
 import type { LinkPart } from '../kernel/network-state.ts';
@@ -14,6 +15,10 @@ export interface TimingGaps {
   readonly hasNarrowHeal: boolean;
   /** Whether a request or a script line met a network that loses packets. */
   readonly hasWaitUnderLoss: boolean;
+  /** When a server last lost power; null if none has. */
+  readonly powerLostAt: number | null;
+  /** Whether a server then refused to start because it had no snapshot. */
+  readonly hasLostSnapshot: boolean;
 }
 
 /** A timeout on a connection, and how long its sender may have been silent before it sent the packet that waits. */
@@ -22,15 +27,23 @@ interface Deadline {
   readonly heartbeatUs: number;
 }
 
-export const NO_TIMING_GAPS: TimingGaps = { hasNarrowHeal: false, hasWaitUnderLoss: false };
+export const NO_TIMING_GAPS: TimingGaps = { hasNarrowHeal: false, hasWaitUnderLoss: false, powerLostAt: null, hasLostSnapshot: false };
 
 export function followTimingGaps(gaps: TimingGaps, ensemble: Ensemble, note: EventNote): TimingGaps {
+  const { world } = ensemble;
+  if (note.type === 'node-down' && note.how === 'power-loss' && isServer(ensemble, world.record.node)) {
+    return { ...gaps, powerLostAt: world.now };
+  }
+  if (note.type === 'refused-to-start' && note.why === 'log-without-snapshot' && gaps.powerLostAt !== null) {
+    return { ...gaps, hasLostSnapshot: true };
+  }
+
   const mayBeTimed = note.type === 'client-invoked' || note.type === 'script';
-  if (mayBeTimed && !gaps.hasWaitUnderLoss && hasLossyLink(ensemble.world)) return { ...gaps, hasWaitUnderLoss: true };
+  if (mayBeTimed && !gaps.hasWaitUnderLoss && hasLossyLink(world)) return { ...gaps, hasWaitUnderLoss: true };
 
   const heals = note.type === 'acted' && note.applied && restoresLinks(note.action);
   if (!heals || gaps.hasNarrowHeal) return gaps;
-  return openLinks(ensemble.world).some((link) => couldTimeOut(ensemble, link)) ? { ...gaps, hasNarrowHeal: true } : gaps;
+  return openLinks(world).some((link) => couldTimeOut(ensemble, link)) ? { ...gaps, hasNarrowHeal: true } : gaps;
 }
 
 function couldTimeOut(ensemble: Ensemble, link: Readonly<LinkPart>): boolean {

@@ -59,6 +59,20 @@ test('every partition that changes the leader only under realistic timing gets t
   expect(outcomes.filter(({ differs, isTold }) => differs && !isTold)).toEqual([]);
 });
 
+test.each([
+  ['preset: 3.9.5', 's1', '40s', /first snapshot safe after half a minute/],
+  ['preset: 3.9.5', 's1', '1s', /first snapshot safe after half a minute/],
+  ['ensemble: { forceSync: false }', 'all', '40s', /last half minute's writes/],
+  ['ensemble: { forceSync: false }', 'all', '1s', /^$/],
+  ['preset: fixed', 'all', '40s', /^$/],
+])('with %s, a power loss of %s after %s says what writeback would change', (head, servers, wait, expected) => {
+  const script = ['until: all serving', 'app: create /k', `wait: ${wait}`, `power-loss: ${servers}`, `start: ${servers}`, 'wait: 2s'];
+  const run = (timing: string) => runText(`${CLIENT}\n${head}\ntiming: ${timing}`, script).result;
+
+  expect(run('simple').timingCaveat ?? '').toMatch(expected);
+  expect(run('realistic')).toMatchObject({ ok: wait === '40s', timingCaveat: null });
+});
+
 test('the terminal prints the line under the verdict, and JSON has it', async () => {
   const stdin = `name: Short\n${CLIENT}\nscript: [${isolateLeader('8s').join(', ')}]`;
   expect((await zablab(['run', '-', '--quiet'], { stdin })).out).toMatch(/^OK.*\n {2}Simple timing leaves out TCP's backoff.*\n$/);

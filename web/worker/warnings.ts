@@ -31,5 +31,5 @@ export function currentTimingCaveat(session: Session): string | null {
   const gaps = monitor.outcome.account.timingGaps;
   // Measuring reads every request, and only this gap depends on it.
   const measurements = gaps.hasWaitUnderLoss ? currentMeasurements(monitor.measurements, ensemble, ensemble.world.now) : [];
-  return describeTimingCaveat(activeBranch(session).run.scenario, gaps, measurements);
+  return describeTimingCaveat(activeBranch(session).run.scenario, gaps, measurements, monitor.checker.violations);
 }
