@@ -2,6 +2,7 @@
 import { notesOf } from '../actions/note.ts';
 import { joinWithAnd } from '../base/english.ts';
 import type { Run } from '../simulation/run-scenario.ts';
+import { GIVING_UP } from '../text/narration/client.ts';
 
 export interface ClientRule {
   readonly rule: 'curator' | 'gives-up' | 'keeps-trying';
@@ -35,7 +36,8 @@ export function makeClientRuleObserver({ scenario, preset, ensemble: { world, sp
         // A silent server has already used up part of the time.
         else session.doubtfulAt = world.now + (note.why === 'read-timeout' ? (2 * session.timeoutUs) / 3 : session.timeoutUs);
       } else if (note.type === 'client-expired' && note.by === 'client' && sessions.has(note.session)) nodes.add(world.record.node);
-      else if (note.type === 'session-expired') sessions.delete(note.session);
+      // A proposed expiry isn't enough, because a leader that's cut off never commits it.
+      else if (note.type === 'session-closed') sessions.delete(note.session);
     }
   };
   const ruleOf = (node: number): ClientRule['rule'] => {
@@ -49,8 +51,6 @@ export function makeClientRuleObserver({ scenario, preset, ensemble: { world, sp
   };
   return { onEvent, finish };
 }
-
-const GIVING_UP = 'after 4/3 of the timeout without a server';
 
 /** Each sentence starts in lowercase, and has no period. */
 export function describeClientRules(rules: readonly ClientRule[]): string[] {

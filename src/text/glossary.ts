@@ -45,7 +45,10 @@ export const GLOSSARY: readonly GlossaryTerm[] = [
     word: 'event',
     is: 'A watch event tells a client that a znode has changed, but not its new value. In the simulator, an event is one step of a run.',
   },
-  { word: 'Expired', is: 'The session has ended, and its ephemeral znodes have been deleted.' },
+  {
+    word: 'Expired',
+    is: 'The client has lost its session. Since 3.9.3, it can decide that by itself, before the leader deletes its ephemeral znodes.',
+  },
   { word: 'fencing', is: 'Rejecting writes from a client that has lost its lock. The check has to be atomic with the write.' },
   {
     word: 'follower',

@@ -86,6 +86,15 @@ test('a fault in the last line, and a failed line, are part of the story', () =>
   expect(frameAt(session, NOTHING).live.progress.failedLines).toEqual([]);
 });
 
+test.each([false, true])('a client that gives up names its releases, unless it uses Curator (%s)', (curator) => {
+  const text = `clients: [{ name: bob, curator: ${curator} }]\nscript: [until: bob is connected, kill: all, wait: 20s]`;
+  const session = openSession({ text, file: 'outage.yaml' });
+  pressToEnd(session);
+
+  const sentences = activeBranch(session).eventLog.live.steps.flatMap(({ facts }) => (facts.kind === 'event' ? facts.sentence : []));
+  expect(sentences.find((sentence) => sentence.includes('gives up'))).toMatch(curator ? /a full timeout/ : /4\/3 .* since 3\.9\.3/);
+});
+
 test('the end says when simple timing hides a timeout', () => {
   const script = '[{ until: all serving }, { partition: [[leader]] }, { wait: 8s }, { heal: all }, { wait: 1s }]';
   const session = openSession({ text: `script: ${script}`, file: 'short.yaml' });

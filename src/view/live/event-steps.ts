@@ -6,8 +6,10 @@ import { findWorkingQuorum } from '../../ensemble/health.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { isServer } from '../../ensemble/views.ts';
 import { beginnerSentence } from '../../text/narration/beginner.ts';
+import { GIVING_UP } from '../../text/narration/client.ts';
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { narratedNotes, needsSubject } from '../../text/narration/narrate.ts';
+import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { hasPrograms } from '../application/history.ts';
@@ -86,13 +88,22 @@ export function recordKeyEventStep(eventLog: EventLog, ensemble: Ensemble, keyEv
   const who = names.node(node);
   const lines = narrateBriefly(keyEvent.notes, { names, who, txn, isStartup });
   const subject = lines[0] !== undefined && needsSubject(lines[0].note) && node !== -1 ? `${who} ` : '';
-  const sentence = subject + lines.map(({ note, text }) => explainHangUp(eventLog, node, note, names) ?? text).join('; ');
+  const texts = lines.map(({ note, text }) => explainHangUp(eventLog, node, note, names) ?? explainGivingUp(ensemble, who, note) ?? text);
+  const sentence = subject + texts.join('; ');
   // Every request that was still on its way through the session's old server is rejected in turn, with its own steps in between.
   const last = live.steps.findLast(({ facts }) => facts.kind === 'event')?.facts;
   if (lines[0]?.note.type === 'session-moved' && last?.kind === 'event' && last.sentence === sentence) return;
 
   const step = singleStep(event, { kind: 'event', sentence });
   addStep(live, ensemble, { ...step, ...placeInConnection(live, keyEvent), isQuiet: true });
+}
+
+/** Says which releases' clients give up a session; null for any other note, and for Curator, which does so with every release. */
+function explainGivingUp({ spec }: Ensemble, who: string, note: EventNote): string | null {
+  if (note.type !== 'client-expired' || note.by !== 'client' || note.session === NO_SESSION) return null;
+
+  const isCurator = spec.clients.some(({ name, followsCurator }) => name === who && followsCurator === true);
+  return isCurator ? null : `gives up its session ${GIVING_UP}, as clients do since 3.9.3`;
 }
 
 /** A client's loss of its connection shares a row with what came of it. */
