@@ -6,45 +6,50 @@ about: >
   that snapshot before acking NEWLEADER.
 mutations: trunc-snapshot-not-fsynced
 clients:
-  - name: alice
-    servers: s3
-  - name: bob
-    servers: s2
+  - { name: alice, servers: s3, timeout: 40s }
+  - { name: bob, servers: s2, timeout: 40s }
+start: none
 script:
+  - start: s1,s2
+  - until: s1,s2 serving
+  # s3 joins with a SNAP, which it fsyncs. Otherwise a real server couldn't restart after the power loss.
+  - start: s3
   - until: all serving
+  - start: [alice, bob]
   - alice: create /a before
   - bob: get /a
   - until: all has synced 1.3
+  - kill: s2
+  - until: s3 is LEADING
+  - start: s2
+  - until: all serving
+  - until: alice is connected
+  - alice: set /a again
+  - until: all has synced 2.1
   - cut: [s3 > s1, s3 > s2]
   - alice: set /a alone
     async: true
-  - until: s3 has synced 1.4
+  - until: s3 has synced 2.2
   - kill: s1,s2,s3
   - heal:
   - start: s1,s2
   - until: s1,s2 serving
-    within: 10s
   - until: bob is connected
-    within: 10s
   - stall: { server: s2, thread: CommitProcessor }
   - bob: set /a one
     async: true
-  - until: s2 noted committed zxid=2.1
+  - until: s2 noted committed zxid=3.1
   - start: s3
-  - until: s3 noted delivered zxid=2.1 via=sync
-    within: 10s
+  - until: s3 noted delivered zxid=3.1 via=sync
   - unstall: { server: s2, thread: CommitProcessor }
   - until: s3 serving
-    within: 30s
   # Only s2 and s3 have the second write of the epoch.
-  - hold: { type: PROPOSAL, from: s2, to: s1, zxid: 2.2 }
+  - hold: { type: PROPOSAL, from: s2, to: s1, zxid: 3.2 }
   - bob: set /a two
-  - until: s2,s3 has synced 2.2
+  - until: s2,s3 has synced 3.2
   - power-loss: s3
-  - kill: s2
-  - kill: s1
+  - kill: s1,s2
   - start: s1,s3
   - until: leader elected
-    within: 10s
 expect:
   - violates: [I-REC, I-LOSS]

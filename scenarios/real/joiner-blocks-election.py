@@ -5,17 +5,12 @@
 
 --control leaves out the write that only the joining server gets. Exits with 0 if there's no leader, or if the control has one.
 """
-import argparse
-import importlib
-import logging
-import os
 import signal
 import sys
-import tempfile
 import time
 
 sys.dont_write_bytecode = True
-harness = importlib.import_module('proposed-config-in-force')
+from trial import run_trial, until
 
 WAIT_SECONDS = 60
 
@@ -23,18 +18,19 @@ WAIT_SECONDS = 60
 def start(servers):
     for server in servers:
         server.start()
-    assert harness.until(lambda: all(server.mode() for server in servers), 120), 'the servers never served'
+    assert until(lambda: all(server.mode() for server in servers), 120), 'the servers never served'
 
 
 def await_leader(servers, subject):
     began = time.time()
-    is_led = harness.until(lambda: 'leader' in [server.mode() for server in servers], WAIT_SECONDS, 1)
+    is_led = until(lambda: 'leader' in [server.mode() for server in servers], WAIT_SECONDS, 1)
     print(f'{subject} have {"a" if is_led else "no"} leader after {time.time() - began:.0f} s.', flush=True)
     return is_led
 
 
-def run(voters, joiner, is_control):
-    """Returns whether the servers elect a leader without the old one."""
+def run(servers, is_control):
+    """The leader dies after only the joining server has logged its last write."""
+    *voters, joiner = servers
     lines = [server.line for server in voters]
     for server in voters:
         server.configure(lines)
@@ -66,28 +62,11 @@ def run(voters, joiner, is_control):
     absent.start()
 
     if await_leader([informed, absent, joiner], 'Two voters and the joining server'):
-        return True
+        return False
     leader.start()
     await_leader([*voters, joiner], 'With the old leader, they')
-    return False
-
-
-def main():
-    parser = argparse.ArgumentParser(description="Deadlock an election with a joining server's longer log.")
-    parser.add_argument('--control', action='store_true')
-    parser.add_argument('--classpath', default=harness.DEBIAN)
-    options = parser.parse_args()
-    logging.basicConfig(level=logging.CRITICAL)
-    with tempfile.TemporaryDirectory(prefix='joiner-log-') as folder:
-        servers = [harness.Server(folder, number, options.classpath) for number in (1, 2, 3, 4)]
-        try:
-            return 0 if run(servers[:3], servers[3], options.control) == options.control else 1
-        finally:
-            for server in servers:
-                server.kill()
+    return True
 
 
 if __name__ == '__main__':
-    code = main()
-    sys.stdout.flush()
-    os._exit(code)  # kazoo's threads keep trying to connect
+    run_trial(run, 4)

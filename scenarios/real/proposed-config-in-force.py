@@ -131,7 +131,9 @@ def main():
         return until(lambda: all(servers[number].mode() for number in numbers), seconds)
 
     try:
-        return 0 if run(servers, options.control, say, serve) != options.control else 1
+        is_harmed = run(servers, options.control, say, serve)
+        print('The harm shows.' if is_harmed else 'No harm.')
+        return int(is_harmed == options.control)
     finally:
         for server in servers.values():
             server.kill()

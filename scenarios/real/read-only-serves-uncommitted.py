@@ -3,26 +3,22 @@
 
     read-only-serves-uncommitted.py [--classpath 'apache-zookeeper-3.9.4-bin/lib/*']
 """
-import argparse
-import importlib
-import logging
-import os
 import signal
 import sys
-import tempfile
 import time
 
 sys.dont_write_bytecode = True
-harness = importlib.import_module('proposed-config-in-force')
+from trial import run_trial, until
 
 
 def start(servers):
     for server in servers:
         server.start('-Dreadonlymode.enabled=true')
-    assert harness.until(lambda: all(server.mode() in ('leader', 'follower') for server in servers), 120), 'no leader was elected'
+    assert until(lambda: all(server.mode() in ('leader', 'follower') for server in servers), 120), 'no leader was elected'
 
 
 def run(servers):
+    """A leader logs a write alone, loses its followers, and enters read-only mode."""
     for server in servers:
         server.configure([each.line for each in servers], 'localSessionsEnabled=true')
     start(servers)
@@ -37,7 +33,7 @@ def run(servers):
     time.sleep(2)
     for server in followers:
         server.kill()
-    assert harness.until(lambda: leader.mode() == 'read-only', 120), 'the leader never entered read-only mode'
+    assert until(lambda: leader.mode() == 'read-only', 120), 'the leader never entered read-only mode'
     seen, _ = leader.connect(read_only=True).get('/k')
     print(f'The old leader, in read-only mode, returns "{seen.decode()}"')
     leader.kill()
@@ -47,19 +43,5 @@ def run(servers):
     return (seen, kept) == (b'new', b'old')
 
 
-def main():
-    parser = argparse.ArgumentParser(description='Read an uncommitted write from a read-only server.')
-    parser.add_argument('--classpath', default=harness.DEBIAN)
-    classpath = parser.parse_args().classpath
-    logging.basicConfig(level=logging.CRITICAL)
-    with tempfile.TemporaryDirectory(prefix='read-only-') as folder:
-        servers = [harness.Server(folder, number, classpath) for number in (1, 2, 3)]
-        try:
-            return 0 if run(servers) else 1
-        finally:
-            for server in servers:
-                server.kill()
-
-
 if __name__ == '__main__':
-    os._exit(main())  # kazoo's threads keep trying to connect
+    run_trial(run, 3)

@@ -66,7 +66,7 @@ export interface Mutation {
   readonly properties: readonly string[];
   /** Effect on users; null for a user's own mutation, whose effect is unknown. */
   readonly harm: BugImpact | null;
-  /** Set if the bug never appears in production. It then needs a testing flag of ZooKeeper or exists only in this model. */
+  /** Set if the bug's harm isn't expected in production, because it needs a testing flag of ZooKeeper or occurs only in this model. */
   readonly shownOnlyBy?: 'testing-flag' | 'model';
   /**
    * Affected releases in the format of `isInReleases` (releases.ts), such as `3.4.10-3.4.14, 3.5.3-master`. Presets are derived from this field

@@ -15,11 +15,17 @@ export function resolveLegacyName(id: string): string {
 const CHANGED_AFTER_0_4 =
   'distance ensemble-size failover large-snapshot noisy-tenant observers rolling-restart session-timeout slow-disks three-sites'.split(' ');
 
-const CHANGED_AFTER_0_10 = ['apps/configuration', 'apps/service-registry'];
+const CHANGED_AFTER_0_10 = [
+  'apps/configuration',
+  'apps/service-registry',
+  'bugs/epoch-by-old-voters',
+  'bugs/trunc-snapshot-not-fsynced',
+  'services/read-only-mode',
+];
 
 /** Returns the name of the text that a link from this version meant. A built-in scenario whose run changes keeps its old text. */
 export function resolveLinkedName(id: string, version: string | null): string {
-  if (CHANGED_AFTER_0_10.includes(id) && predates(version, '0.11.0')) return id.replace('apps', LEGACY_DIRECTORY);
+  if (CHANGED_AFTER_0_10.includes(id) && predates(version, '0.11.0')) return id.replace(/^\w+/, LEGACY_DIRECTORY);
   if (id === 'basics/live-ensemble' && predates(version, '0.10.0')) return `${LEGACY_DIRECTORY}/live-ensemble-simple-timing`;
   if (id === 'lessons/08-bob-in-the-rain' && predates(version, '0.7.0')) return resolveLegacyName(id);
   if (!predates(version, '0.5.0')) return id;

@@ -12,13 +12,10 @@ export const MAINTAINER_TEXT = {
   repeated: (steps: number): string => (steps === 1 ? '1 repeated step omitted' : `${steps} repeated steps omitted`),
   reproduce: 'Reproduce it on real servers',
   byScript:
-    "This script starts five servers on 127.0.0.1 and reproduces the bug in about a minute. It needs Java and kazoo (`pip install kazoo`). `--control` runs a variant that doesn't trigger the bug. Without `--classpath`, the script uses Debian's ZooKeeper package.",
-  scriptCommands: [
-    "python3 reproduce.py --classpath 'apache-zookeeper-bin/lib/*'",
-    "python3 reproduce.py --control --classpath 'apache-zookeeper-bin/lib/*'",
-  ],
+    "This script reproduces the bug with real servers on 127.0.0.1. It needs Java and kazoo (`pip install kazoo`), and its first lines say what else it needs, and whether it has a `--control`. Without `--classpath`, it uses Debian's ZooKeeper package.",
+  scriptCommand: "python3 reproduce.py --classpath 'apache-zookeeper-bin/lib/*'",
   byConfirm: (server: string): string =>
-    `This command runs the schedule with a real server as ${server}, next to simulated servers that don't have the bug. It reproduced the bug on 3.8.0.`,
+    `This command runs the schedule with a real server as ${server}, next to simulated servers that don't have the bug.`,
   unconfirmed:
     "`zablab confirm` hasn't reproduced this bug yet. To try it, run this command and choose which server is real with `--real`.",
 } as const;

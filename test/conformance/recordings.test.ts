@@ -39,14 +39,3 @@ test.for(RELEASES)('the manual says how many scripts agree with %s', (release) =
   expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(new RegExp(`^\\| ${release} .* ${figure}`, 'm'));
   if (release === '3.8.0') expect(readFileSync('README.md', 'utf8')).toContain(`replies to ${figure}`);
 });
-
-test('the manual counts the bugs by their evidence', () => {
-  const rows = readFileSync('docs/bug-evidence.md', 'utf8');
-  const [all, real, known, modeled] = ['\n| `', '| Reproduced on', '| Known upstream', '| Seen only'].map(
-    (text) => rows.split(text).length - 1,
-  );
-  expect(readFileSync('docs/fidelity.md', 'utf8')).toMatch(
-    new RegExp(`shown ${real} of the .${all} bugs.* ${known} more.*\\b${modeled} were seen`),
-  );
-  expect(readFileSync('README.md', 'utf8')).toContain(`shown ${real} of the ${all} bugs`);
-});

@@ -1,11 +1,13 @@
 import { mutationTitle, stripIssueId } from '../../src/cli/list/list.ts';
-import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import type { Mutation } from '../../src/mutations/mutation.ts';
-import { RELEASE_PRESETS } from '../../src/mutations/presets.ts';
-import { isInReleases } from '../../src/mutations/releases.ts';
-import { bugEvidenceOf, evidenceText } from '../../src/text/bugs/evidence.ts';
+import { bugEvidenceOf, evidenceText, type BugEvidence } from '../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, BUG_CATEGORY_TEXT, RELEASE_TEXT } from '../../src/text/bugs/releases.ts';
+import { RELEASE_BUGS } from './bug-observations.ts';
 import { code, table, type Row } from './markdown.ts';
+
+export function countBugs(kind: BugEvidence['kind']): number {
+  return RELEASE_BUGS.filter((bug) => bugEvidenceOf(bug).kind === kind).length;
+}
 
 function rowOf(bug: Mutation): Row {
   const { id, versions, shownOnlyBy } = bug;
@@ -16,7 +18,7 @@ function rowOf(bug: Mutation): Row {
   const sentences = [
     `${label}.`,
     note,
-    shownOnlyBy === undefined ? null : `${RELEASE_TEXT.notInProduction}.`,
+    shownOnlyBy === 'testing-flag' ? `${RELEASE_TEXT.notInProduction}.` : null,
     confirmedAs === null ? null : code(`--real ${confirmedAs}`),
   ];
   const title = `${code(id)}: ${stripIssueId(mutationTitle(id), id)}`;
@@ -25,18 +27,17 @@ function rowOf(bug: Mutation): Row {
 
 export function bugEvidencePage(): string {
   const sections = BUG_CATEGORIES.map((category) => {
-    const bugs = MUTATIONS.filter((bug) => {
-      const { versions, harm } = bug;
-      const isListed = harm !== null && harm !== 'none' && RELEASE_PRESETS.some((each) => each !== 'fixed' && isInReleases(versions, each));
-      return isListed && bugCategory(harm, bugEvidenceOf(bug).isSecurity) === category;
-    });
+    const bugs = RELEASE_BUGS.filter(
+      (bug) => bug.harm !== null && bug.harm !== 'none' && bugCategory(bug.harm, bugEvidenceOf(bug).isSecurity) === category,
+    );
     return `## ${BUG_CATEGORY_TEXT[category].name}\n\n${table(['Bug', 'Releases', 'Evidence'], bugs.map(rowOf))}`;
   });
   const head = `# Bug evidence
 
-This page lists the evidence for each bug that \`zablab releases\` reports. The numbers after its [label](reference/operations.md#evidence) are its known tickets.
+Real servers have shown ${countBugs('reproduced')} of the ${RELEASE_BUGS.length} bugs that \`zablab releases\` reports. Another ${countBugs('upstream')} have tickets, and **${countBugs('model')} were seen only in the model.**
+Each row's [label](reference/operations.md#evidence) comes from [saved verdicts](reference/confirm.md#saved-verdicts), and the numbers after it are the bug's known tickets.
 
-Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug on 3.8.0:
+Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug. Add \`--jar\` if the row doesn't say 3.8.0:
 
 \`\`\`sh
 npx zablab confirm bugs/zookeeper-4643 --real s1

@@ -8,6 +8,7 @@ import { benchmarksPage } from './benchmarks.ts';
 import { readmeWithFigures } from './readme.ts';
 import { bugEvidencePage } from './bug-evidence.ts';
 import { bugMistakes } from './bug-mistakes.ts';
+import { bugObservations } from './bug-observations.ts';
 import { COURSE_FILES } from './course.ts';
 import { editableRules } from './editable-rules.ts';
 import { EXPERIMENT_NAMES, experimentResults, resultsPath } from './experiment-results.ts';
@@ -38,6 +39,7 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'src/cli/list/facts.json': factsWithStatuses,
   'src/cli/list/rules.generated.json': rulesJson,
   'src/text/bugs/mistakes.generated.json': json(bugMistakes),
+  'src/text/bugs/evidence.generated.json': json(bugObservations),
   'web/pages/home/bug.generated.json': json(historicBugFilm),
   'web/pages/home/opening.generated.json': json(homeOpening),
   'web/pages/hunt/rules.generated.json': json(editableRules),

@@ -12,6 +12,7 @@ import { buildRunResult, type RunResult } from '../../src/simulation/result.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, branchSimulation, openSimulation, checkpointsOf } from '../../src/simulation/simulation.ts';
 import { seek } from '../../src/simulation/timeline.ts';
+import { OPERATOR_STEPS } from '../real/evidence/trials.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { claimsNotShown } from './claims.ts';
 import { failures, transcribe, transcriptPath, WITH_TRANSCRIPT } from './transcribed.ts';
@@ -89,10 +90,11 @@ test('every scenario has the same trace in two processes', async () => {
   for (const [file, { traceHash, events, ok }] of results) expect(elsewhere.get(file), file).toMatchObject({ file, traceHash, events, ok });
 });
 
-test('no shipped scenario raises a warning', () => {
+test("no shipped scenario raises a warning, unless its bug's evidence says what an operator must do", () => {
   // The earlier texts are kept unchanged for old links.
   const all = SHIPPED.filter(([file]) => !file.includes('/earlier/')).map(
     ([file, text]) => results.get(file) ?? runToEnd(openRun(parseScenario(text, file))),
   );
-  expect(all.flatMap(({ warnings }) => warnings)).toEqual([]);
+  const raised = all.flatMap(({ mutations, warnings }) => warnings.map((warning) => ({ mutations, ...warning })));
+  expect(raised).toMatchObject(Object.keys(OPERATOR_STEPS).map((id) => ({ mutations: [id], kind: 'not-modeled' })));
 });

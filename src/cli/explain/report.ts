@@ -20,7 +20,7 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
 import { ensureWritableDirectory, writeOutputFile } from '../io/output.ts';
-import { readReproductionScript } from '../io/scenario-input.ts';
+import { readReproductionFiles } from '../io/scenario-input.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { explainViolationSteps, type ViolationSteps } from './steps.ts';
 import { openTraceFile } from '../run/trace-file.ts';
@@ -202,10 +202,10 @@ function maintainersFiles(report: RunReportData, text: string, steps: ViolationS
   const named = report.run.scenario.document.mutations ?? [];
   const mutation = report.run.mutations.find(({ id, versions }) => versions !== '' && named.some((name) => findMutation(name)?.id === id));
   if (report.violation === null || mutation === undefined) return {};
-  const script = readReproductionScript(mutation.id);
+  const scripts = readReproductionFiles(mutation.id);
   return {
-    'maintainers.md': maintainerReportMarkdown(report, steps?.explanation ?? null, mutation, script !== null),
+    'maintainers.md': maintainerReportMarkdown(report, steps?.explanation ?? null, mutation, scripts !== null),
     'scenario.yaml': text,
-    ...(script === null ? {} : { 'reproduce.py': script }),
+    ...scripts,
   };
 }

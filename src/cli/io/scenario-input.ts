@@ -85,10 +85,17 @@ function readScenarioFile(path: string, file: string): string {
   return embedPrograms(decode(readFileWithLimit(path), file), file, makeProgramReader(dirname(path)));
 }
 
-/** Returns the script that reproduces a bug on real servers, without Zablab; null if there is none. */
-export function readReproductionScript(mutation: string): string | null {
-  const path = join(scenarioFolder, 'real', `${mutation.toLowerCase()}.py`);
-  return existsSync(path) ? decode(readFileWithLimit(path), path) : null;
+/** Returns the files that reproduce a bug on real servers without Zablab, by their names in a report; null if it has no script. */
+export function readReproductionFiles(mutation: string): Record<string, string> | null {
+  const pathOf = (name: string): string => join(scenarioFolder, 'real', name);
+  const read = (name: string): string => decode(readFileWithLimit(pathOf(name)), pathOf(name));
+  const script = `${mutation.toLowerCase()}.py`;
+  if (!existsSync(pathOf(script))) return null;
+
+  // The other scripts start their servers with this one's code.
+  const harness = 'proposed-config-in-force.py';
+  const imported = script === harness ? [] : [harness, 'trial.py', 'ClientTrial.java'];
+  return { 'reproduce.py': read(script), ...Object.fromEntries(imported.map((name) => [name, read(name)])) };
 }
 
 /** A hunt's directory stands for its only counterexample. */

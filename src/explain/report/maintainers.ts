@@ -123,7 +123,7 @@ function isStep(note: EventNote, notes: readonly EventNote[]): boolean {
 }
 
 function howToReproduce(mutation: Mutation, hasScript: boolean): string[] {
-  if (hasScript) return [WORDS.byScript, '', ...markdownCodeBlock('sh', WORDS.scriptCommands.join('\n'))];
+  if (hasScript) return [WORDS.byScript, '', ...markdownCodeBlock('sh', WORDS.scriptCommand)];
   const server = bugEvidenceOf(mutation).confirmedAs;
   const command = `npx zablab confirm scenario.yaml --real ${server ?? 's1'} --jar apache-zookeeper-bin`;
   return [server === null ? WORDS.unconfirmed : WORDS.byConfirm(server), '', ...markdownCodeBlock('sh', command)];

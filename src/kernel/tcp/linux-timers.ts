@@ -6,7 +6,7 @@
 const TIMEOUT_MAX_US = 120_000_000;
 /** What a probe allows for scheduling, beyond two round trips (TCP_TIMEOUT_MIN_US). */
 const PROBE_SLACK_US = 2000;
-/** A SYN has no measured round trip, so its first timeout is RFC 6298's initial one. */
+/** A SYN has no measured round trip, so its first timeout is RFC 6298's initial one. tcp_syn_linear_timeouts isn't modeled. */
 export const SYN_TIMEOUT_US = 1_000_000;
 
 /** Returns the retransmission timeout after this many have expired in a row. */

@@ -28,12 +28,14 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   const { account, decided } = simulation.monitor.outcome;
   const inPrograms = account.programWarnings.map(describeOpenWarning).map(programWarning);
   const assumed = assumedReleaseWarnings(run, simulation);
+  // Even a staged run mustn't pass for something that real servers would do.
+  const unmodeled = account.warnings.filter(({ kind }) => kind === 'not-modeled');
   // Nobody wrote a counterexample's lines, and most of them are meant to fail.
-  if (scenario.document.traceHash !== undefined) return [...assumed, ...inPrograms];
+  if (scenario.document.traceHash !== undefined) return [...assumed, ...unmodeled, ...inPrograms];
   // A lesson's steps continue its script.
   const isFinal = isOver && scenario.document.beats === undefined;
   const happened = isDemonstration(run, simulation, isOver)
-    ? []
+    ? unmodeled
     : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : [])];
   const found = [...assumed, ...misreadSeed(scenario, seed), ...account.misread, ...happened, ...inPrograms];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
@@ -44,7 +46,7 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
 
 /**
  * A script that demonstrates a bug runs with and without it, and some lines fail in either case. The violation is the check that it did its job,
- * so it only gets warnings if that is missing.
+ * so its lines only get warnings if that is missing.
  */
 function isDemonstration(run: Run, { ensemble, monitor: { checker } }: ScenarioSimulation, isOver: boolean): boolean {
   const expected = expectedViolations(run.scenario);

@@ -6,7 +6,7 @@ import { makeNameLookup } from '../../ensemble/names.ts';
 import { serverProgramOf, voterIdsOf } from '../../ensemble/server-program.ts';
 import { fixingReleasesAfter, isInReleases, isRelease } from '../../mutations/releases.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { EDITED_MEMBERS_BUG } from '../../text/bugs/edited-members.ts';
+import { EDITED_MEMBERS_BUG } from '../../text/bugs/warned-bugs.ts';
 import { editsVoters } from '../scenario-members.ts';
 import type { RunWarning } from './warning.ts';
 

@@ -9,6 +9,8 @@ import type { RunWarning } from './warning.ts';
 export function oldTimingWarning({ document, placeOf }: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
   // A recording gets its version from its header, which nobody edits.
   if (document.traceVersion === undefined || document.timing !== 'realistic' || ensemble.outside !== null) return null;
+  // A counterexample replays only with its own version.
+  if (document.traceHash !== undefined) return null;
 
   const flaw = describeOldTcp(document.traceVersion, ensemble, note);
   if (flaw === null) return null;

@@ -44,6 +44,7 @@ import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { adviseWaitForStop } from './stop-advice.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
+import { silentHostWarning } from './silent-hosts.ts';
 import { oldTimingWarning } from './old-timing.ts';
 import { followTimingGaps, NO_TIMING_GAPS, type TimingGaps } from '../timing-gaps.ts';
 import { isServer } from '../../ensemble/views.ts';
@@ -165,6 +166,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
 }
 
 function modelGapWarning(scenario: Scenario, ensemble: Ensemble, note: EventNote): RunWarning | null {
+  if (note.type === 'elected' || note.type === 'notification-timeout') return silentHostWarning(ensemble);
   if (note.type === 'logged') return newerTxnWarning(ensemble, note);
   if (note.type === 'recovered') return newerTxnWarning(ensemble, note) ?? omittedServerWarning(ensemble);
   if (note.type === 'node-up' && isServer(ensemble, ensemble.world.record.node)) return refusedConfigWarning(ensemble);

@@ -2,7 +2,7 @@
  * Text for the bug catalog. A mutation (an injected bug) that has a scenario takes its title and symptom from it; the others have them
  * here. This file also lists the bugs that have no mutation, each with the reason.
  */
-import { EDITED_MEMBERS_BUG } from './edited-members.ts';
+import { EDITED_MEMBERS_BUG, SILENT_HOST_BUG } from './warned-bugs.ts';
 
 interface MutationText {
   readonly title: string;
@@ -126,6 +126,13 @@ export const UNMODELED_BUGS: readonly UnmodeledBug[] = [
     reports: [{ issue: 3109, title: 'Leader waits out initLimit for a voter that changed its vote', versions: '3.4.0-3.5.10' }],
     reason:
       'the fix is off unless zookeeper.leader.maxTimeToWaitForEpoch is set (ELEC-08, DISC-30), so master waits as long as earlier releases',
+  },
+  {
+    letter: 'C14',
+    slug: 'blocking-election-connect',
+    reports: [SILENT_HOST_BUG],
+    reason:
+      'every preset connects in the background, as the fixed releases do. A run in which an affected one tries a silent host gets a warning',
   },
   {
     letter: 'D6',

@@ -42,8 +42,8 @@ export const RELEASE_TEXT = {
   found: (seed: number): string => `A hunt for this bug found it with seed ${seed}.`,
   notFound: (runs: string): string => `A hunt for this bug didn't find it in ${runs} simulated runs.`,
   noScenario: 'It has no scenario.',
-  notInProduction: "Can't happen in production",
-  onlyBy: { 'testing-flag': "needs a flag meant for ZooKeeper's tests", model: 'happens only in the model' },
+  notInProduction: 'Not expected in production',
+  onlyBy: { 'testing-flag': "needs a flag meant for ZooKeeper's tests", model: 'the rule is real, but only the model shows this harm' },
   upgrade: (from: string, to: string, fixes: string, keeps: string, adds: string): string =>
     `Of the modeled bugs, upgrading from ${from} to ${to} fixes ${fixes}, leaves ${keeps}, and adds ${adds}.`,
   sum: (all: number, worst: number): string => `${pluralize(all, 'bug')}${worst === 0 ? '' : ` (${worst} with data loss)`}`,

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { readReproductionFiles } from '../../../src/cli/io/scenario-input.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
@@ -27,6 +28,14 @@ test('report writes all its files, and the trace includes every event', async ()
   );
   expect(read('scenario.yaml')).toContain('mutations: ZOOKEEPER-4643');
   expect(read('trace.ndjson').trimEnd().split('\n').length).toBeGreaterThan(900);
+});
+
+test("a bug's script comes with the files that it imports", () => {
+  const files = readReproductionFiles('promoted-observer-skips-log')!;
+  const imports = Object.values(files).flatMap((text) => [...text.matchAll(/(?<=from )trial|(?<=import_module\(')[\w-]+/g)]);
+
+  expect(imports).toHaveLength(2);
+  expect(Object.keys(files)).toEqual(expect.arrayContaining(imports.map(([name]) => `${name}.py`)));
 });
 
 test('Ctrl-C stops report with partial results and exit code 130', async () => {

@@ -16,8 +16,8 @@ test.each(['releases 3.9.5', 'releases 3.4.14 3.9.4', 'list presets --level deta
   '%s marks exactly the bugs that only the model has shown',
   async (command) => {
     const out = (await unwrapped(command)).replaceAll(': Seen only in the model', ` ${MARK}`);
-    expect(out).toContain(MARK);
     const named = defects.map(({ id }) => id).filter((id) => out.includes(id));
+    expect(named).not.toEqual([]);
     expect(named.filter((id) => out.includes(`${id} ${MARK}`) !== modelOnly.includes(id))).toEqual([]);
   },
 );
@@ -31,7 +31,7 @@ test('list bugs marks them in text and JSON, but not the bugs invented for teach
 });
 
 test('an explanation says so only for such a bug', async () => {
-  expect(await unwrapped('explain trunc-snapshot-not-fsynced')).toContain('trunc-snapshot-not-fsynced has been seen only in the model.');
+  expect(await unwrapped('explain sequence-number-sticks')).toContain('sequence-number-sticks has been seen only in the model.');
   expect(await unwrapped('explain ZOOKEEPER-4643')).not.toContain('only in the model');
 });
 

@@ -40,9 +40,9 @@ test('the details lead with the answer, and give the evidence and the fix for ea
   const factsOf = (id: string): string | undefined => new RegExp(`^ {2}${id}: .*?\\n {6}([^\\n]*)`, 'ms').exec(out)?.[1];
   expect(factsOf('ZOOKEEPER-4643')).toContain('Reproduced on 3.6.3 and 3.8.0; fixed in 3.8.5 and 3.9.2.');
   expect(factsOf('database-kept-after-log-failure')).toContain('Known upstream; ticket ZOOKEEPER-4882; not fixed.');
-  expect(factsOf('trunc-snapshot-not-fsynced')).toContain('Seen only in the model; no known ticket; not fixed.');
+  expect(factsOf('sequence-number-sticks')).toContain('Seen only in the model; no known ticket; not fixed.');
   expect(factsOf('ZOOKEEPER-4925')).toContain('Upstream lists only 3.9.3');
-  expect(out).toMatch(/^Can't happen in production: .*\blog-kept-beyond-snapshot \(/ms);
+  expect(out).toMatch(/^Not expected in production: .*\blog-kept-beyond-snapshot \(/ms);
 });
 
 test('ACL bypasses are listed as security bugs, and keep their harm in JSON', async () => {

@@ -18,6 +18,7 @@ const RENAMED = new Map(
     'labs/results': 'grading#gradescope',
     lecture: 'teaching#give-a-lecture',
     'lecture#the-plan': 'teaching#give-a-lecture',
+    'reference/confirm#other-checks-with-real-servers': 'reference/confirm#saved-verdicts',
     legend: 'reference/workbench#legend',
     model: 'fidelity',
     'operating#rehearse-adding-a-server': 'reference/operations#edit-zoocfg-and-restart',
