@@ -27,9 +27,7 @@ function rowOf(bug: Mutation): Row {
 
 export function bugEvidencePage(): string {
   const sections = BUG_CATEGORIES.map((category) => {
-    const bugs = RELEASE_BUGS.filter(
-      (bug) => bug.harm !== null && bug.harm !== 'none' && bugCategory(bug.harm, bugEvidenceOf(bug).isSecurity) === category,
-    );
+    const bugs = RELEASE_BUGS.filter((bug) => bugCategory(bug.harm, bugEvidenceOf(bug).isSecurity) === category);
     return `## ${BUG_CATEGORY_TEXT[category].name}\n\n${table(['Bug', 'Releases', 'Evidence'], bugs.map(rowOf))}`;
   });
   const head = `# Bug evidence

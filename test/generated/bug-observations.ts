@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '../../src/base/english.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
+import { isHarmful } from '../../src/mutations/mutation.ts';
 import { RELEASE_PRESETS } from '../../src/mutations/presets.ts';
 import { isInReleases, sortReleases } from '../../src/mutations/releases.ts';
 import type { BugObservation } from '../../src/text/bugs/evidence.ts';
@@ -9,8 +10,8 @@ import { OBSTACLES, OPERATOR_STEPS, scriptPath } from '../real/evidence/trials.t
 import { readVerdicts, type BugRecord, type Verdict } from '../real/evidence/verdicts.ts';
 
 /** The bugs that `zablab releases` reports. */
-export const RELEASE_BUGS = MUTATIONS.filter(
-  ({ versions, harm }) => harm !== 'none' && RELEASE_PRESETS.some((each) => each !== 'fixed' && isInReleases(versions, each)),
+export const RELEASE_BUGS = MUTATIONS.filter(isHarmful).filter(({ versions }) =>
+  RELEASE_PRESETS.some((each) => each !== 'fixed' && isInReleases(versions, each)),
 );
 
 export function bugObservations(): Record<string, BugObservation> {

@@ -5,8 +5,6 @@ import { formatCount, pluralize } from '../../src/base/english.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import { isHarmful } from '../../src/mutations/mutation.ts';
 import { countPlanted, findingSeeds } from './benchmarks.ts';
-import { countBugs } from './bug-evidence.ts';
-import { RELEASE_BUGS } from './bug-observations.ts';
 import type { Measurements } from './measurements.ts';
 
 /** The folders whose scenarios docs/fidelity.md repeats with a real server. */
@@ -25,7 +23,7 @@ function fidelityLine(fidelity: string): string {
   const [, asModel, asPreset, different] = /^\| s1, usually a follower \| (\d+) \| (\d+) \| (\d+) /m.exec(fidelity)!.map(Number);
   const same = asModel! + asPreset!;
   const candidates = COMPARED_FOLDERS.flatMap((folder) => readdirSync(`scenarios/${folder}`)).length;
-  const [shown, attributed] = [countBugs('reproduced'), RELEASE_BUGS.length];
+  const [, shown, attributed] = /shown (\d+) of the \[(\d+) bugs/.exec(fidelity)!;
   return (
     `Of ${candidates} scenarios, ${same + different!} [were compared](docs/fidelity.md) with a real 3.9.4 server in the ensemble, and ${same} ended as predicted for that release. ` +
     `Real servers have shown ${shown} of the ${attributed} bugs that Zablab attributes to releases.`
