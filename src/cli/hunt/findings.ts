@@ -6,8 +6,14 @@ import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
-import { describeBrokenRule, describeHarmSearch, describeRefinementFailures, showedNoHarm } from '../../search/hunt/refinement-text.ts';
-import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule, type HarmLevel } from '../../search/hunt/harm-level.ts';
+import {
+  describeBrokenRule,
+  describeHarmSearch,
+  describeRefinementFailures,
+  harmHeading,
+  showedNoHarm,
+} from '../../search/hunt/refinement-text.ts';
+import { compareHarm, HARM_LEVELS, harmLevelOf, isBrokenRule } from '../../search/hunt/harm-level.ts';
 import { majorityNotes } from '../../search/hunt/own-change.ts';
 import { countedStepsText } from '../../search/shrink/document.ts';
 import { APPLICATION_STRATEGY } from '../../search/strategies/strategy.ts';
@@ -21,18 +27,11 @@ import { customMutationFlags, shellQuote } from '../io/run-options.ts';
 import { hangingIndent, wrapText, type Terminal } from '../io/terminal.ts';
 import { mutationTitle } from '../list/list.ts';
 import type { CounterexampleJson, HuntJson } from './json.ts';
+import { isFromThisBuild } from './other-builds.ts';
 import { counterexampleFileName, unusedOutFlag } from './output-directory.ts';
 import { againstFlag, bugArguments, huntCommandText, sameRunsFlags, strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { tenthsText } from '../../text/time.ts';
 import { invariantLabel } from '../../properties/names.ts';
-
-const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
-  loss: 'A write was lost',
-  client: 'A guarantee to clients was broken',
-  outage: 'A server or the ensemble stopped working properly',
-  state: "A server's data or behavior was wrong",
-  rule: 'A server broke a rule, but no run has shown harm so far',
-};
 
 const FALSE_ALARM_NOTE =
   "may be a false alarm, caused by Zablab's model or invariants: check it with `zablab explain`, and on a real server with `zablab confirm`.";
@@ -82,7 +81,7 @@ function distinctBugs({ found }: HuntJson): CounterexampleJson[] {
 function groupByHarm(bugs: readonly CounterexampleJson[], { colors }: Terminal): string[] {
   return HARM_LEVELS.flatMap((level) => {
     const group = bugs.filter((found) => harmLevelOf(found) === level);
-    const heading = group.some(({ property }) => property === 'I-APP') ? 'The application was affected' : HARM_HEADINGS[level];
+    const heading = harmHeading(level, group);
     return group.length === 0 ? [] : [colors.red(`${heading}:`), ...group.map((found) => `  ${bugText(found)}`)];
   });
 }
@@ -166,7 +165,7 @@ function evidenceLines(json: HuntJson, found: CounterexampleJson, request: HuntR
     ...(isBrokenRule(property) ? majorityNotes(mutations.flatMap(customMutationRules)) : []),
     ...describeRefinementFailures(found),
     ...(mutations.length === 0 ? unexplainedLines(found) : []),
-    ...otherCheckoutLines(found, request),
+    ...(isFromThisBuild(found) ? otherCheckoutLines(found, request) : ['Another build found it, so it may not happen in this one.']),
     ...(moreSeeds.length === 0
       ? []
       : [
@@ -239,7 +238,8 @@ function nextStepLines(json: HuntJson, found: CounterexampleJson, request: HuntR
   const programs = found.property === 'I-APP' ? programFlags(found, request) : [];
   const watch = ['zablab page', file, ...bugs].join(' ');
   const comparing = ['To see where your edit changes it:', `  ${['zablab explain', file, ...bugs, againstFlag(request)].join(' ')}`];
-  if (programs.length === 0) return [`${opening} watch ${subject}:`, `  ${watch}`, ...(found.violatedThere === false ? comparing : [])];
+  const isFromEdit = found.violatedThere === false && isFromThisBuild(found);
+  if (programs.length === 0) return [`${opening} watch ${subject}:`, `  ${watch}`, ...(isFromEdit ? comparing : [])];
   return [`${opening} test a fix:`, `  ${['zablab run', file, ...programs, ...bugs].join(' ')}`, `To watch ${subject}:`, `  ${watch}`];
 }
 

@@ -12,6 +12,8 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { carryCode } from '../io/carry-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
+import { isFromThisBuild } from './other-builds.ts';
+import { currentBuildId } from '../queue/build-id.ts';
 import { assertNoSavedHunt, openHuntFolder, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
 import { haveSameSettings, mergeHunts } from './merge.ts';
@@ -37,11 +39,15 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
     );
   if (flags.merge !== undefined) return mergeHunts(flags.merge, flags, terminal);
   if (flags.sweep === true) return sweepCommand({ ...flags, named }, terminal);
+
+  // This caches the ID now, because the user may rebuild while the hunt runs.
+  currentBuildId();
+
   const target = await readHuntTarget(named, flags, terminal);
   const options = parseHuntOptions(flags, target.base);
   if (flags.resume === true && flags.out === undefined)
     throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
-  if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => canResume(options, flags, earlier));
+  if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out);
   const earlier = folder?.earlier ?? null;
   if (flags.junit !== undefined) assertWritableFile('--junit', flags.junit);
@@ -88,7 +94,10 @@ function inheritSettings({ settings }: HuntOptions, flags: HuntFlags, earlier: H
   };
 }
 
-function canResume(options: HuntOptions, flags: HuntFlags, earlier: HuntJson): boolean {
+function shouldResume(options: HuntOptions, flags: HuntFlags, earlier: HuntJson): boolean {
+  // Resuming would skip the seeds that ran before an edit.
+  if (!earlier.chunks.every(isFromThisBuild)) return false;
+
   const hunt = makeHunt({ ...options, settings: inheritSettings(options, flags, earlier) });
   return haveSameSettings(earlier, buildHuntJson(hunt, earlier.canary, options.seeds, false));
 }

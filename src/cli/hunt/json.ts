@@ -9,6 +9,9 @@ const count = z.int().nonnegative();
 const names = z.array(z.string()).readonly();
 const tally = z.record(z.string(), count);
 
+/** The build of Zablab that got a result, such as `0.11.0-3f9a1c0e`. For versions up to 0.10.0, it's missing or only the version. */
+const build = z.string().optional();
+
 const found = z.strictObject({
   property: z.string(),
   /** Mutations required for the violation; empty for a violation without a known bug. */
@@ -59,6 +62,7 @@ const found = z.strictObject({
   includesCode: z.boolean().optional(),
   /** Whether `repro` violates the same invariant in the checkout of --against. Missing if that isn't known. */
   violatedThere: z.boolean().optional(),
+  build,
 });
 
 /** A short run that the user's edit or rules altered. */
@@ -97,6 +101,7 @@ const chunk = z.strictObject({
   first: count,
   last: count,
   without: z.array(z.string()),
+  build,
   runs: count,
   events: count,
   wallMs: z.number().nonnegative(),

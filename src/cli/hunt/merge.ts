@@ -9,6 +9,7 @@ import type { ExitCode } from '../io/exit-code.ts';
 import { assertNoSavedHunt, openHuntFolder, readSavedHunt } from './output-directory.ts';
 import type { SeedChunkJson, HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
+import { thisBuildFirst } from './other-builds.ts';
 import { sortChunksBySeed, reportHunt, type HuntTalliesJson } from './report.ts';
 import { flagName } from '../io/run-options.ts';
 import type { Terminal } from '../io/terminal.ts';
@@ -84,9 +85,9 @@ export function describeHuntSettings({ version, preset, mutations, strategy, pro
 
 function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
   const { effects: _effects, against: _against, changedRun: _run, changedRunFailure: _failure, ...head } = first;
-  const chunks = sortChunksBySeed(selectDisjointChunks(hunts.flatMap((hunt) => hunt.chunks)));
+  const chunks = sortChunksBySeed(selectDisjointChunks(thisBuildFirst(hunts.flatMap((hunt) => hunt.chunks))));
   const found = new Map<string, HuntJson['found'][number]>();
-  for (const each of hunts.flatMap((hunt) => hunt.found))
+  for (const each of thisBuildFirst(hunts.flatMap((hunt) => hunt.found)))
     found.set(bugKey(each), withDuplicateSeeds(found.get(bugKey(each)) ?? each, [each.seed, ...each.moreSeeds]));
   const states = new Set(hunts.flatMap((hunt) => hunt.states ?? []));
   const situations = new Set(hunts.flatMap((hunt) => hunt.situations ?? []));

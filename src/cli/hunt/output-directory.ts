@@ -21,15 +21,15 @@ export function unusedOutFlag(): string {
 }
 
 /**
- * Throws InputError if the folder holds an earlier hunt, because the two would be mixed. `canResume` says whether the same command would
+ * Throws InputError if the folder holds an earlier hunt, because the two would be mixed. `shouldResume` says whether the same command should
  * continue that hunt with `--resume`.
  */
-export function assertNoSavedHunt(folder: string, canResume: (earlier: HuntJson) => boolean): void {
+export function assertNoSavedHunt(folder: string, shouldResume: (earlier: HuntJson) => boolean): void {
   if (!existsSync(join(folder, HUNT_FILE))) return;
 
   const earlier = readSavedHuntIfValid(folder);
   const advice =
-    earlier !== null && canResume(earlier)
+    earlier !== null && shouldResume(earlier)
       ? `Add --resume to continue it, or start a new hunt with ${unusedOutFlag()}.`
       : `Choose another directory, such as ${unusedOutFlag()}.`;
   throw new InputError({ file: '--out', line: 0, column: 0 }, `"${folder}" already contains a hunt (${HUNT_FILE}). ${advice}`);

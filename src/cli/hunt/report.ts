@@ -23,6 +23,8 @@ import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { ADDED_WALKS, DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
 import { formatFindings } from './findings.ts';
+import { currentBuildId } from '../queue/build-id.ts';
+import { describeOtherBuilds } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
 import { nextSeedLines, testedLines } from './scope.ts';
@@ -72,16 +74,17 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
   };
 }
 
-function counterexampleToJson({ mutations, moreSeeds, ...rest }: HuntCounterexample): CounterexampleJson {
-  return { ...rest, mutations: [...mutations], moreSeeds: [...moreSeeds] };
+function counterexampleToJson({ mutations, moreSeeds, build = currentBuildId(), ...rest }: HuntCounterexample): CounterexampleJson {
+  return { ...rest, mutations: [...mutations], moreSeeds: [...moreSeeds], build };
 }
 
-function chunkJsonOf({ settings, first, last, wallMs, totals }: FinishedChunk): SeedChunkJson {
+function chunkJsonOf({ settings, first, last, build = currentBuildId(), wallMs, totals }: FinishedChunk): SeedChunkJson {
   const { runs, events, undecided } = totals;
   return {
     first,
     last,
     without: [...settings.without],
+    build,
     runs,
     events,
     wallMs: Math.round(wallMs),
@@ -153,7 +156,7 @@ function reliabilityWarnings({ canary, properties, exercised, runs, notRun, scri
   ];
 }
 
-/** Returns a failed test case for each counterexample and each reliability warning, or else a passed one, and a skipped one for an untested change. */
+/** Returns a failed test case for each counterexample and each reliability warning, or else a passed one, and a skipped one for what's untested. */
 function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[] {
   const { found, aborted, preset, mutations, strategy, seeds, runs } = json;
   const name = `${[`preset ${preset}`, ...mutations].join(' + ')}, strategy ${strategy}`;
@@ -165,8 +168,13 @@ function junitResults(json: HuntJson, doubts: readonly string[]): JUnitTestCase[
     repro: '',
   };
   if (found.length + aborted.length + doubts.length === 0) {
-    const skipped = describeMissingEffect(json);
-    return skipped === null ? [whole] : [whole, { ...whole, name: `${name}: the change's effect`, seconds: 0, skipped }];
+    const skippedCases = (subject: string, skipped: string | null): JUnitTestCase[] =>
+      skipped === null ? [] : [{ ...whole, name: `${name}: ${subject}`, seconds: 0, skipped }];
+    return [
+      whole,
+      ...skippedCases("the change's effect", describeMissingEffect(json)),
+      ...skippedCases('this build', describeOtherBuilds(json)),
+    ];
   }
   return [
     ...found.map(({ property, mutations: needed, seed, wallMsToFind, repro, sentence, settingCause }) => ({
@@ -231,12 +239,14 @@ function effectLines(json: HuntJson, { columns }: Terminal): string[] {
 
 function formatAnswer(json: HuntJson, request: HuntRequest, terminal: Terminal): string {
   const { found, aborted } = json;
+  const otherBuilds = describeOtherBuilds(json);
   const lines = [
     ...(found.length === 0 ? [] : formatFindings(json, request, terminal)),
     ...aborted.flatMap((each) => abortedLines(each, strategyFlags(json), terminal)),
     ...scriptGapLines(json, request).map((line) => terminal.colors.yellow(line)),
     ...(found.length + aborted.length === 0 ? [emptyResultText(json, terminal)] : []),
     ...(found.length + aborted.length > 0 || hasServed(json) ? testedLines(json) : []),
+    ...(otherBuilds === null ? [] : [terminal.colors.yellow(wrapText(otherBuilds, terminal.columns, ''))]),
     ...(found.length === 0 ? effectLines(json, terminal) : []),
     ...programLines(json),
     ...changedRunLines(json, request, terminal),

@@ -13,7 +13,7 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
     const message = `can't resume with different settings. The saved hunt used ${describeHuntSettings(earlier)}, but this one uses ${describeHuntSettings(requested)}.`;
     throw new InputError({ file: '--resume', line: 0, column: 0 }, message);
   }
-  for (const chunk of earlier.chunks) restoreChunk(hunt, chunk);
+  for (const chunk of earlier.chunks) restoreChunk(hunt, { build: earlier.version, ...chunk });
   for (const state of earlier.states ?? []) hunt.totals.coverage.add(state);
   for (const situation of earlier.situations ?? []) hunt.totals.situations.add(situation);
   if (earlier.firstSync !== null) {
@@ -23,12 +23,12 @@ export function resumeHunt(hunt: Hunt, requested: HuntJson, earlier: HuntJson): 
   }
   hunt.wallMs = earlier.wallMs;
   hunt.aborted = earlier.aborted;
-  hunt.found.push(...earlier.found.flatMap(restoreCounterexample));
+  hunt.found.push(...earlier.found.flatMap((each) => restoreCounterexample({ build: earlier.version, ...each })));
   for (const { mutations } of hunt.found) excludeFoundBug(hunt, mutations);
   scheduleRemainingSeeds(hunt, earlier.chunks);
 }
 
-function restoreChunk(hunt: Hunt, { first, last, without, wallMs, runs, events, undecided, ...tallies }: SeedChunkJson): void {
+function restoreChunk(hunt: Hunt, { first, last, without, build, wallMs, runs, events, undecided, ...tallies }: SeedChunkJson): void {
   const totals: HuntTotals = {
     ...makeHuntTotals(),
     runs,
@@ -44,7 +44,7 @@ function restoreChunk(hunt: Hunt, { first, last, without, wallMs, runs, events, 
     rareStates: new Map(Object.entries(tallies.rareStates)),
   };
   addTotals(hunt.totals, totals);
-  hunt.chunks.push({ settings: { ...hunt.order.settings, without }, first, last, wallMs, totals });
+  hunt.chunks.push({ settings: { ...hunt.order.settings, without }, first, last, build, wallMs, totals });
 }
 
 /**

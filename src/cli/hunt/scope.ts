@@ -5,6 +5,7 @@ import { customMutationRules, isCustomMutation } from '../../mutations/custom-mu
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { showedNoHarm } from '../../search/hunt/refinement-text.ts';
 import type { HuntJson } from './json.ts';
+import { countRunsOfThisBuild } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { strategyFlags, unrequestedSeeds, type HuntRequest } from './request.ts';
 import { describeMissingEffect } from '../../search/effect/effect-text.ts';
@@ -13,9 +14,10 @@ const NEXT_SEEDS_MIN = 1000;
 
 /** Names what was tested, unless the counterexamples already do. */
 export function testedLines(json: HuntJson): string[] {
-  const { preset, mutations, found, aborted, runs, given, script, untested = [] } = json;
+  const { preset, mutations, found, aborted, given, script, untested = [] } = json;
   const isClean = found.length + aborted.length === 0;
-  if (isClean && describeMissingEffect(json) !== null) return [];
+  const runs = countRunsOfThisBuild(json);
+  if (isClean && (runs === 0 || describeMissingEffect(json) !== null)) return [];
 
   const unnamed = mutations
     .filter((id) => !untested.some(({ bug }) => bug === id))

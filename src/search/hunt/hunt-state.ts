@@ -62,6 +62,8 @@ export interface HuntCounterexample extends Counterexample {
   readonly includesCode?: boolean | undefined;
   /** Whether `repro` violates the same invariant in the checkout that the hunt compares with. Added when the hunt ends. */
   readonly violatedThere?: boolean | undefined;
+  /** The build of Zablab that found it, if it comes from a saved hunt. */
+  readonly build?: string | undefined;
 }
 
 interface SeedRange {
@@ -72,6 +74,8 @@ interface SeedRange {
 /** A finished chunk. Coverage and situations are kept only in the totals of the hunt, because one copy per chunk would need too much memory. */
 export type FinishedChunk = Omit<ChunkReport, 'totals' | 'find' | 'aborted'> & {
   readonly totals: Omit<HuntTotals, 'coverage' | 'situations' | 'firstSync'>;
+  /** The build of Zablab that ran it, if it comes from a saved hunt. */
+  readonly build?: string | undefined;
 };
 
 /** A chunk that was handed out and is not yet counted. */

@@ -1,9 +1,22 @@
 /** Says how far the search for harm and minimizing got, for the command and the Hunt page. */
 import { pluralize } from '../../base/english.ts';
-import { isBrokenRule } from './harm-level.ts';
+import { isBrokenRule, type HarmLevel } from './harm-level.ts';
 import type { HuntCounterexample } from './hunt-state.ts';
 
 type RefinementOutcome = Pick<HuntCounterexample, 'harmlessRuns' | 'isHarmSearchUnfinished' | 'crashes' | 'minimizingFailure'>;
+
+const HARM_HEADINGS: Readonly<Record<HarmLevel, string>> = {
+  loss: 'A write was lost',
+  client: 'A guarantee to clients was broken',
+  outage: 'A server or the ensemble stopped working properly',
+  state: "A server's data or behavior was wrong",
+  rule: 'A server broke a rule, but no run has shown harm so far',
+};
+
+/** Returns the heading for violations of one level. It needs no replay, unlike a violation's own headline. */
+export function harmHeading(level: HarmLevel, violations: readonly { readonly property: string }[]): string {
+  return violations.some(({ property }) => property === 'I-APP') ? 'The application was affected' : HARM_HEADINGS[level];
+}
 
 /** Whether the search for harm made all of its runs, and none showed any. */
 export function showedNoHarm({ harmlessRuns, isHarmSearchUnfinished }: RefinementOutcome): boolean {
