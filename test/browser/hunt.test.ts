@@ -76,8 +76,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Start the hunt' }).click();
     await page.getByText(/^This run comes from seed 1, and was shortened/).waitFor({ timeout: 90_000 });
     expect(await accessibilityViolations(page)).toEqual([]);
+    const question = await region(page, 'A run that your change altered').getByRole('heading').innerText();
     await page.getByRole('button', { name: 'Compare the runs' }).click();
     await page.getByRole('columnheader', { name: 'With the change' }).waitFor();
+    expect(await page.locator('.compare-heading h2').innerText()).toBe(question);
   });
 
   test('an edited rule shows its errors at their line, is kept, and loses a write that its link shows anywhere', async () => {
@@ -168,7 +170,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByText(/Caused by mine@/).waitFor();
     await saveScreenshot(page, 'hunt-own-rule');
     await page.getByRole('button', { name: 'Open at the violation' }).click();
-    await titled(page, /mine@/).waitFor();
+    await titled(page, /^I-\w+ violat\w+$/).waitFor();
   });
 
   test('a hunt finds the injected bug, and its file replays the same in the browser and the CLI', async () => {
@@ -187,11 +189,14 @@ suite('browser', findChromium(), (chromium) => {
     });
     expect(await firstFigures.jsonValue()).toEqual({ states: expect.stringMatching(/^[1-9]/) as string });
     const found = page.getByRole('listitem', { name: /^Counterexample/ });
-    await found.getByText(/Caused by ZOOKEEPER-4643/).waitFor();
-    // Complete minimization would take too long for a test.
-    await found.getByText(/Minimizing: .* after [1-9]/).waitFor();
+    await found.getByRole('link', { name: /^ZOOKEEPER-4643: Follower/ }).waitFor();
+    // The harm is named while minimizing is under way.
+    await found
+      .filter({ hasText: /Minimizing: .* after [1-9]/ })
+      .getByRole('heading', { name: 'A write was lost' })
+      .waitFor();
     await found.getByRole('button', { name: 'Stop minimizing' }).click();
-    await found.getByRole('listitem').first().waitFor();
+    await found.locator('.bug-picture').waitFor();
     await found.getByText(/extended a broken rule/).waitFor();
     const reported = await found.locator('h2, li b').allTextContents();
     await saveScreenshot(page, 'hunt');

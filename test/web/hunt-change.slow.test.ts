@@ -13,6 +13,7 @@ import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-sce
 import { EDITABLE_RULES } from '../../web/pages/hunt/change-texts.ts';
 import { IDEAS } from '../../web/text/change.ts';
 import { checkChange } from '../../web/worker/jobs/check-change.ts';
+import { compareFile } from '../../web/worker/jobs/compare-file.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { findMisspelledFields } from '../../web/worker/jobs/misspelled-fields.ts';
 import { loadSandboxIfNeeded } from '../../web/worker/load-sandbox.ts';
@@ -45,6 +46,17 @@ function refine(settings: HuntSettings, most = Infinity, minimizes = false): Hun
 test("ZooKeeper's version of every rule loads without a warning, and violates nothing", async () => {
   const settings = await settingsFor(EDITABLE_RULES.map(({ code }) => code).join('\n'));
   expect([...runSeedRange(settings, 1, repeats(300, 12))].flatMap(({ find }) => find ?? [])).toEqual([]);
+});
+
+test("a harmless change's card gets the decision, both answers, and the first consequence", async () => {
+  const rule = 'export const voteBeats = (a, b) => a.leader < b.leader && a.leader > 0;';
+  const text = `mutations: lowest\ncode: { lowest: '${rule}' }\nscript: [wait: 1s]`;
+  await loadSandboxIfNeeded(text);
+  const { headline, followed } = compareFile(text)!;
+
+  expect(headline?.rule).toBe('zab.voteBeats');
+  expect(headline?.mine).not.toBe(headline?.theirs);
+  expect(followed[0]).toMatchObject({ mine: expect.stringMatching(/wins|s1/), theirs: expect.stringMatching(/wins|s3/) });
 });
 
 test("apart from planSync's simpler form, those versions keep the trace", async () => {

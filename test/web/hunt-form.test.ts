@@ -45,7 +45,7 @@ const MINE = 'my-change@00000000';
 
 function cardOf(property: string, more: object = {}, progress: CounterexampleCard['progress'] = null): CounterexampleCard {
   const found = { property, kind: '', mutations: [MINE], harmlessRuns: 0, ...more } as unknown as CounterexampleCard['found'];
-  return { found, refined: found, progress, explanation: null };
+  return { found, refined: found, progress, explained: null };
 }
 
 function effectsOf(answeredDifferently: number, ...unconsulted: string[]): HuntViewState['effects'] {

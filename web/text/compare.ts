@@ -21,7 +21,7 @@ export const COMPARE_TEXT = {
   oneRun: "There's only one run so far",
   oneRunHelp:
     'Choose "Compare with" to run it again with another seed or a bug. You can also go back in time and inject a fault, which starts a branch.',
-  seeking: 'Running both versions to find the decision that causes the violation…',
+  seeking: 'Running both versions to find the decision that makes the difference…',
   severalActions: 'These runs differ in several actions',
   equal: 'The runs are identical so far',
   sealed: 'This bug is sealed until it makes your run violate an invariant',

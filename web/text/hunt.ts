@@ -146,9 +146,13 @@ export const HUNT_TEXT = {
   faults: 'Faults that took effect',
   found: 'Counterexamples',
   card: (seed: number): string => `Counterexample from seed ${seed}`,
+  causedBy: 'Caused by',
+  togetherWith: 'Together with',
   explaining: 'Working out the steps…',
   contrast: (bug: string, fix: string): string => `Bug: ${bug}. Fix: ${fix}.`,
   open: { violation: 'Open at the violation', editor: 'Open in the editor', comparison: 'Compare the runs' },
+  opening: 'Opening…',
+  consequence: (subject: string, text: string): string => `Then ${subject} ${text}`,
   changedRun: 'A run that your change altered',
   seekingChangedRun: 'Looking for a short run that shows what your change does…',
   sideAt: (label: string, time: string): string => `${label}, at ${time}`,
@@ -193,14 +197,18 @@ export const canaryText = (mutation: string, isFound: boolean, runs: number): st
     ? `As a check, the hunt also looked for the known bug ${mutation} and found it in ${pluralize(runs, 'run')}.`
     : `As a check, the hunt also looked for the known bug ${mutation} and missed it in ${pluralize(runs, 'run')}, so an empty result proves little.`;
 
-export function causeText({ mutations, property }: HuntCounterexample, preset: string): string {
-  const code = mutations.some(isCustomMutation) ? ' Your code is included in the link and the file.' : '';
-  if (mutations.length > 0) return `Caused by ${mutations.join(' and ')}.${code}`;
+/** Returns what the list of a counterexample's bugs leaves unsaid, which may be nothing. */
+export function causeNote({ mutations, property }: HuntCounterexample, preset: string): string {
+  if (mutations.some(isCustomMutation)) return 'Your code is included in the link and the file.';
+  if (mutations.length > 0 || property === 'I-APP') return '';
   if (property === 'I-SYNC') return "ZooKeeper doesn't guarantee this, as the scenario failures/stale-sync shows.";
   return `No known bug in "${presetName(preset)}" explains it.`;
 }
-export const foundAfterText = (seed: number, runs: number, ms: number): string =>
-  `Seed ${seed} found it after ${pluralize(runs, 'run')} (${minutesAndSecondsText(ms)}).`;
+
+export function foundAfterText({ seed, reproSeed, runsToFind, wallMsToFind }: HuntCounterexample): string {
+  const found = `Seed ${seed} found it after ${pluralize(runsToFind, 'run')} (${minutesAndSecondsText(wallMsToFind)})`;
+  return reproSeed === seed ? `${found}.` : `${found}, but this clearer run comes from seed ${reproSeed}.`;
+}
 
 /** `progress` is 'waits' before the work starts, and null when it's done. */
 export function refinementText(

@@ -21,8 +21,9 @@ export const RUN_BAR_TEXT = {
   thisRunHint: 'edit, share, undo, seed',
 } as const;
 
-/** A bug's title is too long for the bar, and its ID identifies it. */
-export const shortBugTitle = (title: string): string => /^(ZOOKEEPER-\d+|PR \d+): /.exec(title)?.[1] ?? title;
+/** A bug's title is too long for the bar, and its ID identifies it. For a counterexample, its invariant does. */
+export const shortBugTitle = (title: string): string =>
+  /^(ZOOKEEPER-\d+|PR \d+)(?=: )|^I-[A-Z]+ (violated(?=,| after a change)|violation(?= \())/.exec(title)?.[0] ?? title;
 export const invariantStatusText = (violated: number): string =>
   violated === 0 ? 'No violations' : violated === 1 ? '1 violation' : `${violated} violations`;
 export const RUN_STATUS_TEXT = {

@@ -5,14 +5,13 @@ import {
   describeChangedRun,
   differenceHeadline,
   differenceRows,
-  FIRST_EVENT_HEADLINE,
   NOT_REPRODUCED_TEXT,
 } from '../../../src/explain/changed-run/changed-run-text.ts';
-import type { ChangedRun } from '../../../src/explain/changed-run/changed-run.ts';
-import type { RunDifference } from '../../../src/explain/changed-run/difference.ts';
+import type { DivergenceConsequence } from '../../../src/view/compare/consequences.ts';
+import { COMPARE_TEXT } from '../../text/compare.ts';
 import { HUNT_TEXT } from '../../text/hunt.ts';
 import { FindingActions } from './FindingActions.tsx';
-import type { HuntViewState } from './hunt-store.ts';
+import type { ComparedRun, HuntViewState } from './hunt-store.ts';
 
 const STATUS_TEXT = { sought: HUNT_TEXT.seekingChangedRun, 'no difference': NOT_REPRODUCED_TEXT } as const;
 
@@ -24,33 +23,45 @@ export function ChangedRunCard({ run }: { readonly run: NonNullable<HuntViewStat
   );
 }
 
-function Difference({ run }: { readonly run: ChangedRun }): ReactElement {
-  const { difference, firstEvent, change, repro, seed } = run;
+/** Leads with Compare's account. What a client sees is the hunt's reason to pick this run, and may come much later. */
+function Difference({ run }: { readonly run: ComparedRun }): ReactElement {
+  const { difference, comparison, change, repro, seed } = run;
+  const { headline = null, followed = [] } = comparison ?? {};
+  const [changed, unchanged] = CHANGE_LABELS[change];
+
   return (
     <>
-      <h2>{differenceHeadline(difference)}</h2>
-      <Sides difference={difference} change={change} />
-      {firstEvent !== undefined && (
-        <>
-          <h3>{FIRST_EVENT_HEADLINE}</h3>
-          <Sides difference={firstEvent} change={change} />
-        </>
+      <h2>{headline?.question ?? HUNT_TEXT.changedRun}</h2>
+      {headline !== null && (
+        <dl className="changed-run-sides">
+          <Side label={changed} text={headline.mine} sequel={consequenceText(followed[0], 'mine')} />
+          <Side label={unchanged} text={headline.theirs} sequel={consequenceText(followed[0], 'theirs')} />
+        </dl>
       )}
       <FindingActions text={repro} file={`changed-${seed}.yaml`} opensAt="comparison" />
+      <p>{`${differenceHeadline(difference)}.`}</p>
+      {(difference.client !== null || headline === null) && (
+        <dl className="changed-run-sides">
+          {differenceRows(difference, CHANGE_LABELS[change]).map(({ label, time, text }) => (
+            <Side key={label} label={time === '' ? label : HUNT_TEXT.sideAt(label, time)} text={text} sequel={null} />
+          ))}
+        </dl>
+      )}
       <p className="muted">{describeChangedRun(run)}</p>
     </>
   );
 }
 
-function Sides({ difference, change }: { readonly difference: RunDifference; readonly change: ChangedRun['change'] }): ReactElement {
+function consequenceText(consequence: DivergenceConsequence | undefined, side: 'mine' | 'theirs'): string | null {
+  return consequence === undefined ? null : HUNT_TEXT.consequence(consequence.subject, consequence[side] || COMPARE_TEXT.nothing);
+}
+
+function Side({ label, text, sequel }: { readonly label: string; readonly text: string; readonly sequel: string | null }): ReactElement {
   return (
-    <dl className="changed-run-sides">
-      {differenceRows(difference, CHANGE_LABELS[change]).map(({ label, time, text }) => (
-        <div key={label}>
-          <dt className="muted small">{time === '' ? label : HUNT_TEXT.sideAt(label, time)}</dt>
-          <dd>{text}</dd>
-        </div>
-      ))}
-    </dl>
+    <div>
+      <dt className="muted small">{label}</dt>
+      <dd>{text}</dd>
+      {sequel !== null && <dd className="changed-run-sequel">{sequel}</dd>}
+    </div>
   );
 }

@@ -1,34 +1,53 @@
-/** A counterexample that the hunt found. Its headline and steps come from running its file, so they appear once that has been minimized. */
+/** A counterexample that the hunt found. Its harm shows at once, and its picture and steps once it has been minimized. */
 import type { ReactElement } from 'react';
+import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
+import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
+import { harmHeading } from '../../../src/search/hunt/refinement-text.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
-import { causeText, foundAfterText, HUNT_TEXT, refinementText } from '../../text/hunt.ts';
+import { BrokenInvariant } from '../../panes/violation/BrokenInvariant.tsx';
+import { addressOf } from '../../store/route.ts';
+import { causeNote, foundAfterText, HUNT_TEXT, refinementText } from '../../text/hunt.ts';
+import '../bugs/bugs.css';
+import { StepDiagram } from '../bugs/StepDiagram.tsx';
+import { bugTitle } from './bug-title.ts';
 import { FindingActions } from './FindingActions.tsx';
 import type { CounterexampleCard } from './hunt-store.ts';
 import { stopRefining } from './refine-cards.ts';
 
 export function Counterexample({ card, preset }: { readonly card: CounterexampleCard; readonly preset: string }): ReactElement {
-  const { found, refined, progress, explanation } = card;
-  const { property, mutation, seed, runsToFind, wallMsToFind, repro: text } = refined;
+  const { found, refined, progress, explained } = card;
+  const { property, mutation, mutations, seed, repro: text } = refined;
+  const explanation = explained?.explanation;
+
   return (
     <li className="hunt-card counterexample" aria-label={HUNT_TEXT.card(seed)}>
       <div>
-        <h2>{explanation?.headline ?? HUNT_TEXT.card(seed)}</h2>
-        {explanation !== null && explanation !== undefined && (
-          <p>
-            <span className="tag bad">{explanation.invariant.id}</span> {explanation.invariant.statement}
+        <h2>{explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined])}</h2>
+        {mutations.map((id, i) => (
+          <p key={id}>
+            {i === 0 ? HUNT_TEXT.causedBy : HUNT_TEXT.togetherWith}{' '}
+            {isCustomMutation(id) ? id : <a href={addressOf('bug', id)}>{bugTitle(id)}</a>}
           </p>
-        )}
-        <p className="muted">
-          {explanation?.blame} {property !== 'I-APP' && causeText(refined, preset)} {foundAfterText(seed, runsToFind, wallMsToFind)}{' '}
-          {refinementText(found, refined, progress)} {progress === null && explanation === undefined && HUNT_TEXT.explaining}
-        </p>
+        ))}
         <FindingActions text={text} file={`${property}-${mutation ?? preset}-${seed}.yaml`} opensAt="violation">
           {progress !== null && progress !== 'waits' && (
             <Button onPress={stopRefining}>{progress.stage === 'extending' ? HUNT_TEXT.enoughSearching : HUNT_TEXT.enough}</Button>
           )}
         </FindingActions>
+        {explained !== undefined && explained !== null && (
+          <>
+            <StepDiagram run={explained} index={-1} />
+            <p>
+              <BrokenInvariant invariant={explained.explanation.invariant} />
+            </p>
+          </>
+        )}
+        <p className="muted small">
+          {explanation?.blame} {causeNote(refined, preset)} {foundAfterText(refined)} {refinementText(found, refined, progress)}{' '}
+          {progress === null && explained === undefined && HUNT_TEXT.explaining}
+        </p>
       </div>
       <ol>
         {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel }) => (

@@ -32,11 +32,17 @@ interface Shared {
 
 export function FindingActions({ text, file, opensAt, children }: Props): ReactElement {
   const [shared, setShared] = useState<Shared | null>(null);
+  const [isOpening, setIsOpening] = useState(false);
+
   const open = async (): Promise<void> => {
     if ((await replaceOpenRun({ id: null, text, seed: null, event: null, clicks: [], plays: false })) !== 'open') return;
     if (opensAt === 'violation') await showViolation();
     else if (opensAt === 'comparison') await compareWithFix();
     else showPane('editor');
+  };
+  const startOpening = (): void => {
+    setIsOpening(true);
+    void open().finally(() => setIsOpening(false));
   };
   const share = async (): Promise<void> => {
     const address = await linkTo(text);
@@ -45,8 +51,8 @@ export function FindingActions({ text, file, opensAt, children }: Props): ReactE
   return (
     <>
       <div className="actions">
-        <Button variant="primary" onPress={() => void open()}>
-          {HUNT_TEXT.open[opensAt]}
+        <Button variant="primary" isPending={isOpening} onPress={startOpening}>
+          {isOpening ? HUNT_TEXT.opening : HUNT_TEXT.open[opensAt]}
         </Button>
         <Button onPress={() => void share()}>{HUNT_TEXT.copyLink}</Button>
         <Button onPress={() => downloadBlob(new Blob([text], { type: 'application/yaml' }), file)}>{HUNT_TEXT.save}</Button>

@@ -30,7 +30,7 @@ export function HuntResults({ hunt }: { readonly hunt: HuntViewState }): ReactEl
   const scenarios = new Set(untestedBugsOf(hunt).flatMap(({ suggestion }) => suggestion?.scenario ?? []));
   return (
     <>
-      <section className="hunt-card" aria-label={HUNT_TEXT.progress}>
+      <section className={isFolded ? 'hunt-card is-folded' : 'hunt-card'} aria-label={HUNT_TEXT.progress}>
         {isOutdated && <p className="muted small">{VERDICT_TEXT.outdated}</p>}
         <h2 aria-live="polite">{title}</h2>
         {sentences.map((text) => (

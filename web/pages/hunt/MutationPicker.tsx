@@ -2,10 +2,9 @@
 import { useState, type ReactElement } from 'react';
 import { ComboBox, Input, Label, ListBox, ListBoxItem, Popover } from 'react-aria-components';
 import { MUTATIONS } from '../../../src/mutations/catalog.ts';
-import { bugScenarioId } from '../../../src/text/bugs/entry.ts';
 import { Chip } from '../../browser/ui/Chip.tsx';
-import { findScenario } from '../../run/scenarios.ts';
 import { HUNT_TEXT } from '../../text/hunt.ts';
+import { bugTitle } from './bug-title.ts';
 
 interface Props {
   readonly selected: readonly string[];
@@ -17,10 +16,8 @@ export function MutationPicker({ selected, onChange }: Props): ReactElement {
   // A combo box without a value stays open after a choice, so we count choices and remount it after each one.
   const [choices, setChoices] = useState(0);
   const words = text.toLowerCase().split(/\s+/);
-  const items = MUTATIONS.map(({ id }) => {
-    const name = findScenario(bugScenarioId({ id }))?.title ?? id;
-    return { id, title: name.startsWith(id) ? name : `${id}: ${name}` };
-  }).filter(({ id, title }) => !selected.includes(id) && words.every((word) => title.toLowerCase().includes(word)));
+  const bugs = MUTATIONS.map(({ id }) => ({ id, title: bugTitle(id) }));
+  const items = bugs.filter(({ id, title }) => !selected.includes(id) && words.every((word) => title.toLowerCase().includes(word)));
   const add = (id: string | number | null): void => {
     if (id === null) return;
     onChange([...selected, String(id)]);

@@ -1,6 +1,5 @@
 /** The progress and results of the page's hunt or sweep. They persist while the Hunt page is closed. */
 import type { ChangedRun } from '../../../src/explain/changed-run/changed-run.ts';
-import type { Explanation } from '../../../src/explain/steps/explanation.ts';
 import type { BugEffect } from '../../../src/search/effect/effect.ts';
 import type { ScenarioTrial } from '../../../src/search/effect/suggest-scenario.ts';
 import type { AbortedRunGroup } from '../../../src/search/hunt/aborted-runs.ts';
@@ -12,18 +11,25 @@ import type { RefinementProgress } from '../../../src/search/hunt/refine.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { EMPTY_RUN_GRID, type RunGridData } from '../../protocol/run-grid.ts';
 import type { CodeNote } from '../../worker/jobs/check-change.ts';
+import type { ComparisonSummary } from '../../worker/jobs/compare-file.ts';
+import type { ExplainedRun } from '../../worker/jobs/explain-file.ts';
 import type { SweepProgress } from '../../worker/jobs/jobs.ts';
 import type { HuntTarget } from './form-values.ts';
 
 /** Violation found by the hunt, and the progress of its shrinking. */
 export interface CounterexampleCard {
   readonly found: HuntCounterexample;
-  /** The extended and minimized counterexample, or `found` until that's ready. */
+  /** The run with the worst harm so far, and in the end the minimized one. */
   readonly refined: HuntCounterexample;
   /** Counterexamples are refined one at a time. Null when this one is done. */
   readonly progress: RefinementProgress | 'waits' | null;
   /** Missing until the file is minimized and has been run, and null if it couldn't be explained. */
-  readonly explanation?: Explanation | null;
+  readonly explained?: ExplainedRun | null;
+}
+
+export interface ComparedRun extends ChangedRun {
+  /** Null if the runs couldn't be compared. */
+  readonly comparison: ComparisonSummary | null;
 }
 
 /** What a hunt tests. */
@@ -57,7 +63,7 @@ export interface HuntViewState {
   readonly faults: readonly (readonly [name: string, times: number])[];
   readonly effects: readonly BugEffect[];
   /** A run that the user's own change altered, if the hunt found nothing. Null if there's none to look for. */
-  readonly changedRun: ChangedRun | 'sought' | 'no difference' | null;
+  readonly changedRun: ComparedRun | 'sought' | 'no difference' | null;
   /** Built-in scenarios whose runs differ with a bug that showed no effect in the hunt. */
   readonly alteredScenarios: readonly ScenarioTrial[] | 'sought';
   readonly programs: ProgramFindings | undefined;

@@ -16,12 +16,13 @@ let queue: HuntCounterexample[] = [];
 /** Ends the current refinement without its worker's answer; null if none is running. */
 let giveUp: (() => void) | null = null;
 
-export function addCards(counterexamples: readonly HuntCounterexample[], settings: HuntSettings): void {
+/** `takeWorker` is called if no worker is refining yet. */
+export function addCards(counterexamples: readonly HuntCounterexample[], settings: HuntSettings, takeWorker = startJobClient): void {
   if (counterexamples.length === 0) return;
   const added = counterexamples.map((found): CounterexampleCard => ({ found, refined: found, progress: 'waits' }));
   huntStore.set({ cards: [...huntStore.get().cards, ...added] });
   queue = [...queue, ...counterexamples].toSorted(compareHarm);
-  if (refiner === null) void refineAll(settings);
+  if (refiner === null) void refineAll(takeWorker(), settings);
 }
 
 /** Stops refining the current counterexample, and keeps the best file so far. */
@@ -37,8 +38,7 @@ export function discardRefining(): void {
   queue = [];
 }
 
-async function refineAll(settings: HuntSettings): Promise<void> {
-  const mine = startJobClient();
+async function refineAll(mine: JobClient, settings: HuntSettings): Promise<void> {
   refiner = mine;
   for (let found = queue.shift(); found !== undefined; found = queue.shift()) await refine(mine, found, settings);
   mine.end();
@@ -55,7 +55,7 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
   let refined: HuntCounterexample = seeksHarm ? { ...found, isHarmSearchUnfinished: true } : found;
   const onSign = ({ progress, extended }: Jobs['refine']['sign']): void => {
     refined = extended;
-    change({ progress });
+    change({ refined, progress });
   };
   try {
     refined = await new Promise((resolve, reject) => {
@@ -71,5 +71,5 @@ async function refine(helper: JobClient, found: HuntCounterexample, settings: Hu
     addCodeError(refined.crashes.line, stripPosition(refined.crashes.message));
   // The card is still useful without an explanation, because its file can be opened.
   const explained = await helper.run('explain', { text: refined.repro }).catch(() => null);
-  change({ explanation: explained?.explanation ?? null });
+  change({ explained });
 }

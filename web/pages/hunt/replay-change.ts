@@ -5,7 +5,8 @@ import type { HuntSettings } from '../../../src/search/hunt/campaign.ts';
 import { loadLibrary } from '../../run/load-library.ts';
 import { findScenario } from '../../run/scenarios.ts';
 import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
-import { huntStore } from './hunt-store.ts';
+import type { Jobs } from '../../worker/jobs/jobs.ts';
+import { huntStore, type ComparedRun } from './hunt-store.ts';
 
 /** Null while nothing is being replayed. */
 let replayer: JobClient | null = null;
@@ -26,7 +27,7 @@ export async function startReplays(): Promise<void> {
     const alteredScenarios = await runTrials(mine, trials, code);
     if (replayer !== mine) return mine.end();
     huntStore.set({ alteredScenarios });
-    if (change !== null) huntStore.set({ changedRun: (await mine.run('changedRun', { ...code, change })) ?? 'no difference' });
+    if (change !== null) huntStore.set({ changedRun: await findComparedRun(mine, { ...code, change }) });
   } catch (error) {
     if (replayer === mine) huntStore.set({ problem: jobFailureMessage(error), changedRun: null, alteredScenarios: [] });
   }
@@ -36,6 +37,14 @@ export async function startReplays(): Promise<void> {
 export function discardReplays(): void {
   replayer?.end();
   replayer = null;
+}
+
+async function findComparedRun(helper: JobClient, requested: Jobs['changedRun']['requested']): Promise<ComparedRun | 'no difference'> {
+  const run = await helper.run('changedRun', requested);
+  if (run === null) return 'no difference';
+
+  // The card is still useful without a comparison, because it says what clients see.
+  return { ...run, comparison: await helper.run('compare', { text: run.repro }).catch(() => null) };
 }
 
 async function runTrials(

@@ -26,7 +26,7 @@ const UPDATE_INTERVAL_MS = 200;
 
 interface ActiveHunt {
   readonly hunt: Hunt;
-  readonly hunters: readonly JobClient[];
+  hunters: readonly JobClient[];
   readonly start: number;
   readonly timer: number;
   /** Number of workers that are still busy. */
@@ -147,7 +147,15 @@ async function runTask(mine: ActiveHunt, hunter: JobClient, task: ChunkTask): Pr
   }
   const known = hunt.found.length;
   addChunkReport(hunt, report, task, performance.now() - start);
-  addCards(hunt.found.slice(known), hunt.order.settings);
+  addCards(hunt.found.slice(known), hunt.order.settings, () => takeRefiner(mine, hunter));
+}
+
+/** Once the search is over, its worker is the best one to minimize with, because a new one would spend seconds compiling the simulator. */
+function takeRefiner(mine: ActiveHunt, hunter: JobClient): JobClient {
+  if (!mine.hunt.isOver) return startJobClient();
+
+  mine.hunters = mine.hunters.filter((each) => each !== hunter);
+  return hunter;
 }
 
 function publishProgress(): void {

@@ -19,7 +19,7 @@ export function SeedPopover({ seed }: { readonly seed: string }): ReactElement {
   return (
     <DialogTrigger {...popup}>
       <Button variant="plain" hasMenu>
-        <span className="muted">{RUN_BAR_TEXT.seed}</span> <span className="run-value">{seed}</span>
+        <span className="muted">{RUN_BAR_TEXT.seed}</span> <span className="run-value is-seed">{seed}</span>
       </Button>
       <Popover title={RUN_BAR_TEXT.seed}>
         <TextForm label={RUN_BAR_TEXT.seed} initial={seed} maxLength={SEED_MAX} submit={RUN_BAR_TEXT.applySeed} onSubmit={choose}>

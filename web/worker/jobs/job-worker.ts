@@ -80,6 +80,7 @@ const JOB_HANDLERS: JobHandlers = {
   grade,
   liveLog: async (setup) => (await import('./live-log.ts')).playLiveLog(setup),
   explain: async ({ text }) => (await import('./explain-file.ts')).explainFile(text),
+  compare: async ({ text }) => (await import('./compare-file.ts')).compareFile(text),
   files: async (files, sign) => (await import('./read-files.ts')).readFiles(files, sign),
   excerpt: async (wanted, sign) => (await import('./read-files.ts')).readLogExcerpt(wanted, () => sign(null)),
   experiment: async (requested, sign) => (await import('./experiment.ts')).checkExperiment(requested, sign),

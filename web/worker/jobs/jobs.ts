@@ -12,6 +12,7 @@ import type { OnsetSummary } from '../../../src/explain/report/onset-chart.ts';
 import type { FaultSearchProgress, FaultSearchResult } from '../../../src/search/hunt/fault-search.ts';
 import type { SweepSummary } from '../../../src/search/sweep/summary.ts';
 import type { ChangeInput, CheckedChange } from './check-change.ts';
+import type { ComparisonSummary } from './compare-file.ts';
 import type { ExplainedRun } from './explain-file.ts';
 import type { Grade } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
@@ -92,6 +93,8 @@ export interface Jobs {
   readonly alters: Job<OwnCode & { readonly settings: HuntSettings; readonly bug: string; readonly scenarioText: string }, never, boolean>;
   /** Explains a scenario's leading violation. null: it has none. */
   readonly explain: Job<{ readonly text: string }, never, ExplainedRun | null>;
+  /** Compares a scenario's run with and without its bugs. */
+  readonly compare: Job<{ readonly text: string }, never, ComparisonSummary | null>;
   /** Searches continuations of the run for a violation. The result is null if the job was canceled. */
   readonly faultSearch: Job<FaultSearchInput, Omit<FaultSearchProgress, 'found'>, FaultSearchResult | null>;
   /** Finds the point at which a violation becomes likely. The result is null if the run violates no invariant. */
