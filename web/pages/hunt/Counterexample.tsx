@@ -38,7 +38,9 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
         </FindingActions>
         {explained !== undefined && explained !== null && (
           <>
-            <StepDiagram run={explained} index={-1} />
+            <div className="hunt-picture">
+              <StepDiagram run={explained} index={-1} />
+            </div>
             <p>
               <BrokenInvariant invariant={explained.explanation.invariant} />
             </p>
