@@ -1,5 +1,6 @@
 /** When a client gives up its session depends on its library and release. This finds the runs in which that matters, and says so. */
 import { notesOf } from '../actions/note.ts';
+import { isServing } from '../actions/server-states.ts';
 import { joinWithAnd } from '../base/english.ts';
 import type { Run } from '../simulation/run-scenario.ts';
 import { GIVING_UP } from '../text/narration/client.ts';
@@ -22,9 +23,12 @@ interface LiveSession {
   doubtfulAt: number;
 }
 
-export function makeClientRuleObserver({ scenario, preset, ensemble: { world, spec, clients } }: Run): ClientRuleObserver {
+export function makeClientRuleObserver({ scenario, preset, ensemble }: Run): ClientRuleObserver {
+  const { world, spec, clients } = ensemble;
   const sessions = new Map<string, LiveSession>();
   const nodes = new Set<number>();
+  // A cut-off leader's expiry never commits, although that server applies it when it steps down.
+  const isCommitted = (): boolean => ensemble.servers.some((server) => server.node === world.record.node && isServing(ensemble, server));
   const onEvent = (): void => {
     for (const note of notesOf(world.record)) {
       if (note.type === 'client-session') {
@@ -36,8 +40,7 @@ export function makeClientRuleObserver({ scenario, preset, ensemble: { world, sp
         // A silent server has already used up part of the time.
         else session.doubtfulAt = world.now + (note.why === 'read-timeout' ? (2 * session.timeoutUs) / 3 : session.timeoutUs);
       } else if (note.type === 'client-expired' && note.by === 'client' && sessions.has(note.session)) nodes.add(world.record.node);
-      // A proposed expiry isn't enough, because a leader that's cut off never commits it.
-      else if (note.type === 'session-closed') sessions.delete(note.session);
+      else if (note.type === 'session-closed' && isCommitted()) sessions.delete(note.session);
     }
   };
   const ruleOf = (node: number): ClientRule['rule'] => {

@@ -31,13 +31,13 @@ test.each([
   expect(warnings).toMatchObject([{ kind: 'not-modeled', text: expect.stringContaining('not in the peer list') }]);
 });
 
-test('a client that gives up names its releases, although a cut-off leader has proposed its expiry', async () => {
+test('a client that gives up names its releases, although a cut-off leader has proposed and applied its expiry', async () => {
   const stdin = `name: Isolated
 clients: [{ name: bob, servers: s3, timeout: 6s }]
-ensemble: { tickTime: 500ms, syncLimit: 30 }
+ensemble: { tickTime: 500ms, syncLimit: 14 }
 script: [until: bob is connected, partition: [[s3], [bob], [s1, s2]], wait: 9s]`;
   expect((await zablab(['run', '-'], { stdin })).out).toMatch(
-    /s3 +proposes to expire[^]*bob +gives up.*\n.*4\/3 of the timeout[^]*3\.9\.3/,
+    /s3 +proposes to expire[^]*s3 +steps down[^]*bob +gives up.*\n.*4\/3 of the timeout[^]*3\.9\.3/,
   );
 });
 
