@@ -5,6 +5,8 @@ import { formatCount, pluralize } from '../../src/base/english.ts';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
 import { isHarmful } from '../../src/mutations/mutation.ts';
 import { countPlanted, findingSeeds } from './benchmarks.ts';
+import { countBugs } from './bug-evidence.ts';
+import { RELEASE_BUGS } from './bug-observations.ts';
 import type { Measurements } from './measurements.ts';
 
 /** The folders whose scenarios docs/fidelity.md repeats with a real server. */
@@ -23,28 +25,29 @@ function fidelityLine(fidelity: string): string {
   const [, asModel, asPreset, different] = /^\| s1, usually a follower \| (\d+) \| (\d+) \| (\d+) /m.exec(fidelity)!.map(Number);
   const same = asModel! + asPreset!;
   const candidates = COMPARED_FOLDERS.flatMap((folder) => readdirSync(`scenarios/${folder}`)).length;
-  const [, shown, attributed] = /shown (\d+) of the \[(\d+) bugs/.exec(fidelity)!;
+  const [, replies] = /^\| 3\.8\.0 .*? (\d+ of \d+)/m.exec(fidelity)!;
   return (
-    `Of ${candidates} scenarios, ${same + different!} [were compared](docs/fidelity.md) with a real 3.9.4 server in the ensemble, and ${same} ended as predicted for that release. ` +
-    `Real servers have shown ${shown} of the ${attributed} bugs that Zablab attributes to releases.`
+    `Zablab and a real ZooKeeper 3.8.0 give the same replies to ${replies} sequences of requests. Of ${candidates} scenarios, ` +
+    `${same + different!} [were compared](docs/fidelity.md) with a real 3.9.4 server in the ensemble, and ${same} ended as predicted.`
   );
+}
+
+function realBugsLine(): string {
+  const bugs = MUTATIONS.filter(isHarmful).length;
+  return `Its catalog has ${bugs} known and invented bugs, and real servers [have shown](docs/bug-evidence.md) ${countBugs('reproduced')} of the ${RELEASE_BUGS.length} that it attributes to releases.`;
 }
 
 function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
-    `The catalog has ${MUTATIONS.length} bugs. In a CPU minute per bug, ${catalog.version}'s [hunts found](docs/benchmarks.md#hunts) ` +
-    `${findingSeeds(catalog).length} of its ${catalog.hunts.length} that violate an invariant, and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. ` +
-    'Those bugs shaped the hunts, so expect them to miss more of yours. No hunt can prove that no bug is left.'
+    `In a CPU minute each, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that violate an invariant, ` +
+    `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. Those bugs shaped the hunts, so expect them to miss more of yours.`
   );
 }
 
-/** The widest range of seeds is the one that was drawn after the last change. */
-function alarmsLine({ speed, alarms }: Measurements): string {
-  const [widest] = alarms.hunts.filter(({ target }) => target === 'fixed').toSorted((a, b) => b.last - b.first - (a.last - a.first));
-  const seeds = widest!.last - widest!.first + 1;
-  return (
-    `A default hunt tries about ${firstMinuteSeeds(speed)} seeds in its minute on ${speed.machine.cores} cores. ` +
-    `On ${alarms.version}'s \`fixed\`, ${formatCount(seeds)} fresh seeds raised ${pluralize(widest!.alarms, 'alarm')} that no known bug explains.`
-  );
+function alarmsLine({ alarms }: Measurements): string {
+  const hunts = alarms.hunts.filter(({ target }) => target === 'fixed');
+  const seeds = hunts.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const count = hunts.reduce((sum, hunt) => sum + hunt.alarms, 0);
+  return `With every known fix, ${formatCount(seeds)} seeds raised ${pluralize(count, 'alarm')}, but no hunt proves that no bug is left.`;
 }
