@@ -44,7 +44,7 @@ export function releasesSince(oldest: string): string[] {
   const all = Object.entries(LAST_PATCH_BY_LINE).flatMap(([line, last]) =>
     Array.from({ length: last + 1 }, (_, patch) => `${line}.${patch}`),
   );
-  return all.filter((release) => rankOf(release) >= rankOf(oldest)).sort((a, b) => rankOf(b) - rankOf(a));
+  return sortReleases(all.filter((release) => rankOf(release) >= rankOf(oldest))).toReversed();
 }
 
 /** Returns each release once, oldest first. */
