@@ -27,8 +27,8 @@ function fidelityLine(fidelity: string): string {
   const candidates = COMPARED_FOLDERS.flatMap((folder) => readdirSync(`scenarios/${folder}`)).length;
   const [, replies] = /^\| 3\.8\.0 .*? (\d+ of \d+)/m.exec(fidelity)!;
   return (
-    `Zablab and a real ZooKeeper 3.8.0 give the same replies to ${replies} sequences of requests. Of ${candidates} scenarios, ` +
-    `${same + different!} [were compared](docs/fidelity.md) with a real 3.9.4 server in the ensemble, and ${same} ended as predicted.`
+    `Zablab and a real ZooKeeper 3.8.0 give the same replies to ${replies} sequences of requests. We also [repeated](docs/fidelity.md) ` +
+    `${same + different!} of ${candidates} scenarios with a real 3.9.4 server in the ensemble, and ${different === 0 ? 'all of those' : same} ended as predicted for that release.`
   );
 }
 
@@ -40,7 +40,7 @@ function realBugsLine(): string {
 function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
-    `In a CPU minute each, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that violate an invariant, ` +
+    `In a CPU minute each, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
     `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. Those bugs shaped the hunts, so expect them to miss more of yours.`
   );
 }
@@ -49,5 +49,5 @@ function alarmsLine({ alarms }: Measurements): string {
   const hunts = alarms.hunts.filter(({ target }) => target === 'fixed');
   const seeds = hunts.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const count = hunts.reduce((sum, hunt) => sum + hunt.alarms, 0);
-  return `With every known fix, ${formatCount(seeds)} seeds raised ${pluralize(count, 'alarm')}, but no hunt proves that no bug is left.`;
+  return `With every known fix, ${formatCount(seeds)} random runs found ${pluralize(count, 'violation')}, but no hunt proves that no bug is left.`;
 }
