@@ -22,7 +22,7 @@ export interface SimulateOptions<Name extends string = string> {
   readonly observers?: number;
   /** Client processes that exist from the start. Default: none. */
   readonly clients?: readonly (Name | ClientOptions<Name>)[];
-  /** ZooKeeper release whose known bugs the servers have, such as `3.8.0`. Default: `fixed`, without known bugs. */
+  /** ZooKeeper release whose known bugs the servers have, such as `3.8.0`. Default: `fixed`, which has every known fix. */
   readonly preset?: string;
   /** Additional bugs to enable: IDs from `zablab list bugs`, or your own mutations. */
   readonly mutations?: readonly (string | Mutation)[];
