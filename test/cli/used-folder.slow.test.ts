@@ -42,3 +42,10 @@ test('neither a merge nor a damaged folder gets that suggestion', async () => {
     expect(err).not.toContain('--resume');
   }
 });
+
+test('a folder after --resume gets the advice to use --out', async () => {
+  expect(await zablab(['hunt', '--resume', 'test/kept/hunt-0.10.0'])).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('needs --out'),
+  });
+});

@@ -40,13 +40,15 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   if (flags.merge !== undefined) return mergeHunts(flags.merge, flags, terminal);
   if (flags.sweep === true) return sweepCommand({ ...flags, named }, terminal);
 
+  // This comes first, because `--resume found` would otherwise read that directory as a scenario.
+  if (flags.resume === true && flags.out === undefined)
+    throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
+
   // This caches the ID now, because the user may rebuild while the hunt runs.
   currentBuildId();
 
   const target = await readHuntTarget(named, flags, terminal);
   const options = parseHuntOptions(flags, target.base);
-  if (flags.resume === true && flags.out === undefined)
-    throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
   if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out);
   const earlier = folder?.earlier ?? null;
