@@ -196,6 +196,7 @@ test.for([
   ['services/lock', '0.9.0', null, null],
   ['services/lock', '0.10.0', null, null],
   ['services/lock', null, null, null],
+  ['earlier/read-only-mode', '0.8.0', null, 0],
   ['failures/leader-crash', '0.8.0', null, null],
 ] as const)('a link to %s from version %s with event %s opens at %s', ([name, engine, event, opening]) => {
   expect(linkedEvent({ scenario: { name }, engine, event })).toBe(opening);

@@ -12,6 +12,7 @@ const MOVED_OPENINGS: ReadonlySet<string> = new Set([
   'basics/persistent-watches',
   'basics/quotas',
   'basics/standalone',
+  'earlier/read-only-mode',
   'failures/growing-by-hand',
   'failures/long-absence',
   'failures/one-way-partition',
