@@ -2,11 +2,17 @@ import { mutationTitle, stripIssueId } from '../../src/cli/list/list.ts';
 import type { Mutation } from '../../src/mutations/mutation.ts';
 import { bugEvidenceOf, evidenceText, type BugEvidence } from '../../src/text/bugs/evidence.ts';
 import { BUG_CATEGORIES, bugCategory, BUG_CATEGORY_TEXT, RELEASE_TEXT } from '../../src/text/bugs/releases.ts';
+import { readVerdicts } from '../real/evidence/verdicts.ts';
 import { RELEASE_BUGS } from './bug-observations.ts';
 import { code, table, type Row } from './markdown.ts';
 
 export function countBugs(kind: BugEvidence['kind']): number {
   return RELEASE_BUGS.filter((bug) => bugEvidenceOf(bug).kind === kind).length;
+}
+
+function countSavedReproductions(): number {
+  const records = readVerdicts();
+  return RELEASE_BUGS.filter(({ id }) => records[id]?.runs?.some(({ outcome }) => outcome === 'shown')).length;
 }
 
 function rowOf(bug: Mutation): Row {
@@ -33,9 +39,9 @@ export function bugEvidencePage(): string {
   const head = `# Bug evidence
 
 Real servers have shown ${countBugs('reproduced')} of the ${RELEASE_BUGS.length} bugs that \`zablab releases\` reports. Another ${countBugs('upstream')} have tickets, and **${countBugs('model')} were seen only in the model.**
-Each row's [label](reference/operations.md#evidence) comes from [saved verdicts](reference/confirm.md#saved-verdicts), and the numbers after it are the bug's known tickets.
+The [saved verdicts](reference/confirm.md#saved-verdicts) have a run's output for ${countSavedReproductions()} of those ${countBugs('reproduced')}, and only the result for the rest. No trial uses a release before 3.6.
 
-Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug. Add \`--jar\` if the row doesn't say 3.8.0:
+The numbers after a [label](reference/operations.md#evidence) are the bug's known tickets. Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug. Add \`--jar\` if the row doesn't say 3.8.0:
 
 \`\`\`sh
 npx zablab confirm bugs/zookeeper-4643 --real s1
