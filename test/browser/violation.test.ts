@@ -39,6 +39,7 @@ suite('browser', findChromium(), (chromium) => {
       await page.keyboard.press('n');
     }
     await button(page, 'Keep running').waitFor();
+    expect(await steps(page).nth(1).innerText()).toMatch(/s1 breaks a rule of Zab\.\s+Then .*s1 and s3 restart/);
     await page.getByRole('region', { name: VIOLATION_TEXT.ending }).getByText('The fix is to fsync the history').waitFor();
     const replay = page.getByText('Also without “kill s3”');
     expect(await replay.isVisible()).toBe(false);
@@ -109,6 +110,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openPage('#bug=ZOOKEEPER-4643');
     const cards = page.getByRole('list', { name: BUG_PAGE_TEXT.steps });
     await expect.poll(() => cards.getByRole('img').count()).toBe(5);
+    expect(await cards.getByRole('link', { name: /^Bug / }).allTextContents()).toEqual([expect.stringContaining('saves its epoch')]);
     await page.getByText(/reproduced on real servers running .*3\.8\.0/).waitFor();
     expect(await page.locator('.bug-ticket').first().getAttribute('href')).toBe('https://issues.apache.org/jira/browse/ZOOKEEPER-4643');
     expect(await accessibilityViolations(page, '.bug-page')).toEqual([]);

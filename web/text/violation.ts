@@ -5,7 +5,7 @@ export const VIOLATION_TEXT = {
   steps: 'Steps that lead to the violation',
   working: 'Working out how this happened…',
   brokenInvariant: 'Broken rule:',
-  breaksRule: 'breaks a rule of Zab',
+  breaksRule: (server: string): string => `${server} breaks a rule of Zab.`,
   bug: 'Bug',
   fix: 'Fix',
   ending: 'The bug and its fix',

@@ -10,6 +10,7 @@ import { BUG_PAGE_TEXT, BUGS_PAGE_TEXT } from '../../text/bugs.ts';
 import { BrokenRuleCard } from '../../panes/protocol/BrokenRuleCard.tsx';
 import { BrokenInvariant } from '../../panes/violation/BrokenInvariant.tsx';
 import { BugVersusFix } from '../../panes/violation/BugVersusFix.tsx';
+import { StepTitle } from '../../panes/violation/StepTitle.tsx';
 import { QueryNotes } from '../search/QueryNotes.tsx';
 import { allBugs, findBug, type CatalogBug } from './catalog.ts';
 import { openBugComparison, openBugHunt, openBugInConsole, playBugScenario } from './open-bug.ts';
@@ -86,13 +87,15 @@ function BugSteps({ bug }: { readonly bug: CatalogBug }): ReactElement | null {
         </div>
       )}
       <ol className="bug-steps" aria-label={BUG_PAGE_TEXT.steps} data-steps={steps.length}>
-        {steps.map(({ number, kind, event, title, text, contrast, sequel }, i) => (
+        {steps.map(({ number, kind, event, title, text, contrast, sequel, mistake }, i) => (
           <li key={number} className={kind === 'violation' ? 'bug-card bug-violation' : 'bug-card'}>
             <StepDiagram run={run} index={i} />
             <div className="bug-card-text">
               <h2>
                 <StepBadge step={number} isBad={kind === 'violation'} />
-                <a href={`#s=${bug.scenario?.id}&e=${event}`}>{title}</a>
+                <a href={`#s=${bug.scenario?.id}&e=${event}`}>
+                  <StepTitle title={title} isBug={mistake !== undefined} />
+                </a>
               </h2>
               <p className="muted">{contrast === null ? `${text} ${sequel}` : text}</p>
               {contrast !== null && <BugVersusFix contrast={contrast} />}

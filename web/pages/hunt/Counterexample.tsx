@@ -1,12 +1,14 @@
 /** A counterexample that the hunt found. Its harm shows at once, and its picture and steps once it has been minimized. */
 import type { ReactElement } from 'react';
-import { isCustomMutation } from '../../../src/mutations/custom-mutations.ts';
+import { findMutation } from '../../../src/mutations/catalog.ts';
+import { isHarmful } from '../../../src/mutations/mutation.ts';
 import { harmLevelOf } from '../../../src/search/hunt/harm-level.ts';
 import { harmHeading } from '../../../src/search/hunt/refinement-text.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { BrokenInvariant } from '../../panes/violation/BrokenInvariant.tsx';
+import { StepTitle } from '../../panes/violation/StepTitle.tsx';
 import { addressOf } from '../../store/route.ts';
 import { causeNote, foundAfterText, HUNT_TEXT, refinementText } from '../../text/hunt.ts';
 import '../bugs/bugs.css';
@@ -27,8 +29,7 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
         <h2>{explanation?.headline ?? harmHeading(harmLevelOf(refined), [refined])}</h2>
         {mutations.map((id, i) => (
           <p key={id}>
-            {i === 0 ? HUNT_TEXT.causedBy : HUNT_TEXT.togetherWith}{' '}
-            {isCustomMutation(id) ? id : <a href={addressOf('bug', id)}>{bugTitle(id)}</a>}
+            {i === 0 ? HUNT_TEXT.causedBy : HUNT_TEXT.togetherWith} <BugName id={id} />
           </p>
         ))}
         <FindingActions text={text} file={`${property}-${mutation ?? preset}-${seed}.yaml`} opensAt="violation">
@@ -52,11 +53,14 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
         </p>
       </div>
       <ol>
-        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel }) => (
+        {explanation?.steps.map(({ number, kind, title, text: detail, at, contrast, sequel, mistake }) => (
           <li key={number}>
             <StepBadge step={number} isBad={kind === 'violation'} />
             <p>
-              <b>{title}</b> <br />{' '}
+              <b>
+                <StepTitle title={title} isBug={mistake !== undefined} />
+              </b>{' '}
+              <br />{' '}
               <span className="muted">
                 {detail} {contrast !== null && HUNT_TEXT.contrast(contrast.bug.join(', '), contrast.fix.join(', '))} {sequel}
               </span>
@@ -67,4 +71,10 @@ export function Counterexample({ card, preset }: { readonly card: Counterexample
       </ol>
     </li>
   );
+}
+
+/** A user's own change and a release's harmless quirk have no page to link to. */
+function BugName({ id }: { readonly id: string }): ReactElement {
+  const mutation = findMutation(id);
+  return mutation !== null && isHarmful(mutation) ? <a href={addressOf('bug', id)}>{bugTitle(id)}</a> : <span>{id}</span>;
 }

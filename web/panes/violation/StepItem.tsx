@@ -2,7 +2,7 @@
 import type { ReactElement, ReactNode } from 'react';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
-import { VIOLATION_TEXT } from '../../text/violation.ts';
+import { StepTitle } from './StepTitle.tsx';
 import './violation.css';
 
 interface Props {
@@ -24,7 +24,7 @@ export function StepItem({ number, at, title, isBad, isBug = false, isCurrent, o
       <div>
         <time>{shortTimeText(at)}</time>
         <button type="button" onClick={onSelect}>
-          {isBug && <span className="tag bad">{VIOLATION_TEXT.bug}</span>} <span>{title}</span>
+          <StepTitle title={title} isBug={isBug} />
         </button>
         {children}
       </div>

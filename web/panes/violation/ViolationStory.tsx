@@ -44,7 +44,10 @@ export function ViolationVerdict({ explanation: { headline, invariant, blame } }
   );
 }
 
-/** The steps that the cursor has reached last are open. Several can share an event. */
+/**
+ * The steps that the cursor has reached last are open. Several can share an event. A closed step still shows the faults that follow it,
+ * because the next heading makes no sense without them.
+ */
 export function ViolationSteps({ explanation }: { readonly explanation: Explanation }): ReactElement {
   const { steps, brokenRule, replays, knownBugs } = explanation;
   const last = steps.at(-1);
@@ -57,7 +60,7 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
   return (
     <ol className="violation-steps" aria-label={VIOLATION_TEXT.steps}>
       {steps.map((step) => {
-        const { number, kind, event, at, title, mistake } = step;
+        const { number, kind, event, at, title, mistake, sequel } = step;
         const isOpen = event === reached;
         return (
           <StepItem
@@ -69,7 +72,8 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
             onSelect={() => goTo(event)}
           >
             {isOpen && <StepText step={step} />}
-            {!isOpen && step === ruleStep && <p>{VIOLATION_TEXT.breaksRule}</p>}
+            {!isOpen && step === ruleStep && brokenRule !== null && <p>{VIOLATION_TEXT.breaksRule(brokenRule.firing.server)}</p>}
+            {!isOpen && sequel !== '' && <p>{sequel}</p>}
             {isOpen && step === ruleStep && brokenRule !== null && (
               <BrokenRuleCard brokenRule={brokenRule} target={() => goTo(brokenRule.event)} />
             )}
