@@ -91,9 +91,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.lesson-actions > button:last-child').press('Enter');
     await button(page, GUIDE_TEXT.next).press('Enter');
     await page.locator('.is-challenge h1:focus').waitFor();
+    for (const part of ['h1', '.lesson-stage']) expect((await page.locator(part).boundingBox())!.y, part).toBeLessThan(150);
     await page.getByRole('list', { name: GUIDE_TEXT.goal }).waitFor();
     await button(page, GUIDE_TEXT.hint).press('Enter');
-    await page.locator('.lesson-hint:focus-within').waitFor();
+    await page.locator('.lesson-hint:focus').waitFor();
 
     const heard = await recordAnnouncements(page);
     const prompt = page.getByRole('textbox', { name: 'Command for alice' });
@@ -107,12 +108,28 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test("the workbench announces a typed command's reply once", async () => {
+    const page = await openAt(900, 'basics/live-ensemble', { reducedMotion: 'reduce' });
+    const heard = await recordAnnouncements(page);
+    const prompt = page.getByRole('textbox', { name: 'Command for alice' });
+    await prompt.fill('ls /zookeeper');
+    await prompt.press('Enter');
+    await expect.poll(() => heard(/quota/)).not.toEqual([]);
+    await button(page, 'Play').waitFor();
+    await prompt.fill('ruok');
+    await prompt.press('Enter');
+    await expect.poll(() => heard(/imok|ruok/)).not.toEqual([]);
+    expect(await heard(/quota/)).toHaveLength(1);
+  });
+
   test('a lab announces its score and first mistake but no counts, and its editor shows the way out', async () => {
     const page = await open('#labs=vote', QUADRUPLED);
     await startTranslator(page);
     await page.getByRole('textbox', { name: 'Your program' }).focus();
     expect(await heightOf(page.locator('.editor'))).toBeGreaterThan(150);
     expect(await styleOf(page.locator('.cm-focused'), 'content', '::after')).toContain('Esc');
+    for (const key of ['ControlOrMeta+a', 'Escape', 'Shift+Tab']) await page.keyboard.press(key);
+    await page.locator('button:focus', { hasText: 'Grade' }).waitFor();
 
     const heard = await recordAnnouncements(page);
     await button(page, 'Grade').press('Enter');
@@ -128,6 +145,7 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('paragraph')
       .getByText(/creates the ephemeral znode/)
       .waitFor();
+    expect(await heightOf(demo.owner())).toBeLessThan(DOUBLED.viewport.height);
     await startTranslator(page.frames()[1]!);
     await button(demo, 'Next').press('Enter');
     await demo

@@ -8,6 +8,8 @@ interface Place {
 }
 
 const CONTROLS = 'a, button, input, select, summary, textarea, [tabindex]';
+/** A screen reader would read nothing there, or only a part of a sentence. */
+const UNREADABLE = '[aria-hidden], :empty, [data-text]';
 
 let last: { readonly element: Element; readonly places: readonly Place[] } | null = null;
 let wantsHeading = false;
@@ -69,7 +71,7 @@ function findSuccessor(): HTMLElement | null {
   if (start !== null || parent.querySelector('main') !== null || parent.matches('main, #root')) return start;
 
   const neighbor = parent.children[index] ?? parent.lastElementChild;
-  const isSafe = neighbor instanceof HTMLElement && !neighbor.matches(`${CONTROLS}, [aria-hidden]`) && neighbor.checkVisibility();
+  const isSafe = neighbor instanceof HTMLElement && !neighbor.matches(`${CONTROLS}, ${UNREADABLE}`) && neighbor.checkVisibility();
   return isSafe ? neighbor : parent;
 }
 

@@ -51,9 +51,16 @@ function announceNews(entries: readonly ConsoleEntry[]): void {
   const news = entries.filter(({ kind, event }) => kind !== 'asked' && event > command.heardEvent);
   if (news.length === 0) return;
 
-  const output = news.map(({ lines }) => lines.join(', ') || CONSOLE_TEXT.silent).join('. ');
-  announce(CONSOLE_TEXT.spoken(command.client, truncateText(output, SPOKEN_LENGTH_MAX)));
+  const output = news.map((entry) => describeEntry(command.client, entry)).join('. ');
+  // A failure's caption explains the error, so it's still worth hearing.
+  const success = news.findLast(({ kind }) => kind === 'answered');
+  announce(truncateText(output, SPOKEN_LENGTH_MAX), success?.event);
 
   const isOver = isAnsweredSince(entries, command.heardEvent) && !isInChallenge(getState());
   commandStore.set({ command: isOver ? null : { ...command, heardEvent: Math.max(...news.map(({ event }) => event)) } });
+}
+
+function describeEntry(client: string, { kind, lines }: ConsoleEntry): string {
+  const output = lines.join(', ') || CONSOLE_TEXT.silent;
+  return kind === 'state' ? `${client} ${output}` : CONSOLE_TEXT.spoken(client, output);
 }

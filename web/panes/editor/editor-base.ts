@@ -17,6 +17,15 @@ const HIGHLIGHTS = HighlightStyle.define([
 /** In pixels. The cursor stays above the note that says how to leave. */
 const WAY_OUT_HEIGHT = 18;
 
+/** Tab leaves after any Escape. CodeMirror alone allows two seconds, and ignores an Escape that ends a selection or a completion. */
+const WAY_OUT = EditorView.domEventObservers({
+  keyup: ({ key }, view) => {
+    if (key === 'Escape') view.setTabFocusMode(Infinity);
+  },
+  pointerdown: (_, view) => view.setTabFocusMode(0),
+  blur: (_, view) => view.setTabFocusMode(0),
+});
+
 export function baseExtensions(label: string, onRun: () => void): Extension[] {
   return [
     lineNumbers(),
@@ -38,6 +47,7 @@ export function baseExtensions(label: string, onRun: () => void): Extension[] {
       ...historyKeymap,
       indentWithTab,
     ]),
+    WAY_OUT,
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': EDITOR_TEXT.wayOut, spellcheck: 'false', tabindex: '0' }),
     EditorView.editorAttributes.of({ 'data-way-out': EDITOR_TEXT.shortWayOut }),

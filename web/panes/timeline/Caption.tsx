@@ -1,9 +1,10 @@
 /** The sentence about the current moment, unless Story already shows it. */
 import { useEffect, useEffectEvent, useState, type ReactElement } from 'react';
+import { takeAnnouncedEvent } from '../../browser/announce.ts';
 import { EMBEDDED } from '../../store/embed.ts';
 import { currentCaption } from '../../run/playback/caption.ts';
 import { isRunPlaying } from '../../store/playback.ts';
-import { useStore } from '../../store/store.ts';
+import { getState, useStore } from '../../store/store.ts';
 import { markedSentence } from '../story/contents.ts';
 
 /** During playback, a sentence is announced to screen readers only if it stays for this long. */
@@ -28,8 +29,12 @@ export function SpokenCaption({ text }: { readonly text: string }): ReactElement
   const key = useStore((state) => (isRunPlaying(state) ? state.caption?.key : undefined)) ?? text;
   const isPlaying = useStore(isRunPlaying);
   const [spoken, setSpoken] = useState('');
-  // An embed that plays by itself mustn't talk over the page around it.
-  const readText = useEffectEvent(() => (EMBEDDED === null || document.hasFocus() ? text : ''));
+  const readText = useEffectEvent(() => {
+    const isRepeat = takeAnnouncedEvent() === getState().live.progress.current?.event;
+    // An embed that plays by itself mustn't talk over the page around it.
+    const isInBackground = EMBEDDED !== null && !document.hasFocus();
+    return isRepeat || isInBackground ? '' : text;
+  });
   useEffect(() => {
     const timer = setTimeout(() => setSpoken(key === '' ? '' : readText()), isPlaying ? ANNOUNCE_AFTER_MS : 0);
     return () => clearTimeout(timer);
