@@ -12,8 +12,7 @@ import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { carryCode } from '../io/carry-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
-import { isFromThisBuild } from './other-builds.ts';
-import { currentBuildId } from '../queue/build-id.ts';
+import { isFromThisBuild, runningBuildId } from './other-builds.ts';
 import { assertNoSavedHunt, openHuntFolder, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
 import { haveSameSettings, mergeHunts } from './merge.ts';
@@ -45,7 +44,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
     throw new InputError({ file: '--resume', line: 0, column: 0 }, 'needs --out with the directory of the hunt to resume.');
 
   // This caches the ID now, because the user may rebuild while the hunt runs.
-  currentBuildId();
+  runningBuildId();
 
   const target = await readHuntTarget(named, flags, terminal);
   const options = parseHuntOptions(flags, target.base);

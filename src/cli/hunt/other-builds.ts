@@ -1,11 +1,17 @@
 /** A resumed or merged hunt may hold results of other builds, such as the one before an edit. Those say nothing about this build. */
 import { joinFirstFew } from '../../base/english.ts';
+import { VERSION } from '../../base/version.ts';
 import { currentBuildId } from '../queue/build-id.ts';
 import type { HuntJson, SeedChunkJson } from './json.ts';
 
+/** Returns the build that a hunt records. Unbundled source isn't the build in `dist`, which may be stale or missing. */
+export function runningBuildId(): string {
+  return import.meta.url.endsWith('.ts') ? `${VERSION}-source` : currentBuildId();
+}
+
 /** Versions up to 0.10.0 recorded no build. */
 export function isFromThisBuild({ build }: Pick<SeedChunkJson, 'build'>): boolean {
-  return build === currentBuildId();
+  return build === runningBuildId();
 }
 
 export function thisBuildFirst<T extends Pick<SeedChunkJson, 'build'>>(results: readonly T[]): T[] {

@@ -23,8 +23,7 @@ import { isApplication } from '../../simulation/application-rules.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
 import { ADDED_WALKS, DISTURBED_START, LASTING_RUN } from '../../search/hunt/rare-states.ts';
 import { formatFindings } from './findings.ts';
-import { currentBuildId } from '../queue/build-id.ts';
-import { describeOtherBuilds } from './other-builds.ts';
+import { describeOtherBuilds, runningBuildId } from './other-builds.ts';
 import { unusedOutFlag } from './output-directory.ts';
 import { huntCommandText, listIdleInvariants, strategyFlags, type HuntRequest } from './request.ts';
 import { nextSeedLines, testedLines } from './scope.ts';
@@ -74,11 +73,11 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
   };
 }
 
-function counterexampleToJson({ mutations, moreSeeds, build = currentBuildId(), ...rest }: HuntCounterexample): CounterexampleJson {
+function counterexampleToJson({ mutations, moreSeeds, build = runningBuildId(), ...rest }: HuntCounterexample): CounterexampleJson {
   return { ...rest, mutations: [...mutations], moreSeeds: [...moreSeeds], build };
 }
 
-function chunkJsonOf({ settings, first, last, build = currentBuildId(), wallMs, totals }: FinishedChunk): SeedChunkJson {
+function chunkJsonOf({ settings, first, last, build = runningBuildId(), wallMs, totals }: FinishedChunk): SeedChunkJson {
   const { runs, events, undecided } = totals;
   return {
     first,
