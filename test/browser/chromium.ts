@@ -32,7 +32,7 @@ export function findChromium(env: Environment = process.env, home = homedir()): 
   }
   const wanted = env['ZABLAB_MEASURE'] === '1' ? names : [SHELL, ...names];
   const found = inPath(env, wanted) ?? installedChrome(env) ?? inPlaywrightCache(env, home);
-  return found === null ? { install: `install chromium (on Debian: apt-get install ${SHELL}) or set CHROME_PATH` } : { found };
+  return found === null ? { install: `install chromium (on Debian: apt-get install ${wanted[0]}) or set CHROME_PATH` } : { found };
 }
 
 function inPath(env: Environment, wanted: readonly string[]): string | null {

@@ -3,14 +3,14 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { currentBuildId } from '../../../src/cli/queue/build-id.ts';
+import { runningBuildId } from '../../../src/cli/hunt/other-builds.ts';
 import { zablab } from '../../support/command-line.ts';
 import { newFolder } from '../../support/folder.ts';
 
 const hunt = (out: string, flags: string) => zablab(['hunt', ...flags.split(' '), '--jobs', '1', '--no-shrink', '--out', out]);
 const merge = async (...words: string[]) => (await zablab(['hunt', '--merge', ...words])).out.replaceAll(/\s+/g, ' ');
 
-function editedCopy(folder: string, from = currentBuildId(), to = 'before-the-edit'): string {
+function editedCopy(folder: string, from = runningBuildId(), to = 'before-the-edit'): string {
   const copy = newFolder();
   cpSync(folder, copy, { recursive: true });
   writeFileSync(join(copy, 'hunt.json'), readFileSync(join(folder, 'hunt.json'), 'utf8').replaceAll(from, to));
