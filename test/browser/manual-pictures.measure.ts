@@ -9,8 +9,8 @@ import { dropText, runCommand, titled, workbench } from './workbench.ts';
 
 const exampleOf = (page: string): string => blocksOf(`docs/${page}.md`).find(({ file }) => file !== null)!.code;
 
-/** Each picture's name, its address, and the steps that lead from there to what it shows. */
-const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
+/** Each picture's name, its address, the steps that lead from there to what it shows, and its element if that isn't the whole window. */
+const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
   [
     'home',
     '#',
@@ -88,9 +88,12 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
       const demo = page.frameLocator('.course-opening iframe');
       await demo.getByRole('button', { name: 'Kill a worker' }).click();
       await demo.getByRole('button', { name: /^Restart/ }).waitFor();
+      await page.waitForTimeout(2000);
+      await demo.getByRole('button', { name: 'Pause' }).click();
     },
+    '.course-opening',
   ],
-  ['learn', '#learn', (page) => page.getByRole('link', { name: 'Close the demo' }).click()],
+  ['learn', '#learn', (page) => page.getByRole('link', { name: 'Close the demo' }).dispatchEvent('click')],
   [
     'lecture',
     '#s=failures/leader-crash',
@@ -122,12 +125,13 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>][] = [
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test.for(IMAGES)('the picture %s is retaken', { timeout: 300_000 }, async ([name, address, prepare]) => {
+  test.for(IMAGES)('the picture %s is retaken', { timeout: 300_000 }, async ([name, address, prepare, selector]) => {
     const page = await bench.openWindow(address, { viewport: { width: 1366, height: 650 } });
     page.setDefaultTimeout(120_000);
     await prepare(page);
     await page.waitForTimeout(2000);
-    await page.screenshot({ path: `docs/images/${name}.png`, animations: 'disabled' });
+    const subject = selector === undefined ? page : page.locator(selector);
+    await subject.screenshot({ path: `docs/images/${name}.png`, animations: 'disabled' });
     expect(bench.problems).toEqual([]);
   });
 });

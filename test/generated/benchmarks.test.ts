@@ -19,7 +19,7 @@ test('the page and the README both follow the saved measurements', () => {
   expect(benchmarksPage(changed)).toMatch(
     /570 seeds in its minute.* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run unnoticed, and 2 never/,
   );
-  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .*, and 1 of 4 .*\n.* 1,000 random runs found 7 violations/);
+  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .*, and 1 of 4 .*\n.* 1,000 random runs raised .7 alarms/);
 });
 
 test("the README's comparison with a real server follows the page that records it", () => {

@@ -40,7 +40,7 @@ function realBugsLine(): string {
 function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
-    `In a CPU minute each, [hunts find](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
+    `In a CPU minute each, ${catalog.version}'s [hunts found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
     `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. Those bugs shaped the hunts, so expect them to miss more of yours.`
   );
 }
@@ -49,5 +49,5 @@ function alarmsLine({ alarms }: Measurements): string {
   const hunts = alarms.hunts.filter(({ target }) => target === 'fixed');
   const seeds = hunts.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const count = hunts.reduce((sum, hunt) => sum + hunt.alarms, 0);
-  return `With every known fix, ${formatCount(seeds)} random runs found ${pluralize(count, 'violation')}, but no hunt proves that no bug is left.`;
+  return `With every fix known to ${alarms.version}, ${formatCount(seeds)} random runs raised [${pluralize(count, 'alarm')}](docs/benchmarks.md#hunts). No hunt proves that no bug is left.`;
 }

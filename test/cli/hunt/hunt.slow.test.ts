@@ -268,7 +268,7 @@ test('hunt gets the same results with two worker threads as with one job', async
   const { stdout } = spawnSync(process.execPath, ['src/cli/zablab.mjs', ...argv, '--jobs', '2'], { encoding: 'utf8' });
   const [both, one] = [stdout, (await zablab([...argv, ...ALONE])).out].map((text) => {
     const { chunks, runs, events, coverage, canary } = huntJson.parse(JSON.parse(text));
-    return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0 })), runs, events, coverage, canary };
+    return { chunks: chunks.map((chunk) => ({ ...chunk, wallMs: 0, build: '' })), runs, events, coverage, canary };
   });
   expect(both?.chunks).toHaveLength(2);
   expect(both).toEqual(one);
