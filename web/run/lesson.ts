@@ -106,6 +106,10 @@ export async function returnToBeat(turn: Turn, back = 0): Promise<void> {
 
 /** Resets the challenge and plays the lesson's own solution. */
 export async function showSolution(turn: Turn): Promise<void> {
+  // The button is still there during the reset, so a held key would keep starting the solution over.
+  const { phase, answer } = getState().lessonProgress ?? {};
+  if ((phase === 'running' || phase === 'over') && answer !== SOLVED_BY_READER) return;
+
   await returnToBeat(turn);
   await beginBeat(turn, -1);
 }

@@ -92,7 +92,7 @@ test("the default hunt finds a session's oversized close in a lasting run, and s
         ),
       ])
     ).out,
-  ).toMatch(/is the end of c\d's session/);
+  ).toMatch(/, the end of c\d's session/);
 
   expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found.seed} --strategy thorough`)).code).toBe(1);
   expect((await hunt(`--bug ZOOKEEPER-4306 --no-shrink --seed ${found.seed} --strategy varied`)).code).toBe(0);

@@ -162,3 +162,15 @@ test("a click keeps its place after one with another run's event number", async 
   await page.settle();
   expect(panesOf(await openPage(page.location.hash))).toEqual(panesOf(page));
 });
+
+test('a repeated press of "Show me a solution" doesn\'t start it over', async () => {
+  const page = await openPage('#s=lessons/03-did-it-happen&lesson=8');
+  page.pressInBeat(page.showSolution);
+  page.pressInBeat((turn) => page.stepLesson(turn, 1));
+  page.pressInBeat(page.showSolution);
+
+  let phase: unknown;
+  page.pressInBeat(() => void (phase = page.getState().lessonProgress?.phase));
+  await page.settle();
+  expect(phase).toBe('over');
+});
