@@ -49,6 +49,8 @@ const CORRECTIONS = {
   'promoted-observer': { release: '0.11.0', sign: MEMBERS_CHANGE },
   /** In `fixed`, neither a late ack nor a missed vote leaves the ensemble stuck around a reconfiguration. */
   'reconfig-hangs': { release: '0.11.0', sign: /reconfigEnabled/ },
+  /** A leader doesn't step down while it writes a configuration's file. */
+  'leader-monitor': { release: '0.11.0', sign: /reconfigEnabled/ },
   /** In `fixed`, the leader refuses an ended session's writes, and an upgrade leaves the session's owner alone. */
   'upgraded-sessions': { release: '0.11.0', sign: /localSessions/ },
   /** I-SESS objects if an ended session writes or reconnects. That takes local sessions, a bug, or a lost close. */

@@ -88,6 +88,8 @@ export interface WorldReader {
   /** IDs of the servers whose ack of NEWLEADER this leader has received, including its own. */
   readonly newLeaderAcks: (node: number) => readonly number[];
   readonly isStandalone: (node: number) => boolean;
+  /** Whether this leader's QuorumPeer thread is blocked until another thread has written a configuration's file. */
+  readonly waitsForConfigFile: (node: number) => boolean;
 }
 
 /**

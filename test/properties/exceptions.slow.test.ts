@@ -20,14 +20,18 @@ function violation(id: PropertyId, text: string, { note: alter = (note) => note,
     specsServing: () => [assumed],
     ...reader,
   };
+  let foundInEvent: unknown = null;
   runToEnd(run, ({ world: { record } }) => {
     const where = { event: record.id, at: record.at, node: record.node };
     const exit = record.isExit ? [{ type: 'node-down', how: 'exit', why: '' } as const] : [];
     checkDeadlines(checker, where);
     for (const note of [...notesOf(record), ...exit].flatMap(alter)) checkNote(checker, note, where);
+    for (const { property, slot } of checker.watchers) {
+      foundInEvent ??= property.onEvent!(checker.state, ensemble, slot === null ? undefined : checker.state.memories[slot]?.value);
+    }
   });
   checkEndOfRun(checker, { event: ensemble.world.events, at: ensemble.world.now, node: -1 });
-  return firstViolation(checker);
+  return firstViolation(checker) ?? foundInEvent;
 }
 
 test.for(EXCEPTIONS)('%s: "%s" is excused only if "%s"', ([id, , , scenario, ...outside]) => {

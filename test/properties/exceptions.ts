@@ -472,4 +472,11 @@ export const EXCEPTIONS: readonly Exception[] = [
     falseAlarm('early-ack-without-a-vote'),
     change('established', () => [{}, { type: 'config-seen', version: 2 ** 32, voters: [1, 2, 3, 8] }]),
   ],
+  [
+    'I-TIME',
+    'Keeping a follower that owes an ack',
+    "The leader is blocked until a configuration's file is written. It must act right afterward",
+    falseAlarm('leader-waits-for-its-monitor'),
+    { reader: { waitsForConfigFile: () => false } },
+  ],
 ];

@@ -112,18 +112,69 @@ test.for([
   expect(properties.filter(({ status }) => status === 'violated').map(({ id }) => id)).toEqual(violated);
 });
 
-test('PrepRequestProcessor ends with its leader, even while a reconfig waits', () => {
+test.for(['', 'traceVersion: 0.10.0\n'])('PrepRequestProcessor ends with its leader, even after a reconfig had to wait %s', (version) => {
   const script = [
     ...OVERLAPPING_RECONFIGS,
-    'stall: { server: s3, thread: LearnerHandler, for: 60s }',
+    'stall: { server: s3, thread: LearnerHandler, for: 20s }',
     `bob: ${SAME_MEMBERS}\n    async: true`,
     'until: s3 is LOOKING',
     'wait: 10ms',
   ];
-  const run = openScript(script);
+  const run = openScript(script, HEAD + BOTH + version);
   const kindsOf = ({ ensemble: { world } }: Run) => [...peek(world.parts, nodeOf(world, 2).part).threads.keys()].map(kindOf);
   expect(runToEnd(run).expectations.filter(({ ok }) => !ok)).toEqual([]);
   expect(kindsOf(run)).not.toContain(PREP);
+});
+
+/** The leader, s3, is held up in the middle of a reconfiguration with a write behind it, and loses its followers meanwhile. */
+function heldActivation(hold: string, loss: string): string[] {
+  return [
+    ...CONNECTED,
+    'disk: { server: s1, slow: 20 }',
+    'disk: { server: s2, slow: 20 }',
+    `bob: ${SAME_MEMBERS}\n    async: true`,
+    'bob: create /a x\n    async: true',
+    'until: s3 noted reconfig-committed',
+    hold,
+    loss,
+    'wait: 300s',
+    'until: all serving',
+  ];
+}
+
+/** The order in which s3 finishes its last configuration's file and first steps down. */
+function orderOfStepDown(run: Run): string[] {
+  const order = collect(run, ({ record }) => {
+    if (record.node !== 2) return [];
+    if (record.effect?.type === 'rename' && record.effect.to === 'zoo.cfg.dynamic') return ['file'];
+    return notesOf(record).flatMap((note) => (note.type === 'left-role' && note.role === 'LEADING' ? ['step down'] : []));
+  });
+  // The first file contains the configuration with which the servers started.
+  return order.slice(1, 3);
+}
+
+const STALLED_HANDLERS = 'stall: { server: s3, thread: LearnerHandler, for: 30s }';
+const HOLDS = [STALLED_HANDLERS, 'disk: { server: s3, slow: 20000 }\n    for: 30s'];
+const LOSSES = ['isolate: s3\n    for: 20s', 'kill: s1, s2\n    for: 20s'];
+
+test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
+  "a leader steps down only after it has written the configuration's file: $hold, $loss",
+  ({ hold, loss }) => {
+    for (const seed of ['1', '2', '3']) {
+      const open = () =>
+        openScript(heldActivation(hold, loss), `${HEAD}${BOTH}check: [I-SPEC, I-TIME, I-RULE, I-CAUSE, I-STUCK, I-REF]\n`, seed);
+      const { expectations, properties } = runToEnd(open());
+
+      expect(orderOfStepDown(open())).toEqual(['file', 'step down']);
+      expect(expectations.filter(({ ok }) => !ok)).toEqual([]);
+      expect(properties.filter(({ status }) => status === 'violated')).toEqual([]);
+    }
+  },
+);
+
+test('in a run that 0.10.0 saved, the leader steps down first', () => {
+  const run = openScript(heldActivation(STALLED_HANDLERS, 'wait: 1s'), `${HEAD}${BOTH}traceVersion: 0.10.0\n`);
+  expect(orderOfStepDown(run)).toEqual(['step down', 'file']);
 });
 
 test.for(['create', 'append', 'fsync', 'rename'])('a failed %s of the configuration file does not block the ensemble', (fail) => {

@@ -194,14 +194,20 @@ function checkAckTimeouts(check: CheckState, { world }: Ensemble, memory: Memory
   return found;
 }
 
-/** Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its pings (BCAST-20). */
+/**
+ * Whenever its timer fires, a leader drops the followers that have owed an ack for syncLimit, even if they answer its pings (BCAST-20). If another
+ * thread holds the Leader's monitor, that's due once the monitor is free.
+ */
 function checkOwedAcks(check: CheckState, { world }: Ensemble, memory: Memory): Finding | null {
   const { record } = world;
-  if (record.input?.type !== 'timeout' || check.ghost.servers[record.node]?.zabState !== 'BROADCAST') return null;
+  const isWoken = record.input?.type === 'timeout' || record.input?.type === 'signalled';
+  if (!isWoken || check.ghost.servers[record.node]?.zabState !== 'BROADCAST') return null;
+
   const { zoo } = specOfServer(world, record.node);
   const dueSince = record.at - 1000 * zoo.tickTimeMs * zoo.syncLimit;
   const late = memory.connections.find(({ node, owed }) => node === record.node && owed !== null && owed.since < dueSince);
-  return late === undefined ? null : finding('late-drop', check, late, 'syncLimit');
+  if (late === undefined || check.ghost.reader?.waitsForConfigFile(record.node) === true) return null;
+  return finding('late-drop', check, late, 'syncLimit');
 }
 
 function sentence({ kind, operands: { sid, learner, limit } }: Finding, w: NameLookup): string {

@@ -19,6 +19,7 @@ import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import type { EventNote } from '../../actions/note.ts';
 import { formsQuorum } from '../../spec/quorum.ts';
+import { shortTimeText } from '../../text/time.ts';
 import { describeLivelock, type Livelock } from '../ghost/livelock.ts';
 import type { CheckState } from '../check-state.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
@@ -350,7 +351,7 @@ function pendingProposalZxid(ghost: GhostState): Zxid {
 
 function sentence(f: Finding, w: NameLookup): string {
   if (f.kind === 'circling') return describeLivelock(f.operands, w);
-  const since = `even though the last fault ended at ${f.operands.calmAt / 1_000_000} s`;
+  const since = `even though the last fault ended at ${shortTimeText(f.operands.calmAt)}`;
   switch (f.kind) {
     case 'no-leader':
       return `the running servers (${w.servers(f.operands.sids)}) still have no leader, ${since}`;

@@ -4,7 +4,7 @@ origin: zookeeper
 source: https://issues.apache.org/jira/browse/ZOOKEEPER-2247
 edits:
   - file: src/zookeeper/zab/leader.ts
-    old: "if (peek(ctx.parts, ctx.refs.peer).failed) return leave(ctx, 'processor-failed', []);"
+    old: "if (peek(ctx.parts, ctx.refs.peer).failed) return { why: 'processor-failed', operands: [] };"
     new: ''
 scenario:
   clients: [{ name: alice, servers: s1, timeout: 40s }]
