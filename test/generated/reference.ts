@@ -173,14 +173,14 @@ export async function settingsPage(): Promise<string> {
         (lists.idleSettings ?? []).map(({ name, use, reason }) => [code(name), use === 'ignored' ? reason : `**${use}:** ${reason}`]),
       ),
     )}`,
-    `## Metrics\n\nConditions and \`show\` can read these \`mntr\` values. A real server's others aren't modeled.\n\n${METRIC_NAMES.map(code).join(', ')}\n`,
-    `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is \`master\` with its known bugs fixed.\n\n${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}\n`,
+    `## Metrics\n\nZablab models the following metrics of ZooKeeper's \`mntr\` command, and a scenario can use them in conditions and under \`show\`: ${METRIC_NAMES.map(code).join(', ')}.\n`,
+    `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is ZooKeeper's \`master\` branch with every known fix.\n\nThe presets are ${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}.\n`,
   ].join('\n');
 }
 
 export function invariantsPage(): string {
   return [
-    `# Invariants\n\nAn invariant is one of ZooKeeper's guarantees, and JSON calls it a \`property\`. The exception is I-SYNC, which ZooKeeper doesn't guarantee.\n\nAn ordinary run skips the invariants marked "on request". To turn one on, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
+    `# Invariants\n\nAn invariant is a rule that Zablab checks during a run, and JSON calls it a \`property\`. ZooKeeper guarantees all of them but one: a read after a \`sync\` can still be stale (I-SYNC).\n\nAn ordinary run skips the invariants marked "on request". To turn one on, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
       ['ID', 'Name', 'What must hold', 'Checked'],
       PROPERTIES.map(({ id, statement, isOptional, isHunted }) => [
         id,

@@ -80,7 +80,7 @@ function keysText({ fields, short }: MapShape): string {
   );
 
   const sentences = [required.length === 0 ? 'Its keys are optional.' : `Needs ${allOf(required)}.`];
-  if (short !== undefined) sentences.push(`The value of ${code(short)} can stand alone.`);
+  if (short !== undefined) sentences.push(`If you set no other key, you can leave out ${code(`${short}:`)} and the braces.`);
   if (settings.length > 0) sentences.push(`It can change the [settings](settings.md#scenario-settings) ${allOf(settings)}.`);
   return `${sentences.join(' ')}\n${rows.length === 0 ? '' : `\n${table(['Optional key', 'Value', 'Meaning'], rows)}`}`;
 }
@@ -105,10 +105,10 @@ function takesText(verb: VerbName): string {
   if (valueShape.is !== 'map') return `Takes ${formText(valueShape)}.\n`;
   const first = VERB_NAMES.find((each) => VERBS_BY_NAME[each].valueShape === valueShape);
   if (first !== verb) return `Takes the same keys as [\`${first}\`](#${first}).\n`;
-  const short = valueShape.short === undefined ? '' : `, or just the value of ${code(valueShape.short)}`;
+  const short = valueShape.short === undefined ? '' : ` You can also give just the ${valueShape.short}'s name.`;
   // These share their keys with the verbs for packets.
   if (verb === 'lose-reply' || verb === 'lose-request')
-    return `Takes any of ${anyOf(Object.keys(valueShape.fields).map(code))}, as [\`drop\`](#drop) does${short}.\n`;
+    return `Choose the request with [\`drop\`](#drop)'s keys ${anyOf(Object.keys(valueShape.fields).map(code))}.${short}\n`;
   return keysText(valueShape);
 }
 
@@ -126,9 +126,9 @@ export function verbsText(): string {
   );
   return [
     `Each line of a [script](../scenario-format.md#script-lines) has one verb, and \`zablab fault\` takes the same lines. You can refer to a server by [its name or its role](../scenario-format.md#names), and to all real clients as \`outside\`. Separate several names with commas, or write a list.\n`,
-    `${VERB_NAMES.map((verb) => `[${code(verb)}](#${verb})`).join(', ')}\n`,
+    `The verbs are ${VERB_NAMES.map((verb) => `[${code(verb)}](#${verb})`).join(', ')}.\n`,
     modifiersTable(),
     ...sections,
-    `## Threads and packets\n\nThreads: ${[...new Set(THREAD_NAMES)].map(code).join(', ')}.\n\nPacket types: ${PACKET_NAMES.map(code).join(', ')}.\n`,
+    `## Threads and packets\n\n\`stall\` and \`unstall\` accept these thread names: ${[...new Set(THREAD_NAMES)].map(code).join(', ')}.\n\n\`drop\` and the other verbs for packets accept these values of \`type\`: ${PACKET_NAMES.map(code).join(', ')}.\n`,
   ].join('\n');
 }

@@ -16,7 +16,7 @@ export const checkVerb = defineControlVerb({
 });
 
 export const pickVerb = defineControlVerb({
-  description: 'Remembers which servers or clients match right now, under the name in `as`.',
+  description: 'Gives servers or clients the name in `as`, so that later lines can refer to them even after their roles change.',
   valueShape: NODE_LIST_SHAPE,
   modifiers: ['as'],
   validate: (_, { as }) => (as === undefined ? '"pick" needs "as" to name the result. For example: { pick: leader, as: old }' : null),

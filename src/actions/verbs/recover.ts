@@ -12,7 +12,7 @@ const exceptionsIn = (value: string): string[] => value.split(EXCEPT).slice(1);
 export const recoverVerb = defineActionVerb({
   type: 'recover',
   description:
-    'Like `calm`, but the run then lasts until the application must be working again. `all except worker1` leaves that client down.',
+    'Ends all faults, like `calm`, and then checks that the application recovers. Write `all`, or `all except worker1` to leave that client down.',
   example: 'all except alice',
   valueShape: { is: 'text' },
   endpointRefs: exceptionsIn,

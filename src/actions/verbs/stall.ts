@@ -9,7 +9,7 @@ import { defineActionVerb } from '../verb.ts';
 
 export const stallVerb = defineActionVerb({
   type: 'stall',
-  description: 'Stalls the threads with this name, while the rest of the process keeps running.',
+  description: 'Stalls the threads that you name, while the rest of their process keeps running.',
   example: '{ server: s1, thread: SyncThread, key: 3, for: 200ms, onlyLiving: true }',
   valueShape: {
     is: 'map',

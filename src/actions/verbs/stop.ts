@@ -13,7 +13,7 @@ import { defineActionVerb } from '../verb.ts';
 
 export const stopVerb = defineActionVerb({
   type: 'stop',
-  description: 'Begins a clean shutdown of servers. A later start, wipe, or calm waits until they are down.',
+  description: 'Shuts servers down cleanly. A later `start`, `wipe`, or `calm` line waits for the shutdown to finish.',
   example: 's1',
   valueShape: SERVER_LIST_SHAPE,
   modifiers: ['as', 'for'],

@@ -37,7 +37,8 @@ type Settings = FieldValues<typeof FIELDS>;
 
 export const workloadVerb = defineActionVerb({
   type: 'workload',
-  description: 'Makes clients repeat zkCli commands in the background, and measures them. A later line with the same name replaces it.',
+  description:
+    'Makes clients repeat zkCli commands in the background, and measures them. A later workload with the same name replaces this one.',
   example: '{ clients: alice, as: writes, do: set /a $n, rate: 10/s, size: 100B, warmup: 1s, for: 5s }',
   valueShape: {
     is: 'map',
