@@ -74,7 +74,7 @@ export type MutationEdit =
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
 export declare function simulate<Name extends string = string>(options?: SimulateOptions<Name>): Simulation<Name>;
 
-/** Reads a scenario file together with its programs, and loads their interpreter. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
+/** Reads a scenario file and prepares its clients' programs to run. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
 export declare function loadScenario(path: string | { readonly href: string }): Promise<string>;
 
 /**
@@ -236,15 +236,16 @@ export interface Client {
   /** Resolves when this process learns that its session is over. */
   sessionEnd(): Promise<void>;
   /**
-   * Sends JSON to another client's `onCall` handler, at most once, and resolves with its reply. The error's `code` is TIMEOUT after
-   * `timeoutMs` (default: 1000), REFUSED if the peer is down or has no handler, UNKNOWNPEER, or else that of the handler's error, or FAILED.
+   * Sends JSON to another client's `onCall` handler, at most once, and resolves with its reply. Rejects with the `code` TIMEOUT after
+   * `timeoutMs` (default: 1000), REFUSED if that client is down or has no handler, or UNKNOWNPEER if it doesn't exist. If the handler throws,
+   * the call rejects with that error's code, or with FAILED if it has none.
    */
   call<Reply = unknown>(name: string, message?: unknown, timeoutMs?: number): Promise<Reply>;
-  /** Sets the function that answers calls, and declares the type of their messages. If it throws, the call fails. A TypeError or ReferenceError is also a violation. */
+  /** Sets the function that answers other clients' calls. If it throws, the call fails, and a TypeError or ReferenceError also fails the run. */
   onCall(handler: (message: never, from: string) => unknown): void;
-  /** Merges values into what this process shows, for conditions such as `master1 reports role active`. `role` is its badge in the workbench. */
+  /** Publishes values for conditions such as `master1 reports role active`, keeping earlier keys. The workbench shows `role` as a badge. */
   report(values: Readonly<Record<string, unknown>>): void;
-  /** Reports a violation of I-APP unless `holds` is truthy. It doesn't throw, so no `catch` can hide it. */
+  /** Fails the run (as the invariant I-APP) unless `holds` is truthy. It doesn't throw, so no `catch` can hide it. */
   assert(holds: unknown, message?: string): void;
   /** Runs `work`, and passes on its result or error. In a scenario's program, it counts as one request of the workload `name`. */
   measure<T>(name: string, work: () => T | Promise<T>): Promise<T>;
@@ -339,7 +340,7 @@ export interface Note {
 
 /** A sign that a run didn't test what you meant. */
 export interface Warning {
-  /** never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, not-modeled, or program. The list may grow. */
+  /** One of never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, not-modeled, or program. The list may grow. */
   readonly kind: string;
   readonly text: string;
   /** Position in the scenario, or 0 if the cause isn't there. */
@@ -386,7 +387,7 @@ export declare class Violation extends Error {
 
 /**
  * Runs a scenario in YAML once for each combination of the values under its `vary` and each of its `seeds`, as `zablab run` does. The runs take
- * turns in this thread. An unmet expectation doesn't reject: check `ok`.
+ * turns in this thread. The promise resolves even if an expectation isn't met, so check the result's `ok`.
  */
 export declare function runExperiment(scenario: string, options?: ExperimentOptions): Promise<ExperimentResult>;
 
@@ -401,7 +402,7 @@ export interface ExperimentOptions {
   readonly signal?: { readonly aborted: boolean };
 }
 
-/** Times are in milliseconds, and null is a wait that never ended. */
+/** The result of `runExperiment`. Times are in milliseconds, and a time is null if the wait that it measures never ended. */
 export interface ExperimentResult {
   /** The scenario's name. */
   readonly experiment: string;

@@ -38,10 +38,11 @@ export function bugEvidencePage(): string {
   });
   const head = `# Bug evidence
 
-Real servers have shown ${countBugs('reproduced')} of the ${RELEASE_BUGS.length} bugs that \`zablab releases\` reports. Another ${countBugs('upstream')} have tickets, and **${countBugs('model')} were seen only in the model.**
-The [saved verdicts](reference/confirm.md#saved-verdicts) have a run's output for ${countSavedReproductions()} of those ${countBugs('reproduced')}, and only the result for the rest. No trial uses a release before 3.6.
+Zablab attributes ${RELEASE_BUGS.length} bugs to ZooKeeper's releases, and real servers have shown ${countBugs('reproduced')} of them. Another ${countBugs('upstream')} have tickets in ZooKeeper's issue tracker, and **${countBugs('model')} were seen only in the model.**
 
-The numbers after a [label](reference/operations.md#evidence) are the bug's known tickets. Where a row names a \`--real\` server, [\`zablab confirm\`](real-servers.md) reproduces the bug. Add \`--jar\` if the row doesn't say 3.8.0:
+We [saved the output](reference/confirm.md#saved-verdicts) of the real run for ${countSavedReproductions()} of the reproduced bugs, and only noted the result for the rest. We didn't try any release before 3.6.
+
+If a bug's [evidence](reference/operations.md#evidence) ends with an option such as \`--real s1\`, you can reproduce the bug by passing that option to [\`zablab confirm\`](real-servers.md). Unless it was reproduced on 3.8.0, also pass the right release's jars with \`--jar\`:
 
 \`\`\`sh
 npx zablab confirm bugs/zookeeper-4643 --real s1

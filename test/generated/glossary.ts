@@ -24,7 +24,7 @@ export function glossaryPage(): string {
   const own = Object.entries(ZABLAB_TERMS).map(([word, is]) => `| ${word} | ${is} |`);
   const section = (title: string, lines: string[]) => [`## ${title}`, '', '| Term | Meaning |', '|---|---|', ...lines, ''];
   const about =
-    "[Concepts](concepts.md) shows how Zablab's terms fit together, and [Zab and Raft](comparison.md#zab-and-raft) translates Raft's. In a lesson, click one of ZooKeeper's to see its definition.";
+    "[Concepts](concepts.md) shows how Zablab's terms fit together, and [Zab and Raft](comparison.md#zab-and-raft) matches Raft's terms to ZooKeeper's.";
   const page = ['# Glossary', '', about, '', ...section("Zablab's terms", own), ...section("ZooKeeper's terms", rows)];
   return page.join('\n');
 }
