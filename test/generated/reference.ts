@@ -137,7 +137,7 @@ export async function commandsPage(): Promise<string> {
 
   return [
     `# Commands and reference\n\nThis page lists every command and option. For examples, run \`npx zablab COMMAND --help\`. The rest of the reference has pages of its own:\n\n${OTHER_PAGES}`,
-    `## Shared options\n\nA \`scenario\` is ${SCENARIO_SOURCES}.\n\nEvery command takes \`--quiet\`, which prints only the answer. All but \`page\`, \`serve\`, and \`work\` take [\`--json\`](json.md), and \`--level\` says how much to print. Several take these:\n\n${optionsTable([...shared])}`,
+    `## Shared options\n\nA command's \`scenario\` argument can be ${SCENARIO_SOURCES}.\n\nEvery command takes \`--quiet\`, which prints only the answer. All but \`page\`, \`serve\`, and \`work\` take [\`--json\`](json.md). Where a command has \`--level\`, that sets how much it prints. Several commands also share these options:\n\n${optionsTable([...shared])}`,
     ...commands.map((command) => commandText(command, shared)),
     `## Older spellings\n\nThese flags still work, although the help doesn't list them.\n\n${table(['Commands', 'Flag', 'Same as'], mergeRows(olderSpellings()))}`,
     `## Exit codes\n\n${table(['Code', 'Meaning'], rowsOf(await helpOf('run'), 'Exit codes'))}\nA command's \`--help\` says what code 1 means for that command.\n`,
