@@ -143,10 +143,10 @@ function heldActivation(hold: string, loss: string): string[] {
 }
 
 /** The order in which s3 finishes its last configuration's file and first steps down. */
-function orderOfStepDown(run: Run): string[] {
+function orderOfStepDown(run: Run, file = 'zoo.cfg.dynamic'): string[] {
   const order = collect(run, ({ record }) => {
     if (record.node !== 2) return [];
-    if (record.effect?.type === 'rename' && record.effect.to === 'zoo.cfg.dynamic') return ['file'];
+    if (record.effect?.type === 'rename' && record.effect.to === file) return ['file'];
     return notesOf(record).flatMap((note) => (note.type === 'left-role' && note.role === 'LEADING' ? ['step down'] : []));
   });
   // The first file contains the configuration with which the servers started.
@@ -171,6 +171,21 @@ test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
     }
   },
 );
+
+test.for([
+  ["a leader also waits for a proposed configuration's file", '', ['file', 'step down']],
+  ["in a run that 0.10.0 saved, it doesn't wait for that file", 'traceVersion: 0.10.0\n', ['step down', 'file']],
+] as const)('%s', ([, version, order]) => {
+  const script = [
+    ...CONNECTED,
+    `bob: ${SAME_MEMBERS}\n    async: true`,
+    'until: s3 noted config-seen',
+    'stall: { server: s3, thread: PrepRequestProcessor, for: 20s }',
+    'isolate: s3',
+    'wait: 30s',
+  ];
+  expect(orderOfStepDown(openScript(script, HEAD + BOTH + version), 'zoo.cfg.dynamic.next')).toEqual(order);
+});
 
 test('in a run that 0.10.0 saved, the leader steps down first', () => {
   const run = openScript(heldActivation(STALLED_HANDLERS, 'wait: 1s'), `${HEAD}${BOTH}traceVersion: 0.10.0\n`);

@@ -36,6 +36,12 @@ export interface Activation {
   readonly isAwaited?: true;
 }
 
+interface ProposedConfig {
+  readonly zxid: Zxid;
+  /** Whether the QuorumPeer thread waits for its file. */
+  readonly isAwaited: boolean;
+}
+
 /** LearnerSyncRequest that waits for the commit of `zxid` (SYNCOP-02). */
 export interface PendingSync {
   readonly zxid: Zxid;
@@ -96,6 +102,8 @@ export interface LeaderState {
   allowedToCommit: boolean;
   /** Reconfiguration whose file is being written; null if none. */
   activation: Activation | null;
+  /** Reconfiguration that PrepRequestProcessor is in the middle of proposing; null if none. */
+  proposing: ProposedConfig | null;
   /** Zxid of the latest proposal. */
   lastProposed: Zxid;
   /** Zxid of the latest commit. */
@@ -165,7 +173,8 @@ export interface LearnerHandlerState {
 
 export const LEADER = makePartKind<LeaderState>('leader', {
   copy: copyLeader,
-  skip: ['waitDeadline', 'tick', 'ref', 'allowedToCommit', 'activation', 'joint'],
+  // `proposing` follows from the threads' states.
+  skip: ['waitDeadline', 'tick', 'ref', 'allowedToCommit', 'activation', 'proposing', 'joint'],
   essence: withReconfig,
 });
 
@@ -200,6 +209,7 @@ function copyLeader(part: LeaderState): LeaderState {
     counterExhausted: part.counterExhausted,
     allowedToCommit: part.allowedToCommit,
     activation: part.activation,
+    proposing: part.proposing,
     lastProposed: part.lastProposed,
     lastCommitted: part.lastCommitted,
     outstandingProposals: part.outstandingProposals.map(({ txn, packet, acks, joint }) => ({ txn, packet, acks: acks.slice(), joint })),
@@ -273,6 +283,7 @@ export function makeLeaderState(incarnation: number): LeaderState {
     counterExhausted: false,
     allowedToCommit: true,
     activation: null,
+    proposing: null,
     lastProposed: 0,
     lastCommitted: noZxid,
     outstandingProposals: [],
