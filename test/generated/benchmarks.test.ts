@@ -17,14 +17,14 @@ test('the page and the README both follow the saved measurements', () => {
     planted.bugs = ['found', 'unnoticed', 'unchanged', 'unchanged'].map((outcome) => ({ outcome }));
   });
   expect(benchmarksPage(changed)).toMatch(
-    /570 seeds in its minute.* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run unnoticed, and 2 never/,
+    /570 seeds on .* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run without violating an invariant, and 2 never/,
   );
-  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .*, and 1 of 4 .*\n.* 1,000 random runs raised .7 alarms/);
+  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .*, and 1 of 4 .*\n.* 1,000 random runs showed .7 violations/);
 });
 
 test("the README's comparison with a real server follows the page that records it", () => {
   const fidelity = readFileSync('docs/fidelity.md', 'utf8').replace(/(?<=usually a follower \| )\d+ \| \d+ \| \d+/, '20 | 1 | 4');
-  expect(readmeWithFigures(README, SAVED, fidelity)).toMatch(/ 25 of \d+ scenarios .* and 21 ended as predicted/);
+  expect(readmeWithFigures(README, SAVED, fidelity)).toMatch(/ 25 scenarios .* and 21 ended as predicted.* Another \d+ weren't compared/);
 });
 
 test.for([

@@ -52,7 +52,7 @@ function simulator({ speed }: Measurements): string {
   const rows = (labels: Labels): Row[] => labels.map(([id, label]) => [label, resultCells(speed, id)[0]]);
   return `## Simulator
 
-\`npx zablab bench\` measures these. The first table is for coarse mode, warmed up, with five servers under constant writes and the default invariants.
+\`npx zablab bench\` measures these. In the first table, five servers handle constant writes in the default (coarse) mode, while the default invariants check them. Timing starts after a warm-up.
 
 ${table(['Measurement', 'Result'], rows(SIMULATOR))}
 ${table(['Task', 'Result'], rows(TASKS))}`;
@@ -94,15 +94,15 @@ function hunts(measured: Measurements): string {
   ]);
   return `## Hunts
 
-A default hunt tries about ${firstMinuteSeeds(speed)} seeds in its minute on ${speed.machine.cores} cores. Once its code is compiled, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
+A default hunt lasts one minute, and tries about ${firstMinuteSeeds(speed)} seeds on ${speed.machine.cores} cores. Once Node has optimized the code, each core tries about ${warmSeedsPerMinute(speed)} a minute (\`npx zablab bench simulator\`).
 
 \`npx zablab bench all-bugs --cpu-limit 60s\` hunts each cataloged bug that violates an invariant, from seed 1. Of the ${catalog.hunts.length} in ${catalog.version}, it finds ${seeds.length}: half of those
 by seed ${quantile(seeds, 0.5)}, and the last at seed ${Math.max(...seeds)}.
 
-Other seeds would miss other bugs. These miss ${missed.length === 0 ? 'none' : joinWithAnd(missed)}.
+Those hunts miss ${missed.length === 0 ? 'no bug' : joinWithAnd(missed)}. Other seeds would miss other bugs.
 
-\`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the rest,
-${countPlanted(measured, 'unnoticed')} changed a run unnoticed, and ${countPlanted(measured, 'unchanged')} never changed one. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
+\`npm run hunt:planted -- unseen\` finds ${countPlanted(measured, 'found')} of ${planted.bugs.length} [bugs outside the catalog](reference/hunts.md#bugs-outside-the-catalog), in ${planted.cpuLimitSeconds} CPU seconds each. Of the bugs that it missed,
+${countPlanted(measured, 'unnoticed')} changed a run without violating an invariant, and ${countPlanted(measured, 'unchanged')} never changed a run. The invariants and strategies were written with all these bugs in view, so expect a lower rate for new ones.
 
 To see how well hunts find mistakes in [applications](applications.md), run \`npx zablab bench applications\`.
 
@@ -116,8 +116,8 @@ So [confirm](real-servers.md) a counterexample on \`fixed\` before you report it
 
 const GRADING = `## Grading
 
-\`npx vitest run changed-answers\` makes small random changes to the correct answers of labs 1 to 5, and hunts each with runs that the grader doesn't use.
-No hunt finds a failure that the grade missed. That sample is small, especially for lab 5, so a rare mistake can still earn 100 points.
+\`npx vitest run changed-answers\` makes small random changes to the correct answers of labs 1 to 5, and grades each changed answer. It then hunts for failures
+that the grader missed, and finds none. That sample is small, especially for lab 5, so a rare mistake can still earn 100 points.
 [Mutation testing](contributing.md#mutation-testing) tries a larger one.
 `;
 

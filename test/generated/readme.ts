@@ -24,23 +24,25 @@ export function readmeWithFigures(readme: string, measured: Measurements, fideli
 function fidelityLine(fidelity: string): string {
   const [, asModel, asPreset, different] = /^\| s1, usually a follower \| (\d+) \| (\d+) \| (\d+) /m.exec(fidelity)!.map(Number);
   const same = asModel! + asPreset!;
+  const compared = same + different!;
   const candidates = COMPARED_FOLDERS.flatMap((folder) => readdirSync(`scenarios/${folder}`)).length;
   const [, replies] = /^\| 3\.8\.0 .*? (\d+ of \d+)/m.exec(fidelity)!;
   return (
     `Zablab and a real ZooKeeper 3.8.0 give the same replies to ${replies} sequences of requests. We also [repeated](docs/fidelity.md) ` +
-    `${same + different!} of ${candidates} scenarios with a real 3.9.4 server in the ensemble, and ${different === 0 ? 'all of those' : same} ended as predicted for that release.`
+    `${compared} scenarios with a real 3.9.4 server in the ensemble, and ${different === 0 ? 'all' : same} ended as predicted for that release. ` +
+    `Another ${candidates - compared} weren't compared.`
   );
 }
 
 function realBugsLine(): string {
   const bugs = MUTATIONS.filter(isHarmful).length;
-  return `Its catalog has ${bugs} known and invented bugs, and real servers [have shown](docs/bug-evidence.md) ${countBugs('reproduced')} of the ${RELEASE_BUGS.length} that it attributes to releases.`;
+  return `Its catalog has ${bugs} known and invented bugs. It attributes ${RELEASE_BUGS.length} to ZooKeeper's releases, and real servers [have shown](docs/bug-evidence.md) ${countBugs('reproduced')} of those.`;
 }
 
 function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
-    `In a CPU minute each, ${catalog.version}'s [hunts found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
+    `Given a CPU minute per bug, Zablab ${catalog.version} [found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
     `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. Those bugs shaped the hunts, so expect them to miss more of yours.`
   );
 }
@@ -49,5 +51,5 @@ function alarmsLine({ alarms }: Measurements): string {
   const hunts = alarms.hunts.filter(({ target }) => target === 'fixed');
   const seeds = hunts.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const count = hunts.reduce((sum, hunt) => sum + hunt.alarms, 0);
-  return `With every fix known to ${alarms.version}, ${formatCount(seeds)} random runs raised [${pluralize(count, 'alarm')}](docs/benchmarks.md#hunts). No hunt proves that no bug is left.`;
+  return `With every known fix, ${formatCount(seeds)} random runs showed [${pluralize(count, 'violation')}](docs/benchmarks.md#hunts), but a hunt can't prove that no bug is left.`;
 }
