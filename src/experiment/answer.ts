@@ -34,9 +34,10 @@ function composeAnswer(summary: Summary, name: string, tellsExcused: boolean): A
     .map((pieces) => pieces.map((piece) => (typeof piece === 'string' ? { text: piece, isFigure: false } : piece)));
 }
 
-/** Returns the answer's first sentence and the rest. A miss that the experiment allows doesn't displace a measurement, since the findings list it. */
+/** Returns the answer's first sentence and the rest, for a page. A miss that the experiment allows doesn't displace a measurement, since the findings list it. */
 export function splitAnswer(summary: Summary, name: string): { readonly headline: AnswerPart[]; readonly details: AnswerPart[] } {
-  const [headline = [], ...details] = composeAnswer(summary, name, listAsked(summary).length === 0);
+  const inWords = { ...summary, experiment: { ...summary.experiment, isInWords: true } };
+  const [headline = [], ...details] = composeAnswer(inWords, name, listAsked(summary).length === 0);
   return { headline, details: details.flat() };
 }
 

@@ -2,7 +2,7 @@
 import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
 import { isUnrepresentative } from '../measurements/limits.ts';
 import { formatMeasurement, hasAmount, withNotes } from '../text/measurements.ts';
-import { describeSettings, emphasize, quoteValue, type Sentence } from './describe-runs.ts';
+import { describeSettings, describeValues, emphasize, type Sentence } from './describe-runs.ts';
 import { settingAt, type Experiment } from './experiment.ts';
 import { listKnownCauses } from './outcome.ts';
 import { compareSpreads, splitIntoGroups, type Comparison } from './statistics.ts';
@@ -100,9 +100,9 @@ function describeContrasts(experiment: Experiment, ranked: readonly MeasuredSett
   const changes = listContrasts(experiment, ranked).flatMap(({ variable, ranked: own }): Sentence[] => {
     const [low = high] = own;
     const tied = own.filter((each) => each !== high && medianText(each) === medianText(low)).sort((a, b) => a.setting - b.setting);
-    const values = tied.map(({ setting }) => quoteValue(settingAt(experiment, setting).values[variable]));
+    const values = tied.map(({ setting }) => settingAt(experiment, setting).values[variable]);
     const basis = describeSpreadBasis({ figures: tied.flatMap(({ figures }) => figures) });
-    return [[emphasize(medianText(low)), withNotes('', [`${experiment.variables[variable]?.name}=${values.join(' or ')}`, basis], '; ')]];
+    return [[emphasize(medianText(low)), withNotes('', [describeValues(experiment, variable, values), basis], '; ')]];
   });
   const highest = withNotes('', [describeSettings(experiment, [high.setting]), describeSpreadBasis(high)], '; ');
   return [

@@ -36,10 +36,18 @@ export function describeSettings(experiment: Experiment, settings: readonly numb
   if (!isDescribedExactly(experiment, settings))
     return `${describeSettings(experiment, settings.slice(0, 1))}, and ${pluralize(settings.length - 1, 'other setting')}`;
   return experiment.variables
-    .flatMap(({ name, values }, i) =>
-      used[i]?.length === values.length ? [] : [`${name}=${used[i]?.map((each) => quoteValue(each)).join(' or ')}`],
-    )
+    .flatMap(({ values }, i) => (used[i]?.length === values.length ? [] : describeValues(experiment, i, used[i] ?? [])))
     .join(', ');
+}
+
+/** Such as `fault=kill or pause`, or `fault set to kill or pause`. */
+export function describeValues(
+  { variables, isInWords = false }: Experiment,
+  variable: number,
+  values: readonly (string | undefined)[],
+): string {
+  const choices = values.map((each) => quoteValue(each)).join(' or ');
+  return `${variables[variable]?.name}${isInWords ? ' set to ' : '='}${choices}`;
 }
 
 /** Whether no other setting combines the same values. */
@@ -47,7 +55,7 @@ export function isDescribedExactly(experiment: Experiment, settings: readonly nu
   return listUsedValues(experiment, settings).reduce((product, values) => product * values.length, 1) === settings.length;
 }
 
-export function quoteValue(value = ''): string {
+function quoteValue(value = ''): string {
   return value.includes(',') ? `"${value}"` : value;
 }
 
@@ -62,6 +70,6 @@ export function describeSeeds({ seeds }: Experiment): string {
 
 export function describeSetting(experiment: Experiment, setting: number): string {
   return settingAt(experiment, setting)
-    .values.map((value, i) => `${experiment.variables[i]?.name}=${quoteValue(value)}`)
+    .values.map((value, i) => describeValues(experiment, i, [value]))
     .join(', ');
 }

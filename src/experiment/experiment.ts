@@ -61,6 +61,8 @@ export interface Experiment {
   readonly name: string;
   readonly about: string;
   readonly variables: readonly Variable[];
+  /** Whether answers name its settings in words, instead of as `--set` takes them. */
+  readonly isInWords?: boolean;
   /** Every combination of values. The last variable changes fastest. */
   readonly settings: readonly Setting[];
   readonly seeds: readonly string[];

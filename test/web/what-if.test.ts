@@ -25,14 +25,15 @@ test('the question about the cost of more servers leads with stored results for 
 });
 
 test.for([
-  [true, /^The median "app outage" reaches [^(]+\([^)]+\)\.$/],
+  [true, /^The median "app outage" reaches [^(]+\(fault set to [\w-]+, tick set to 2s\)\.$/],
   [false, /^The expectation "quick" failed in every run\.$/],
 ] as const)("the headline is one sentence, which is about a miss only if that isn't allowed (allowed: %s)", ([isAllowed, wanted]) => {
   const { experiment, runs } = restoreResults(JSON.parse(readFileSync(`${FOLDER}/failover.generated.json`, 'utf8')) as StoredResults);
   const missed = runs.map((run) => ({ ...run, unmet: ['quick'], excused: isAllowed ? ['quick'] : [] }));
   const summary = summarize(experiment, missed);
 
-  const { headline } = splitAnswer(summary, 'app outage');
+  const { headline, details } = splitAnswer(summary, 'app outage');
   expect(headline.map(({ text }) => text).join('')).toMatch(wanted);
+  expect(details.filter(({ text }) => text.includes('='))).toEqual([]);
   expect(formatAnswer(summary, 'app outage')).toContain('"quick" failed');
 });
