@@ -1,6 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
 import { MUTATIONS } from '../../src/mutations/catalog.ts';
-import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { allBugs, findBug, searchBugs } from '../../web/pages/bugs/catalog.ts';
 import { listBugEndings } from '../../web/panes/violation/bug-endings.ts';
 import { fillLibrary } from '../../web/run/scenarios.ts';
@@ -29,7 +28,10 @@ test("an application's own bug isn't described as a teaching example, or as a bu
 
 test("a story ends with a bug's description only in the scenario that it describes, and with its fix in any run", () => {
   const { id, scenario, symptom, fix } = findBug('no-ahead-check')!;
-  const { about = '' } = parseScenario(scenario!.text, 'bug.yaml').document;
-  expect(listBugEndings(['vote-without-epoch', id], about)).toMatchObject([{ id, symptom, fix }]);
-  expect(listBugEndings([id], 'A hunt found this.')).toMatchObject([{ id, symptom: null, fix }]);
+  const { text } = scenario!;
+  expect(listBugEndings(['vote-without-epoch', id], text, [])).toMatchObject([{ id, symptom, fix }]);
+
+  const edited = text.replace('script:', 'script:\n  - kill: s1');
+  expect(listBugEndings([id], edited, [])).toMatchObject([{ id, symptom: null, fix }]);
+  expect(listBugEndings([id], text, [{ after: 1, at: 0, line: 'kill: s1' }])).toMatchObject([{ id, symptom: null, fix }]);
 });

@@ -6,10 +6,11 @@ import { VIOLATION_TEXT } from '../../text/violation.ts';
 import { listBugEndings } from './bug-endings.ts';
 
 export function BugEnding({ bugs }: { readonly bugs: readonly string[] }): ReactElement {
-  const about = useStore(({ run }) => run?.about ?? '');
+  const text = useStore(({ scenario }) => scenario.text);
+  const clicks = useStore((state) => state.clicks);
   return (
     <section className="violation-bugs" aria-label={VIOLATION_TEXT.ending}>
-      {listBugEndings(bugs, about).map(({ id, title, symptom, fix }) => (
+      {listBugEndings(bugs, text, clicks).map(({ id, title, symptom, fix }) => (
         <p key={id}>
           {symptom ?? (
             <a className="link" href={addressOf('bug', id)}>

@@ -1,6 +1,7 @@
 /** What the end of a story says about each bug that's to blame. */
 import { findMutation } from '../../../src/mutations/catalog.ts';
 import { describeBug } from '../../run/bug-description.ts';
+import type { State } from '../../store/state.ts';
 
 interface Ending {
   readonly id: string;
@@ -10,15 +11,15 @@ interface Ending {
   readonly fix: string;
 }
 
-/** `about` is the open scenario's description. */
-export function listBugEndings(ids: readonly string[], about: string): Ending[] {
+/** `text` is the open scenario. An edit or a click makes it another run than the one that a bug's description tells. */
+export function listBugEndings(ids: readonly string[], text: string, clicks: State['clicks']): Ending[] {
   const endings = ids
     .flatMap((id) => findMutation(id) ?? [])
     .map(describeBug)
-    .map(({ entry, symptom, fix }) => ({
+    .map(({ entry, scenario, symptom, fix }) => ({
       id: entry.id,
       title: entry.title,
-      symptom: entry.symptom === about.trim() ? symptom : null,
+      symptom: scenario?.text === text && clicks.length === 0 ? symptom : null,
       fix,
     }));
 
