@@ -49,7 +49,15 @@ suite('browser', findChromium(), (chromium) => {
       .getByRole('heading', { name: /^Connection error at line \d+: .*\/j/ })
       .first()
       .waitFor();
-    await page.getByRole('button', { name: 'Open in the editor' }).first().click();
+
+    // React renders a click in a microtask, so the worker can't have answered yet.
+    const opener = page.getByRole('button', { name: 'Open in the editor' }).first();
+    const pressed = await opener.evaluate(async (button: HTMLElement) => {
+      button.click();
+      await Promise.resolve();
+      return { label: button.textContent, disabled: button.ariaDisabled };
+    });
+    expect(pressed).toEqual({ label: 'Opening…', disabled: 'true' });
     await page.getByText('This line fails: expected x, but got NONODE.').waitFor();
   });
 

@@ -8,7 +8,7 @@ import { CANARY_MUTATION } from '../../src/search/hunt/hunt-state.ts';
 import { RUN_GRID_CELLS_MAX, EMPTY_RUN_GRID, addRunOutcome } from '../../web/protocol/run-grid.ts';
 import { chooseTarget, huntFormStore } from '../../web/pages/hunt/form-values.ts';
 import { huntStore } from '../../web/pages/hunt/hunt-store.ts';
-import { addCards } from '../../web/pages/hunt/refine-cards.ts';
+import { addCards, discardRefining } from '../../web/pages/hunt/refine-cards.ts';
 import { searchLonger, stopSearching, submitHuntForm } from '../../web/pages/hunt/submit-hunt.ts';
 import { getState, update } from '../../web/store/store.ts';
 import { refinementText } from '../../web/text/hunt.ts';
@@ -22,6 +22,10 @@ let loopsAt = -1;
 /** A worker that finds nothing. The chunk with the canary mutation takes longer than all others. */
 class FakeWorker extends EventTarget {
   postMessage({ kind, requested }: { readonly kind: string; readonly requested: Jobs['chunk']['requested'] }): void {
+    this.findNothing(kind, requested);
+  }
+
+  findNothing(kind: string, requested: Jobs['chunk']['requested']): void {
     // Any other job hangs.
     if (kind !== 'chunk') return;
     if (!isCanary(requested) && requested.first <= loopsAt && loopsAt <= requested.last) return this.loop(requested);
@@ -77,6 +81,42 @@ test('a hunt with few seeds waits for its canary', async () => {
   expect(await submitHuntForm()).toBe('');
   await isOver();
   expect(huntStore.get()).toMatchObject({ canary: { mutation: CANARY_MUTATION, found: false }, problem: '' });
+});
+
+test.for([
+  ['bug', 'the worker that found it, since the search is over', true],
+  ['release', 'a new worker, since the search continues', false],
+] as const)("a %s's counterexample is minimized by %s", async ([target, , isReused]) => {
+  const workers: { finder?: FakeWorker; refiner?: FakeWorker } = {};
+  const ended = new Set<FakeWorker>();
+  class FindingWorker extends FakeWorker {
+    override postMessage({ kind, requested }: Parameters<FakeWorker['postMessage']>[0]): void {
+      if (kind === 'refine') workers.refiner = this;
+      if (kind !== 'chunk' || workers.finder !== undefined) return this.findNothing(kind, requested);
+
+      workers.finder = this;
+      const find = { seed: 1, property: 'I-LOSS', kind: 'lost', mutations: requested.settings.mutations, repro: 'name: found' };
+      const data = { type: 'done', result: { ...requested, wallMs: 0, totals: makeHuntTotals(), find, aborted: [] } };
+      queueMicrotask(() => this.dispatchEvent(new MessageEvent('message', { data })));
+    }
+
+    override terminate(): void {
+      ended.add(this);
+      super.terminate();
+    }
+  }
+  Object.defineProperty(globalThis, 'Worker', { value: FindingWorker });
+
+  chooseTarget(target, { release: '3.8.0', last: '40' });
+  await submitHuntForm();
+  await isOver();
+
+  expect(workers.refiner).toBeDefined();
+  expect(workers.refiner === workers.finder).toBe(isReused);
+  expect(ended.has(workers.refiner!)).toBe(false);
+
+  discardRefining();
+  expect(ended.has(workers.refiner!)).toBe(true);
 });
 
 test('a hunt from a script refuses to take walks', async () => {
