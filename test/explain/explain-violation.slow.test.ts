@@ -33,6 +33,7 @@ const CLAIMS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null)
   [/^\w+ proposes ([\d.]+), /, (note, zxid) => note.type === 'broadcast' && note.zxid === zxid],
   [/^\w+ logs ([\d.]+), /, (note, zxid) => note.type === 'logged' && note.zxid === zxid],
   [/ calls .* → (?!proposed as|no reply yet|rejected by|.*arrives later)/, (note) => note.type === 'client-returned'],
+  [/ rejects \w+'s epoch /, (note) => note.type === 'epoch-refused'],
   [/ wins the election$/, (note) => note.type === 'elected'],
   [/^\w+ sends \w+ an? /, (note) => note.type === 'sync-plan'],
   [/ (?:is|are) killed$/, (note) => note.type === 'node-down' && note.how === 'kill'],
@@ -42,7 +43,10 @@ const CLAIMS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null)
 function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation): string[] {
   const flaws: string[] = [];
   const addedRequests = steps.filter(({ title }) => / calls .* → /.test(title)).length;
-  if (steps.length < 3 || steps.length - addedRequests > 6 || steps.length > 9) flaws.push(`${steps.length} steps`);
+  const hasReconfig = steps.some(({ title }) => title.includes("'s reconfig"));
+  const hasCrashAfterBug = steps.some(({ kind }, i) => kind === 'fault' && steps[i - 1]?.mistake !== undefined);
+  const added = addedRequests + Number(hasReconfig) + Number(hasCrashAfterBug);
+  if (steps.length < 3 || steps.length - added > 6 || steps.length > 9) flaws.push(`${steps.length} steps`);
   if (steps.at(-1)?.event !== end || steps.at(-1)?.kind !== 'violation') flaws.push("doesn't end at the violation");
   if (marks.length === 0) flaws.push('marks nothing');
   const simulation = openSimulation(openRun(scenario, { traced: true }));
@@ -181,5 +185,6 @@ test.for([
   );
   const explanation = explain(scenario);
   expect(explanation).toMatchObject({ headline, knownBugs: [] });
+  expect(JSON.stringify(explanation.steps)).not.toContain('Bug: ');
   expect(flawsOf(scenario, explanation)).toEqual([]);
 });

@@ -4,6 +4,7 @@ import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { isLostWrite } from '../../search/shrink/lost-write.ts';
 import { extendedEndUs } from '../../search/shrink/state.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
@@ -17,13 +18,34 @@ import type { Doubt, Inquiry } from './replayer.ts';
 import { reportReplays, type ReplayReport } from './report.ts';
 import { faultsUpTo, lineOfSuspect, type Suspect } from './suspects.ts';
 
-export type ViolationFaults = NeededFaults<readonly Violation[]> | Doubt;
+interface Outcome {
+  readonly violations: readonly Violation[];
+  readonly losesData: boolean;
+}
+
+export type ViolationFaults = NeededFaults<Outcome> | Doubt;
 
 /** Names one of a run's faults, so that it differs from the others. */
 export type FaultNamer = (suspect: Suspect, all: readonly Suspect[]) => string;
 
 export function findViolationFaults(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, ViolationFaults> {
-  return findNeededFaultsOverSeeds(inquireIntoViolation(scenario, options, violation), openRun(scenario, options).seed);
+  const general = inquireIntoViolation(scenario, options, violation);
+  const inquiry: Inquiry<Outcome> = {
+    ...general,
+    *play(simulation, last, kept) {
+      const violations = yield* general.play(simulation, last, kept);
+      if (typeof violations === 'string') return violations;
+
+      const { ghost } = simulation.monitor.checker.state;
+      return { violations, losesData: violations.some((each) => isAlike(each, violation) && isLostWrite(ghost, each)) };
+    },
+    reproduces: (replayed, actual) => general.reproduces(replayed.violations, actual.violations) && !sparesData(replayed, actual),
+  };
+  return findNeededFaultsOverSeeds(inquiry, openRun(scenario, options).seed);
+}
+
+function sparesData(replayed: Outcome, actual: Outcome): boolean {
+  return actual.losesData && !replayed.losesData;
 }
 
 /** A replay's outcome is its violations. It ends at the first that `isHarm`, which by default is one like the actual violation. */
@@ -55,8 +77,10 @@ export function reportViolationFaults(
   nameFault: FaultNamer = quoteLine,
 ): ReplayReport | null {
   if (typeof faults !== 'string' && faults.suspects.length === 0) return null;
-  const describeOutcome = (found: readonly Violation[]): string => {
-    if (found.some((each) => isAlike(each, violation))) return `${violation.property} is still violated`;
+  const describeOutcome = (replayed: Outcome, actual: Outcome): string => {
+    const found = replayed.violations;
+    const isSameHarm = found.some((each) => isAlike(each, violation)) && !sparesData(replayed, actual);
+    if (isSameHarm) return `${violation.property} is still violated`;
     if (found.some(({ property }) => property === violation.property)) return `${violation.property} is violated in another way`;
     return found.length === 0
       ? 'no violation'

@@ -53,6 +53,7 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
   const plans = decision === undefined ? null : planContrast(decision);
   const isServer = ensemble.servers.some(({ node }) => node === event.node);
   const mistake = decision === undefined || event.node < 0 ? null : describeMistake(bugs, decision.name);
+  const callout = mistake === null ? 'Made the decision that causes the violation' : `Bug: ${mistake}`;
 
   return {
     kind: 'bug',
@@ -65,7 +66,7 @@ export function bugStep(evidence: ViolationEvidence, { event, decisions, bugs }:
     sentences: first === undefined ? replySentences(evidence, event) : [first.question],
     contrast: answers === null || (plans !== null && !['Yes', 'No'].includes(first?.mine ?? '')) ? plans : answers,
     [isServer ? 'servers' : 'clients']: event.node < 0 ? [] : [event.node],
-    callouts: event.node < 0 ? [] : [{ node: event.node, text: 'Hit the bug' }],
+    callouts: event.node < 0 ? [] : [{ node: event.node, text: callout }],
   };
 }
 

@@ -6,6 +6,7 @@ import type { VoteOperands } from '../../zookeeper/zab/note.ts';
 import { subjectAndVerb, stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { nodeOfSid, type ViolationEvidence } from './evidence.ts';
 import { notesOfType, latestNote, type RecordedNoteOf, type RunHistory } from './history.ts';
+import { findStuckWinner } from './liveness-steps.ts';
 
 /** Invariants that are about the leader itself, so its election is part of the cause. */
 const LEADER_INVARIANTS: readonly string[] = ['I-LOSS', 'I-LEAD'];
@@ -17,11 +18,8 @@ export function electionSteps(evidence: ViolationEvidence): StepCandidate[] {
   const wins = notesOfType(history, 'elected').filter(({ node, note }) => nodeOfSid(ensemble, note.leader) === node);
   const win = wins.findLast(({ node }) => node === leader) ?? wins.at(-1);
   const isFirst = win === wins[0];
-  const weight = LEADER_INVARIANTS.includes(violation.property)
-    ? STEP_WEIGHTS.direct
-    : isFirst
-      ? STEP_WEIGHTS.background
-      : STEP_WEIGHTS.related - 1;
+  const isAboutWinner = LEADER_INVARIANTS.includes(violation.property) || findStuckWinner(evidence) !== undefined;
+  const weight = isAboutWinner ? STEP_WEIGHTS.direct : isFirst ? STEP_WEIGHTS.background : STEP_WEIGHTS.related - 1;
   return [...(win === undefined ? [] : [electionStep(evidence, win, weight)]), ...rivalLeaderSteps(evidence), ...leftRoleSteps(evidence)];
 }
 

@@ -1,6 +1,6 @@
 /** Everything that's known about a violation: the run up to it, and the servers, clients, transactions, and znodes that it concerns. */
 import { traceEventOf } from '../../actions/trace-event.ts';
-import { counterOf, type Zxid } from '../../base/zxid.ts';
+import { counterOf, epochOf, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';
@@ -10,7 +10,7 @@ import { listLostTxns } from '../../properties/checks/no-loss.ts';
 import type { GhostState } from '../../properties/ghost/ghost.ts';
 import type { CallIdentity } from '../../properties/history/history.ts';
 import { FAILED_START_LABELS, violationLabels, type ViolationLabels } from './headlines.ts';
-import { notesOfType, latestNote, type RunHistory } from './history.ts';
+import { notesOfType, latestNote, type RecordedNoteOf, type RunHistory } from './history.ts';
 import { findMismatchedZnode, type MismatchedZnode } from './digest-mismatch.ts';
 
 /** A run that was replayed up to its violation. */
@@ -59,8 +59,8 @@ export function gatherEvidence(replayed: ReplayedRun): ViolationEvidence {
   const wrongZnode = violation.kind === 'digest' ? findMismatchedZnode(replayed, servers[0] ?? -1) : null;
   const harm = { ...violationLabels(violation.property, violation), ...(findFatalGap(replayed) && FAILED_START_LABELS) };
   const paths = [...textsOf('path', 'lock', 'first', 'before'), wrongZnode?.path ?? ''].filter((path) => path.startsWith('/'));
-  const lostWrite = findLostWrite(replayed);
-  const zxids = (lostWrite === null ? (harm.zxids ?? []) : [lostWrite]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
+  const followed = findLostWrite(replayed) ?? listStuckProposals(replayed)[0]?.note.zxid;
+  const zxids = (followed === undefined ? (harm.zxids ?? []) : [followed]).filter((zxid) => zxid > 0 && counterOf(zxid) > 0);
   const names = withSessionOwners(makeNameLookup(ensemble), history);
   return { ...replayed, harm, names, servers, clients, sessions, calls, zxids: unique(zxids), paths: unique(paths), wrongZnode };
 }
@@ -79,6 +79,15 @@ function findLostWrite({ violation, history, ghost }: ReplayedRun): Zxid | null 
   const isRecorded = notesOfType(history, 'broadcast').some(({ note }) => note.txn.zxid === violation.operands.zxid);
   const lost = isRecorded ? listLostTxns(ghost, violation) : [];
   return lost.find((txn) => classifyTxn(txn) === 'changes-nodes')?.zxid ?? null;
+}
+
+/** Returns the leader's uncommitted proposals if I-LIVE names one of them. It's the first that blocks the others. */
+export function listStuckProposals({ violation, history }: ReplayedRun): RecordedNoteOf<'broadcast'>[] {
+  if (violation.property !== 'I-LIVE' || violation.kind !== 'unfinished') return [];
+
+  const epoch = epochOf(violation.operands.zxid);
+  const committed = notesOfType(history, 'committed').findLast(({ note }) => epochOf(note.zxid) === epoch)?.note.zxid ?? 0;
+  return notesOfType(history, 'broadcast').filter(({ note }) => epochOf(note.zxid) === epoch && note.zxid > committed);
 }
 
 function impliedServers({ history, ensemble }: ReplayedRun, [client = -1]: readonly number[]): number[] {

@@ -8,7 +8,7 @@ import type { ReplayReport } from '../replay/report.ts';
 /** Short remark on a server or client, shown beside it with the step's number. */
 export interface StepCallout {
   readonly node: number;
-  /** For example "Truncated 1.3 to match s1". At most about 50 characters. */
+  /** For example "Truncated 1.3 to match s1". At most about 70 characters. */
   readonly text: string;
   /** The event that makes it true, if that isn't its step's. */
   readonly since?: number;
@@ -86,7 +86,7 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed and the harmed znode's other requests. A very short run may have fewer. */
+  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed, a reconfiguration, and the harmed znode's other requests. A very short run may have fewer. */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }

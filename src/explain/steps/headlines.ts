@@ -287,9 +287,9 @@ function livenessLabels(found: ViolationFor<'I-LIVE'>): ViolationLabels {
   if (found.kind === 'unfinished') return { headline: 'A proposal never commits', zxids: [found.operands.zxid], record: 'never committed' };
   return {
     circling: { headline: 'The election never ends', node: 'keeps voting' },
-    'no-leader': { headline: 'The ensemble never gets a leader', node: 'no leader' },
+    'no-leader': { headline: 'The ensemble is stuck without a leader', node: 'no leader' },
     'several-leaders': { headline: 'Several servers keep leading', node: 'still leading' },
-    'not-joined': { headline: 'A server never joins the leader', node: 'never joins' },
+    'not-joined': { headline: "A server doesn't join the leader in time", node: 'stuck' },
     unanswered: { headline: 'A request never gets a reply', node: 'no reply' },
     silent: { headline: 'A server stops replying to a client', node: 'no reply' },
   }[found.kind];

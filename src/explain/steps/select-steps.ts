@@ -11,17 +11,19 @@ import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { causeSteps } from './cause-steps.ts';
 import { isCleared, listMissedFaults } from './cleared-faults.ts';
 import { clientSteps } from './client-steps.ts';
+import { tellFaultsAfter, withCrashAfterBug } from './crash-after-bug.ts';
 import { electionSteps } from './election-steps.ts';
 import { gatherEvidence, unique, type ViolationEvidence, type ReplayedRun } from './evidence.ts';
 import type { Explanation, ExplanationStep } from './explanation.ts';
-import { notableFaults, thenSentence, whileDownClause } from './fault-sentences.ts';
-import { crashSentences, crashVerb, describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
+import { whileDownClause } from './fault-sentences.ts';
+import { describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
+import { rejectedEpochSteps } from './liveness-steps.ts';
 import { storageSteps } from './storage-steps.ts';
 import { violationStep } from './violation-step.ts';
-import { transactionSteps } from './write-steps.ts';
+import { transactionSteps, withReconfig } from './write-steps.ts';
 import { withZnodeRequests } from './znode-requests.ts';
 
-/** Minimum and maximum number of steps before the violation itself. Faults that precede them all add one more. */
+/** Minimum and maximum number of steps before the violation itself. Earlier faults, a reconfiguration, and a crash can each add one. */
 const STEP_COUNT = { min: 2, max: 4 } as const;
 
 /** `deciding` is null if the run has no injected bug, or if no single decision causes the violation. */
@@ -55,28 +57,25 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
     ...transactionSteps(evidence),
     ...clientSteps(evidence),
     ...electionSteps(evidence),
+    ...rejectedEpochSteps(evidence),
     ...causeSteps(evidence),
     ...storageSteps(evidence, buggy),
     ...faultSteps(evidence, needed, concerned),
   ].filter(({ event }) => event < last.event);
-  const selected = [...selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]), last];
+  const weightiest = selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]);
+  const selected = [...withReconfig(evidence, weightiest, concerned), last];
   const faults = [...needed, ...listMissedFaults(all, needed, selected)].sort((a, b) => a.event - b.event);
-  const chosen = withZnodeRequests(evidence, withEarlierFaults(evidence, selected, faults, concerned), faults);
+  const withRequests = withZnodeRequests(evidence, withEarlierFaults(evidence, selected, faults, concerned), faults);
+  const chosen = withCrashAfterBug(evidence, withRequests, faults, concerned);
+
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
     // A fault can violate an invariant in its own event.
     const end = chosen[i + 1]?.kind === 'violation' ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
     const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation');
     const step = candidateToStep(candidate, i + 1, evidence);
-    const crash = after.flatMap(({ crashes }) => crashes).find(({ node }) => node === buggy && candidate.kind === 'bug');
-    const sequel = [
-      ...thenSentence(notableFaults(evidence, after, concerned), step.at),
-      ...(crash === undefined ? [] : crashSentences(evidence, crash)),
-    ];
-
-    // Many mistakes are harmless without the crash that follows, and this one has no heading of its own.
-    const title = crash === undefined || step.mistake === undefined ? step.title : `${step.title}, and then ${crashVerb(crash)}`;
-    return { ...step, title, sequel: escapeControlChars(sequel.join(' ')) };
+    const { title, sentences } = tellFaultsAfter(evidence, step, after, concerned);
+    return { ...step, title, sequel: escapeControlChars(sentences.join(' ')) };
   });
 }
 

@@ -13,6 +13,7 @@ import { findFatalGap, unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
 import { MISSING_TXN_LABEL } from './headlines.ts';
 import { notesOfType } from './history.ts';
+import { livenessSentences, livenessTitle } from './liveness-steps.ts';
 import { txnText } from './write-steps.ts';
 
 interface DamageDescription {
@@ -43,8 +44,8 @@ export function violationStep(evidence: ViolationEvidence): { readonly step: Ste
   return {
     step: {
       ...step,
-      title: violationTitle(evidence),
-      sentences: [...sentences, ...contradictionSentences(evidence), ...reusedZxidSentences(evidence)],
+      title: livenessTitle(evidence) ?? violationTitle(evidence),
+      sentences: [...sentences, ...contradictionSentences(evidence), ...reusedZxidSentences(evidence), ...livenessSentences(evidence)],
       callouts: node < 0 ? [] : [{ node, text }],
     },
     marks,
