@@ -87,7 +87,7 @@ suite('browser', findChromium(), (chromium) => {
       'name: Is it there?\nvary: { path: [/, /x] }\nclients: [a]\nscript: [until: all serving, { a: get $path, expect: ok }]\n',
     );
     await finished(page, 2);
-    await page.getByText('With path=/x, "a: get $path" returned NONODE.').waitFor();
+    await page.getByText('With path set to /x, "a: get $path" returned NONODE.').waitFor();
     expect(await page.locator('.plot-points').count()).toBe(0);
     expect(await accessibilityViolations(page)).toEqual([]);
     await page
