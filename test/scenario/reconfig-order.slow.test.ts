@@ -173,9 +173,9 @@ test.for(HOLDS.flatMap((hold) => LOSSES.map((loss) => ({ hold, loss }))))(
 );
 
 test.for([
-  ["a leader also waits for a proposed configuration's file", '', ['file', 'step down']],
-  ["in a run that 0.10.0 saved, it doesn't wait for that file", 'traceVersion: 0.10.0\n', ['step down', 'file']],
-] as const)('%s', ([, version, order]) => {
+  ['a leader also waits', '', ['file', 'step down']],
+  ["in a run that 0.10.0 saved, it doesn't wait", 'traceVersion: 0.10.0\n', ['step down', 'file']],
+] as const)("%s for a proposed configuration's file", ([, version, order]) => {
   const script = [
     ...CONNECTED,
     `bob: ${SAME_MEMBERS}\n    async: true`,
