@@ -2,6 +2,7 @@
 // is refused.
 
 import { expect, test } from 'vitest';
+import { neededAcks } from '../../web/panes/logs/needed-acks.ts';
 import { enableReconfig } from '../../src/scenario/enable-reconfig.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import type { StageViewModel } from '../../src/view/stage/stage.ts';
@@ -97,7 +98,9 @@ test('during a reconfig, the stage shows both quorums and which servers join and
   const { client, command } = buildReconfigRequest(stageOf(session), { joins: joiner, leaves: leaver });
   expect([client, command]).toEqual(['alice', 'reconfig -add server.6=s6:2888:3888;2181 -remove 3']);
   performClick(session, JSON.stringify({ [client!]: command }), session.time);
+  expect(neededAcks(stageOf(session))).toBe(3);
   const { stage } = stepUntil(session, (frame) => frame.stage.nextQuorum !== null);
+  expect(neededAcks(stage)).toBeNull();
   expect([stage.quorum, stage.nextQuorum]).toEqual(Array.from({ length: 2 }, () => ({ of: 'servers', voters: 5, together: 5, needed: 3 })));
   expect(stage.servers.map(({ nextMembership }) => nextMembership)).toEqual(['voter', 'voter', 'none', 'voter', 'voter', 'voter']);
   for (const name of ['s1', 's2', 's6']) performClick(session, `{"kill":"${name}"}`, session.time);

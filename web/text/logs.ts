@@ -134,7 +134,7 @@ export function cellShortLabel({ storage }: LogCell, fill: RecordFill): string {
   return storage === 'absent' || (storage === 'fsynced' && fill !== 'none') ? '' : storage;
 }
 
-/** How far a record has come. `needed` is the number of acks in a quorum; null if servers have weights or groups. */
+/** How far a record has come. `needed` is the number of acks in a quorum; null if no single number decides. */
 export function progressText({ fate, acks, isConflict, isOnAll }: LogColumn, cells: readonly LogCell[], needed: number | null): string {
   if (isConflict) return 'differs between servers';
   if (fate === 'committed') {
@@ -181,7 +181,7 @@ export const cellTitle = (server: string, column: ZxidRange, state: string): str
 /** A status has a bold opening and a plain remainder. Either can be empty. */
 export type LogStatusText = readonly [lead: string, rest: string];
 
-/** `needed` is the number of acks in a quorum; null if servers have weights or groups. */
+/** `needed` is the number of acks in a quorum; null if no single number decides. */
 export function describeLogStatus(remark: LogStatus, needed: number | null): LogStatusText {
   switch (remark.kind) {
     case 'diverged':

@@ -11,6 +11,7 @@ import { setSelection } from '../../run/select.ts';
 import { goTo } from '../../run/controller.ts';
 import { useStore } from '../../store/store.ts';
 import * as words from '../../text/logs.ts';
+import { neededAcks } from './needed-acks.ts';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
 
 interface Props {
@@ -75,7 +76,7 @@ export function LogLine({ row, index, columns, isWide, hasRemark, isRepairing, i
 }
 
 export function LogRowStatus({ row: { remark, callout, vote } }: Pick<Props, 'row'>): ReactElement {
-  const needed = useStore(({ stage: { quorum } }) => (quorum.of === 'servers' ? quorum.needed : null));
+  const needed = useStore(({ stage }) => neededAcks(stage));
   const [lead, rest] = callout !== null ? ['', callout.text] : remark === null ? ['', ''] : words.describeLogStatus(remark, needed);
   return (
     <>

@@ -8,6 +8,7 @@ import { useStore } from '../../store/store.ts';
 import { listText } from '../../text/lists.ts';
 import { columnTitle, describeColumn, isPlainFork, lagText, LOGS_TEXT, progressText } from '../../text/logs.ts';
 import { LogRowStatus } from './LogLine.tsx';
+import { neededAcks } from './needed-acks.ts';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
 
 const LATEST_MAX = 12;
@@ -54,7 +55,7 @@ export function Laggards({ rows }: { readonly rows: readonly LogGridRow[] }): Re
 
 /** Lists the records up to the selected one, or else the newest. The stylesheet drops the oldest until the rest fit. */
 export function LatestRecords({ logs, selection }: { readonly logs: LogViewModel; readonly selection: readonly boolean[] }): ReactElement {
-  const needed = useStore(({ stage: { quorum } }) => (quorum.of === 'servers' ? quorum.needed : null));
+  const needed = useStore(({ stage }) => neededAcks(stage));
   const columns = [...logs.columns.entries()];
   const selected = columns.findLastIndex(([i, { txn }]) => txn !== null && selection[i] === true);
   const upToLast = selected === -1 ? columns : columns.slice(0, selected + 1);
