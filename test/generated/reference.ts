@@ -180,7 +180,7 @@ export async function settingsPage(): Promise<string> {
 
 export function invariantsPage(): string {
   return [
-    `# Invariants\n\nAn invariant is a rule that Zablab checks during a run, and JSON calls it a \`property\`. ZooKeeper should keep all but two: I-APP checks your own code, and a read after a \`sync\` can still be stale (I-SYNC).\n\nAn ordinary run skips the invariants marked "on request". To turn one on, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
+    `# Invariants\n\nAn invariant is a rule that Zablab checks during a run, and JSON calls it a \`property\`. A correct ZooKeeper keeps them all, with two exceptions. I-APP is about your own application, and I-SYNC demands an up-to-date read after every \`sync\`, which ZooKeeper doesn't guarantee.\n\nAn ordinary run skips the invariants marked "on request". To turn one on, pass its ID or name to \`--invariant\`, or list its ID under \`check\` in the scenario.\n\n${table(
       ['ID', 'Name', 'What must hold', 'Checked'],
       PROPERTIES.map(({ id, statement, isOptional, isHunted }) => [
         id,

@@ -71,7 +71,7 @@ function formText(form: ValueShape): string {
 }
 
 /** Names the required keys in a sentence, and describes the others in a table. */
-function keysText({ fields, short }: MapShape): string {
+function keysText(verb: VerbName, { fields, short }: MapShape): string {
   const keys = Object.entries<ShapeField>(fields);
   const required = keys.flatMap(([key, field]) => ('optional' in field ? [] : `${code(key)} (${formText(shapeOfField(field))})`));
   const settings = keys.flatMap(([key]) => (isSetting(key) ? code(key) : []));
@@ -79,10 +79,13 @@ function keysText({ fields, short }: MapShape): string {
     'optional' in field && !isSetting(key) ? [[code(key), formText(shapeOfField(field)), field.about ?? '']] : [],
   );
 
-  const sentences = [required.length === 0 ? 'Its keys are optional.' : `Needs ${allOf(required)}.`];
-  if (short !== undefined) sentences.push(`If you set no other key, you can leave out ${code(`${short}:`)} and the braces.`);
-  if (settings.length > 0) sentences.push(`It can change the [settings](settings.md#scenario-settings) ${allOf(settings)}.`);
-  return `${sentences.join(' ')}\n${rows.length === 0 ? '' : `\n${table(['Optional key', 'Value', 'Meaning'], rows)}`}`;
+  const blocks = [required.length === 0 ? 'Its keys are optional.\n' : `Needs ${allOf(required)}.\n`];
+  if (short !== undefined) blocks.push(`${code(`${verb}: …`)} is short for ${code(`${verb}: { ${short}: … }`)}.\n`);
+  if (rows.length > 0) blocks.push(table(['Optional key', 'Value', 'Meaning'], rows));
+  if (settings.length > 0) {
+    blocks.push(`To change a server's [setting](settings.md#scenario-settings), add it as a key. You can change ${allOf(settings)}.\n`);
+  }
+  return blocks.join('\n');
 }
 
 /** The page about settings describes these. */
@@ -109,7 +112,7 @@ function takesText(verb: VerbName): string {
   // These share their keys with the verbs for packets.
   if (verb === 'lose-reply' || verb === 'lose-request')
     return `Choose the request with [\`drop\`](#drop)'s keys ${anyOf(Object.keys(valueShape.fields).map(code))}.${short}\n`;
-  return keysText(valueShape);
+  return keysText(verb, valueShape);
 }
 
 /** A short example, and the one with every key if there is one. */
