@@ -260,7 +260,7 @@ export interface Client {
  * A write that failed this way may have succeeded.
  */
 export declare function retry<T>(zk: Client, work: () => Promise<T>, tries?: number): Promise<T>;
-/** Runs `work` once per session, and opens a new session whenever one ends. A lost connection restarts `work`. */
+/** Runs `work` in each session, and opens a new session whenever one ends. If `work` fails with a lost connection, it runs again. */
 export declare function eachSession(zk: Client, work: () => Promise<unknown>): Promise<never>;
 /** Calls `read` with a watcher, and waits until the watch fires or the session ends. Returns at once if `read` resolves with null. */
 export declare function untilChange(zk: Client, read: (watcher: Watcher) => Promise<unknown>): Promise<void>;

@@ -21,9 +21,6 @@ test('the benchmark finds what the default hunt finds, tells a broken rule from 
   expect(formatHuntSummary(results)).toContain('Missed: ZOOKEEPER-4306');
 });
 
-/** Teaching bugs whose measured seed also needed a bug that `fixed` had in that version. `releases` doesn't list them. */
-const CORRECTED_AFTER: Readonly<Record<string, readonly string[]>> = { '0.10.0': ['reconfig-unasked'] };
-
 test('each seed that `releases` names still finds its bug', () => {
   const found = readHuntResults().hunts.filter(({ hunts }) => hunts[0]!.property !== null);
   const stale = found.filter(({ mutation, hunts }) => {
@@ -31,13 +28,11 @@ test('each seed that `releases` names still finds its bug', () => {
     return find?.mutations.includes(mutation) !== true;
   });
   expect(found.length).toBeGreaterThan(0);
-  expect(stale.map(({ mutation }) => mutation)).toEqual(CORRECTED_AFTER[readHuntResults().version] ?? []);
+  expect(stale.map(({ mutation }) => mutation)).toEqual([]);
 });
 
 /** Bugs that joined the catalog after a version was measured. */
-const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {
-  '0.10.0': ['acked-write-never-commits', 'ended-session-writes', 'leader-keeps-unlogged-write', 'promoted-observer-skips-log'],
-};
+const ADDED_AFTER: Readonly<Record<string, readonly string[]>> = {};
 
 test('the stored results cover every bug of their version that violates an invariant', () => {
   const { hunts, version } = readHuntResults();

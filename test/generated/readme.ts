@@ -43,7 +43,7 @@ function huntsLine(measured: Measurements): string {
   const { catalog, planted } = measured;
   return (
     `Given a CPU minute per bug, Zablab ${catalog.version} [found](docs/benchmarks.md#hunts) ${findingSeeds(catalog).length} of the ${catalog.hunts.length} cataloged bugs that break a guarantee, ` +
-    `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. Those bugs shaped the hunts, so expect them to miss more of yours.`
+    `and ${countPlanted(measured, 'found')} of ${planted.bugs.length} that a language model planted. We tuned the hunts on those bugs, so expect a lower rate on yours.`
   );
 }
 
@@ -51,5 +51,5 @@ function alarmsLine({ alarms }: Measurements): string {
   const hunts = alarms.hunts.filter(({ target }) => target === 'fixed');
   const seeds = hunts.reduce((sum, { first, last }) => sum + last - first + 1, 0);
   const count = hunts.reduce((sum, hunt) => sum + hunt.alarms, 0);
-  return `With every known fix, ${formatCount(seeds)} random runs showed [${pluralize(count, 'violation')}](docs/benchmarks.md#hunts), but a hunt can't prove that no bug is left.`;
+  return `With every known fix, ${formatCount(seeds)} random runs showed [${pluralize(count, 'violation')}](docs/benchmarks.md#hunts). No hunt can prove that no bug is left.`;
 }
