@@ -473,6 +473,13 @@ export const EXCEPTIONS: readonly Exception[] = [
     change('established', () => [{}, { type: 'config-seen', version: 2 ** 32, voters: [1, 2, 3, 8] }]),
   ],
   [
+    'I-RULE',
+    'An election without a quorum of the proposed voters',
+    'The server proposed that configuration only after it had counted the winning votes',
+    falseAlarm('config-proposed-after-the-tally'),
+    change('broadcast', ({ zxid }) => (zxid === makeZxid(1, 3) ? [] : {})),
+  ],
+  [
     'I-TIME',
     'Keeping a follower that owes an ack',
     "The leader is blocked until a configuration's file is written. It must act right afterward",

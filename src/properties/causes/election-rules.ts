@@ -30,6 +30,16 @@ export function findElectionMistake(view: ElectionView, sid: number, { leader, r
   return votes.some((vote) => vote.sid === leader && vote.state === 'LEADING') ? null : 'leader-unconfirmed';
 }
 
+/**
+ * Returns the view in which the server counted its votes. It doesn't count them again after its finalizeWait (ELEC-25), so a configuration
+ * that's proposed during that wait needs no quorum, unless the vote changes afterward.
+ */
+export function viewAtTally(view: ElectionView, voteBeforeConfig: Vote | null): ElectionView {
+  const { leader, electionEpoch } = view.state.proposal;
+  const isSameVote = voteBeforeConfig?.leader === leader && voteBeforeConfig.electionEpoch === electionEpoch;
+  return isSameVote ? { ...view, nextVerifier: null } : view;
+}
+
 /** Returns a leader that the server should have joined, because that leader and a quorum have named it (ELEC-29). */
 export function findIgnoredLeader({ state, verifier }: ElectionView, sid: number): number | null {
   if (state.stage !== 'looking' || state.restarts) return null;

@@ -6,6 +6,7 @@ import { maxLatencyUs } from '../../ensemble/sites.ts';
 import type { EnsembleSpec } from '../../ensemble/spec.ts';
 import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { configIn, type QuorumConfig } from '../../zookeeper/zab/quorum-config.ts';
+import type { Vote } from '../../zookeeper/zab/vote.ts';
 import type { NoteOf, NoteOrigin } from '../fact.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { itemAt } from '../ghost/chunked-list.ts';
@@ -51,6 +52,8 @@ export interface ServerFaultHistory {
   readonly seenVoters: readonly number[];
   /** The last configuration that it has proposed in its current role, or null. */
   readonly proposedConfig: QuorumConfig | null;
+  /** The vote that had won its current election before a thread of its last term proposed a configuration, or null. */
+  readonly voteBeforeConfig: Vote | null;
   /** Version of the newest configuration that it has activated. */
   readonly activeConfig: Zxid;
   /** When its log reached snapCount transactions, or Infinity if no snapshot is due. */
@@ -128,6 +131,7 @@ const NEW_SERVER: ServerFaultHistory = {
   seenConfig: 0,
   seenVoters: [],
   proposedConfig: null,
+  voteBeforeConfig: null,
   activeConfig: 0,
   snapshotDueAt: Infinity,
   isStopping: false,
@@ -231,6 +235,13 @@ function recordAction(past: RecentFaults, { action, applied }: ActionNote, { nod
   if (isLossy) past.servers[node] = { ...serverFaultHistory(past, node), hasLossyDisk: true };
 }
 
+function findFinalizingVote({ reader, servers }: GhostState, node: number): Vote | null {
+  if (reader === null || servers[node]?.state !== 'LOOKING') return null;
+
+  const { stage, proposal } = reader.election(node).state;
+  return stage === 'finalizing' ? proposal : null;
+}
+
 function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote, { at, node }: NoteOrigin): void {
   const change = (fields: Partial<ServerFaultHistory>): void => {
     past.servers[node] = { ...serverFaultHistory(past, node), ...fields };
@@ -242,13 +253,15 @@ function recordServerNote(past: RecentFaults, ghost: GhostState, note: EventNote
     case 'broadcast':
       if (configIn(note.txn) === null) return;
       past.reconfigAt = at;
-      return change({ proposedConfig: configIn(note.txn) });
+      return change({ proposedConfig: configIn(note.txn), voteBeforeConfig: findFinalizingVote(ghost, node) });
     case 'config-activated':
       // The first leader gives the initial configuration a version, which changes nothing.
       if (counterOf(note.version) > 0) past.reconfigAt = at;
       return change({ activeConfig: note.version });
     case 'state':
-      return change(note.state === 'LOOKING' ? { lookingAt: at } : { roleAt: at, lookingAt: Infinity, proposedConfig: null });
+      return change(
+        note.state === 'LOOKING' ? { lookingAt: at, voteBeforeConfig: null } : { roleAt: at, lookingAt: Infinity, proposedConfig: null },
+      );
     case 'serving':
       past.logged[node] = 0;
       if (!note.serving && lostAt >= roleAt) change({ shutDownAt: at });

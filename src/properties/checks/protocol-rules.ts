@@ -26,7 +26,7 @@ import { itemAt } from '../ghost/chunked-list.ts';
 import { sidOfNode, type ServerGhost } from '../ghost/ghost.ts';
 import { countCommittedUpTo } from '../ghost/applied-history.ts';
 import { defineInvariant } from '../property.ts';
-import { findElectionMistake, findIgnoredLeader, type ElectionMistake } from '../causes/election-rules.ts';
+import { findElectionMistake, findIgnoredLeader, viewAtTally, type ElectionMistake } from '../causes/election-rules.ts';
 
 type Finding = { readonly property: 'I-RULE' } & (
   | { readonly kind: ServerObligation | 'early-read-only' | 'role-after-stop'; readonly operands: { readonly sid: number } }
@@ -84,7 +84,8 @@ function checkNote({ ghost, counts }: CheckState, note: EventNote, { node, at, e
   const { sid } = server;
   switch (note.type) {
     case 'elected': {
-      const kind = findElectionMistake(ghost.reader.election(node), sid, note);
+      const view = viewAtTally(ghost.reader.election(node), serverFaultHistory(past, node).voteBeforeConfig);
+      const kind = findElectionMistake(view, sid, note);
       return kind === null ? null : { property: 'I-RULE', kind, operands: { sid, leader: note.leader } };
     }
     case 'learner-acked-newleader':
