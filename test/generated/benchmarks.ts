@@ -43,7 +43,7 @@ export function benchmarksPage(measured: Measurements): string {
   const opening = `# Benchmarks
 
 These figures are from [one measurement](contributing.md#release-checklist) of Zablab ${version} on one machine (${describeMachine(machine)}). Speeds are rounded, because
-they can vary by a quarter on a shared machine.
+they can drop by half on a shared machine.
 `;
   return [opening, simulator(measured), workbench(measured), realClients(measured), hunts(measured), GRADING].join('\n');
 }
