@@ -52,7 +52,7 @@ function simulator({ speed }: Measurements): string {
   const rows = (labels: Labels): Row[] => labels.map(([id, label]) => [label, resultCells(speed, id)[0]]);
   return `## Simulator
 
-\`npx zablab bench\` measures these. In the first table, five servers handle constant writes in coarse mode, while the default invariants check them. Timing starts after a warm-up.
+\`npx zablab bench\` measures both tables below. In the first, five servers handle constant writes in coarse mode, while the default invariants check them. Timing starts after a warm-up.
 
 ${table(['Measurement', 'Result'], rows(SIMULATOR))}
 ${table(['Task', 'Result'], rows(TASKS))}`;

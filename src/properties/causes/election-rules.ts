@@ -32,7 +32,8 @@ export function findElectionMistake(view: ElectionView, sid: number, { leader, r
 
 /**
  * Returns the view in which the server counted its votes. It doesn't count them again after its finalizeWait (ELEC-25), so a configuration
- * that's proposed during that wait needs no quorum, unless the vote changes afterward.
+ * that's proposed during that wait needs no quorum, unless the vote changes afterward. A pending configuration that it replaced is gone
+ * from the view, so that one's quorum goes unchecked too.
  */
 export function viewAtTally(view: ElectionView, voteBeforeConfig: Vote | null): ElectionView {
   const { leader, electionEpoch } = view.state.proposal;
