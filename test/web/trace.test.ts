@@ -9,8 +9,8 @@ import { placeNodeLines } from '../../web/panes/messages/geometry.ts';
 import { buildDiagramData } from '../../web/pages/lab-trace/diagram-data.ts';
 import { filterEvents } from '../../web/run/lab-trace/filter.ts';
 import { indexTrace } from '../../web/run/lab-trace/indexed-trace.ts';
-import { serverStatesAfter } from '../../web/pages/lab-trace/server-state.ts';
-import { messageName, formatJsonValue } from '../../web/text/trace.ts';
+import { serverStatesAfter } from '../../src/lab/trace/server-state.ts';
+import { messageName, formatJsonValue } from '../../src/lab/trace/payloads.ts';
 
 const VOTE = { term: 3, type: 'vote' };
 const EVENTS: TraceEventInput[] = [

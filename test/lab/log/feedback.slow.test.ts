@@ -9,7 +9,7 @@ import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import { shrinkRun } from '../../../src/lab/replicated-log/shrink.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { serializeTrace } from '../../../src/lab/trace/write.ts';
-import { serverStatesAfter } from '../../../web/pages/lab-trace/server-state.ts';
+import { serverStatesAfter } from '../../../src/lab/trace/server-state.ts';
 import { describeTraceEvent, indexTrace } from '../../../web/run/lab-trace/indexed-trace.ts';
 import { edited, RAFT, ZAB_PHASES } from './edits.ts';
 import { inProcess } from './in-process.ts';

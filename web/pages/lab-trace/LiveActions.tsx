@@ -9,7 +9,7 @@ import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { act, followsPlan, liveStore, type LiveSetup } from '../../run/lab-trace/live.ts';
 import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
-import { latestLeader, serverStatesAfter, type ServerState } from './server-state.ts';
+import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
 
 /** Says why the run can't continue from the cursor; empty if it can. */
 function useObstacle({ violation, steps, events }: TracedRun): string {

@@ -5,7 +5,8 @@ import { spaceTimeWindow, type SpaceTimeViewModel } from '../../../src/view/spac
 import { PaneControls } from '../../browser/ui/Pane.tsx';
 import { Switch } from '../../browser/ui/Switch.tsx';
 import { SPACE_TIME_TEXT } from '../../text/messages.ts';
-import { actionText, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
+import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import { actionText, TRACE_TEXT } from '../../text/trace.ts';
 import { objectUnderPointer, type SpaceTimeChart } from '../../panes/messages/chart.ts';
 import type { DiagramDescription } from '../../panes/messages/describe.ts';
 import { DescriptionLine } from '../../panes/messages/DescriptionLine.tsx';

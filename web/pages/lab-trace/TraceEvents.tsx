@@ -7,7 +7,8 @@ import { Chip } from '../../browser/ui/Chip.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { EVENTS_TEXT } from '../../text/events.ts';
 import { eventNumberText } from '../../text/timeline.ts';
-import { serverFilterLabel, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
+import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import { serverFilterLabel, TRACE_TEXT } from '../../text/trace.ts';
 import { EventButton, timeColumnStyle } from '../../panes/events/EventButton.tsx';
 import { filterEvents } from '../../run/lab-trace/filter.ts';
 import {

@@ -3,7 +3,8 @@ import type { ReactElement } from 'react';
 import { truncateText, escapeControlChars } from '../../../src/base/text.ts';
 import type { TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
 import { timeSpanText } from '../../../src/text/time.ts';
-import { actionText, causeText, deliveryText, lineText, TRACE_TEXT, formatJsonValue } from '../../text/trace.ts';
+import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import { actionText, causeText, deliveryText, lineText, TRACE_TEXT } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
 import {

@@ -7,10 +7,11 @@ import { useSize } from '../../browser/use-size.ts';
 import '../../panes/logs/logs.css';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
-import { cutLinksText, entryCommand, entryLabel, entryTitle, formatJsonValue, serverStatusText, TRACE_TEXT } from '../../text/trace.ts';
+import { entryCommand, entryLabel, formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import { cutLinksText, entryTitle, serverStatusText, TRACE_TEXT } from '../../text/trace.ts';
 import { ServerMenu } from './LiveActions.tsx';
-import { latestLeader, serverStatesAfter, type ServerState } from './server-state.ts';
-import { entryEpoch, findStoredEntries, type StoredEntry } from './stored-entries.ts';
+import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
+import { entryEpoch, findStoredEntries, type StoredEntry } from '../../../src/lab/trace/stored-entries.ts';
 
 const HEADER_PX = 280;
 const ENTRY_PX = 66;

@@ -3,19 +3,12 @@ import { useMemo, useState, type ReactElement } from 'react';
 import { truncateText, escapeControlChars } from '../../../src/base/text.ts';
 import { PaneNote } from '../../browser/ui/Pane.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
-import {
-  diskTitle,
-  noneSinceEventText,
-  serverStatusText,
-  TRACE_TEXT,
-  formatJsonValue,
-  variablesTitle,
-  writtenAtEventText,
-} from '../../text/trace.ts';
+import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import { diskTitle, noneSinceEventText, serverStatusText, TRACE_TEXT, variablesTitle, writtenAtEventText } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
 import { subjectOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
-import { serverStatesAfter, type ServerState } from './server-state.ts';
+import { serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
 import { traceViewerStore } from '../../run/lab-trace/store.ts';
 
 export function TraceServers({ run }: { readonly run: TracedRun }): ReactElement {

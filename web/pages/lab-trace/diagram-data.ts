@@ -5,7 +5,7 @@ import type { ArrowKind } from '../../../src/view/space-time/arrows.ts';
 import type { MarkKind } from '../../../src/view/space-time/marks.ts';
 import type { LatestRunState } from '../../../src/view/space-time/window.ts';
 import { addArrow, makeSpaceTimeDiagram, type SpaceTimeDiagram } from '../../../src/view/space-time/recorder.ts';
-import { messageName } from '../../text/trace.ts';
+import { messageName } from '../../../src/lab/trace/payloads.ts';
 import type { DiagramAnnotations } from '../../panes/messages/geometry.ts';
 import { mayBeInFlight, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 

@@ -1,6 +1,6 @@
 /** Finds the log that a student's server has stored. The protocol doesn't prescribe a layout, so an unfamiliar one gives no entries. */
-import { isRecord } from '../../../src/scenario/yaml-text.ts';
-import { entryCommand } from '../../text/trace.ts';
+import { isRecord } from '../../scenario/yaml-text.ts';
+import { entryCommand } from './payloads.ts';
 import type { ServerState } from './server-state.ts';
 
 export interface StoredEntry {

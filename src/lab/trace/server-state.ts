@@ -1,5 +1,5 @@
 /** Works out each server's state at an event from the actions in a trace. */
-import type { LabTrace, TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
+import type { LabTrace, TraceAction, TraceEvent } from './schema.ts';
 
 export interface ServerState {
   readonly name: string;

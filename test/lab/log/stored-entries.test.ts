@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { traceSchema } from '../../src/lab/trace/schema.ts';
-import { serverStatesAfter } from '../../web/pages/lab-trace/server-state.ts';
-import { entryEpoch, findStoredEntries } from '../../web/pages/lab-trace/stored-entries.ts';
-import { entryLabel } from '../../web/text/trace.ts';
-import { TRACE_FORMAT, TRACE_VERSION } from '../../src/lab/trace/format.ts';
+import { traceSchema } from '../../../src/lab/trace/schema.ts';
+import { serverStatesAfter } from '../../../src/lab/trace/server-state.ts';
+import { entryEpoch, findStoredEntries } from '../../../src/lab/trace/stored-entries.ts';
+import { entryLabel } from '../../../src/lab/trace/payloads.ts';
+import { TRACE_FORMAT, TRACE_VERSION } from '../../../src/lab/trace/format.ts';
 
 const [NO_OP, WRITE] = [{ term: 1 }, { term: 2, request: { op: 'put', value: 'a1 ' } }];
 
