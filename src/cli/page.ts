@@ -1,5 +1,5 @@
 /**
- * `zablab page`: serves the web UI on localhost, with a scenario that it follows if one is named, or exports it to a directory. The exported
+ * `zablab page`: serves the web UI on localhost, with a file that it follows if one is named, or exports it to a directory. The exported
  * page works on any static host and when opened as a file.
  */
 import { once } from 'node:events';
@@ -15,14 +15,13 @@ import { ensureWritableDirectory } from './io/output.ts';
 import { addToPage, readIncluded } from './page-include.ts';
 import { parsePort } from './io/port.ts';
 import type { Terminal } from './io/terminal.ts';
-import { FILE_ADDRESS } from '../scenario/followed-file.ts';
 import type { FollowRoute } from './follow/follow-route.ts';
 import { flagName, type RunFlags } from './io/run-options.ts';
 import { buildInCheckout } from './checkout.ts';
 import { isReducedCopy, REDUCED_EXPORT_WARNING } from './lab/reduced-copy.ts';
 
 export interface PageFlags extends RunFlags {
-  /** The scenario to open and follow. */
+  /** The scenario or trace to open and follow. */
   readonly named?: string;
   readonly port?: string;
   readonly export?: string;
@@ -46,10 +45,7 @@ export async function pageCommand(
   built = BUILT_PAGE_DIRECTORY,
 ): Promise<ExitCode> {
   assertFlagsFit(named, folder, flags);
-  const followed =
-    named === undefined
-      ? null
-      : await (await import('./follow/follow-route.ts')).openFollowRoute({ named, flags: { set: [], ...flags } }, terminal);
+  const followed = named === undefined ? null : await follow(named, flags, terminal);
   const included = include === undefined ? null : await readIncluded(include, terminal);
   if (folder !== undefined) ensureWritableDirectory('--out', folder);
   if (folder !== undefined) buildInCheckout('page', 'production', 'classic');
@@ -73,17 +69,24 @@ export async function pageCommand(
   const server = makeServer(built, followed?.addToPage(index ?? html) ?? index, followed);
   const spare = port === undefined && followed !== null ? SPARE_PORTS : 0;
   const taken = await listen(server, port === undefined ? DEFAULT_PORT : parsePort(port, '--port'), spare);
-  const url = `http://127.0.0.1:${taken}/${followed === null ? '' : FILE_ADDRESS}`;
-  const hint = followed?.hasFile === true ? 'each save reruns it; press Ctrl-C to stop' : 'press Ctrl-C to stop';
+  const url = `http://127.0.0.1:${taken}/${followed?.address ?? ''}`;
+  const hint = [followed?.hint, 'press Ctrl-C to stop'].filter(Boolean).join('; ');
   terminal.out(`${url}${quiet ? '' : ` (${hint})`}\n`);
   if (taken !== DEFAULT_PORT && !quiet) terminal.err(`${STORED_BY_PORT}\n`);
 
-  const stopReporting = followed?.hasFile === true && !quiet ? followed.reportSaves() : null;
+  const stopReporting = quiet ? null : followed?.reportSaves?.();
   await terminal.untilInterrupted();
   stopReporting?.();
   server.close();
   server.closeAllConnections();
   return EXIT_CODE.interrupted;
+}
+
+async function follow(named: string, flags: RunFlags, terminal: Terminal): Promise<FollowRoute> {
+  const { namesTrace } = await import('./io/trace-input.ts');
+  if (namesTrace(named)) return (await import('./follow/follow-trace.ts')).followTrace(named, flags);
+
+  return (await import('./follow/follow-scenario.ts')).followScenario({ named, flags: { set: [], ...flags } }, terminal);
 }
 
 /** `index` replaces the built index.html, unless it's null. */

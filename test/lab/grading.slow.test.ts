@@ -190,7 +190,10 @@ test("the suggested --step and --seed repeat a failure with its full trace, and 
   expect(again.out).toContain(`Violation: linearizability (seed ${seed})`);
   expect(again.out).toMatch(/persists \{"key":"y{200}"\} \(log\.py:\d+\)\n +sets timer "t" to 9000 ms/);
   expect(again.out).not.toContain('Persistence');
-  expect(readdirSync(saved)).toEqual([expect.stringMatching(/-log-1-rerun\.trace\.json$/)]);
+  expect(readdirSync(saved).toSorted()).toEqual([
+    expect.stringMatching(/^\..*last-test$/),
+    expect.stringMatching(/-log-1-rerun\.trace\.json$/),
+  ]);
   expect(await grade(folder, '--seed', '1', '--csv', join(saved, 'g.csv'))).toMatchObject({ code: 2 });
   expect(await grade(folderWith({ 'vote.ts': VOTE }), '--seed', '1')).toMatchObject({ code: 2 });
 });

@@ -16,11 +16,14 @@ function namesDefault(fragment: string): boolean {
 }
 
 export async function openFromAddress(): Promise<void> {
-  const isFollowing = EMBEDDED === null && document.getElementById(FOLLOWED_FILE) !== null;
-  if (isFollowing && location.hash === FILE_ADDRESS) return openFile();
+  const followed = EMBEDDED === null ? document.getElementById(FOLLOWED_FILE) : null;
+  const followsTrace = followed?.getAttribute('content') === 'trace';
+  const followsScenario = followed !== null && !followsTrace;
+  if (followsScenario && location.hash === FILE_ADDRESS) return openFile();
 
   await openNamedRun();
-  if (isFollowing) void import('./follow-file.ts').then(({ resumeFollowing }) => resumeFollowing());
+  if (followsTrace) void import('./lab-trace/follow-trace.ts').then(({ followTrace }) => followTrace());
+  if (followsScenario) void import('./follow-file.ts').then(({ resumeFollowing }) => resumeFollowing());
 }
 
 async function openFile(): Promise<void> {

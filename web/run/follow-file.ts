@@ -1,6 +1,6 @@
 /** Shows the file that `zablab page FILE` serves, and reruns it after each save. A save never replaces what was edited or opened here. */
 import { replaceClicksSection } from '../../src/scenario/click.ts';
-import { FOLLOWED_FILE, type FollowedContent, type FollowedFile } from '../../src/scenario/followed-file.ts';
+import type { FollowedContent, FollowedFile } from '../../src/scenario/followed-file.ts';
 import type { RunLink } from '../../src/scenario/link.ts';
 import { readTabStorage, writeTabStorage } from '../browser/tab-storage.ts';
 import { PAUSED } from '../store/playback.ts';
@@ -10,6 +10,7 @@ import { getState, update } from '../store/store.ts';
 import { FOLLOWED_FILE_TEXT as TEXT } from '../text/followed-file.ts';
 import { ask } from './connection.ts';
 import { halt, move, setPlayback } from './controller.ts';
+import { fetchFollowed, NOTICE, POLL_MS } from './fetch-followed.ts';
 import { formatLessonProgress } from './lesson-progress.ts';
 import { loadLibrary } from './load-library.ts';
 import { loadOtherRun, loadRun } from './load-run.ts';
@@ -30,9 +31,7 @@ interface TabMemory {
   readonly incoming: GoodContent | null;
 }
 
-const POLL_MS = 300;
 const STORAGE_NAME = 'followed-file';
-const NOTICE = { id: 'followed-file', of: 'page', isAbove: true } as const;
 
 /** The file as it was last saved. */
 let latest: FollowedFile | null = null;
@@ -41,7 +40,6 @@ let shown: GoodContent | null = null;
 /** The seed that this content ran with. Any other one was chosen here. */
 let shownSeed: string | null = null;
 let isPolling = false;
-let isUnreachable = false;
 
 /** Opens the file, at its failure if it has one, and then follows it. */
 export async function openFollowedFile(): Promise<void> {
@@ -98,26 +96,8 @@ async function poll(): Promise<void> {
   }
 }
 
-/** Resolves to null if the file still has that revision, or if the command has stopped. Without a revision, it also finds the failure. */
-async function fetchFile(known: string | null): Promise<FollowedFile | null> {
-  try {
-    const response = await fetch(`/${FOLLOWED_FILE}${known === null ? '' : `?known=${known}`}`);
-    if (response.status === 403) return reportUnreachable(TEXT.refused, TEXT.howToReach);
-    if (!response.ok) throw new Error(response.statusText);
-
-    if (isUnreachable) dismiss('followed-server');
-    isUnreachable = false;
-    return response.status === 204 ? null : ((await response.json()) as FollowedFile);
-  } catch {
-    return reportUnreachable(TEXT.stopped(latest?.name ?? 'the file'), TEXT.howToResume);
-  }
-}
-
-function reportUnreachable(title: string, text: string): null {
-  if (!isUnreachable) notify({ ...NOTICE, id: 'followed-server', kind: 'info', title, text, offers: [] });
-  isUnreachable = true;
-  return null;
-}
+/** Without a revision, the command also finds the failure. */
+const fetchFile = (known: string | null): Promise<FollowedFile | null> => fetchFollowed('scenario', known, latest?.name);
 
 async function onSave(turn: Turn, { name, content }: FollowedFile): Promise<void> {
   if (content.kind === 'mistake') return showMistake(name, content);

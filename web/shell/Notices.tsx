@@ -102,6 +102,9 @@ function performNoticeAction(offer: NoticeAction, id: string): void {
     case 'open-followed':
       void import('../run/follow-file.ts').then(({ openFollowedFile }) => openFollowedFile());
       return;
+    case 'open-followed-trace':
+      void import('../run/lab-trace/follow-trace.ts').then(({ openFollowedTrace }) => openFollowedTrace());
+      return;
     case 'reconfigure':
       dismiss(id);
       void import('../run/enable-reconfig.ts').then(({ rerunWithReconfig }) => enqueue(rerunWithReconfig));

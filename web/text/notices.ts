@@ -15,6 +15,7 @@ export const NOTICE_ACTION_LABELS = {
   reconfigure: 'Enable reconfig and rerun',
   'run-experiment': 'Run them all',
   'open-followed': 'Open the file',
+  'open-followed-trace': 'Open the trace',
 } as const;
 
 export const ONE_RUN_NOTICE = {

@@ -182,6 +182,7 @@ ${exitCodes("a submission is missing, wasn't graded, or didn't get full points")
 Examples:
   zablab page
   zablab page quorum.yaml                       watch this file's run, and rerun it at each save
+  zablab page runs/me-log-4.trace.json          step through a run of lab 7, and follow the next test
   zablab page --out public                      export it for your own host, then set ZABLAB_PAGE to its URL
   zablab page --include course --out public     export it with your own course, lessons, and labs
 `,

@@ -3,10 +3,11 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { escapeControlChars } from '../../base/text.ts';
 import type { GradedItem } from '../../lab/grade.ts';
-import { TRACE_EXTENSION } from '../../lab/trace/format.ts';
 import { writeOutputFile } from '../io/output.ts';
 import type { GradeJson } from './json.ts';
+import { lastTestFile, type LastTest } from './last-test.ts';
 import { fileStem } from './student-names.ts';
+import { formatTraceName } from './trace-names.ts';
 
 export interface TraceFolder {
   /** The value of `--out`; null without it. */
@@ -22,7 +23,7 @@ export function itemNumber({ marks }: GradeJson, mark: number): number {
 
 /** A rerun has its own file, so that it doesn't replace a trace that belongs to a saved grade. */
 function fileOf(folder: string, isRerun: boolean, grade: GradeJson, mark: number): string {
-  return join(folder, `${fileStem(grade)}-${itemNumber(grade, mark)}${isRerun ? '-rerun' : ''}${TRACE_EXTENSION}`);
+  return join(folder, formatTraceName({ stem: fileStem(grade), step: itemNumber(grade, mark), isRerun }));
 }
 
 /** Also removes the traces of steps that now pass, so that nobody debugs a mistake that's already fixed. */
@@ -33,6 +34,13 @@ export function saveTraces({ traces, isRerun }: TraceFolder, grade: GradeJson, m
     if (trace !== undefined) writeOutputFile('--out', file, trace);
     else rmSync(file, { force: true });
   });
+
+  const steps = marks.map(({ points, of, trace }, i) => ({
+    step: itemNumber(grade, i),
+    hasPassed: points === of,
+    hasTrace: trace !== undefined,
+  }));
+  writeOutputFile('--out', lastTestFile(traces, fileStem(grade)), JSON.stringify({ isRerun, steps } satisfies LastTest));
 }
 
 /** Returns the lines that follow a grade; empty if it has no run to show. */

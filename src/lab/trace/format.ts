@@ -2,6 +2,7 @@
 export const TRACE_FORMAT = 'zablab trace';
 export const TRACE_VERSION = 1;
 export const TRACE_EXTENSION = '.trace.json';
+export const TRACE_BYTES_MAX = 100_000_000;
 
 const START = new RegExp(String.raw`\{\s*"format":\s*"${TRACE_FORMAT}"`);
 

@@ -54,7 +54,11 @@ export function startPage(hash: string, options: PageOptions = {}) {
     ...timeGlobals(clock, options),
     location,
     history: { pushState: setAddress, replaceState: setAddress },
-    document: { querySelector: () => null, getElementById: () => options.server ?? null, addEventListener: () => {} },
+    document: {
+      querySelector: () => null,
+      getElementById: () => (options.server === undefined ? null : { getAttribute: () => 'scenario' }),
+      addEventListener: () => {},
+    },
     addEventListener: events.addEventListener.bind(events),
     sessionStorage: storageOf(session, () => {}),
     localStorage: storageOf({}, () => {}),

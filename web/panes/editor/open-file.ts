@@ -1,5 +1,5 @@
 /** Opens scenarios, experiments, recorded sessions, and lab traces from local files. */
-import { isTraceFile } from '../../../src/lab/trace/format.ts';
+import { isTraceFile, TRACE_BYTES_MAX } from '../../../src/lab/trace/format.ts';
 import { isRecordingFile } from '../../../src/simulation/recording-format.ts';
 import { decodeTextFile } from '../../../src/scenario/share/decode-text.ts';
 import { openExperiment, runsAsExperiment } from '../../run/open-experiment.ts';
@@ -13,7 +13,6 @@ import { EMBEDDED } from '../../store/embed.ts';
 const BYTES_MAX = 1_000_000;
 /** Maximum size of a recorded session, in bytes. It may be larger than a scenario, because a link compresses it to a tenth. */
 const SESSION_BYTES_MAX = 4_000_000;
-const TRACE_BYTES_MAX = 100_000_000;
 
 /** Opens the browser's file dialog. */
 export function pickFile(): void {

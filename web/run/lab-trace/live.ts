@@ -68,6 +68,9 @@ export function restoreLiveRun(): void {
   openLiveRun({ ...saved, plan: { ...saved.plan, calm } }, saved.until).catch(closeLiveRun);
 }
 
+/** Also true after a reload, before the run is back. */
+export const hasLiveRun = (): boolean => (liveStore.get().setup ?? readTabStorage<LiveSetup | null>(STORAGE_NAME, null)) !== null;
+
 export function closeLiveRun(): void {
   stopWork();
   liveStore.set({ setup: null });
