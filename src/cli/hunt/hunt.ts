@@ -13,7 +13,7 @@ import { carryCode } from '../io/carry-code.ts';
 import { openHuntRunner, runCanary, runChunks } from './chunks.ts';
 import { parseHuntOptions, type HuntFlags, type HuntOptions } from './options.ts';
 import { isFromThisBuild, runningBuildId } from './other-builds.ts';
-import { assertNoSavedHunt, openHuntFolder, type HuntFolder } from './output-directory.ts';
+import { assertNoSavedHunt, openHuntFolder, readSavedHuntIfValid, type HuntFolder } from './output-directory.ts';
 import type { HuntJson } from './json.ts';
 import { haveSameSettings, mergeHunts } from './merge.ts';
 import { describeCounterexamples, describeRefinements, planRefinements, refineCounterexamples } from './minimize.ts';
@@ -46,7 +46,8 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   // This caches the ID now, because the user may rebuild while the hunt runs.
   runningBuildId();
 
-  const target = await readHuntTarget(named, flags, terminal);
+  const saved = flags.resume === true && flags.out !== undefined ? readSavedHuntIfValid(flags.out) : null;
+  const target = await readHuntTarget(named, flags, saved, terminal);
   const options = parseHuntOptions(flags, target.base);
   if (flags.out !== undefined && flags.resume !== true) assertNoSavedHunt(flags.out, (earlier) => shouldResume(options, flags, earlier));
   const folder = flags.out === undefined ? null : openHuntFolder(flags.out);
@@ -77,7 +78,7 @@ export async function huntCommand(named: string | undefined, flags: HuntFlags, t
   const former = triesFormerDefault ? await tryFormerDefault(options, target.code, folder, terminal) : null;
 
   const { json, isInterrupted, unwritten } = former ?? outcome;
-  const request = { ...flags, named, suggestsSweep: target.suggestsSweep };
+  const request = { ...flags, named: target.named, suggestsSweep: target.suggestsSweep };
   if (unwritten !== null) return reportAfterWriteError(json, request, unwritten, terminal);
   const code = reportHunt(json, request, terminal);
   return isInterrupted && !hasFailures(json) ? EXIT_CODE.interrupted : code;

@@ -64,7 +64,18 @@ function rejectHuntOptions({
 }
 
 /** Earlier versions in which every strategy gave a seed only runs that it still has, so their hunts can be merged and resumed. */
-const COMPATIBLE_VERSIONS: readonly string[] = ['0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0', '0.8.0', '0.9.0', '0.10.0'];
+export const COMPATIBLE_VERSIONS: readonly string[] = [
+  '0.2.0',
+  '0.3.0',
+  '0.4.0',
+  '0.5.0',
+  '0.6.0',
+  '0.7.0',
+  '0.8.0',
+  '0.9.0',
+  '0.10.0',
+  '0.11.0',
+];
 
 /** Whether a seed means the same run in both hunts, so that they can be merged. */
 export function haveSameSettings(one: HuntJson, other: HuntJson): boolean {

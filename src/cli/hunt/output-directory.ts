@@ -83,7 +83,7 @@ export function readSavedHunt(folder: string): HuntJson {
   return { ...json, found: json.found.map(withText), ...(json.changedRun && { changedRun: withText(json.changedRun) }) };
 }
 
-function readSavedHuntIfValid(folder: string): HuntJson | null {
+export function readSavedHuntIfValid(folder: string): HuntJson | null {
   try {
     return readSavedHunt(folder);
   } catch (error) {

@@ -7,16 +7,20 @@ import { playScript } from '../../search/from-script/starting-point.ts';
 import { extractHuntBase, type HuntBaseScenario } from '../../search/strategies/base-scenario.ts';
 import type { RunOptions } from '../../simulation/run-scenario.ts';
 import { parseRunOptions } from '../io/run-options.ts';
-import { readScenarioOrExperiment, wholeFileLocation } from '../io/scenario-input.ts';
+import { readScenarioOrExperiment, wholeFileLocation, type ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { selectSetting } from '../io/variables.ts';
+import type { HuntJson } from './json.ts';
 import type { HuntFlags } from './options.ts';
 import { huntCommandText } from './request.ts';
+import { findResumedScenario } from './resumed-scenario.ts';
 import { expectedViolations } from '../../simulation/outcome.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
 
 export interface HuntTarget {
+  /** The scenario's name in the commands that the report suggests. */
+  readonly named?: string;
   readonly base: HuntBaseScenario | null;
   /** Text of the scenario, if workers must load code from it. */
   readonly code: string | null;
@@ -25,7 +29,13 @@ export interface HuntTarget {
   readonly warning?: string;
 }
 
-export async function readHuntTarget(named: string | undefined, flags: HuntFlags, terminal: Terminal): Promise<HuntTarget> {
+/** Returns what to hunt. `saved` is the hunt to resume, if any. */
+export async function readHuntTarget(
+  named: string | undefined,
+  flags: HuntFlags,
+  saved: HuntJson | null,
+  terminal: Terminal,
+): Promise<HuntTarget> {
   const { fromScript = false, set = [] } = flags;
   if (named === undefined) {
     warnOfAssumedReleases(terminal, flags.preset);
@@ -33,27 +43,64 @@ export async function readHuntTarget(named: string | undefined, flags: HuntFlags
     const example = 'For example: zablab hunt failures/leader-crash --from-script';
     throw new InputError(wholeFileLocation(fromScript ? '--from-script' : '--set'), `needs a scenario or a link. ${example}`);
   }
-  const { text, file, link } = selectSetting(await readScenarioOrExperiment(named, terminal), set);
+
+  const current = await readScenarioOrExperiment(named, terminal);
+  const baseOf = (input: ScenarioInput): HuntBaseScenario => readBase(selectSetting(input, set), fromScript);
+  const resumed = saved === null ? null : await findResumedScenario(current, saved, baseOf, terminal);
+  if (saved === null || resumed === null) return checkTarget(named, selectSetting(current, set), flags, terminal);
+
+  const { input, hasChanged } = resumed;
+  if (hasChanged)
+    terminal.err(`${current.builtIn} has changed since this hunt began, so the hunt continues with the version that it ran.\n`);
+
+  const name = input === current ? named : (input.builtIn ?? named);
+  const target = await checkTarget(name, selectSetting(input, set), flags, terminal);
+  return saved.script === undefined ? target : { ...target, base: { ...target.base, script: saved.script } };
+}
+
+/** Returns what a hunt takes from a scenario: its whole script, or only its ensemble. */
+function readBase({ text, file, link }: ScenarioInput, fromScript: boolean): HuntBaseScenario {
+  const scenario = parseScenario(text, file);
+  const { document } = scenario;
+  if (!fromScript && !isApplication(document)) return extractHuntBase(scenario);
+
+  const overrides = parseRunOptions({}, link);
+  return {
+    preset: overrides.preset ?? document.preset ?? 'fixed',
+    mutations: overrides.mutations ?? document.mutations ?? [],
+    ensemble: null,
+    script: writeHuntedScript(scenario, overrides, link?.clicks ?? []),
+  };
+}
+
+/** Returns the target. Throws InputError if the flags don't suit the scenario. */
+async function checkTarget(
+  named: string,
+  input: ScenarioInput,
+  flags: HuntFlags,
+  terminal: Terminal,
+): Promise<HuntTarget & { readonly base: HuntBaseScenario }> {
+  const { text, file, link } = input;
   const scenario = parseScenario(text, file);
   warnOfAssumedReleases(terminal, flags.preset ?? link?.choices.preset, scenario);
-  const { document } = scenario;
-  const code = document.code === undefined ? null : text;
+
+  const base = readBase(input, flags.fromScript === true);
+  const code = scenario.document.code === undefined ? null : text;
   // A script that expects a violation already shows its bug, so a sweep has nothing to add.
   const suggestsSweep = scenario.lines.length > 0 && expectedViolations(scenario).length === 0;
-  if (!fromScript && !isApplication(document)) {
+  const target = { named, base, code, suggestsSweep };
+  if (base.script === undefined) {
     const advice = suggestsSweep ? ` To test them:\n  ${huntCommandText({ ...flags, named })} --sweep` : '';
-    const warning = `this hunt ignores "script" and "expect".${advice}`;
-    return { base: extractHuntBase(scenario), code, suggestsSweep, ...(scenario.lines.length > 0 ? { warning } : {}) };
+    return scenario.lines.length > 0 ? { ...target, warning: `this hunt ignores "script" and "expect".${advice}` } : target;
   }
-  if (isApplication(document) && flags.strategy !== undefined)
+
+  if (isApplication(scenario.document) && flags.strategy !== undefined)
     throw new InputError(wholeFileLocation('--strategy'), "doesn't apply to an application, because strategies send random requests.");
   if (flags.coverage === true)
     throw new InputError(wholeFileLocation('--coverage'), "lists what random ensembles left untested, so it doesn't work from a script.");
-  const overrides = parseRunOptions({}, link);
-  await terminal.atOnce(() => checkScript(scenario, overrides, terminal));
-  const preset = overrides.preset ?? document.preset ?? 'fixed';
-  const script = writeHuntedScript(scenario, overrides, link?.clicks ?? []);
-  return { base: { preset, mutations: overrides.mutations ?? document.mutations ?? [], ensemble: null, script }, code, suggestsSweep };
+
+  await terminal.atOnce(() => checkScript(scenario, parseRunOptions({}, link), terminal));
+  return target;
 }
 
 /** Plays the script, so that a mistake is reported once, with its place in the user's file, instead of once per seed. */

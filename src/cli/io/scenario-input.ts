@@ -32,6 +32,8 @@ export interface ScenarioInput {
   readonly text: string;
   /** Decoded link with the settings that it contains; null for other input. */
   readonly link: RunLink | null;
+  /** Name of the built-in scenario, if the text is one. */
+  readonly builtIn?: string;
 }
 
 export const SCENARIO_BYTES_MAX = 4_000_000;
@@ -107,7 +109,7 @@ function resolveHuntFolder(path: string): string {
   return files[0] ?? path;
 }
 
-function readFileOrBuiltIn(path: string): { file: string; text: string } {
+function readFileOrBuiltIn(path: string): Omit<ScenarioInput, 'link'> {
   try {
     const text = readScenarioFile(path, path);
     if (isScenarioFile(path) && topLevelKeys(text).includes('parts')) {
@@ -133,11 +135,11 @@ const READ_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 };
 
 /** Reads a built-in scenario. Only listed names are accepted, so that a link cannot read other files. */
-function readBuiltInOrThrow(named: string, blamed: string): { file: string; text: string } {
+function readBuiltInOrThrow(named: string, blamed: string): Omit<ScenarioInput, 'link'> {
   const names = listBuiltInScenarios();
   const wanted = named.replace(/^(\.\/)?scenarios\//, '').replace(/\.yaml$/, '');
   const name = [wanted, resolveLegacyName(wanted), scenarioOfBug(wanted)].find((each) => names.includes(each)) ?? wanted;
-  if (names.includes(name)) return { file: `scenarios/${name}.yaml`, text: readBuiltInScenario(name) };
+  if (names.includes(name)) return { file: `scenarios/${name}.yaml`, text: readBuiltInScenario(name), builtIn: name };
   if (blamed !== 'link' && isRelease(named))
     throw new InputError(wholeFileLocation(blamed), `this is a release, not a scenario. To simulate it, write --preset ${named}`);
   if (blamed !== 'link' && findMutation(named) !== null)

@@ -41,7 +41,7 @@ test.for([
   ["the user's own rule", '-'],
   ['an application', 'apps/master-failover'],
 ])('with %s, seeds give the same runs in any order, and after interruptions', async ([, named]) => {
-  const { base } = await readHuntTarget(named, {}, memoryTerminal({ out: '', err: '' }, { stdin: OWN_RULE }));
+  const { base } = await readHuntTarget(named, {}, null, memoryTerminal({ out: '', err: '' }, { stdin: OWN_RULE }));
   const runSeed = makeSeedRunner(parseHuntOptions({}, base).settings);
   const summarize = (seed: number) => {
     const { result, find } = runSeed(seed);

@@ -1,0 +1,69 @@
+// A hunt of a built-in scenario resumes with the script that it ran.
+
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { zablab } from '../../support/command-line.ts';
+import { newFolder, savedAs } from '../../support/folder.ts';
+
+const readHunt = (folder: string) => JSON.parse(readFileSync(join(folder, 'hunt.json'), 'utf8'));
+const hunt = (folder: string, named: string, flags: string) => zablab(['hunt', named, ...flags.split(' '), '--jobs', '1', '--out', folder]);
+
+/** Copies 0.10.0's `hunt apps/configuration --seeds 1..6`, with its script edited. */
+function copyOldHunt(edit = (script: string) => script): string {
+  const folder = newFolder();
+  cpSync('test/kept/hunt-configuration-0.10.0', folder, { recursive: true });
+  const json = readHunt(folder);
+  writeFileSync(join(folder, 'hunt.json'), JSON.stringify({ ...json, script: edit(json.script) }));
+  return folder;
+}
+
+test('a hunt of a rewritten scenario resumes with its original command, and again with more seeds', async () => {
+  const folder = copyOldHunt();
+  const { script } = readHunt(folder);
+
+  for (const runs of [6, 7]) {
+    const { code, out, err } = await hunt(folder, 'apps/configuration', `--seeds 1..${runs} --resume`);
+    expect(code, err).toBe(0);
+    expect(err).toContain('apps/configuration has changed since this hunt began');
+    expect(out + err).toContain('Seeds 1..6 ran on another build');
+    expect(out).not.toContain('hunt apps/configuration');
+    expect(readHunt(folder)).toMatchObject({ script, runs });
+  }
+});
+
+test.for([
+  ['a title', 'name: Live configuration', 'name: A former title'],
+  ['a program', 'A database publishes', 'The database announces'],
+])('it keeps %s that no version of the scenario has any longer', async ([, from, to]) => {
+  const folder = copyOldHunt((script) => script.replace(from!, to!));
+  expect(await hunt(folder, 'apps/configuration', '--seeds 1..7 --resume')).toMatchObject({ code: 0 });
+  expect(readHunt(folder)).toMatchObject({ script: expect.stringContaining(to!), runs: 7 });
+});
+
+test('a hunt that took only the ensemble of a rewritten scenario resumes with that ensemble', async () => {
+  const folder = newFolder();
+  await hunt(folder, 'earlier/live-ensemble-simple-timing', '--seeds 1..1');
+  const { given } = readHunt(folder);
+
+  expect(await hunt(folder, 'basics/live-ensemble', '--seeds 1..1 --resume')).toMatchObject({ code: 0 });
+  expect(readHunt(folder).given).toEqual(given);
+});
+
+test.for([
+  ['apps/lock', '--resume'],
+  ['apps/configuration', '--resume --set compareZxids=false'],
+  ['apps/configuration', '--resume --preset 3.9.5'],
+])('it refuses to continue as %s %s', async ([named, flags]) => {
+  const ran = await hunt(copyOldHunt(), named!, `--seeds 1..6 ${flags}`);
+  expect(ran).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
+});
+
+test("it refuses a user's own file once that has changed", async () => {
+  const folder = copyOldHunt();
+  const { script } = readHunt(folder);
+  const resume = (text: string) => hunt(folder, savedAs('mine.yaml', text), '--seeds 1..6 --resume');
+
+  expect(await resume(script.replace('count: 3', 'count: 2'))).toMatchObject({ code: 2, err: expect.stringContaining("can't resume") });
+  expect(await resume(script)).toMatchObject({ code: 0 });
+});
