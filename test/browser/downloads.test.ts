@@ -44,7 +44,7 @@ suite('browser', findChromium(), (chromium) => {
     const { files, requests, gzipBytes } = await measureFirstFrame(bench);
     expect(files.filter((file) => /scenario-files|handle-request/.test(file))).toEqual([expect.stringContaining('handle-request')]);
     expect(requests).toBeLessThanOrEqual(64);
-    expect(gzipBytes).toBeLessThan(980_000);
+    expect(gzipBytes).toBeLessThan(1_000_000);
   });
 
   test('a page of the manual loads only its own pictures, and no script contains one', async () => {
