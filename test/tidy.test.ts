@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { noBareText } from './tidy/bare-text.ts';
 import { allowedLayers, allowedPackages, extensions, knownFolders, noCycles, upwardLayers, wrongRows } from './tidy/layers.ts';
 import { deadLinks, missingPaths, unnamedPages } from './tidy/pages.ts';
+import { noPathnames, unportableNames } from './tidy/portability.ts';
 import { exactMathOnly, noAsync, noBannedNames, noLocale, sortWithComparator } from './tidy/purity.ts';
 import { addressesIn, missingFromLock, repositoryFiles, textOf } from './tidy/repository.ts';
 import { casts, noBarrels, noMarks, refusedTypeScript, shortFiles, shortFunctions } from './tidy/shape.ts';
@@ -24,6 +25,7 @@ const testRules = [uniqueNames, noneLeftOut, onlyNode];
 const files = repositoryFiles();
 const code = sourcesIn(/^(src|web)\/.*(?<!\.d)\.(ts|tsx|mjs)$/);
 const tests = sourcesIn(/^test\/.*\.tsx?$/);
+const scripts = sourcesIn(/^((scripts|fixtures)\/.*\.(ts|mjs)|test\/.*\.mjs|\w+\.config\.ts)$/);
 
 function sourcesIn(pattern: RegExp): Source[] {
   return files.filter((path) => pattern.test(path)).map((path) => parseSource(path, readFileSync(path, 'utf8')));
@@ -42,6 +44,12 @@ describe('tidy', () => {
   for (const rule of [...layerRules, ...pureRules]) test(rule.name, () => holds(rule, code));
   for (const rule of shapeRules) test(rule.name, () => holds(rule, [...code, ...tests]));
   for (const rule of testRules) test(rule.name, () => holds(rule, tests));
+  test(noPathnames.name, () => holds(noPathnames, [...code, ...tests, ...scripts]));
+
+  test('Windows and macOS accept the name of every file', () => {
+    expect(unportableNames(files)).toEqual([]);
+    expect(unportableNames(['a/Row.ts', 'a/row.ts', 'aux.ts', 'a:b', 'console.ts'])).toEqual(['a/Row.ts', 'aux.ts', 'a:b']);
+  });
 
   test('scenarios use American spelling', () => {
     const scenarios = files.filter((path) => /^scenarios\/.*\.yaml$/.test(path));
@@ -98,7 +106,7 @@ describe('tidy', () => {
 });
 
 describe('a rule bites', () => {
-  for (const { name, check, bad, good } of [...layerRules, ...pureRules, ...shapeRules, ...testRules]) {
+  for (const { name, check, bad, good } of [...layerRules, ...pureRules, ...shapeRules, ...testRules, noPathnames]) {
     test(`${name}: tried on samples`, () => {
       for (const sample of bad) expect(check(parseSample(sample)), JSON.stringify(sample)).toHaveLength(1);
       for (const sample of good) expect(check(parseSample(sample)), JSON.stringify(sample)).toEqual([]);

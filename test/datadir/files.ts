@@ -2,9 +2,10 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { readDataDirectory, type DataDirectory, type DirectoryFile } from '../../src/datadir/directory.ts';
 
-export const fixtures = new URL('fixtures/', import.meta.url).pathname;
+export const fixtures = fileURLToPath(new URL('fixtures/', import.meta.url));
 
 export function filesOf(directory: string): Map<string, Uint8Array> {
   const dir = join(fixtures, directory, 'version-2');

@@ -9,11 +9,11 @@ import { tiersOfMode } from '../support/tiers.ts';
 function runCi(...tiers: string[]) {
   const bin = newFolder();
   for (const tool of ['node', 'npm', 'npx', 'sudo', 'apt-get', 'micromamba']) {
-    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\n`, { mode: 0o755 });
+    writeFileSync(join(bin, tool), `#!/bin/sh\necho ${tool} "$@"\necho "in $PWD"\n`, { mode: 0o755 });
   }
   const env = { ...process.env, PATH: `${bin}:${process.env['PATH']}` };
   const { status, stdout } = spawnSync('bash', ['.ci/run', ...tiers], { encoding: 'utf8', env });
-  return { status, calls: stdout.split('\n').filter((line) => /^np[mx] /.test(line)) };
+  return { status, stdout, calls: stdout.split('\n').filter((line) => /^np[mx] /.test(line)) };
 }
 
 test('CI runs every tier, with the download limits right after the quick tests', () => {
@@ -22,7 +22,11 @@ test('CI runs every tier, with the download limits right after the quick tests',
   expect(calls.slice(2).flatMap((call) => tiersOfMode(call.split(' ').at(-1)!))).toEqual(tiersOfMode('rest'));
 });
 
+test('CI runs the quick tier in a folder with a space and a non-ASCII letter', () => {
+  expect(runCi('quick').stdout).toMatch(/^npm test\nin .*á.* \(1\)$/m);
+});
+
 test('CI runs one tier alone, and refuses an unknown one', () => {
-  expect(runCi('browser')).toEqual({ status: 0, calls: ['npx vitest run --mode browser'] });
-  expect(runCi('browsers')).toEqual({ status: 2, calls: [] });
+  expect(runCi('browser')).toMatchObject({ status: 0, calls: ['npx vitest run --mode browser'] });
+  expect(runCi('browsers')).toMatchObject({ status: 2, calls: [] });
 });

@@ -1,15 +1,18 @@
 // Reads logs the way the command and the browser do.
 
 import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { makeLogByteDecoder } from '../../src/serverlog/decode/bytes.ts';
 import { emptyLogs, openLog } from '../../src/serverlog/log-reader.ts';
 import { buildIncidentReport, type IncidentReport } from '../../src/serverlog/report.ts';
 
-export const SAMPLES = new URL('samples/', import.meta.url).pathname;
+export const SAMPLES = fileURLToPath(new URL('samples/', import.meta.url));
 export const sample = (name: string): string => readFileSync(SAMPLES + name, 'utf8');
 
 /** The browser's example: the leader, s3, freezes for twelve seconds, and the others elect s2. */
-export const FROZEN = ['s1', 's2', 's3'].map((name) => new URL(`../../web/pages/incident/sample/${name}.txt`, import.meta.url).pathname);
+export const FROZEN = ['s1', 's2', 's3'].map((name) =>
+  fileURLToPath(new URL(`../../web/pages/incident/sample/${name}.txt`, import.meta.url)),
+);
 
 export function reportOn(files: readonly (string | Uint8Array)[], eventsMax?: number): IncidentReport {
   const logs = emptyLogs(eventsMax);

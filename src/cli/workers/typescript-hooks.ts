@@ -5,8 +5,7 @@ import { stripTypes } from '../../library/sandbox/strip-types.ts';
 import { readUserText } from '../io/read-text.ts';
 
 export const load: LoadHook = (url, context, next) => {
-  const { protocol, pathname } = new URL(url);
-  if (protocol !== 'file:' || !/\.m?ts$/.test(pathname)) return next(url, context);
-  const path = fileURLToPath(url);
+  const path = url.startsWith('file:') ? fileURLToPath(url) : null;
+  if (path === null || !/\.m?ts$/.test(path)) return next(url, context);
   return { format: 'module', source: stripTypes(readUserText(path), path), shortCircuit: true };
 };
