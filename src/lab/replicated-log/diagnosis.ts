@@ -28,7 +28,7 @@ export function describeNonLinearizableReply(reply: ClientCall, calls: readonly 
 }
 
 /** Every write has a unique value that ends with a space, so a read shows which writes took effect. */
-function diagnoseRead(read: ClientCall, answer: string, calls: readonly ClientCall[]): Cause {
+export function diagnoseRead(read: ClientCall, answer: string, calls: readonly ClientCall[]): Cause {
   const writes = calls.filter(({ op, key }) => op !== 'get' && key === read.key);
   const seen = answer.split(' ');
   const timesOf = ({ value }: ClientCall): number => seen.filter((each) => each === value.trim()).length;

@@ -1,8 +1,11 @@
 /** Works out each server's state at an event from the actions in a trace. */
+import { findLogLayout, type LogLayout } from './log-layout.ts';
 import type { LabTrace, TraceAction, TraceEvent } from './schema.ts';
 
 export interface ServerState {
   readonly name: string;
+  /** Where the program keeps its log; null if that's unknown. */
+  readonly layout: LogLayout | null;
   isUp: boolean;
   isIsolated: boolean;
   /** The last epoch in which it became leader since it started. Programs don't report when they step down. */
@@ -26,8 +29,9 @@ export interface ServerState {
   readonly variables: Map<string, { readonly value: unknown; readonly event: number }>;
 }
 
-const initialState = (name: string): ServerState => ({
+export const initialState = (name: string, layout: LogLayout | null): ServerState => ({
   name,
+  layout,
   isUp: false,
   isIsolated: false,
   epoch: null,
@@ -43,7 +47,8 @@ const initialState = (name: string): ServerState => ({
 });
 
 export function serverStatesAfter({ servers, events }: LabTrace, last: number): ServerState[] {
-  const states = new Map(servers.map((name) => [name, initialState(name)]));
+  const layout = findLogLayout(events);
+  const states = new Map(servers.map((name) => [name, initialState(name, layout)]));
   for (const [i, event] of events.slice(0, last).entries()) {
     if (event.type === 'network') for (const state of states.values()) applyNetwork(state, event);
     const state = event.type === 'network' ? undefined : states.get(event.node);
@@ -69,7 +74,7 @@ function applyNetwork(state: ServerState, { isolated, link }: Extract<TraceEvent
   }
 }
 
-function applyEvent(state: ServerState, event: TraceEvent, number: number): void {
+export function applyEvent(state: ServerState, event: TraceEvent, number: number): void {
   if (event.type === 'timer') endTimer(state, event.name, number);
   if (event.type !== 'start' && event.type !== 'crash') return;
   Object.assign(state, { isUp: event.type === 'start', epoch: null, applied: 0, snapshot: 0, timerEnded: number });
@@ -84,7 +89,7 @@ function endTimer(state: ServerState, name: string, event: number): void {
   if (state.timers.delete(name)) state.timerEnded = event;
 }
 
-function applyAction(state: ServerState, action: TraceAction, event: number): void {
+export function applyAction(state: ServerState, action: TraceAction, event: number): void {
   if (action.do === 'apply') state.entries.set(action.index, { action, event });
   if (action.do === 'snapshot') state.snapshot = action.index;
   if (action.do === 'lead') state.highestEpoch = Math.max(state.highestEpoch, action.epoch ?? -Infinity);

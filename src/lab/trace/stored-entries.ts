@@ -1,63 +1,69 @@
-/** Finds the log that a student's server has stored. The protocol doesn't prescribe a layout, so an unfamiliar one gives no entries. */
+/** Reads the log that a student's server has stored. An unfamiliar layout gives no entries. */
 import { isRecord } from '../../scenario/yaml-text.ts';
-import { entryCommand } from './payloads.ts';
+import { baseOf, decodeValue, diskFields, isLogPath, isSnapshotIndex, itemsAt, SNAPSHOT_KEY } from './log-layout.ts';
+import type { Disk, LogLayout, StoredValue } from './log-layout.ts';
+import { writesIn } from './payloads.ts';
 import type { ServerState } from './server-state.ts';
 
-export interface StoredEntry {
-  readonly value: unknown;
-  /** The event that wrote, recovered, or reported it. */
-  readonly event: number;
+export type StoredEntry = StoredValue;
+type StoredLog = ReadonlyMap<number, StoredEntry>;
+
+export interface DiskContents {
+  /** The entries in the order of their indexes; null if the log can't be read. */
+  readonly log: StoredLog | null;
+  /** The index through which a snapshot says that it replaces the log; null if none does. */
+  readonly snapshotIndex: number | null;
+  /** Everything else on the disk. */
+  readonly keys: ReadonlyMap<string, unknown>;
 }
 
-type StoredLog = Map<number, StoredEntry>;
-
-const LOG_KEY = /^(?:log|entry|entries|history|txns?)(?:[/:_.-]?(\d{1,9}))?$/i;
-const SNAPSHOT_KEY = /snap|base|offset|first|included/i;
-
-/** Returns the entries by their index. A program's own `stored` report comes before its disk. */
-export function findStoredEntries({ variables, disk, entries }: ServerState): StoredLog {
-  const reported = variables.get('stored');
-  if (reported !== undefined && Array.isArray(reported.value)) return numberFrom(reported, variables.get('storedFrom')?.value ?? 1);
-  const stored = readDisk(disk);
-  // If no entry is where the server applied it, the program counts differently.
-  const matches = [...entries].flatMap(([index, { action }]) => {
-    const command = entryCommand(action.entry);
-    return command === null || !stored.has(index) ? [] : [command === entryCommand(stored.get(index)?.value)];
-  });
-  return matches.length === 0 || matches.includes(true) ? stored : new Map();
+export function findStoredEntries(state: ServerState): StoredLog {
+  return readDiskContents(state).log ?? new Map();
 }
 
-/** The term or epoch that an entry names, or null. */
-export function entryEpoch(entry: unknown): number | null {
-  if (Array.isArray(entry)) return typeof entry[0] === 'number' ? entry[0] : null;
-  if (!isRecord(entry)) return null;
-  const named = entry['term'] ?? entry['Term'] ?? entry['epoch'] ?? entry['Epoch'];
-  return typeof named === 'number' ? named : entryEpoch(entry['zxid']);
-}
+/** A program's own `stored` report comes before its disk. */
+export function readDiskContents({ variables, disk, layout }: Pick<ServerState, 'variables' | 'disk' | 'layout'>): DiskContents {
+  const fields = diskFields(disk);
+  const values = [...disk].map(([key, { value }]): [string, unknown] => [key, value]);
+  const log = layout === null ? null : readLog(layout, fields);
+  const keys = new Map(keysBeside(log === null ? null : layout, values));
 
-function readDisk(disk: ServerState['disk']): StoredLog {
-  const numbered: StoredLog = new Map();
-  for (const [key, stored] of disk) {
-    const match = LOG_KEY.exec(key);
-    if (match?.[1] !== undefined) numbered.set(Number(match[1]), stored);
-    else if (match !== null && Array.isArray(stored.value)) return numberFrom(stored, firstIndex(disk, stored.value[0]));
+  const { value: reported, event = 0 } = variables.get('stored') ?? {};
+  const first = variables.get('storedFrom')?.value ?? 1;
+  if (Array.isArray(reported) && typeof first === 'number' && Number.isSafeInteger(first)) {
+    return { log: new Map(reported.map((value: unknown, i) => [first + i, { value, event }])), snapshotIndex: first - 1, keys };
   }
-  const shift = numbered.has(0) && !isPlaceholder(numbered.get(0)?.value) ? 1 : 0;
-  return new Map([...numbered].map(([index, stored]) => [index + shift, stored]));
+
+  const ends = [...fields].flatMap(([path, { value }]) =>
+    typeof value === 'number' && (path === layout?.base || isSnapshotIndex(path)) ? [value] : [],
+  );
+  return { log, snapshotIndex: ends.length === 0 ? null : Math.max(...ends), keys };
 }
 
-/** Raft's log often begins with a dummy entry, so that its indexes start at 1. */
-const isPlaceholder = (entry: unknown): boolean => entry === null || entryEpoch(entry) === 0;
+function readLog(layout: LogLayout, fields: Disk): StoredLog | null {
+  // A trace replaces a huge value with the start of its text.
+  if (layout.isList && !Array.isArray(fields.get(layout.name)?.value ?? [])) return null;
+  if (layout.isList && layout.base === null && hasSnapshot(fields)) return null;
 
-/** Returns null if there's a snapshot that doesn't say where it ends. */
-function firstIndex(disk: ServerState['disk'], first: unknown): number | null {
-  if (isPlaceholder(first)) return 0;
-  const snapshot = [...disk].find(([key]) => SNAPSHOT_KEY.test(key))?.[1].value;
-  if (snapshot === undefined) return 1;
-  return isRecord(snapshot) && typeof snapshot['index'] === 'number' ? snapshot['index'] + 1 : null;
+  const offset = baseOf(layout, fields) + layout.shift;
+  const entries = itemsAt(layout, fields).map(([position, stored]): [number, StoredEntry] => [position + offset, stored]);
+  return new Map(entries.filter(([index]) => index > 0).sort(([a], [b]) => a - b));
 }
 
-function numberFrom({ value: list, event }: StoredEntry, first: unknown): StoredLog {
-  if (!Array.isArray(list) || typeof first !== 'number' || !Number.isSafeInteger(first)) return new Map();
-  return new Map(list.map((value: unknown, i) => [first + i, { value, event }]));
+function hasSnapshot(fields: Disk): boolean {
+  const isFilled = (value: unknown): boolean => (typeof value === 'string' ? value !== '' : writesIn(value).length > 0);
+  return [...fields].some(([path, { value }]) => SNAPSHOT_KEY.test(path) && isFilled(value));
+}
+
+/** Leaves out the log. An object that contains it is replaced by its other fields. */
+function keysBeside(layout: LogLayout | null, values: readonly [string, unknown][]): [string, unknown][] {
+  return values.flatMap(([path, raw]): [string, unknown][] => {
+    if (layout !== null && isLogPath(layout, path)) return [];
+    const value = decodeValue(raw);
+    if (!isRecord(value) || layout?.name.startsWith(`${path}.`) !== true) return [[path, value]];
+    return keysBeside(
+      layout,
+      Object.entries(value).map(([key, each]) => [`${path}.${key}`, each]),
+    );
+  });
 }

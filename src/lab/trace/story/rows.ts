@@ -10,6 +10,8 @@ export interface Citation {
   readonly line: SourceLine;
   /** The line in the helper through which it did that; null if it used none. */
   readonly helper: SourceLine | null;
+  /** The line that called `line`'s function; null if it's unknown. */
+  readonly caller: SourceLine | null;
 }
 
 export interface IndexedEntry {

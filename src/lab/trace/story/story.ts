@@ -1,26 +1,63 @@
 /** Tells what changed in a run of lab 7, and which steps led to its violation. */
-import { assert } from '../../../base/assert.ts';
+import { writesIn } from '../payloads.ts';
 import type { LabTrace } from '../schema.ts';
-import type { StoryRow, TraceStory } from './rows.ts';
+import { citeEvent, findHelpers } from './citations.ts';
+import { changesLog } from './disk-change.ts';
+import { explainFailure, type Failure } from './failure.ts';
+import { actionsOf, isElection, isFault, momentAt, replayTrace, type History, type Moment } from './history.ts';
+import type { StoryLevel, StoryRow, TraceStory } from './rows.ts';
+import { tellEvent } from './sentences.ts';
 
-export function tellStory({ events, violation }: LabTrace): TraceStory {
-  const steps = violation?.steps ?? [];
-  const rowAt = (number: number): StoryRow => {
-    const event = events[number - 1];
-    assert(event !== undefined, 'the event is in the trace');
-    const [line] = event.actions[0]?.lines ?? [];
-    return {
-      event: number,
-      level: steps.includes(number) ? 'steps' : event.key ? 'main' : 'detail',
-      step: steps.includes(number) ? steps.indexOf(number) + 1 : null,
-      text: event.type === 'network' ? event.text : `${event.node} handles \`${event.type}\`.`,
-      remarks: [],
-      citation: line === undefined ? null : { deed: 'responded', line, helper: null },
-      messages: event.type === 'receive' ? [number] : [],
-      deleted: [],
-    };
+export function tellStory(trace: LabTrace): TraceStory {
+  const history = replayTrace(trace);
+  const failure = trace.violation === null ? null : explainFailure(history, trace.violation);
+  const steps = failure?.steps.map(({ moment }) => moment.number) ?? [];
+  const helpers = findHelpers(trace);
+
+  const levelOf = (moment: Moment): StoryLevel => {
+    if (steps.includes(moment.number) || failure?.context.has(moment) === true) return 'steps';
+    return isMain(history, moment) ? 'main' : 'detail';
   };
-  const rows = events.map((_, i) => rowAt(i + 1)).filter(({ level }) => level !== 'detail');
-  const verdict = violation && { headline: violation.rule, text: violation.text, rule: violation.rule, output: [], index: null };
-  return { rows, rowAt, steps, opening: steps.at(-1) ?? null, verdict };
+  const rowOf = (moment: Moment): StoryRow => ({ ...tellRow(history, moment, failure, helpers), level: levelOf(moment) });
+  return {
+    rows: history.moments.filter((moment) => levelOf(moment) !== 'detail').map(rowOf),
+    rowAt: (event) => rowOf(momentAt(history, event)),
+    steps,
+    opening: failure?.opening.number ?? null,
+    verdict: failure?.verdict ?? null,
+  };
+}
+
+function isMain({ firstApplied }: History, moment: Moment): boolean {
+  const { change, disk } = moment;
+  if (isFault(moment) || isElection(moment) || changesLog(change) || actionsOf(moment, 'snapshot').length > 0) return true;
+  if (actionsOf(moment, 'reply').some(({ command }) => command !== null)) return true;
+  if (actionsOf(moment, 'apply').some(({ index }) => firstApplied.get(index)?.moment === moment)) return true;
+  // Where no log is recognized, any key may hold it.
+  return change.keys.some(({ before, after }) => disk.log === null || writesIn([before, after]).length > 0);
+}
+
+function tellRow(history: History, moment: Moment, failure: Failure | null, helpers: ReadonlySet<string>): Omit<StoryRow, 'level'> {
+  const position = failure?.steps.findIndex((step) => step.moment === moment) ?? -1;
+  const step = failure?.steps[position];
+  const breakdown = failure?.end === moment ? failure.breakdown : undefined;
+  const { text, remarks } = tellEvent(history, moment, breakdown?.outcome ?? null, step?.ending);
+
+  // A broadcast matters only where it arrives, which has a row of its own.
+  const answers = moment.event.actions.filter(
+    (action) => action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
+  );
+  const isContext = step === undefined && failure?.context.has(moment) === true;
+  return {
+    event: moment.number,
+    step: step === undefined ? null : position + 1,
+    text,
+    remarks: isContext ? [] : [...remarks, ...(step?.notes ?? [])],
+    citation: breakdown === undefined ? citeEvent(moment, helpers, step?.cites) : breakdown.citation,
+    messages: [
+      ...(moment.arrival === null ? [] : [moment.number]),
+      ...answers.flatMap((action) => history.receipts.get(action)?.number ?? []),
+    ],
+    deleted: [...moment.lost.deleted, ...moment.change.deleted],
+  };
 }

@@ -1,0 +1,109 @@
+/** Compares a server's disk before and after an event. */
+import { isRecord } from '../../../scenario/yaml-text.ts';
+import { SNAPSHOT_KEY } from '../log-layout.ts';
+import { entryCommand, entryEpoch, entryName, isRequest, jsonText, writesIn } from '../payloads.ts';
+import type { DiskContents } from '../stored-entries.ts';
+import type { IndexedEntry } from './rows.ts';
+
+/** A key that doesn't exist has the value undefined. */
+export interface KeyChange {
+  readonly key: string;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+export interface DiskChange {
+  /** A replaced entry is both deleted and stored. */
+  readonly stored: readonly IndexedEntry[];
+  readonly deleted: readonly IndexedEntry[];
+  /** Entries that keep their request, as when Paxos accepts a value again with a higher ballot. */
+  readonly rewritten: readonly IndexedEntry[];
+  /** Entries that leave the log, but that a snapshot or another key covers. */
+  readonly compacted: readonly IndexedEntry[];
+  readonly keys: readonly KeyChange[];
+}
+
+export const NO_CHANGE: DiskChange = { stored: [], deleted: [], rewritten: [], compacted: [], keys: [] };
+
+export function changesLog({ stored, deleted, rewritten, compacted }: DiskChange): boolean {
+  return stored.length + deleted.length + rewritten.length + compacted.length > 0;
+}
+
+export const changesDisk = (change: DiskChange): boolean => change.keys.length > 0 || changesLog(change);
+
+/** `applied` is the last index that the server has applied, or loaded with a snapshot. */
+export function compareDisks(before: DiskContents, after: DiskContents, applied: number): DiskChange {
+  if (before === after) return NO_CHANGE;
+  const keys = compareKeys(before.keys, after.keys);
+  const [old, log] = [before.log, after.log];
+  if (old === null || log === null) return { ...NO_CHANGE, keys };
+
+  const added = entriesMissing(log, old);
+  const removed = entriesMissing(old, log);
+  const isRewritten = ({ index }: IndexedEntry): boolean =>
+    old.has(index) && log.has(index) && keepsRequest(old.get(index)?.value, log.get(index)?.value);
+  const covered = removed.length === 0 ? 0 : coveredIndex(after, applied);
+  const isMoved = (index: number): boolean =>
+    !log.has(index) && keys.some((each) => each.after !== undefined && Number(/\d+$/.exec(each.key)?.[0]) === index);
+  const isCompacted = ({ index }: IndexedEntry): boolean => index <= covered || isMoved(index);
+
+  // A dummy entry may take the place of the snapshot's last one.
+  const fresh = added.filter(({ index, value }) => index > covered || entryCommand(value) !== null);
+  return {
+    stored: fresh.filter((entry) => !isRewritten(entry)),
+    deleted: removed.filter((entry) => !isRewritten(entry) && !isCompacted(entry)),
+    rewritten: fresh.filter(isRewritten),
+    compacted: removed.filter((entry) => !isRewritten(entry) && isCompacted(entry)),
+    keys,
+  };
+}
+
+/** The last index that a snapshot covers. One that doesn't say is taken to end where the log starts, if the server has applied that much. */
+export function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: number): number {
+  if (snapshotIndex !== null) return snapshotIndex;
+  const hasState = [...keys].some(([key, value]) => SNAPSHOT_KEY.test(key) || writesIn(value).length > 0);
+  const [first = Infinity] = log?.keys() ?? [];
+  return hasState ? Math.min(applied, first - 1) : 0;
+}
+
+/** Of an object that exists both before and after, only the changed fields are listed. */
+export function compareKeys(old: ReadonlyMap<string, unknown>, current: ReadonlyMap<string, unknown>, prefix = ''): KeyChange[] {
+  return [...new Set([...current.keys(), ...old.keys()])].flatMap((key) => {
+    const [before, after] = [old.get(key) ?? undefined, current.get(key) ?? undefined];
+    if (isEqual(before, after)) return [];
+    if (prefix !== '' || !isRecord(before) || !isRecord(after) || isRequest(after)) return [{ key: prefix + key, before, after }];
+    return compareKeys(new Map(Object.entries(before)), new Map(Object.entries(after)), `${key}.`);
+  });
+}
+
+/** Compares JSON values, ignoring the order of keys. */
+export function isEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => isEqual(item, b[i]));
+  if (!isRecord(a) || !isRecord(b)) return false;
+  const keys = Object.keys(a);
+  return keys.length === Object.keys(b).length && keys.every((key) => isEqual(a[key], b[key]));
+}
+
+/** Whether two values, which may have different shapes, hold the same request, or both hold none. */
+export function isSameRequest(a: unknown, b: unknown): boolean {
+  const command = entryCommand(a);
+  if (command !== entryCommand(b)) return false;
+  if (command !== 'get') return true;
+
+  const agreesOn = (pattern: RegExp): boolean => new Set([a, b].flatMap((each) => pattern.exec(jsonText(each)) ?? [])).size < 2;
+  return entryName(a) === entryName(b) && agreesOn(/\bc\d\b/) && agreesOn(/"n":\d+/);
+}
+
+/** A Paxos slot may hold only a promise at first, so filling it deletes nothing. */
+function keepsRequest(before: unknown, after: unknown): boolean {
+  if (entryCommand(before) === null)
+    return entryEpoch(before) === null || (isSameRequest(before, after) && entryEpoch(before) === entryEpoch(after));
+  return isSameRequest(before, after);
+}
+
+function entriesMissing(log: NonNullable<DiskContents['log']>, other: NonNullable<DiskContents['log']>): IndexedEntry[] {
+  const missing: IndexedEntry[] = [];
+  for (const [index, { value }] of log) if (!isEqual(value, other.get(index)?.value)) missing.push({ index, value });
+  return missing;
+}

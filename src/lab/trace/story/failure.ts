@@ -1,0 +1,97 @@
+/** Chooses the steps that lead to a trace's violation, and the faults and elections to show between them. */
+import type { LabTrace } from '../schema.ts';
+import { explainConflict } from './conflict.ts';
+import { changesDisk } from './disk-change.ts';
+import { explainTwoLeaders } from './elections.ts';
+import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
+import { isElection, isFault, isRestart, momentAt, pastOf, type History, type Moment } from './history.ts';
+import { explainNoProgress } from './no-progress.ts';
+import { explainOneServer } from './one-server.ts';
+import type { Verdict } from './rows.ts';
+import { explainWrongReply } from './wrong-reply.ts';
+
+export interface Failure extends Pick<Findings, 'end' | 'breakdown'> {
+  /** In order, with one step for each event. */
+  readonly steps: readonly Step[];
+  readonly context: ReadonlySet<Moment>;
+  readonly opening: Moment;
+  readonly verdict: Verdict;
+}
+
+type Violation = NonNullable<LabTrace['violation']>;
+
+const STEPS_MAX = 20;
+const RECOVERIES_MAX = 3;
+const CONTEXT_MAX = 20;
+
+export function explainFailure(history: History, violation: Violation): Failure {
+  const findings = analyze(history, violation);
+  const { end } = findings;
+  const found = [...stepAt(end), ...findings.steps].filter(({ moment }) => moment.number <= end.number);
+  const ranked = [...stepAt(end), ...found.filter(({ isDanger }) => isDanger === true), ...found];
+  const chosen = [...new Set(ranked.map(({ moment }) => moment))].slice(0, STEPS_MAX);
+
+  const moments = [...new Set([...chosen, ...lostStateSteps(history, chosen).map(({ moment }) => moment)])].sort(
+    (a, b) => a.number - b.number,
+  );
+  const steps = moments.map((moment) =>
+    mergeSteps(
+      moment,
+      found.filter((step) => step.moment === moment),
+    ),
+  );
+  const [text = '', ...output] = violation.text.split('\n');
+  return {
+    ...findings,
+    steps,
+    context: findContext(history, moments[0] ?? end, end),
+    opening: steps.find(({ isDanger }) => isDanger === true)?.moment ?? end,
+    verdict: { text, output, rule: violation.rule, index: null, ...findings.verdict },
+  };
+}
+
+/** Of the trace's own steps, only the last is used, so a trace that an older version saved is told like a new one. */
+function analyze(history: History, { rule, text, steps }: Violation): Findings {
+  if (rule === 'liveness' || rule === 'message limit') return explainNoProgress(history, rule === 'message limit');
+  const end = momentAt(history, steps.at(-1) ?? history.moments.length);
+  return ANALYSES.get(rule)?.(history, end) ?? explainOneServer(history, end, rule, text);
+}
+
+const ANALYSES = new Map([
+  ['election safety', explainTwoLeaders],
+  ['state machine safety', explainConflict],
+  ['linearizability', explainWrongReply],
+]);
+
+function mergeSteps(moment: Moment, steps: readonly Step[]): Step {
+  const leading = steps.find(({ isDanger }) => isDanger === true) ?? steps.find(({ cites }) => cites !== undefined);
+  return { ...leading, moment, notes: [...new Set(steps.flatMap(({ notes }) => notes))] };
+}
+
+/** Finds where the steps' servers may have forgotten something: a restart, the write that its crash prevented, or a counter that went back. */
+function lostStateSteps(history: History, chosen: readonly Moment[]): Step[] {
+  const first = Math.min(...chosen.map(({ number }) => number));
+  const pasts = chosen.map((moment) => pastOf(history, moment.node, moment).filter(({ number }) => number >= first));
+  const restarts = [...new Set(pasts.flatMap((past) => past.findLast(isRestart) ?? []))].slice(0, RECOVERIES_MAX);
+
+  const isCutShort = ({ prevented, next }: Moment): boolean =>
+    next?.event.type === 'crash' && (changesDisk(prevented) || (next.next !== null && changesDisk(next.next.lost)));
+  const goesBack = ({ change }: Moment): boolean =>
+    change.keys.some(({ before, after }) => typeof before === 'number' && typeof after === 'number' && after > 0 && after < before);
+  const latest = (isWanted: (moment: Moment) => boolean): Moment[] =>
+    [...new Set(pasts.flatMap((past) => past.findLast(isWanted) ?? []))].slice(0, 2);
+  return stepsAt([...restarts, ...latest(isCutShort), ...latest(goesBack)]);
+}
+
+function findContext({ moments }: History, first: Moment, end: Moment): Set<Moment> {
+  const before = moments.slice(0, first.number);
+  const partition = before.findLast(({ event }) => event.type === 'network');
+  const standing = [
+    before.findLast(isElection),
+    partition?.event.type === 'network' && partition.event.isolated.length > 0 ? partition : undefined,
+    ...before.filter(({ event, next }) => event.type === 'crash' && (next === null || next.number >= first.number)),
+  ];
+  const between = moments.slice(first.number, end.number).filter((moment) => isFault(moment) || isElection(moment));
+  const ends = [...between.slice(0, CONTEXT_MAX / 2), ...between.slice(-CONTEXT_MAX / 2)];
+  return new Set([...standing.filter((moment) => moment !== undefined), ...ends]);
+}
