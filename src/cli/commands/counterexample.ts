@@ -47,7 +47,7 @@ export function addExplain(program: ZablabCommand, terminal: Terminal, finish: E
   program
     .command('explain')
     .description('show why a line failed, or the steps that lead to a violation')
-    .argument('<scenario>', `a failing scenario: ${SCENARIO_HELP}`)
+    .argument('<scenario>', `a trace of lab 7, or a failing scenario: ${SCENARIO_HELP}`)
     .addOption(sharedOption('--seed'))
     .addOption(sharedOption('--set'))
     .addOption(sharedOption('--program'))

@@ -135,6 +135,25 @@ export const explainJson = z.strictObject({
         .nullable(),
     })
     .optional(),
+  /** The story of a lab 7 trace. The other fields are then null. */
+  trace: z
+    .strictObject({
+      /** Null if the run has no violation. `rule` is null for an exception. */
+      verdict: z.strictObject({ headline: z.string(), text: z.string(), rule: z.string().nullable() }).nullable(),
+      /** The event to look at first. */
+      opening: z.int().nullable(),
+      rows: z.array(
+        z.strictObject({
+          event: z.int(),
+          step: z.int().nullable(),
+          text: z.string(),
+          remarks: z.array(z.string()).readonly(),
+          /** The cited line of the program, such as `log.py:87`. */
+          place: z.string().nullable(),
+        }),
+      ),
+    })
+    .optional(),
   /** Result of `--against`. `difference` and `decisive` are then null. */
   against: against.optional(),
 });

@@ -27,6 +27,8 @@ import { nullOnInternalError } from './against/crash.ts';
 import { runInOtherBuild, type OtherBuildInput } from './against/other-build.ts';
 import { differenceLines } from './difference-lines.ts';
 import { explainFailedLine, type FailedLineReport } from './failed-line.ts';
+import { explainTrace } from './explain-trace.ts';
+import { namesTrace } from '../io/trace-input.ts';
 import { explainViolationSteps } from './steps.ts';
 import type { BuildComparisonJson, ExplainJson } from './explain-json.ts';
 import { readRunInput, type RunInput } from '../io/run-input.ts';
@@ -42,6 +44,8 @@ export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' 
 }
 
 export async function explainCommand(named: string, flags: ExplainFlags, terminal: Terminal): Promise<ExitCode> {
+  if (namesTrace(named)) return explainTrace(named, flags, terminal);
+
   const { json, quiet, level: _level, against, ...choices } = flags;
   const read = await readRunInput(named, choices, terminal);
   const { scenario, options } = read;

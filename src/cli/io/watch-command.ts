@@ -1,4 +1,5 @@
 /** The `zablab page` command with which a failure's report ends. */
+import { escapeControlChars } from '../../base/text.ts';
 import { findMutation } from '../../mutations/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { isLink } from './link.ts';
@@ -15,6 +16,11 @@ export function watchCommand(named: string, scenario: Scenario, flags: RunFlags)
   const given = { ...flags, mutate: [...new Set(mutate)] };
   const words = RUN_FLAGS.flatMap((key) => [given[key] ?? []].flat().map((value) => `${flagName(key)} ${shellQuote(value)}`));
   return ['zablab page', shellQuote(named), ...words].join(' ');
+}
+
+/** Students have Zablab only in their lab's directory, so they need `npx`. */
+export function watchTraceCommand(file: string): string {
+  return `npx zablab page ${escapeControlChars(shellQuote(file))}`;
 }
 
 /** A browser can't read the directories that servers start from, unless they're embedded. */

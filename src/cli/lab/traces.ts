@@ -1,9 +1,9 @@
 /** Saves the traces of lab 7 runs, and tells the user how to open them. */
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { escapeControlChars } from '../../base/text.ts';
 import type { GradedItem } from '../../lab/grade.ts';
 import { writeOutputFile } from '../io/output.ts';
+import { watchTraceCommand } from '../io/watch-command.ts';
 import type { GradeJson } from './json.ts';
 import { lastTestFile, type LastTest } from './last-test.ts';
 import { fileStem } from './student-names.ts';
@@ -48,7 +48,7 @@ export function formatTraceInstructions({ traces, isRerun }: TraceFolder, grade:
   if (!grade.marks.some(({ story }) => story !== undefined)) return '';
   if (traces === null) return '  To step through a run in the web UI, save its trace by adding --out runs\n\n';
   const files = new Set(grade.marks.map((_, i) => fileOf(traces, isRerun, grade, i)).filter((file) => existsSync(file)));
-  if (files.size === 0) return '';
-  const lines = [...files].map((file) => `    ${escapeControlChars(file)}\n`).join('');
-  return `  To step through a run, start \`npx zablab page\`, open the address that it prints, and drop a trace on the page:\n${lines}\n`;
+  const commands = [...files].map((file) => `    ${watchTraceCommand(file)}\n`).join('');
+  if (commands === '') return '';
+  return `  To step through a run in your browser, and follow it through your next tests:\n${commands}\n`;
 }

@@ -53,7 +53,7 @@ export function diagnoseRead(read: ClientCall, answer: string, calls: readonly C
 }
 
 /** For each server without a pending timer, the run entry in which it started or its last timer ended; null for other servers. */
-export function lastTimerEntries(entries: readonly RunEntry[], names: readonly string[]): (number | null)[] {
+function lastTimerEntries(entries: readonly RunEntry[], names: readonly string[]): (number | null)[] {
   const timers = names.map(() => new Set<unknown>());
   const ends = names.map(() => -1);
   for (const [id, { server, line, actions }] of entries.entries()) {

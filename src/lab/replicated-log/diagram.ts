@@ -2,11 +2,12 @@
 import type { EventNote } from '../../actions/note.ts';
 import { drawSpaceTime } from '../../explain/report/space-time.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
-import { relevantEntries } from './relevant-events.ts';
+import { briefRows } from '../trace/story/lines.ts';
+import type { ToldRun } from '../trace/write.ts';
 import type { RunEntry, RunOutcome } from './state.ts';
-import { describeEntry, runHeading, abbreviateJson } from './narration.ts';
+import { runHeading, abbreviateJson } from './narration.ts';
 
-export function drawRunDiagram(outcome: RunOutcome): string {
+export function drawRunDiagram(outcome: RunOutcome, { story, numbers }: ToldRun): string {
   const { plan, names, entries, violation } = outcome;
   const messages = entries.flatMap(({ server, line, cause }, id) => {
     const sender = entries[cause];
@@ -21,15 +22,14 @@ export function drawRunDiagram(outcome: RunOutcome): string {
     nodes: names,
     servers: names.length,
     events: entries.map((entry, i) => ({ id: i + 1, at: entry.at, node: entry.server, notes: notesOf(entry) })),
-    lines: relevantEntries(outcome).map((id) => ({
-      event: id + 1,
-      at: entries[id]?.at ?? 0,
-      subject: '',
-      text: describeEntry(outcome, id),
-    })),
+    lines: briefRows(story).flatMap(({ event, text }) => {
+      const id = numbers.indexOf(event);
+      const entry = entries[id];
+      return entry === undefined ? [] : [{ event: id + 1, at: entry.at, subject: '', text }];
+    }),
     messages,
     violation: violation === null ? null : { property: violation.rule, event: last },
-    explanation: violation?.text ?? '',
+    explanation: story.verdict?.text ?? '',
   });
 }
 

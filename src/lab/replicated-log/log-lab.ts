@@ -1,11 +1,13 @@
 /** Lab 7: a replicated log. The student writes the server program, in any language. */
+import { assert } from '../../base/assert.ts';
 import type { Grade, GradedItem } from '../grade.ts';
 import type { ProgramLab } from '../lab.ts';
-import { serializeTrace } from '../trace/write.ts';
+import { briefRows, formatRows } from '../trace/story/lines.ts';
+import { tellRun, type ToldRun } from '../trace/write.ts';
 import type { ProgramVerdict } from './check-program.ts';
 import { drawRunDiagram } from './diagram.ts';
 import type { RunOutcome } from './state.ts';
-import { runHeading, narrateOutcome } from './narration.ts';
+import { runHeading, listRawEvents } from './narration.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
 import type { ProgramFiles } from '../../programs/program.ts';
 
@@ -19,14 +21,18 @@ export const LOG_LAB: ProgramLab = {
   schedules: [],
 };
 
-function renderFailedRun(
-  run: RunOutcome,
-  isMinimized: boolean,
-  isFull: boolean,
-  files: ProgramFiles,
-): Pick<GradedItem, 'story' | 'diagram' | 'trace'> {
-  const story = [runHeading(run.plan, isMinimized), ...narrateOutcome(run, isFull)].join('\n');
-  return { story, trace: serializeTrace(run, files), ...(isFull ? {} : { diagram: drawRunDiagram(run) }) };
+/** A run that passes has no steps, and its main events can be hundreds. */
+const PASSING_ROWS_MAX = 45;
+
+function renderRun(run: RunOutcome, told: ToldRun, isMinimized: boolean, isFull: boolean): Pick<GradedItem, 'story' | 'diagram' | 'trace'> {
+  const heading = runHeading(run.plan, isMinimized);
+  if (isFull) return { story: [heading, ...listRawEvents(run)].join('\n'), trace: told.text };
+
+  const all = briefRows(told.story);
+  const rows = run.violation === null ? all.slice(-PASSING_ROWS_MAX) : all;
+  const omitted = rows.length < all.length ? [`... ${all.length - rows.length} events omitted`] : [];
+  const story = [heading, ...omitted, ...formatRows(told.trace, told.story, rows)].join('\n');
+  return { story, trace: told.text, diagram: drawRunDiagram(run, told) };
 }
 
 export function totalLogLabGrade(marks: readonly GradedItem[]): Grade {
@@ -46,7 +52,8 @@ export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: Progr
     const title = LOG_LAB_STEPS[step - 1]?.title ?? '';
     const outcome = failed[i] ?? null;
     const run = shown[i] ?? null;
-    const trace = run === null ? {} : renderFailedRun(run, outcome !== null && run !== outcome, isFull, files);
+    const told = run && tellRun(run, files);
+    const trace = run === null || told === null ? {} : renderRun(run, told, outcome !== null && run !== outcome, isFull);
     const mark = { title: `${step}. ${title}`, of, scenario: null, ...trace };
     if (outcome === null || outcome.violation === null) return { ...mark, points: of, why: [] };
     const origin = failed.indexOf(outcome);
@@ -54,19 +61,21 @@ export function gradeLogSteps({ steps, failed, shown, isFull, remembers }: Progr
     if (origin < i && outcome.violation.rule === 'determinism')
       return { ...mark, points: 0, why: [`No other violation, but this step counts only once the program is deterministic.`] };
     if (origin < i) return { ...mark, points: 0, why: [`Not run. Fix step ${first} first.`] };
-    const { rule, text } = run?.violation ?? outcome.violation;
-    const [said = '', ...quoted] = text.split('\n');
+
+    const { story, text } = told ?? tellRun(outcome, files);
+    assert(story.verdict !== null, 'a failed run has a verdict');
+    const { rule, text: said, output } = story.verdict;
     const { script, seed } = outcome.plan;
     const why = [
-      `Violation: ${rule} (seed ${seed})`,
+      `${rule === null ? 'Exception' : `Violation: ${rule}`} (seed ${seed})`,
       script === null ? said : `This run tests what happens when ${script.about}. ${said}`,
-      ...quoted,
+      ...output,
     ];
     return {
       ...mark,
       points: 0,
       why,
-      trace: mark.trace ?? serializeTrace(outcome, files),
+      trace: text,
       ...(isFull && run === outcome ? {} : { rerun: { step: outcome.plan.step, seed: outcome.plan.seed } }),
     };
   });

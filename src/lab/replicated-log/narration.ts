@@ -1,28 +1,25 @@
-/** Describes a run in sentences: its faults, its leaders, the answers to clients, and the events that led to the broken rule. */
+/** Lists a run's raw events, for `--level detail`. Its story is told in `trace/story`. */
 import { pluralize } from '../../base/english.ts';
-import { pickViolationSteps } from '../trace/steps.ts';
+import { HANDLING_US } from '../trace/arrivals.ts';
+import { jsonText } from '../trace/payloads.ts';
 import type { ClientCall } from './linearizability.ts';
 import type { LogRunPlan } from './plan.ts';
 import type { ProgramAction, Json, JsonObject } from './protocol.ts';
-import { classifyArrival, relevantEntries } from './relevant-events.ts';
 import type { RunEntry, RunOutcome } from './state.ts';
 import { LOG_LAB_STEPS } from './steps.ts';
-import { conflictWrites } from './conflict.ts';
 
-const LINES_MAX = 45;
-/** Number of lines to keep at the beginning of a truncated narration. */
-const LEADING_LINES_KEPT = 5;
-
-/** Returns the lines of the narration. `isWhole` includes all entries and disables truncation. */
-export function narrateOutcome(outcome: RunOutcome, isWhole = false): string[] {
-  const steps = [...pickViolationSteps(outcome), ...conflictWrites(outcome)];
-  const ids = isWhole ? [...outcome.entries.keys()] : [...new Set([...relevantEntries(outcome), ...steps])].sort((a, b) => a - b);
-  const lines = ids.map((id) => sentenceOf(outcome, id, isWhole));
-  if (isWhole || lines.length <= LINES_MAX) return lines;
-  const middle = ids.slice(LEADING_LINES_KEPT, LEADING_LINES_KEPT - LINES_MAX);
-  const named = middle.filter((id) => steps.includes(id)).map((id) => sentenceOf(outcome, id, false));
-  const omitted = `           ... ${middle.length - named.length} events omitted`;
-  return [...lines.slice(0, LEADING_LINES_KEPT), ...named, omitted, ...lines.slice(LEADING_LINES_KEPT - LINES_MAX)];
+export function listRawEvents(outcome: RunOutcome): string[] {
+  const { entries, calls, names } = outcome;
+  return entries.map((entry, id) => {
+    const time = `${(entry.at / 1_000_000).toFixed(4).padStart(8)} s  `;
+    const completed = calls.filter((call) => call.entry === id);
+    const parts = [
+      describeInput(outcome, id, jsonText),
+      ...actionTexts(entry.actions, completed, names),
+      ...(entry.state === undefined ? [] : [`reports ${jsonText(entry.state)}`]),
+    ];
+    return time + parts.join(`\n${' '.repeat(time.length + 2)}`);
+  });
 }
 
 export function runHeading(plan: LogRunPlan, isMinimized = false): string {
@@ -38,41 +35,29 @@ export function summarizePlan({ servers, faults, script, clients, lost, twice, d
   return `${pluralize(servers, 'server')}, ${pluralize(requests, 'request')}, ${pluralize(faults.length, 'fault')}; ${messages}`;
 }
 
-/** Width above which each action of an event gets its own line. */
-const COLUMNS = 120;
-
-function sentenceOf(outcome: RunOutcome, id: number, isWhole: boolean): string {
-  const time = `${((outcome.entries[id]?.at ?? 0) / 1_000_000).toFixed(4).padStart(8)} s  `;
-  const parts = describeEventAndActions(outcome, id, isWhole);
-  const line = time + joined(parts);
-  return !isWhole && line.length <= COLUMNS ? line : time + parts.join(`\n${' '.repeat(time.length + 2)}`);
+/** Describes a fault, or what a server received, without its response. */
+export function describeInput(outcome: RunOutcome, id: number, show: ValueFormatter = abbreviateJson): string {
+  const entry = outcome.entries[id];
+  return entry === undefined ? '' : subjectOf(entry, outcome.names, show) + delayOf(outcome, id);
 }
 
-const joined = ([subject = '', ...did]: readonly string[]): string => (did.length === 0 ? subject : `${subject}. It ${did.join(', ')}`);
+type Arrival = { readonly kind: 'retry' } | { readonly kind: 'duplicate' | 'late'; readonly ms: number };
 
-/** Describes an entry without its time. */
-export function describeEntry(outcome: RunOutcome, id: number): string {
-  return joined(describeEventAndActions(outcome, id, false));
-}
-
-/** Describes what a server received, without its response. */
-export function describeInput(outcome: RunOutcome, id: number): string {
-  return describeEventAndActions(outcome, id, false)[0] ?? '';
-}
-
-/** Describes an event, followed by the server's actions. `isWhole` adds timers and shows values in full. */
-function describeEventAndActions(outcome: RunOutcome, id: number, isWhole: boolean): string[] {
-  const { entries, calls, names } = outcome;
+/** Says whether a message or request has arrived before, or took longer than the run's latency; null if neither. */
+function classifyArrival({ entries, plan }: RunOutcome, id: number): Arrival | null {
   const entry = entries[id];
-  if (entry === undefined) return [];
-  const show: ValueFormatter = isWhole ? (value) => JSON.stringify(value) : abbreviateJson;
-  const actions = entry.actions.filter((action) => isWhole || action.do !== 'timer');
-  const completed = calls.filter((call) => call.entry === id);
-  return [
-    subjectOf(entry, names, show) + delayOf(outcome, id),
-    ...actionTexts(actions, completed, names, show),
-    ...(entry.state === undefined ? [] : [`reports ${show(entry.state)}`]),
-  ];
+  if (entry === undefined) return null;
+  const { line, at, cause, server } = entry;
+  if (line['event'] === 'request') {
+    const first = entries.findIndex((other) => other.line['client'] === line['client'] && other.line['n'] === line['n']);
+    return first < id ? { kind: 'retry' } : null;
+  }
+  if (line['event'] !== 'message') return null;
+  const ms = Math.round((at - (entries[cause]?.at ?? at)) / 1000);
+  const isSame = (other: RunEntry): boolean =>
+    other.cause === cause && other.server === server && other.line['message'] === line['message'];
+  if (entries.slice(cause, id).some(isSame)) return { kind: 'duplicate', ms };
+  return ms > plan.delay[1] + HANDLING_US / 1000 ? { kind: 'late', ms } : null;
 }
 
 function delayOf(outcome: RunOutcome, id: number): string {
@@ -118,16 +103,11 @@ const textOf = (value: Json | undefined): string => (typeof value === 'string' ?
 const listOf = (value: Json | undefined): string => (Array.isArray(value) ? value.join(', ') : '');
 
 /** Describes the actions of one answer. A message to several servers appears once. */
-function actionTexts(
-  actions: readonly ProgramAction[],
-  calls: readonly ClientCall[],
-  names: readonly string[],
-  show: ValueFormatter,
-): string[] {
+function actionTexts(actions: readonly ProgramAction[], calls: readonly ClientCall[], names: readonly string[]): string[] {
   const receivers = new Map<string, string[]>();
   for (const action of actions) {
     if (action.do !== 'send') continue;
-    const text = show(action.message) + lineSuffix(action);
+    const text = jsonText(action.message) + lineSuffix(action);
     receivers.set(text, [...(receivers.get(text) ?? []), names[action.to] ?? '']);
   }
   const applied = actions.flatMap((action) => (action.do === 'apply' && action.entry !== null ? [action] : []));
@@ -135,11 +115,11 @@ function actionTexts(
   return actions.flatMap((action): string[] => {
     if (isRange && action.do === 'apply' && action.entry !== null)
       return action === applied[0] ? [`applies entries ${action.index} to ${applied.at(-1)?.index}${lineSuffix(action)}`] : [];
-    if (action.do !== 'send') return actionText(action, calls, names, show).map((text) => text + lineSuffix(action));
-    const text = show(action.message) + lineSuffix(action);
+    if (action.do !== 'send') return actionText(action, calls, names).map((text) => text + lineSuffix(action));
+    const text = jsonText(action.message) + lineSuffix(action);
     const to = receivers.get(text);
     receivers.delete(text);
-    return to === undefined ? [] : [`sends ${show(action.message)} to ${to.join(', ')}${lineSuffix(action)}`];
+    return to === undefined ? [] : [`sends ${jsonText(action.message)} to ${to.join(', ')}${lineSuffix(action)}`];
   });
 }
 
@@ -147,15 +127,10 @@ function lineSuffix({ lines: [first] = [] }: ProgramAction): string {
   return first === undefined ? '' : ` (${first.file}:${first.line})`;
 }
 
-function actionText(
-  action: Exclude<ProgramAction, { do: 'send' }>,
-  calls: readonly ClientCall[],
-  names: readonly string[],
-  show: ValueFormatter,
-): string[] {
+function actionText(action: Exclude<ProgramAction, { do: 'send' }>, calls: readonly ClientCall[], names: readonly string[]): string[] {
   switch (action.do) {
     case 'persist':
-      return [`persists ${show(action.values)}`];
+      return [`persists ${jsonText(action.values)}`];
     case 'lead':
       return action.epoch === null ? [] : [`becomes leader of epoch ${action.epoch}`];
     case 'apply':

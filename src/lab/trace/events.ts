@@ -1,8 +1,7 @@
 /** Converts a run's entries to the events of a trace. Entries describe only servers and the network, so this adds what the clients send and receive. */
 import type { ProgramAction, Json } from '../replicated-log/protocol.ts';
-import { relevantEntries } from '../replicated-log/relevant-events.ts';
 import type { RequestAttempt, RunEntry, RunOutcome } from '../replicated-log/state.ts';
-import { describeEntry } from '../replicated-log/narration.ts';
+import { describeInput } from '../replicated-log/narration.ts';
 import type { TraceAction, TraceEventInput } from './schema.ts';
 
 type ValueTruncator = <T>(value: T) => T | string;
@@ -30,9 +29,8 @@ interface TimedItem {
 
 export function toTraceEvents(outcome: RunOutcome, cut: ValueTruncator): Pick<Conversion, 'events' | 'numbers'> {
   const made: Conversion = { outcome, cut, events: [], numbers: [], sent: new Map(), delivered: new Set(), sides: [] };
-  const keys = new Set(relevantEntries(outcome));
   const items = [
-    ...outcome.entries.flatMap((entry, id) => itemsOf(made, entry, id, keys.has(id))),
+    ...outcome.entries.flatMap((entry, id) => itemsOf(made, entry, id)),
     ...outcome.attempts.map((attempt, i): TimedItem => ({
       at: attempt.at,
       rank: attempt.entries - 0.5,
@@ -53,7 +51,7 @@ function addCall({ outcome, events, sent }: Conversion, attempt: RequestAttempt,
 }
 
 /** The entry itself, followed by the arrival of each of its replies at a client. */
-function itemsOf(made: Conversion, entry: RunEntry, id: number, isKey: boolean): TimedItem[] {
+function itemsOf(made: Conversion, entry: RunEntry, id: number): TimedItem[] {
   const { outcome, events, numbers } = made;
   const own = entry.actions.length;
   const converted = actionsOf(made, entry, id);
@@ -63,7 +61,6 @@ function itemsOf(made: Conversion, entry: RunEntry, id: number, isKey: boolean):
     ...(own > 0 ? { actions } : {}),
     ...(dropped.length > 0 ? { dropped } : {}),
     ...(entry.state === undefined ? {} : { state: pairsOf(made, entry.state) }),
-    ...(isKey ? { key: true } : {}),
   };
   const arrivals = actions.flatMap((action, i): TimedItem[] => {
     if (action.do !== 'reject' && (action.do !== 'reply' || action.command === null)) return [];
@@ -93,7 +90,7 @@ function eventOf(made: Conversion, entry: RunEntry, id: number): TraceEventInput
     case 'crash':
       return { at, type: 'crash', node };
     default:
-      return { at, type: 'network', text: describeEntry(made.outcome, id), isolated: isolatedAfter(made, entry), ...changedLink(entry) };
+      return { at, type: 'network', text: describeInput(made.outcome, id), isolated: isolatedAfter(made, entry), ...changedLink(entry) };
   }
 }
 

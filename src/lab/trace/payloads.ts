@@ -9,7 +9,7 @@ const STORE_KEY = /^[xyz]$/;
 const REQUEST_FIELD = /^(?:event|now|client|n|op|key|value)$/i;
 const EPOCH_FIELD = /^(?:term|epoch|zxid|ballot|view)$/i;
 const ITEMS_MAX = 4;
-const FIELDS_MAX = 10;
+const FIELDS_MAX = 20;
 const DEPTH_MAX = 5;
 const STRING_LENGTH_MAX = 44;
 
@@ -48,8 +48,9 @@ export function entryStamp(entry: unknown): string | null {
   }
 
   const fields = Object.entries(isRecord(entry) ? entry : {});
+  const isFlat = isRecord(entry) && isRequest(entry);
   const named = fields.filter(([key]) => EPOCH_FIELD.test(key));
-  const numeric = fields.filter(([key, value]) => typeof [value].flat()[0] === 'number' && !REQUEST_FIELD.test(key));
+  const numeric = fields.filter(([key, value]) => typeof [value].flat()[0] === 'number' && !(isFlat && REQUEST_FIELD.test(key)));
   const texts = (named.length > 0 ? named : numeric).slice(0, ITEMS_MAX).map(([key, value]) => `${fieldName(key)} ${compactValue(value)}`);
   return texts.length === 0 ? null : texts.join(', ');
 }
@@ -88,8 +89,8 @@ export function compactValue(value: unknown, depth = 0): string {
   }
 
   const fields = Object.entries(value).filter(([key]) => request === null || !REQUEST_FIELD.test(key));
-  const texts = fields.slice(0, FIELDS_MAX).map(([key, each]) => `${fieldName(key)}: ${format(each)}`);
-  if (fields.length > FIELDS_MAX) texts.push('…');
+  const texts = fields.map(([key, each]) => `${fieldName(key)}: ${format(each)}`);
+  if (fields.length > FIELDS_MAX) texts.splice(FIELDS_MAX / 2, fields.length - FIELDS_MAX, '…');
   if (request === null) return `{${texts.join(', ')}}`;
   return texts.length === 0 ? request : `{${texts.join(', ')}, ${request}}`;
 }
@@ -110,11 +111,6 @@ function isNoOp(entry: unknown, epoch: number | null): boolean {
   return entry === null || (epoch !== null && !/put|append|get|\b[abc]\d/i.test(jsonText(entry)));
 }
 
-export function entryLabel(entry: unknown, epoch: number | null): string {
-  const label = entryCommand(entry) ?? (isNoOp(entry, epoch) ? 'no-op' : truncateText(formatJsonValue(entry), 12));
-  return epoch === null ? label : `${epoch}: ${label}`;
-}
-
 /** Formats a JSON value on one line, without quotes around simple keys. */
 export function formatJsonValue(value: unknown): string {
   const spaced = JSON.stringify(value ?? null).replace(/"[^"\\]*(?:\\.[^"\\]*)*":?|,/g, (token) =>
@@ -133,6 +129,8 @@ export function messageName(message: unknown): string {
   const strings = fields.flatMap(([key, value]) => (typeof value === 'string' && value !== '' ? [{ key, value }] : []));
   const typed = TYPE_FIELDS.flatMap((field) => strings.filter(({ key }) => key.toLowerCase() === field.toLowerCase()));
   const wrapper = fields.length === 1 && !Array.isArray(message) ? fields[0]?.[0] : '';
-  const name = (typed[0] ?? strings[0])?.value ?? wrapper ?? '';
+  // Go and Java programs often number their kinds of messages.
+  const numbered = fields.find(([key, value]) => typeof value === 'number' && /^(?:type|kind|tag)$/i.test(key));
+  const name = typed[0]?.value ?? numbered?.join(' ') ?? strings[0]?.value ?? wrapper ?? '';
   return name === '' ? 'message' : escapeControlChars(truncateText(name, 22));
 }

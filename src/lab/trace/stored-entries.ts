@@ -2,7 +2,7 @@
 import { isRecord } from '../../scenario/yaml-text.ts';
 import { baseOf, decodeValue, diskFields, isLogPath, isSnapshotIndex, itemsAt, SNAPSHOT_KEY } from './log-layout.ts';
 import type { Disk, LogLayout, StoredValue } from './log-layout.ts';
-import { writesIn } from './payloads.ts';
+import { entryCommand, writesIn } from './payloads.ts';
 import type { ServerState } from './server-state.ts';
 
 export type StoredEntry = StoredValue;
@@ -35,7 +35,7 @@ export function readDiskContents({ variables, disk, layout }: Pick<ServerState, 
   }
 
   const ends = [...fields].flatMap(([path, { value }]) =>
-    typeof value === 'number' && (path === layout?.base || isSnapshotIndex(path)) ? [value] : [],
+    typeof value === 'number' && (path === layout?.base || isSnapshotIndex(path)) ? [lastCovered(path, value)] : [],
   );
   return { log, snapshotIndex: ends.length === 0 ? null : Math.max(...ends), keys };
 }
@@ -47,8 +47,14 @@ function readLog(layout: LogLayout, fields: Disk): StoredLog | null {
 
   const offset = baseOf(layout, fields) + layout.shift;
   const entries = itemsAt(layout, fields).map(([position, stored]): [number, StoredEntry] => [position + offset, stored]);
-  return new Map(entries.filter(([index]) => index > 0).sort(([a], [b]) => a - b));
+  // A dummy entry may take the place of the snapshot's last one.
+  const isDummy = ([index, { value }]: [number, StoredEntry]): boolean =>
+    index <= 0 || (index === lastCovered(layout.base ?? '', baseOf(layout, fields)) && entryCommand(value) === null);
+  return new Map(entries.filter((entry) => !isDummy(entry)).sort(([a], [b]) => a - b));
 }
+
+/** Some programs store where the log starts, instead of where the snapshot ends. */
+const lastCovered = (path: string, value: number): number => (/first/i.test(path) ? value - 1 : value);
 
 function hasSnapshot(fields: Disk): boolean {
   const isFilled = (value: unknown): boolean => (typeof value === 'string' ? value !== '' : writesIn(value).length > 0);

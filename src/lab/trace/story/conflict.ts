@@ -3,7 +3,7 @@ import { isRecord } from '../../../scenario/yaml-text.ts';
 import { formatJsonValue } from '../payloads.ts';
 import { isSameEntry, trackEntry } from './copies.ts';
 import { changesDisk, changesLog, isEqual } from './disk-change.ts';
-import { electionSteps, senderOf } from './elections.ts';
+import { electionSteps, kindOf, senderOf } from './elections.ts';
 import { entrySteps } from './entry-steps.ts';
 import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
 import { actionsOf, isElection, isReceipt, pastOf, type History, type Moment } from './history.ts';
@@ -12,6 +12,11 @@ import { code, diskNote, entryText } from './phrases.ts';
 const CHAIN_MAX = 4;
 
 export function explainConflict(history: History, end: Moment): Findings | null {
+  if (history.firstApplied.size === 0) {
+    const reply = history.moments.findLast((moment) => actionsOf(moment, 'reply').length > 0) ?? end;
+    return { steps: [], end: reply, verdict: { headline: 'The servers reply without applying any entry' } };
+  }
+
   // The run stops when the second entry is applied.
   const second = actionsOf(end, 'apply').at(-1);
   const first = second && history.firstApplied.get(second.index);
@@ -74,7 +79,7 @@ function mismatchSteps(history: History, apply: Moment, index: number): Step[] {
   if (!isReceipt(apply)) return [];
   const receipts = pastOf(history, apply.node, apply)
     .filter(isReceipt)
-    .filter((receipt) => senderOf(receipt) === senderOf(apply));
+    .filter((receipt) => senderOf(receipt) === senderOf(apply) && (kindOf(receipt) === kindOf(apply) || changesLog(receipt.change)));
   const steps = receipts.flatMap((receipt) => {
     const [own, theirs] = [receipt, receipt.arrival.sender].map(({ disk }) => disk.log?.get(index));
     if (own === undefined || theirs === undefined || isSameEntry(own.value, theirs.value)) return [];

@@ -2,7 +2,7 @@
 import { isRecord } from '../../../scenario/yaml-text.ts';
 import { SNAPSHOT_KEY } from '../log-layout.ts';
 import { entryCommand, entryEpoch, entryName, isRequest, jsonText, writesIn } from '../payloads.ts';
-import type { DiskContents } from '../stored-entries.ts';
+import type { DiskContents, StoredEntry } from '../stored-entries.ts';
 import type { IndexedEntry } from './rows.ts';
 
 /** A key that doesn't exist has the value undefined. */
@@ -35,7 +35,9 @@ export const changesDisk = (change: DiskChange): boolean => change.keys.length >
 export function compareDisks(before: DiskContents, after: DiskContents, applied: number): DiskChange {
   if (before === after) return NO_CHANGE;
   const keys = compareKeys(before.keys, after.keys);
-  const [old, log] = [before.log, after.log];
+  const { log } = after;
+  // A program that reports its log may start doing so with its first entry.
+  const old = before.log ?? (log !== null && writesIn([...before.keys.values()]).length === 0 ? new Map<number, StoredEntry>() : null);
   if (old === null || log === null) return { ...NO_CHANGE, keys };
 
   const added = entriesMissing(log, old);
@@ -45,21 +47,19 @@ export function compareDisks(before: DiskContents, after: DiskContents, applied:
   const covered = removed.length === 0 ? 0 : coveredIndex(after, applied);
   const isMoved = (index: number): boolean =>
     !log.has(index) && keys.some((each) => each.after !== undefined && Number(/\d+$/.exec(each.key)?.[0]) === index);
-  const isCompacted = ({ index }: IndexedEntry): boolean => index <= covered || isMoved(index);
+  const isCompacted = ({ index }: IndexedEntry): boolean => (index <= covered && !log.has(index)) || isMoved(index);
 
-  // A dummy entry may take the place of the snapshot's last one.
-  const fresh = added.filter(({ index, value }) => index > covered || entryCommand(value) !== null);
   return {
-    stored: fresh.filter((entry) => !isRewritten(entry)),
+    stored: added.filter((entry) => !isRewritten(entry)),
     deleted: removed.filter((entry) => !isRewritten(entry) && !isCompacted(entry)),
-    rewritten: fresh.filter(isRewritten),
+    rewritten: added.filter(isRewritten),
     compacted: removed.filter((entry) => !isRewritten(entry) && isCompacted(entry)),
     keys,
   };
 }
 
 /** The last index that a snapshot covers. One that doesn't say is taken to end where the log starts, if the server has applied that much. */
-export function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: number): number {
+function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: number): number {
   if (snapshotIndex !== null) return snapshotIndex;
   const hasState = [...keys].some(([key, value]) => SNAPSHOT_KEY.test(key) || writesIn(value).length > 0);
   const [first = Infinity] = log?.keys() ?? [];
@@ -91,8 +91,11 @@ export function isSameRequest(a: unknown, b: unknown): boolean {
   if (command !== entryCommand(b)) return false;
   if (command !== 'get') return true;
 
-  const agreesOn = (pattern: RegExp): boolean => new Set([a, b].flatMap((each) => pattern.exec(jsonText(each)) ?? [])).size < 2;
-  return entryName(a) === entryName(b) && agreesOn(/\bc\d\b/) && agreesOn(/"n":\d+/);
+  const agreesOn = (pattern: RegExp): boolean => {
+    const [own = [], other = []] = [a, b].map((each): string[] => jsonText(each).match(pattern) ?? []);
+    return own.length === 0 || other.length === 0 || own.some((text) => other.includes(text));
+  };
+  return entryName(a) === entryName(b) && agreesOn(/\bc\d\b/g) && agreesOn(/"n":\d+/gi);
 }
 
 /** A Paxos slot may hold only a promise at first, so filling it deletes nothing. */

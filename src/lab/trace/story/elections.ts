@@ -4,7 +4,7 @@ import { messageName, messageText } from '../payloads.ts';
 import { changesDisk, isEqual } from './disk-change.ts';
 import { lastOfEach, stepAt, stepsAt, type Findings, type Step } from './findings.ts';
 import { actionsOf, isElection, isReceipt, pastOf, type History, type Moment, type Receipt } from './history.ts';
-import { code, diskNote, diskText, timeOf } from './phrases.ts';
+import { code, diskNote, earlierDiskNote, timeOf } from './phrases.ts';
 
 interface Election {
   readonly win: Moment;
@@ -18,6 +18,7 @@ interface Election {
 
 const VOTES_MAX = 5;
 const OTHERS_MAX = 5;
+const RECENT_MAX = 12;
 const CHAIN_MAX = 8;
 
 export const kindOf = ({ arrival }: Receipt): string => messageName(arrival.action.message);
@@ -27,8 +28,7 @@ export const senderOf = ({ arrival }: Receipt): string => arrival.sender.node;
 export function electionSteps(history: History, win: Moment): Step[] {
   const election = findElection(history, win);
   const { candidacy, votes, others } = election;
-  const decision = ({ arrival: { sender } }: Receipt): Step[] =>
-    stepAt(sender, `Before this, its disk held ${diskText(sender.diskBefore)}.`);
+  const decision = ({ arrival: { sender } }: Receipt): Step[] => stepAt(sender, earlierDiskNote(sender));
   return [
     ...stepAt(win, ...tallyNotes(history, election)),
     ...votes.flatMap(decision),
@@ -36,8 +36,29 @@ export function electionSteps(history: History, win: Moment): Step[] {
     ...stepsAt(votes.filter(({ arrival }) => arrival.isDuplicate || arrival.isLate)),
     // What the voters answered shows how the winner used the earlier phases.
     ...stepsAt(votes.map(({ arrival }) => arrival.sender.arrival?.sender).filter((asked) => asked?.node === win.node)),
-    ...stepsAt(others.map(({ arrival }) => arrival.sender)),
+    ...(hasPhases(history, election) ? earlierPhaseSteps(history, election) : []),
+    ...stepsAt(others.filter(({ change, reported }) => changesDisk(change) || reported.length > 0)),
   ];
+}
+
+/** Whether the winner sent several kinds of messages before it won, as in Zab. */
+function hasPhases(history: History, { win, candidacy, votes }: Election): boolean {
+  const asked = pastOf(history, win.node, win).filter(({ number }) => number >= candidacy.number && number < win.number);
+  const kinds = new Set(asked.flatMap((moment) => actionsOf(moment, 'send').map(({ message }) => messageName(message))));
+  for (const vote of votes) kinds.delete(kindOf(vote));
+  return kinds.size > 1 || isReceipt(candidacy);
+}
+
+/** What the others told the winner before the last phase, and how it came by the values on its disk. */
+function earlierPhaseSteps(history: History, { win, candidacy, others }: Election): Step[] {
+  const past = pastOf(history, win.node, candidacy).slice(0, -1);
+  const recent = past.slice(past.findLastIndex(({ event }) => event.type === 'start')).slice(-RECENT_MAX);
+  const saves = [...candidacy.disk.keys.keys()].map((key) => past.findLast(({ change }) => change.keys.some((each) => each.key === key)));
+  return stepsAt([
+    ...others.map(({ arrival }) => arrival.sender),
+    ...lastOfEach(recent.filter(isReceipt), kindOf).slice(-2),
+    ...saves.slice(0, 3),
+  ]);
 }
 
 export function explainTwoLeaders(history: History, end: Moment): Findings | null {
@@ -91,10 +112,14 @@ function tallyNotes({ trace }: History, { win, candidacy, votes }: Election): st
   ];
 }
 
+/** Leaves out the answers to an earlier attempt. */
+function currentVotes({ candidacy, votes }: Election): Receipt[] {
+  return votes.filter(({ arrival: { sender } }) => (sender.arrival?.sender ?? sender).number >= candidacy.number);
+}
+
 /** Whether the winner and the servers that answered this attempt are no majority. */
-function lacksVotes({ trace }: History, { win, candidacy, votes }: Election): boolean {
-  const answers = votes.filter(({ arrival: { sender } }) => (sender.arrival?.sender ?? sender).number >= candidacy.number);
-  return 2 * new Set([win.node, ...answers.map(senderOf)]).size <= trace.servers.length;
+function lacksVotes({ trace }: History, election: Election): boolean {
+  return 2 * new Set([election.win.node, ...currentVotes(election).map(senderOf)]).size <= trace.servers.length;
 }
 
 function earlierVotes(history: History, { win, candidacy }: Election): Step[] {
@@ -110,8 +135,9 @@ function earlierVotes(history: History, { win, candidacy }: Election): Step[] {
 /** For each server that took part in both elections, finds what happened to it in between. */
 function sharedVoterSteps(history: History, one: Election, other: Election): Step[] {
   return history.trace.servers.flatMap((server) => {
-    const parts = [one, other].flatMap(({ win, candidacy, votes }) => {
-      const vote = votes.find((each) => senderOf(each) === server)?.arrival;
+    const parts = [one, other].flatMap((election) => {
+      const { win, candidacy } = election;
+      const vote = currentVotes(election).find((each) => senderOf(each) === server)?.arrival;
       if (server === win.node) return [{ moment: candidacy, action: actionsOf(candidacy, 'send')[0] }];
       return vote === undefined ? [] : [{ moment: vote.sender, action: vote.action }];
     });

@@ -1,59 +1,121 @@
 /** Follows one entry through a run: where it's stored, committed, and lost. */
-import { countCopies, type TrackedEntry } from './copies.ts';
+import { entryCommand, writesIn } from '../payloads.ts';
+import { countCopies, isSameEntry, trackEntry, type TrackedEntry } from './copies.ts';
 import { electionSteps, kindOf, senderOf } from './elections.ts';
 import { lastOfEach, stepAt, stepsAt, type Step } from './findings.ts';
 import { isElection, isReceipt, pastOf, type History, type Moment } from './history.ts';
-import { code, diskNote } from './phrases.ts';
+import { code, diskNote, earlierDiskNote, entryText } from './phrases.ts';
 
 const COPIES_MAX = 3;
-
-const isCompaction = ({ change }: Moment): boolean => change.compacted.length > 0 && change.deleted.length === 0;
+const SUSPECTS_MAX = 4;
 
 /** `commit` is where a server applied the entry, or told the client that it succeeded. */
 export function entrySteps(history: History, entry: TrackedEntry, commit: Moment, end: Moment, cites: 'apply' | 'reply'): Step[] {
-  const moments = history.moments.slice(0, end.number);
+  const before = history.moments.slice(0, commit.number);
+  const after = history.moments.slice(commit.number, end.number);
   const { notes, isMinority } = countCopies(history, entry, commit);
-  const had = ({ previous }: Moment): boolean => previous !== null && entry.isOn(previous.disk);
+  const stores = before.filter(({ disk, previous }) => entry.isOn(disk) && (previous === null || !entry.isOn(previous.disk)));
 
-  const stores = moments.filter((moment) => moment.number <= commit.number && entry.isOn(moment.disk) && !had(moment));
-  const losses = moments.filter((moment) => had(moment) && entry.isMissingFrom(moment.disk) && !isCompaction(moment));
-  const [lateLoss] = losses.filter(({ number }) => number > commit.number);
-  const shownLosses = [...losses.filter(({ number }) => number <= commit.number).slice(-2), ...(lateLoss === undefined ? [] : [lateLoss])];
-  const usurper = moments.slice(commit.number).find((moment) => isElection(moment) && entry.isMissingFrom(moment.disk));
   // Once a leader lacks the entry, more losses are only the consequence.
-  const moreLosses = losses.filter(({ number }) => number > commit.number && number < (usurper ?? end).number).slice(1, COPIES_MAX);
+  const leader = findLeaderWithout(entry, after);
+  const lateLosses = after.filter((moment) => loses(moment, entry)).filter(({ number }, i) => i === 0 || number < (leader ?? end).number);
+  const losses = [...before.filter((moment) => loses(moment, entry)).slice(-2), ...lateLosses.slice(0, COPIES_MAX)];
+  const lossStep = (moment: Moment): Step => ({
+    moment,
+    notes: [...(moment.event.type === 'start' ? [] : [earlierDiskNote(moment)]), ...countCopies(history, entry, moment).notes],
+    cites: 'persist',
+    isDanger: moment.number > commit.number,
+  });
+
+  const steps: Step[] = [
+    { moment: commit, notes, cites, isDanger: isMinority },
+    ...losses.map(lossStep),
+    ...stepsAt([...stores.slice(0, COPIES_MAX), stores.findLast(({ node }) => node === commit.node)]),
+    ...(isMinority ? evidenceSteps(history, entry, commit) : []),
+    ...lateLosses.slice(0, 1).flatMap((loss) => formerLeaderSteps(history, loss)),
+  ];
+  if (leader === undefined) return steps;
+
   const lacked = entry.index === null ? entry.name : `${entry.name} as entry ${entry.index}`;
   const ending = `but it lacks ${lacked}, which ${commit.node} has ${cites === 'apply' ? 'applied' : 'confirmed'}`;
-
+  // In Zab, a new leader replaces its followers' logs before it reports that it leads.
+  const wasLostAnyway =
+    isMinority || lateLosses.some(({ number, arrival }) => number < leader.number && arrival?.sender.node !== leader.node);
   return [
-    { moment: commit, notes, cites, isDanger: isMinority },
-    ...[...shownLosses, ...moreLosses].map((moment): Step => ({
-      moment,
-      notes: countCopies(history, entry, moment).notes,
-      cites: 'persist',
-      isDanger: moment.number > commit.number,
-    })),
-    ...(usurper === undefined ? [] : [{ moment: usurper, ending, notes: [], cites: 'lead' as const, isDanger: true }]),
-    ...stepsAt([...stores.slice(0, COPIES_MAX), stores.findLast(({ node }) => node === commit.node)]),
-    ...(isMinority ? evidenceSteps(history, commit) : []),
-    ...(usurper === undefined || isMinority || countCopies(history, entry, usurper).isMinority ? [] : electionSteps(history, usurper)),
+    ...steps,
+    { moment: leader, ending, notes: [], cites: 'lead', isDanger: true },
+    ...(wasLostAnyway ? [] : electionSteps(history, leader)),
   ];
 }
 
-/** Finds what a server had to go by when it committed an entry that too few had stored. */
-function evidenceSteps(history: History, commit: Moment): Step[] {
-  if (!isReceipt(commit)) return [];
-  const alike = pastOf(history, commit.node, commit)
-    .filter(isReceipt)
-    .filter((receipt) => kindOf(receipt) === kindOf(commit));
-  const { sender } = commit.arrival;
-  const before = alike.findLast((receipt) => receipt !== commit && senderOf(receipt) === sender.node);
-  const others = commit.epoch === null ? [] : lastOfEach(alike, senderOf).filter((receipt) => receipt !== commit);
+/** Finds the first applied entry that a server lost. The run may then hang or throw before any two servers disagree. */
+export function lostEntrySteps(history: History, end: Moment): Step[] {
+  const applied = [...history.firstApplied].map(([index, first]) => ({ index, ...first, command: entryCommand(first.value) }));
+  const suspects = history.moments.slice(0, end.number).flatMap((moment) => {
+    const { deleted, keys } = moment.change;
+    const dropped = moment.disk.log === null ? writesIn(keys.map(({ before }) => before)) : [];
+    if (deleted.length + dropped.length === 0) return [];
+
+    const kept = new Set(writesIn(keys.map(({ after }) => after)));
+    const gone = new Set<string | null>(dropped.filter((write) => !kept.has(write)));
+    const lost = applied.find(
+      ({ index, value, command }) => gone.has(command) || deleted.some((each) => each.index === index && isSameEntry(each.value, value)),
+    );
+    return lost === undefined || lost.moment.number >= moment.number ? [] : [{ ...lost, loss: moment }];
+  });
+
+  for (const { index, value, moment, loss } of suspects.slice(0, SUSPECTS_MAX)) {
+    const entry = trackEntry(history, entryText(value), index, value);
+    if (loses(loss, entry)) return entrySteps(history, entry, moment, loss, 'apply');
+  }
+  return [];
+}
+
+function loses({ previous, disk, change }: Moment, entry: TrackedEntry): boolean {
+  const isCompaction = change.compacted.length > 0 && change.deleted.length === 0;
+  return previous !== null && entry.isOn(previous.disk) && entry.isMissingFrom(disk) && !isCompaction;
+}
+
+/** If a loss came from a server that a later leader had replaced, finds whether that server had heard of it. */
+function formerLeaderSteps(history: History, loss: Moment): Step[] {
+  const sender = loss.arrival?.sender;
+  const latest = history.moments.slice(0, loss.number).findLast(isElection);
+  if (sender === undefined || latest === undefined || sender.epoch === null || sender.node === latest.node) return [];
+
+  const news = pastOf(history, sender.node, sender).find(({ number, change }) => number > latest.number && change.keys.length > 0);
   return [
-    ...stepAt(sender, diskNote(sender)),
-    ...stepAt(before),
-    ...others.flatMap((receipt) =>
-      stepAt(receipt, `This is its last ${code(kindOf(receipt))} from ${senderOf(receipt)} before it commits.`),
+    ...stepAt(loss, `${sender.node} last won epoch ${sender.epoch}, and ${latest.node} has won epoch ${latest.epoch}.`),
+    ...stepAt(news),
+  ];
+}
+
+/** A Paxos leader may win without an entry, and then recover it. */
+function findLeaderWithout(entry: TrackedEntry, moments: readonly Moment[]): Moment | undefined {
+  const recovers = (win: Moment): boolean => {
+    const later = moments.filter(({ number }) => number > win.number);
+    const next = later.find((moment) => isElection(moment) || (moment.node === win.node && entry.isOn(moment.disk)));
+    return next !== undefined && !isElection(next);
+  };
+  return moments.find((moment) => isElection(moment) && entry.isMissingFrom(moment.disk) && !recovers(moment));
+}
+
+/** Finds what a server had to go by when it committed an entry that too few had stored. */
+function evidenceSteps(history: History, entry: TrackedEntry, commit: Moment): Step[] {
+  const receipts = pastOf(history, commit.node, commit).filter(isReceipt);
+  const last = receipts.at(-1);
+  if (last === undefined) return [];
+
+  const alike = receipts.filter((receipt) => kindOf(receipt) === kindOf(last));
+  const latest = lastOfEach(alike, senderOf).filter((receipt) => commit.epoch !== null || receipt === commit);
+  const unfounded = latest.filter(({ arrival }) => !entry.isOn(arrival.sender.disk) && last !== commit).slice(-2);
+  return [
+    ...[last, ...unfounded].flatMap(({ arrival: { sender } }) => stepAt(sender, diskNote(sender))),
+    ...latest.flatMap((receipt) =>
+      receipt === commit ? [] : stepAt(receipt, `This is its last ${code(kindOf(receipt))} from ${senderOf(receipt)} before it commits.`),
     ),
+    ...stepsAt([
+      alike.findLast((receipt) => last === commit && receipt !== last && senderOf(receipt) === senderOf(last)),
+      alike.findLast(({ arrival }) => arrival.isDuplicate || arrival.isLate),
+    ]),
   ];
 }

@@ -3,7 +3,7 @@ import type { LabTrace } from '../schema.ts';
 import { explainConflict } from './conflict.ts';
 import { changesDisk } from './disk-change.ts';
 import { explainTwoLeaders } from './elections.ts';
-import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
+import { stepAt, type Findings, type Step } from './findings.ts';
 import { isElection, isFault, isRestart, momentAt, pastOf, type History, type Moment } from './history.ts';
 import { explainNoProgress } from './no-progress.ts';
 import { explainOneServer } from './one-server.ts';
@@ -20,6 +20,12 @@ export interface Failure extends Pick<Findings, 'end' | 'breakdown'> {
 
 type Violation = NonNullable<LabTrace['violation']>;
 
+const ANALYSES = new Map([
+  ['election safety', explainTwoLeaders],
+  ['state machine safety', explainConflict],
+  ['linearizability', explainWrongReply],
+]);
+
 const STEPS_MAX = 20;
 const RECOVERIES_MAX = 3;
 const CONTEXT_MAX = 20;
@@ -31,9 +37,7 @@ export function explainFailure(history: History, violation: Violation): Failure 
   const ranked = [...stepAt(end), ...found.filter(({ isDanger }) => isDanger === true), ...found];
   const chosen = [...new Set(ranked.map(({ moment }) => moment))].slice(0, STEPS_MAX);
 
-  const moments = [...new Set([...chosen, ...lostStateSteps(history, chosen).map(({ moment }) => moment)])].sort(
-    (a, b) => a.number - b.number,
-  );
+  const moments = [...new Set([...chosen, ...findLostState(history, chosen)])].sort((a, b) => a.number - b.number);
   const steps = moments.map((moment) =>
     mergeSteps(
       moment,
@@ -57,19 +61,13 @@ function analyze(history: History, { rule, text, steps }: Violation): Findings {
   return ANALYSES.get(rule)?.(history, end) ?? explainOneServer(history, end, rule, text);
 }
 
-const ANALYSES = new Map([
-  ['election safety', explainTwoLeaders],
-  ['state machine safety', explainConflict],
-  ['linearizability', explainWrongReply],
-]);
-
 function mergeSteps(moment: Moment, steps: readonly Step[]): Step {
   const leading = steps.find(({ isDanger }) => isDanger === true) ?? steps.find(({ cites }) => cites !== undefined);
   return { ...leading, moment, notes: [...new Set(steps.flatMap(({ notes }) => notes))] };
 }
 
 /** Finds where the steps' servers may have forgotten something: a restart, the write that its crash prevented, or a counter that went back. */
-function lostStateSteps(history: History, chosen: readonly Moment[]): Step[] {
+function findLostState(history: History, chosen: readonly Moment[]): Moment[] {
   const first = Math.min(...chosen.map(({ number }) => number));
   const pasts = chosen.map((moment) => pastOf(history, moment.node, moment).filter(({ number }) => number >= first));
   const restarts = [...new Set(pasts.flatMap((past) => past.findLast(isRestart) ?? []))].slice(0, RECOVERIES_MAX);
@@ -80,7 +78,7 @@ function lostStateSteps(history: History, chosen: readonly Moment[]): Step[] {
     change.keys.some(({ before, after }) => typeof before === 'number' && typeof after === 'number' && after > 0 && after < before);
   const latest = (isWanted: (moment: Moment) => boolean): Moment[] =>
     [...new Set(pasts.flatMap((past) => past.findLast(isWanted) ?? []))].slice(0, 2);
-  return stepsAt([...restarts, ...latest(isCutShort), ...latest(goesBack)]);
+  return [...restarts, ...latest(isCutShort), ...latest(goesBack)];
 }
 
 function findContext({ moments }: History, first: Moment, end: Moment): Set<Moment> {

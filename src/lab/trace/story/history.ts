@@ -129,6 +129,16 @@ export const isRestart = ({ event, previous }: Moment): boolean => event.type ==
 export const isFault = (moment: Moment): boolean => moment.event.type === 'network' || moment.event.type === 'crash' || isRestart(moment);
 export const isInterrupted = ({ event, next }: Moment): boolean => event.dropped.length > 0 && next?.event.type === 'crash';
 
+/** Finds where an event applies an entry without the one before it. */
+export function findSkip({ event, previous }: Moment): { from: number; to: number } | null {
+  let from = previous?.applied ?? 0;
+  for (const action of event.actions) {
+    if (action.do === 'apply' && action.index > from + 1) return { from, to: action.index };
+    if ('index' in action) from = action.index;
+  }
+  return null;
+}
+
 /** An event that receives a server's message. */
 export type Receipt = Moment & { readonly arrival: Arrival & { readonly action: Extract<TraceAction, { do: 'send' }> } };
 export const isReceipt = (moment: Moment): moment is Receipt => moment.arrival?.action.do === 'send';

@@ -5,6 +5,7 @@ import { messageName, writesIn } from '../payloads.ts';
 import type { TraceAction } from '../schema.ts';
 import { changesDisk, changesLog, isEqual } from './disk-change.ts';
 import { kindOf, senderOf } from './elections.ts';
+import { lostEntrySteps } from './entry-steps.ts';
 import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
 import { actionsOf, isElection, isFault, isReceipt, isRestart, momentAt, pastOf, serversAt, type History, type Moment } from './history.ts';
 import { appliedText, code, diskText, timeOf } from './phrases.ts';
@@ -27,6 +28,7 @@ export function explainNoProgress(history: History, isFlood: boolean): Findings 
   const calm = moments.findLast((moment) => isFault(moment) || moment.arrival?.action.do === 'reply')?.number ?? 0;
   const tail = moments.slice(isFlood ? Math.floor(moments.length / 2) : calm).filter(({ node }) => history.byServer.has(node));
   const found = [
+    ...lostEntrySteps(history, last),
     ...repeatingSteps(history, tail, behind?.node),
     ...(running.length > 1 ? running.flatMap((server) => lostTimerSteps(history, server)) : []),
     ...(waiting === undefined || isFlood ? [] : requestSteps(history, waiting, last)),
@@ -75,8 +77,10 @@ function repeatingSteps(history: History, tail: readonly Moment[], behind: strin
   return shown.flatMap((all) => {
     const moment = all.find(({ number }) => number >= (start?.number ?? middle)) ?? all.at(-1);
     if (moment === undefined) return [];
-    const timers = moment.arrival?.action.do === 'request' ? [] : [...timeoutNotes(history, moment), timersNote(moment)];
-    return stepAt(moment, ...timers, repeatNote(moment, all));
+    const isSending = actionsOf(moment, 'send').length > 0;
+    const mayNeedTimer = moment.arrival === null || (isReceipt(moment) && moment.event.actions.length > 0);
+    const timers = mayNeedTimer ? [...timeoutNotes(history, moment), timersNote(moment)] : [];
+    return [{ moment, notes: [...timers, repeatNote(moment, all)], isDanger: behind === undefined ? isSending : moment.node === behind }];
   });
 }
 
@@ -166,7 +170,7 @@ function lastProgressSteps(history: History, server: Moment): Step[] {
 function finalNotes(running: readonly Moment[]): string[] {
   const groups = new Map<string, string[]>();
   for (const { node, applied, disk } of running) {
-    const state = `${appliedText(applied)}, with ${diskText(disk)} on disk`;
+    const state = `${appliedText(applied)}. On disk: ${diskText(disk)}`;
     groups.set(state, [...(groups.get(state) ?? []), node]);
   }
   return [...groups].map(([state, nodes]) => `When the run ends, ${joinWithAnd(nodes)} ${nodes.length === 1 ? 'has' : 'have'} ${state}.`);

@@ -8,7 +8,7 @@ import { isEqual, type KeyChange } from './disk-change.ts';
 import type { Moment } from './history.ts';
 import type { IndexedEntry } from './rows.ts';
 
-const CODE_LENGTH_MAX = 320;
+const CODE_LENGTH_MAX = 480;
 const KEYS_MAX = 6;
 
 /** A program's own backtick would end the span. */
@@ -80,4 +80,5 @@ export function diskText({ log, keys }: DiskContents): string {
 }
 
 export const diskNote = ({ disk }: Moment): string => `Its disk holds ${diskText(disk)}.`;
+export const earlierDiskNote = ({ diskBefore }: Moment): string => `Before this, its disk held ${diskText(diskBefore)}.`;
 export const appliedText = (index: number): string => (index === 0 ? 'applied nothing' : `applied through entry ${index}`);

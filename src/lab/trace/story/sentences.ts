@@ -6,7 +6,7 @@ import { compactValue, messageName, messageText } from '../payloads.ts';
 import type { TraceAction } from '../schema.ts';
 import { isSameEntry } from './copies.ts';
 import { changesDisk, type DiskChange } from './disk-change.ts';
-import { actionsOf, isElection, isInterrupted, isRestart, type History, type Moment } from './history.ts';
+import { actionsOf, findSkip, isElection, isInterrupted, isRestart, type History, type Moment } from './history.ts';
 import { appliedText, code, diskText, entriesText, entryText, indexesText, joinClauses, keyChangesText } from './phrases.ts';
 import type { StoryRow } from './rows.ts';
 
@@ -44,7 +44,7 @@ export function tellEvent(history: History, moment: Moment, outcome: string | nu
   if (deeds.length > 0) {
     return {
       text: `${node} ${joinClauses(deeds)}${ending === undefined ? '' : `, ${ending}`}.`,
-      remarks: [...causeRemarks(moment), ...entryRemarks(moment), ...response],
+      remarks: [...causeRemarks(moment), ...entryRemarks(moment), ...gapRemarks(moment), ...response],
     };
   }
   if (saves.length > 0 && (sends.length === 0 || saves.join().length <= HEADLINE_LENGTH_MAX)) {
@@ -129,6 +129,19 @@ function entryRemarks({ change: { deleted, rewritten }, diskBefore }: Moment): s
   ];
 }
 
+/** Says what a deletion leaves behind it, and which indexes the server doesn't apply. */
+function gapRemarks(moment: Moment): string[] {
+  const { deleted, stored, rewritten } = moment.change;
+  const changed = Math.max(...[deleted, stored, rewritten].map((entries) => entries.at(-1)?.index ?? 0));
+  const later =
+    deleted.length === 0 ? [] : [...(moment.disk.log ?? [])].flatMap(([index, { value }]) => (index > changed ? [{ index, value }] : []));
+  const skip = findSkip(moment);
+  return [
+    ...(later.length === 0 ? [] : [`Its disk still has ${indexesText(later)}: ${entriesText(later)}.`]),
+    ...(skip === null ? [] : [`It applies entry ${skip.to} ${skip.from === 0 ? 'as its first' : `right after entry ${skip.from}`}.`]),
+  ];
+}
+
 function startText(moment: Moment): string {
   const { node, lost } = moment;
   if (!isRestart(moment)) return `${node} starts.`;
@@ -141,7 +154,7 @@ function recoveryRemarks(moment: Moment): string[] {
   const last = previous?.previous ?? null;
   const wasWriting = changesDisk(lost) && last?.event.actions.at(-1)?.do === 'persist';
   return [
-    `It finds ${diskText(diskBefore)} on its disk.`,
+    `On its disk, it finds ${diskText(diskBefore)}.`,
     ...(wasWriting ? ['The crash came before its last write was durable.'] : []),
     ...(last === null || last.applied === 0 ? [] : [`Before the crash, it had ${appliedText(last.applied)}.`]),
   ];
@@ -220,9 +233,7 @@ function crashRemarks(moment: Moment): string[] {
     ...storageClauses(prevented),
     ...(prevented.compacted.length === 0 ? [] : [`compacts ${indexesText(prevented.compacted)}`]),
     ...(prevented.keys.length === 0 ? [] : [`saves ${keyChangesText(prevented.keys)}`]),
-    ...new Set(
-      event.dropped.flatMap((action) => (action.do === 'send' ? [`sends ${code(messageName(action.message))} to ${action.to}`] : [])),
-    ),
+    ...new Set(event.dropped.flatMap((action) => (action.do === 'send' ? [`sends ${code(messageName(action.message))}`] : []))),
     ...(event.dropped.some((action) => action.do === 'reply') ? ['replies'] : []),
   ];
   return clauses.length === 0 ? [] : [`A crash prevents the rest of its response, in which it ${joinClauses(clauses)}.`];

@@ -7,7 +7,7 @@ import { trackEntry } from './copies.ts';
 import { senderOf } from './elections.ts';
 import { entrySteps } from './entry-steps.ts';
 import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
-import { actionsOf, isElection, isReceipt, pastOf, serversAt, type History, type Moment } from './history.ts';
+import { actionsOf, findSkip, isElection, isReceipt, pastOf, serversAt, type History, type Moment } from './history.ts';
 import { appliedText, code, diskNote, timeOf } from './phrases.ts';
 import { acceptedAttempts, traceRequests, type TracedRequest } from './requests.ts';
 
@@ -35,6 +35,11 @@ export function explainWrongReply(history: History, end: Moment): Findings | nul
     ...writes.flatMap((each) => writeSteps(history, each, end, symptom === 'lost')),
     ...(symptom === 'repeated' ? [] : stepsAt([...acceptedAttempts(read, end).slice(-2), sameAnswer?.reply])),
     ...snapshotSteps(history, end),
+    ...stepsAt(
+      pastOf(history, end.node, end)
+        .filter((moment) => findSkip(moment) !== null)
+        .slice(-2),
+    ),
     ...(write === undefined ? stepsAt(completed.slice(-3).map(({ reply }) => reply)) : []),
   ];
   return { steps, end, verdict: { headline: HEADLINES[symptom] } };
@@ -76,13 +81,14 @@ function writeSteps(history: History, write: TracedRequest, end: Moment, isLost:
   const isConfirmed = reply !== null && reply.number <= end.number;
   const path = isConfirmed && isLost ? entrySteps(history, trackEntry(history, name, null, write.value), reply, end, 'reply') : [];
   const hasApplied = isConfirmed && findApplies(history, write, reply).length > 0;
+  const hasSnapshot = isConfirmed && snapshotSteps(history, reply).length > 0;
   const reportsWrites = [...history.firstApplied.values()].some(({ value }) => entryCommand(value) !== null);
-  const unapplied = [`It hasn't applied an entry with ${name}.`].filter(() => reportsWrites);
+  const unapplied = reportsWrites && !hasApplied && !hasSnapshot ? [`It hasn't applied an entry with ${name}.`] : [];
   const retry = attempts.length > 1 ? attempts.at(-1) : undefined;
   return [
     ...stepsAt([attempts[0], ...attempts.filter(({ write: saved }) => saved !== null).slice(-2)]),
     ...(retry === undefined ? [] : stepAt(retry, ...newerRequestNotes(history, retry))),
-    ...(isConfirmed ? stepAt(reply, ...(hasApplied ? [] : unapplied)) : []),
+    ...(isConfirmed ? stepAt(reply, ...unapplied) : []),
     ...applySteps.slice(0, 1),
     ...applySteps.slice(-3),
     ...path,
