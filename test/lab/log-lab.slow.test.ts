@@ -7,7 +7,6 @@ import { checkProgram } from '../../src/lab/replicated-log/check-program.ts';
 import { gradeLogSteps, LOG_LAB } from '../../src/lab/replicated-log/log-lab.ts';
 import { generateRunPlan } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
-import { relevantEntries } from '../../src/lab/replicated-log/relevant-events.ts';
 import type { Grade } from '../../src/lab/grade.ts';
 import { edited, type Edits } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
@@ -57,22 +56,11 @@ test('a failure is reported with its smallest failing run', () => {
   expect(/\(seed (\d+)\)/.exec(why)?.[1]).toBe(/, seed (\d+), minimized/.exec(why)?.[1]);
 });
 
-test('a trace shows the last write before a crash', () => {
-  const outcome = executePlan(generateRunPlan(2, 3), inProcess(TYPESCRIPT));
-  const before = outcome.entries.slice(
-    0,
-    outcome.entries.findIndex(({ line }) => line['event'] === 'crash'),
-  );
-  const write = before.findLastIndex(({ actions }) => actions.some((action) => action.do === 'persist'));
-  expect(before[write]?.line['event']).toBe('request');
-  expect(relevantEntries(outcome)).toContain(write);
-});
-
 const REQUESTED = '        n, value = self.done';
 
 test.for<[string, string, RegExp]>([
   ['prints', 'print("hello")', /printed `hello`, which is not a JSON object/],
-  ['ends', 'r["nothing"]', /exited. Its standard error:[\s\S]*KeyError: 'nothing'/],
+  ['ends', 'r["nothing"]', /^Exception \(seed[^]*threw `KeyError: 'nothing'`[^]*Traceback[^]*s1 throws .*\(log\.py:\d+, called from/],
   ['floods', 'for i in range(100000): log("x" * 50)', /printed more than 1000000 bytes/],
   ['sends to nobody', 'send("s9", 1)', /"to" must be one of s1/],
 ])('a program that %s gets no points and an explanation', async ([, line, says]) => {

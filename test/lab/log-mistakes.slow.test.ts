@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { generateRunPlan, PRACTICE_SEEDS, FIRST_SCRIPTED_SEED, seedsForStep } from '../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../src/lab/replicated-log/state.ts';
-import { narrateOutcome } from '../../src/lab/replicated-log/narration.ts';
 import { FIRST_SEARCH_SEED } from '../../src/lab/replicated-log/search/cases.ts';
 import { CORRECT } from './log/correct.ts';
 import { edited, RAFT, WITHOUT_NO_OP } from './log/edits.ts';
 import { inProcess } from './log/in-process.ts';
 import { MISTAKES } from './log/mistakes.ts';
+import { storyText } from './log/story-text.ts';
 import { sampleOf } from '../support/sample.ts';
 
 const scriptedSeeds = (step: number): number[] =>
@@ -66,14 +66,17 @@ test('a new leader without a no-op entry gets an extra write, so that it can com
 });
 
 test.for([
-  ['Raft truncates uncommitted entries after a late heartbeat', /\(a duplicate, sent \d+ ms earlier\)\s+persists \{log\/\d+:null/],
-  ['Raft clears votedFor on every AppendEntries', /receives \{type:append,term:(\d+).*\s+persists \{vote:\[\1,null\]\}[\s\S]*epoch \1$/],
-  ['Raft acks entries before persisting them', /receives \{type:append.*\s+sends \{type:got.*\n.* crashes/],
   [
-    'Raft leaves the duplicate table out of the snapshots on its disk',
-    /persists \{snap:.*done:\{\}[\s\S]*`append y c1` from c3 \(a retry\)/,
+    'Raft truncates uncommitted entries after a late heartbeat',
+    /> \d+\. s\d deletes entry 3, which s\d has applied\.\n.*a duplicate.*entries: \[\]/,
   ],
-] as const)('the short trace shows the faulty action: %s', ([name, cause]) => {
+  ['Raft clears votedFor on every AppendEntries', /saves `vote: \[(\d+), s\d\] → \[\1, null\]`[^]*> \d+\. s\d saves `vote: \[\1, null\]/],
+  ['Raft acks entries before persisting them', /It sends `got.*\n.*A crash prevents .* it stores `append/],
+  ['Raft counts votes from an earlier term', /> \d+\. s\d becomes the leader of epoch 3.*\n.*a late message.*term: 2/],
+  ['Raft overwrites a conflicting entry but keeps those after it', /Its disk still has entry 5/],
+  ['Raft applies only the newest committed entry', /It applies entry \d+ right after entry/],
+  ['Raft leaves the duplicate table out of the snapshots on its disk', /it finds .*done: \{\}[^]*a retry of c3's request 1: `append y c1`/],
+] as const)('the story shows the faulty action: %s', ([name, cause]) => {
   const { source, step } = MISTAKES.find((each) => each.name === name)!;
-  expect(narrateOutcome(firstFailure(source, step, scriptedSeeds(step))!).join('\n')).toMatch(cause);
+  expect(storyText(firstFailure(source, step, scriptedSeeds(step))!)).toMatch(cause);
 });

@@ -31,7 +31,7 @@ test('the sandbox grades correct, incorrect, and invalid programs', async () => 
   const shown = marks.find(({ diagram }) => diagram !== undefined);
   expect(shown?.why.join(' ')).toContain('election safety');
   expect(shown?.diagram).toMatch(/^<svg [\s\S]*class="arrow"[\s\S]*election safety violated[\s\S]*<\/svg>\n$/);
-  expect((await graded(STARTER)).marks[0]?.story).toMatch(/s1 receives .* from c\d.* rejects/);
+  expect((await graded(STARTER)).marks[0]?.story).toMatch(/s1 receives .* from c\d[^]* rejects/);
   const endless = STARTER.replace('refuse(request);', 'for (;;);');
   expect((await graded(endless)).marks[0]?.why.join(' ')).toContain('infinite loop');
   expect((await graded('const')).marks).toMatchObject([{ title: 'the file loads', points: 0 }]);

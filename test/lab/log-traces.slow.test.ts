@@ -30,7 +30,9 @@ test('a failed step has a trace without the secret until the step passes', async
   const report = (await grade('--out', out)).out;
   const [first = ''] = traces();
   expect(first).toMatch(/-log-1\.trace\.json$/);
-  expect(report).toMatch(/`npx zablab page`.*\n.*-log-1\.trace\.json\n/);
+  expect(report).toContain(`npx zablab page ${join(out, first)}\n`);
+  const stepsIn = (output: string) => output.match(/\d\.\d{3} s .*/g);
+  expect(stepsIn((await zablab(['explain', join(out, first)])).out)).toEqual(stepsIn(report) ?? 'some steps');
   const text = readFileSync(join(out, first), 'utf8');
   expect(readTrace(text, first).violation?.text).toContain('got no reply');
   expect(text).not.toContain('midwinter');

@@ -5,9 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { advanceLiveRun, canContinue, openLiveRun, type LiveAction, type LiveCommand } from '../../../src/lab/replicated-log/live-run.ts';
 import { generateRunPlan, makeManualPlan, seedsForStep, type LogRunPlan } from '../../../src/lab/replicated-log/plan.ts';
-import { relevantEntries } from '../../../src/lab/replicated-log/relevant-events.ts';
 import { executePlan, outcomeSoFar } from '../../../src/lab/replicated-log/run.ts';
-import type { RunEntry } from '../../../src/lab/replicated-log/state.ts';
 import { gradeInSandbox } from '../../../src/lab/sandbox/grade-task.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { serializeTrace } from '../../../src/lab/trace/write.ts';
@@ -104,20 +102,4 @@ test('grading a step starts with the run that failed last time', async () => {
   const source = readFileSync('docs/labs/07-a-log-of-your-own/starter.ts', 'utf8');
   const task = { lab: 'log', file: 'log.ts', source, scenarios: [], seed: 0, seeds: 1, steps: [3], rerun: { suspect: 77, isBrief: true } };
   expect((await gradeInSandbox(task)).marks).toMatchObject([{ rerun: { step: 3, seed: 77 } }]);
-});
-
-test('among many writes, the short trace has those that store or replace a conflicting entry', () => {
-  const entry = (node: number, action: RunEntry['actions'][number]): RunEntry => ({
-    at: 0,
-    server: node,
-    line: { event: 'timer' },
-    actions: [action],
-    cause: -1,
-  });
-  const write = (key: string, value: string): RunEntry => entry(2, { do: 'persist', values: { [key]: value } });
-  const others = Array.from({ length: 30 }, (_, i) => write(`slot/${i + 2}`, `c${i} `));
-  const applied = ['"a1 "', '"b1 "'].map((text, node) => entry(node, { do: 'apply', index: 1, entry: text }));
-  const entries = [write('slot/1', 'a1 '), write('slot/1', 'b1 '), ...others, ...applied];
-  const violation = { rule: 'state machine safety', text: '', entries: [32, 33], key: null } as const;
-  expect(relevantEntries({ ...play(makeManualPlan(3), [], 0), entries, violation })).toEqual([0, 1, 32, 33]);
 });

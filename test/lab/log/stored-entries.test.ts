@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { traceSchema } from '../../../src/lab/trace/schema.ts';
 import { serverStatesAfter } from '../../../src/lab/trace/server-state.ts';
-import { entryEpoch, findStoredEntries } from '../../../src/lab/trace/stored-entries.ts';
-import { entryLabel } from '../../../src/lab/trace/payloads.ts';
+import { findStoredEntries } from '../../../src/lab/trace/stored-entries.ts';
+import { entryCommand, entryEpoch } from '../../../src/lab/trace/payloads.ts';
 import { TRACE_FORMAT, TRACE_VERSION } from '../../../src/lab/trace/format.ts';
 
 const [NO_OP, WRITE] = [{ term: 1 }, { term: 2, request: { op: 'put', value: 'a1 ' } }];
@@ -12,7 +12,7 @@ function cellsOf(disk: object, state: object = {}, actions: object[] = []): stri
   const head = { format: TRACE_FORMAT, formatVersion: TRACE_VERSION, title: '', summary: '', latency: 0, violation: null };
   const [server] = serverStatesAfter(traceSchema.parse({ ...head, servers: ['s1'], clients: [], events }), 1);
   return [...findStoredEntries(server!)].flatMap(([index, { value }]) =>
-    index === 0 ? [] : `${index}=${entryLabel(value, entryEpoch(value))}`,
+    index === 0 ? [] : `${index}=${entryEpoch(value)}: ${entryCommand(value) ?? 'no-op'}`,
   );
 }
 

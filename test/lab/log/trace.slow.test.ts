@@ -70,15 +70,10 @@ function stepsFor(name: string): TraceEvent[] {
   return [];
 }
 
-test('the steps of a double vote are the vote, the crash, the restart, the second vote, and both elections', () => {
+test('the steps of a double vote are the vote, the restart, the second vote, and both elections', () => {
   const steps = stepsFor('Raft sends its vote before persisting it');
-  const voter = steps.flatMap((step) => (step.type === 'crash' ? [step.node] : []))[0];
-  expect(steps.flatMap((step) => ('node' in step && step.node === voter ? [step.type] : []))).toEqual([
-    'receive',
-    'crash',
-    'start',
-    'receive',
-  ]);
+  const voter = steps.flatMap((step) => (step.type === 'start' ? [step.node] : []))[0];
+  expect(steps.flatMap((step) => ('node' in step && step.node === voter ? [step.type] : []))).toEqual(['receive', 'start', 'receive']);
   expect(steps.filter(({ actions }) => actions.some((action) => action.do === 'lead'))).toHaveLength(2);
 });
 
@@ -87,13 +82,13 @@ test('the steps of a repeated write are both of its executions, the restart betw
   const types = violation?.steps
     .map((number) => events[number - 1]!)
     .map(({ type, actions }) => (actions.some((action) => action.do === 'persist') ? 'write' : type));
-  expect(types?.join()).toMatch(/^write,crash,start,write,.*receive$/);
+  expect(types?.join()).toMatch(/^write,start,write,.*receive$/);
 });
 
-test('the steps of a hang begin where a server lost its last timer', () => {
+test('the steps of a hang include where a server lost its last timer', () => {
   const program = programOf(({ event }) => (event === 'start' ? [{ do: 'timer', name: 'once', after: 7 }] : []));
   const { violation, events } = readTrace(serializeTrace(executePlan({ ...generateRunPlan(4, 1), faults: [] }, program)), 'run');
-  expect(events[violation!.steps[0]! - 1]).toMatchObject({ type: 'timer', name: 'once' });
+  expect(violation!.steps.map((step) => events[step - 1])).toContainEqual(expect.objectContaining({ type: 'timer', name: 'once' }));
 });
 
 test("the last action of a run that hangs isn't recorded twice", () => {

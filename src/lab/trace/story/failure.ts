@@ -13,7 +13,8 @@ import { explainWrongReply } from './wrong-reply.ts';
 export interface Failure extends Pick<Findings, 'end' | 'breakdown'> {
   /** In order, with one step for each event. */
   readonly steps: readonly Step[];
-  readonly context: ReadonlySet<Moment>;
+  /** The faults and elections around the steps, each with the number of others that are left out before it. */
+  readonly context: ReadonlyMap<Moment, number>;
   readonly opening: Moment;
   readonly verdict: Verdict;
 }
@@ -28,7 +29,7 @@ const ANALYSES = new Map([
 
 const STEPS_MAX = 20;
 const RECOVERIES_MAX = 3;
-const CONTEXT_MAX = 20;
+const CONTEXT_MAX = 30;
 
 export function explainFailure(history: History, violation: Violation): Failure {
   const findings = analyze(history, violation);
@@ -48,7 +49,7 @@ export function explainFailure(history: History, violation: Violation): Failure 
   return {
     ...findings,
     steps,
-    context: findContext(history, moments[0] ?? end, end),
+    context: findContext(history, moments, end),
     opening: steps.find(({ isDanger }) => isDanger === true)?.moment ?? end,
     verdict: { text, output, rule: violation.rule, index: null, ...findings.verdict },
   };
@@ -81,7 +82,8 @@ function findLostState(history: History, chosen: readonly Moment[]): Moment[] {
   return [...restarts, ...latest(isCutShort), ...latest(goesBack)];
 }
 
-function findContext({ moments }: History, first: Moment, end: Moment): Set<Moment> {
+function findContext({ moments }: History, steps: readonly Moment[], end: Moment): Map<Moment, number> {
+  const [first = end] = steps;
   const before = moments.slice(0, first.number);
   const partition = before.findLast(({ event }) => event.type === 'network');
   const standing = [
@@ -89,7 +91,11 @@ function findContext({ moments }: History, first: Moment, end: Moment): Set<Mome
     partition?.event.type === 'network' && partition.event.isolated.length > 0 ? partition : undefined,
     ...before.filter(({ event, next }) => event.type === 'crash' && (next === null || next.number >= first.number)),
   ];
-  const between = moments.slice(first.number, end.number).filter((moment) => isFault(moment) || isElection(moment));
-  const ends = [...between.slice(0, CONTEXT_MAX / 2), ...between.slice(-CONTEXT_MAX / 2)];
-  return new Set([...standing.filter((moment) => moment !== undefined), ...ends]);
+  const between = moments
+    .slice(first.number, end.number)
+    .filter((moment) => (isFault(moment) || isElection(moment)) && !steps.includes(moment));
+  const omitted = between.splice(CONTEXT_MAX / 2, between.length - CONTEXT_MAX).length;
+
+  const shown = [...standing.filter((moment) => moment !== undefined), ...between];
+  return new Map(shown.map((moment) => [moment, moment === between[CONTEXT_MAX / 2] ? omitted : 0]));
 }

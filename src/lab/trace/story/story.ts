@@ -1,4 +1,5 @@
 /** Tells what changed in a run of lab 7, and which steps led to its violation. */
+import { pluralize } from '../../../base/english.ts';
 import { writesIn } from '../payloads.ts';
 import type { LabTrace } from '../schema.ts';
 import { citeEvent, findHelpers } from './citations.ts';
@@ -47,12 +48,12 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
   const answers = moment.event.actions.filter(
     (action) => action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
   );
-  const isContext = step === undefined && failure?.context.has(moment) === true;
+  const omitted = step === undefined ? failure?.context.get(moment) : undefined;
   return {
     event: moment.number,
     step: step === undefined ? null : position + 1,
     text,
-    remarks: isContext ? [] : [...remarks, ...(step?.notes ?? [])],
+    remarks: omitted === undefined ? [...remarks, ...(step?.notes ?? [])] : omissionRemarks(omitted),
     citation: breakdown === undefined ? citeEvent(moment, helpers, step?.cites) : breakdown.citation,
     messages: [
       ...(moment.arrival === null ? [] : [moment.number]),
@@ -60,4 +61,8 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
     ],
     deleted: [...moment.lost.deleted, ...moment.change.deleted],
   };
+}
+
+function omissionRemarks(count: number): string[] {
+  return count === 0 ? [] : [`The steps leave out ${pluralize(count, 'earlier fault or election', 'earlier faults and elections')}.`];
 }

@@ -1,0 +1,10 @@
+// A run's verdict and steps, as the report prints them.
+
+import type { RunOutcome } from '../../../src/lab/replicated-log/state.ts';
+import { briefRows, formatRows } from '../../../src/lab/trace/story/lines.ts';
+import { tellRun } from '../../../src/lab/trace/write.ts';
+
+export function storyText(outcome: RunOutcome): string {
+  const { trace, story } = tellRun(outcome);
+  return [story.verdict?.headline, story.verdict?.text, ...formatRows(trace, story, briefRows(story))].join('\n');
+}
