@@ -15,8 +15,6 @@ export const TIMELINE_TEXT = {
   computing: 'Computing…',
   stopJump: 'Stop',
   controls: 'Playback',
-  previousKey: 'Previous key event',
-  nextKey: 'Next key event',
   previousStep: 'Previous step',
   nextStep: 'Next step',
   next: 'Next',

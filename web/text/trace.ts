@@ -1,22 +1,23 @@
 /** Text of the page that shows a run of lab 7. */
-import { formatCount } from '../../src/base/english.ts';
+import { formatCount, joinWithAnd } from '../../src/base/english.ts';
 import { truncateText, escapeControlChars } from '../../src/base/text.ts';
-import { formatJsonValue, messageName } from '../../src/lab/trace/payloads.ts';
+import { entryCommand, formatJsonValue, messageName } from '../../src/lab/trace/payloads.ts';
 import type { TraceAction, TraceEvent } from '../../src/lab/trace/schema.ts';
 import { timeSpanText } from '../../src/text/time.ts';
+import { STORY_TEXT } from './story.ts';
 
 export const TRACE_TEXT = {
   welcome: 'Step through a run of lab 7',
-  how: 'Drop a .trace.json file here. npm test saves one in the runs folder for each step that fails. The file stays on your computer.',
+  how: 'npm test saves a .trace.json file in the runs folder for each step that fails. Drop one here, or open it with npx zablab page FILE. The file stays on your computer.',
   open: 'Open a trace',
   another: 'Open another trace',
   jump: 'Jump to the violation',
-  passed: 'This run has no violation.',
-  modes: [
-    { id: 'key', label: 'Key' },
-    { id: 'output', label: 'Output' },
-    { id: 'all', label: 'All' },
-  ],
+  later: 'Go to the later steps',
+  through: 'through',
+  whichMessages: 'Messages to show',
+  messages: { story: 'Those in Story', all: 'All messages' },
+  storyDiagram: 'The messages in Story',
+  spans: { leading: 'last elected', down: 'down', partition: 'cut off' },
   searchHint: 'Search, e.g. term:3',
   noMatch: 'No events match.',
   noOutput: 'Your program has no debug output in this run. Add some with log("…").',
@@ -39,10 +40,10 @@ export const TRACE_TEXT = {
   empty: 'The disk is empty.',
   after: 'after this event',
   byTime: 'To scale',
-  entries: 'term: entry. Yellow is applied, outlined is only stored',
-  notApplied: 'stored, not applied',
+  entries: 'Yellow is applied, outlined is only stored',
+  entryStatuses: { applied: 'applied', stored: 'stored, not applied', deleted: 'deleted' },
   inSnapshot: 'snap',
-  noLines: 'Click a message or an event to see the lines behind it.',
+  noLines: 'Click a message or a step to see the lines behind it.',
   error: 'error',
   legend: 'Legend',
   leader: 'last elected',
@@ -51,12 +52,18 @@ export const TRACE_TEXT = {
 
 export const TRACE_PANE_TITLES = {
   diagram: 'Messages',
-  violation: 'Violation',
-  events: 'Events',
+  story: 'Story',
   event: 'Inspect',
   servers: 'Servers',
   logs: 'Logs',
   code: 'Code',
+} as const;
+
+export const TRACE_LEVELS = {
+  violation: STORY_TEXT.details.violation,
+  main: STORY_TEXT.details.steps,
+  output: 'Debug output',
+  all: STORY_TEXT.details.all,
 } as const;
 
 export const TRACE_MARK_LABELS = [
@@ -74,7 +81,7 @@ export const lateArrivalText = (isDuplicate: boolean, us: number): string =>
   `(${isDuplicate ? 'a duplicate, ' : ''}sent ${timeSpanText(us)} earlier)`;
 export const showAllText = (characters: number): string => `Show all ${formatCount(characters)} characters`;
 export const showMoreText = (count: number): string => `Show ${formatCount(count)} more`;
-export const violationHeadline = (rule: string): string => `${rule.charAt(0).toUpperCase()}${rule.slice(1)} violated`;
+export const brokenRuleText = (rule: string): string => `Broken rule: ${rule}`;
 export const causeText = (isTimer: boolean, event: number, ago: string): string =>
   `${isTimer ? 'Set' : 'Sent'} ${ago} earlier, at event ${formatCount(event)}`;
 export const deliveryText = (isAgain: boolean, us: number): string =>
@@ -87,8 +94,59 @@ export const entryTitle = (server: string, index: number, entry: string): string
   `${server}, entry ${index}: ${truncateText(entry, 200)}`;
 export const cutLinksText = (others: readonly string[]): string => `no link to ${others.join(', ')}`;
 
+export const deletedCountText = (server: string, count: number): string => `${server}: ${formatCount(count)} deleted.`;
+export const epochTitle = (epoch: number, leaders: readonly string[]): string =>
+  `Epoch ${epoch}${leaders.length === 0 ? '' : ` · led by ${joinWithAnd(leaders)}`}`;
+
+/** `file` is null if the program has only one. */
+export function citedLineText(line: number, file: string | null, startsSentence: boolean): string {
+  return file === null ? `${startsSentence ? 'Line' : 'line'} ${line}` : `${file}:${line}`;
+}
+
+interface EntryStatus {
+  readonly index: number;
+  readonly appliers: readonly string[];
+  /** How many servers store it; null if their disks don't say. */
+  readonly storers: number | null;
+  readonly servers: number;
+  readonly isDisputed: boolean;
+}
+
+export function entryStatusText({ index, appliers, storers, servers, isDisputed }: EntryStatus): string {
+  const facts = appliers.length === 0 ? [] : [`applied on ${joinWithAnd(appliers)}`];
+  if (isDisputed) return `Entry ${index} isn’t the same on every server.`;
+
+  if (storers !== null) facts.push(`stored on ${storers} of ${servers}`);
+  return facts.length === 0 ? '' : `Entry ${index} is ${facts.join(', and ')}.`;
+}
+
+/** Labels a message among those in Story. */
+export function storyArrowText(action: TraceAction, isDuplicate: boolean): string {
+  switch (action.do) {
+    case 'send':
+      return `${messageName(action.message)}${carriedText(action.message)}${isDuplicate ? ', duplicate' : ''}`;
+    case 'request':
+      return truncateText(action.command, 22);
+    case 'reply':
+      return action.command?.startsWith('get') === true ? truncateText(formatJsonValue(action.value), 22) : 'ok';
+    default:
+      return 'rejected';
+  }
+}
+
+/** Names the entries in a message's list, if it has one with a client's request. */
+function carriedText(message: unknown): string {
+  const fields: unknown[] = typeof message === 'object' && message !== null ? Object.values(message) : [];
+  const entries = fields.find((field) => Array.isArray(field) && entryCommand(field) !== null);
+  if (!Array.isArray(entries)) return '';
+
+  return ` [${truncateText(entries.map((entry) => entryCommand(entry) ?? '…').join(', '), 16)}]`;
+}
+
 export function serverStatusText(isUp: boolean, isIsolated: boolean, epoch: number | null, role = 'Up'): string {
-  return [isUp ? role : 'Down', ...(isIsolated ? ['cut off'] : []), ...(epoch === null ? [] : [`won epoch ${epoch}`])].join(', ');
+  return [isUp ? role : 'Down', ...(isIsolated ? ['cut off'] : []), ...(epoch === null ? [] : [`won epoch ${epoch}`])]
+    .filter(Boolean)
+    .join(', ');
 }
 
 const quoted = (text: string): string => `“${escapeControlChars(text)}”`;

@@ -1,5 +1,6 @@
-/** The student's code, with the lines behind the current event's actions. In a live run, it edits the lab's program. */
+/** The student's code, with the line behind Story's present row. In a live run, it edits the lab's program. */
 import { useEffect, useEffectEvent, useMemo, type ReactElement } from 'react';
+import type { StoryRow } from '../../../src/lab/trace/story/rows.ts';
 import type { SourceLine } from '../../../src/programs/program.ts';
 import { CodeEditor } from '../../panes/code/code-editor.ts';
 import { CodeView, FileMenu, useFocusedFile } from '../../panes/code/CodeView.tsx';
@@ -7,11 +8,13 @@ import { followLine } from '../../panes/code/line-marks.ts';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { liveStore, pause, replayWithEdits } from '../../run/lab-trace/live.ts';
 import { traceViewerStore } from '../../run/lab-trace/store.ts';
+import { presentRow } from '../../run/lab-trace/story-level.ts';
 import { countProgramSwitches, readProgram, saveProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { CODE_TEXT } from '../../text/code.ts';
 import { LABS_TEXT } from '../../text/labs.ts';
 import { actionText, TRACE_TEXT } from '../../text/trace.ts';
+import { CitedLines } from './CitedLines.tsx';
 
 type LabeledLine = SourceLine & { readonly label: string };
 
@@ -19,12 +22,15 @@ type LabeledLine = SourceLine & { readonly label: string };
 const editors = new Map<string, CodeEditor>();
 
 export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
-  const { event, focus, isPlaying } = traceViewerStore.use();
+  const { event, playhead, focus, isPlaying } = traceViewerStore.use();
   const { setup, message, problem } = liveStore.use();
   workStore.use();
   const lab = setup?.lab ?? null;
   const editor = editorFor(lab);
-  const lines = useMemo(() => (isPlaying ? [] : linesOfEvent(run, event)), [run, event, isPlaying]);
+  const present = useMemo(() => (isPlaying ? null : presentRow(run, { event, playhead })), [run, event, playhead, isPlaying]);
+  const lines = useMemo(() => (present === null ? [] : linesOfRow(run, present)), [run, present]);
+  const citation = present?.citation ?? null;
+  const showsCitation = citation !== null && (focus === null || focus.label === citation.deed);
   const error = lineInError(problem);
   const chosen = error ?? focus;
   const [wanted, chooseFile] = useFocusedFile(chosen ?? lines.at(-1) ?? null);
@@ -52,14 +58,18 @@ export function TraceCode({ run }: { readonly run: TracedRun }): ReactElement {
           <FileMenu names={sources.map(([each]) => each)} file={name} onChoose={chooseFile} />
         </div>
       )}
-      <div className="code-waiting">
-        {focus === null && lines.length === 0 && TRACE_TEXT.noLines}
-        {(focus === null || lines.includes(focus) ? lines : [focus]).map((each) => (
-          <button key={`${each.file}:${each.line}`} type="button" onClick={() => traceViewerStore.set({ focus: each })}>
-            {CODE_TEXT.waitsAt(each.label, each.file === name ? currentLine(each) : each.line)}
-          </button>
-        ))}
-      </div>
+      {showsCitation ? (
+        <CitedLines run={run} citation={citation} />
+      ) : (
+        <div className="code-waiting">
+          {focus === null && lines.length === 0 && TRACE_TEXT.noLines}
+          {(focus === null || lines.includes(focus) ? lines : [focus]).map((each) => (
+            <button key={`${each.file}:${each.line}`} type="button" onClick={() => traceViewerStore.set({ focus: each })}>
+              {CODE_TEXT.waitsAt(each.label, each.file === name ? currentLine(each) : each.line)}
+            </button>
+          ))}
+        </div>
+      )}
       <CodeView {...{ editor, file, marks, problem, message }} isEdited={source !== original} onDiscard={() => file.onChange?.(original)} />
     </div>
   );
@@ -79,10 +89,14 @@ function edit(lab: string, before: string, source: string): void {
   liveStore.set({ message: '', problem: '' });
 }
 
-/** Timers come first, because the pane scrolls to the last line, and they rarely matter. */
-function linesOfEvent({ events, violation, steps }: TracedRun, event: number): LabeledLine[] {
+/** Returns the line that the row cites, or else those of its event's actions. */
+function linesOfRow({ events, violation, steps }: TracedRun, { event, citation }: StoryRow): LabeledLine[] {
+  if (citation !== null) return [{ ...citation.line, label: citation.deed }];
+
   const thrown = event === steps.at(-1) && violation?.rule === 'I/O protocol' ? lineInError(violation.text) : null;
   if (thrown !== null) return [thrown];
+
+  // Timers come first, because the pane scrolls to the last line, and they rarely matter.
   const actions = events[event - 1]?.actions.toSorted((a, b) => Number(b.do === 'timer') - Number(a.do === 'timer')) ?? [];
   const lines = actions.flatMap((action) => action.lines?.slice(0, 1).map((place) => ({ ...place, label: actionText(action) })) ?? []);
   return [...new Map(lines.map((each) => [`${each.file}:${each.line}`, each])).values()];

@@ -25,7 +25,7 @@ import {
   describeResponse,
   type TracedRun,
 } from '../../run/lab-trace/indexed-trace.ts';
-import { currentNode, goTo, showLine, showTab, step, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { currentNode, goTo, showLevel, showLine, showTab, step, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { liveStore } from '../../run/lab-trace/live.ts';
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 
@@ -55,7 +55,7 @@ const SOURCE: DiagramSource = {
     const { run, only } = traceViewerStore.get();
     const name = run?.names[node] ?? null;
     traceViewerStore.set({ only: only === name ? null : name });
-    showTab('events');
+    showLevel('all');
   },
   keys: SPACE_TIME_TEXT.keys,
 };

@@ -1,16 +1,15 @@
-/** A trace's events as a virtual list that follows the cursor, with a search and filters. */
+/** Story's most detailed levels: the events as a virtual list that follows the cursor, with a search and filters. */
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useCallback, useDeferredValue, useEffect, useMemo, useRef, type ReactElement } from 'react';
 import { truncateText, escapeControlChars } from '../../../src/base/text.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { Chip } from '../../browser/ui/Chip.tsx';
-import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { EVENTS_TEXT } from '../../text/events.ts';
 import { eventNumberText } from '../../text/timeline.ts';
 import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
 import { serverFilterLabel, TRACE_TEXT } from '../../text/trace.ts';
 import { EventButton, timeColumnStyle } from '../../panes/events/EventButton.tsx';
-import { filterEvents } from '../../run/lab-trace/filter.ts';
+import { filterEvents, type EventFilter } from '../../run/lab-trace/filter.ts';
 import {
   loggedOutput,
   payloadOf,
@@ -21,9 +20,10 @@ import {
   type TracedRun,
 } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
+import { isBadStep } from '../../run/lab-trace/story-level.ts';
 
-export function TraceEvents({ run }: { readonly run: TracedRun }): ReactElement {
-  const { mode, search: typed, only } = traceViewerStore.use();
+export function TraceEvents({ run, mode }: { readonly run: TracedRun; readonly mode: EventFilter['mode'] }): ReactElement {
+  const { search: typed, only } = traceViewerStore.use();
   const search = useDeferredValue(typed);
   const shown = useMemo(() => filterEvents(run, { mode, search, only }), [run, mode, search, only]);
   const isSilent = mode === 'output' && search === '' && only === null;
@@ -45,12 +45,6 @@ export function TraceEvents({ run }: { readonly run: TracedRun }): ReactElement 
             {serverFilterLabel(only)}
           </Chip>
         )}
-        <SegmentedControl
-          label={EVENTS_TEXT.which}
-          options={TRACE_TEXT.modes}
-          value={mode}
-          onChange={(id) => traceViewerStore.set({ mode: id })}
-        />
       </div>
       {shown.length === 0 ? (
         <output className="empty">{isSilent ? TRACE_TEXT.noOutput : TRACE_TEXT.noMatch}</output>
@@ -131,7 +125,7 @@ function Row({ run, number, cursor, isStop }: RowProps): ReactElement | null {
       at={event.at}
       subject={subjectOf(event)}
       title={eventNumberText(number)}
-      step={step === 0 ? null : { number: step, isBad: step === run.steps.length }}
+      step={step === 0 ? null : { number: step, isBad: isBadStep(run, number) }}
       isNow={number === cursor}
       isFault={event.type === 'crash' || event.type === 'network'}
       isQuiet={number > cursor}

@@ -1,130 +1,158 @@
-/** Each server's role and the entries that it has stored or applied, drawn like the workbench's logs. */
-import { useMemo, useRef, type ReactElement } from 'react';
+/** Each server's role and the entries that it has stored, applied, or deleted, drawn like the workbench's logs. */
+import { Fragment, useMemo, useRef, type ReactElement } from 'react';
 import { escapeControlChars, truncateText } from '../../../src/base/text.ts';
+import { entryCommand, entryName, formatJsonValue } from '../../../src/lab/trace/payloads.ts';
+import type { ServerState } from '../../../src/lab/trace/server-state.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { PaneNote } from '../../browser/ui/Pane.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import '../../panes/logs/logs.css';
 import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
-import { entryCommand, entryLabel, formatJsonValue } from '../../../src/lab/trace/payloads.ts';
 import { cutLinksText, entryTitle, serverStatusText, TRACE_TEXT } from '../../text/trace.ts';
 import { ServerMenu } from './LiveActions.tsx';
-import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
-import { entryEpoch, findStoredEntries, type StoredEntry } from '../../../src/lab/trace/stored-entries.ts';
+import { buildLogTable, entriesAt, type LogEntry } from './log-table.ts';
 
-const HEADER_PX = 280;
+const HEADER_PX = 216;
 const ENTRY_PX = 66;
+/** A narrower entry shows only its value. */
+const FULL_NAME_PX = 88;
 
 export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {
   const { event } = traceViewerStore.use();
   const box = useRef<HTMLDivElement>(null);
-  const columns = Math.max(3, Math.floor((useSize(box).width - HEADER_PX) / ENTRY_PX));
-  const servers = useMemo(() => serverStatesAfter(run, event), [run, event]);
-  const logs = useMemo(() => servers.map(findStoredEntries), [servers]);
-  const lastStored = logs.flatMap((log) => [...log.keys()]).reduce((a, b) => Math.max(a, b), 0);
-  const conflict = conflictingIndex(run, event);
-  const last = Math.min(Math.max(lastStored, ...servers.map(({ applied }) => applied)), (conflict ?? Infinity) + columns - 1);
-  const indexes = Array.from({ length: columns }, (_, i) => Math.max(0, last - columns) + i + 1);
+  const room = useSize(box).width - HEADER_PX;
+  const columnsMax = Math.floor(room / ENTRY_PX);
+  const { rows, columns, epochs, deletions, sentence } = useMemo(() => buildLogTable(run, event, columnsMax), [run, event, columnsMax]);
+  const conflict = event === run.steps.at(-1) ? run.story.verdict?.index : null;
+
   return (
     <div className="log-box" ref={box}>
       <PaneNote>{TRACE_TEXT.entries}</PaneNote>
       <table className="trace-logs">
         <thead>
           <tr>
-            {[TRACE_TEXT.server, TRACE_TEXT.status, ...indexes].map((title) => (
-              <th key={title} scope="col">
-                {title}
+            <th scope="col" rowSpan={2} className="trace-who">
+              <span className="hidden">{TRACE_TEXT.server}</span>
+            </th>
+            {epochs.map(({ first, span, title }) => (
+              <td key={first} colSpan={span} title={title}>
+                {title !== '' && <div className="log-epoch">{title}</div>}
+              </td>
+            ))}
+          </tr>
+          <tr>
+            {columns.map(({ index }) => (
+              <th key={index} scope="col">
+                {index}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {servers.map((server, row) => (
-            <tr key={server.name} className={server.isUp ? undefined : 'muted'}>
-              <th scope="row">
-                <ServerMenu run={run} server={server} />
-              </th>
-              <td title={describeRole(server)}>
-                {server === latestLeader(servers) && <Icon name="crown" size={12} />} {describeRole(server)}
-              </td>
-              {indexes.map((index) => (
-                <td key={index}>
-                  <Entry server={server} index={index} stored={logs[row]?.get(index)} isConflict={index === conflict} />
-                </td>
-              ))}
-            </tr>
+          {rows.map((row, i) => (
+            <Fragment key={row.server.name}>
+              {rows[i - 1]?.server.isIsolated === !row.server.isIsolated && (
+                <tr className="trace-partition">
+                  <td colSpan={columns.length + 1} aria-label={TRACE_TEXT.partition}>
+                    <div className="log-barrier" />
+                  </td>
+                </tr>
+              )}
+              <tr className={row.server.isUp ? undefined : 'muted'}>
+                <ServerHead run={run} server={row.server} isLeader={row.isLeader} />
+                {columns.map(({ index, epoch }) => (
+                  <Cell
+                    key={index}
+                    server={row.server}
+                    index={index}
+                    entries={entriesAt(row, index)}
+                    width={room / columns.length}
+                    showsEpoch={epoch === null}
+                    isConflict={index === conflict}
+                  />
+                ))}
+              </tr>
+            </Fragment>
           ))}
         </tbody>
       </table>
+      <p className="log-below">
+        <b>{deletions}</b> {sentence}
+      </p>
     </div>
   );
 }
 
-function conflictingIndex({ violation, steps, events }: TracedRun, event: number): number | undefined {
-  if (violation?.rule !== 'state machine safety' || event !== steps.at(-1)) return undefined;
-  return events[event - 1]?.actions.findLast((action) => action.do === 'apply')?.index;
+function ServerHead({
+  run,
+  server,
+  isLeader,
+}: {
+  readonly run: TracedRun;
+  readonly server: ServerState;
+  readonly isLeader: boolean;
+}): ReactElement {
+  const role = describeRole(server);
+  return (
+    <th scope="row" title={role} data-leader={isLeader || undefined}>
+      <div>
+        <ServerMenu run={run} server={server} />
+        {isLeader && <Icon name="crown" size={12} />}
+        <span className="trace-role">{role}</span>
+      </div>
+    </th>
+  );
 }
 
 function describeRole({ isUp, isIsolated, epoch, variables, cutLinks }: ServerState): string {
   const role = variables.get('role')?.value;
-  const status = serverStatusText(
-    isUp,
-    isIsolated,
-    epoch,
-    typeof role === 'string' ? escapeControlChars(truncateText(role, 20)) : undefined,
-  );
-  return cutLinks.size === 0 ? status : `${status}, ${cutLinksText([...cutLinks])}`;
+  const status = serverStatusText(isUp, isIsolated, epoch, typeof role === 'string' ? escapeControlChars(truncateText(role, 20)) : '');
+  return [status, cutLinks.size === 0 ? '' : cutLinksText([...cutLinks])].filter(Boolean).join(', ');
 }
 
-function Entry({
-  server,
-  index,
-  stored,
-  isConflict,
-}: {
+interface CellProps {
   readonly server: ServerState;
   readonly index: number;
-  readonly stored: StoredEntry | undefined;
+  readonly entries: readonly LogEntry[];
+  readonly width: number;
+  readonly showsEpoch: boolean;
   readonly isConflict: boolean;
-}): ReactElement {
-  const { action, event = 0 } = server.entries.get(index) ?? {};
-  if (action === undefined && index > server.snapshot) return <UnappliedEntry server={server.name} index={index} stored={stored} />;
-  if (action === undefined)
+}
+
+function Cell({ server, index, entries, width, showsEpoch, isConflict }: CellProps): ReactElement {
+  const renderEntry = (entry: LogEntry): ReactElement => {
+    const { status, value, epoch } = entry;
+    const title = `${entryTitle(server.name, index, formatJsonValue(value))} (${TRACE_TEXT.entryStatuses[status]})`;
+    const name = (width / entries.length < FULL_NAME_PX ? entryCommand(value) : null) ?? entryName(value);
+    const isMarked = status === 'deleted' || (status === 'applied' && isConflict);
     return (
-      <span className="record log-record" data-fill="on-all">
-        {TRACE_TEXT.inSnapshot}
-      </span>
+      <button key={status} type="button" title={title} aria-label={title} onClick={() => goToEntry(entry)}>
+        <span className="record log-record" data-fill={status} data-mark={isMarked || undefined}>
+          <span>{showsEpoch && epoch !== null && entries.length === 1 ? `${epoch}: ${name}` : name}</span>
+        </span>
+      </button>
     );
-  // A program may apply only the command, and keep its term on the disk.
-  const isStored = entryCommand(stored?.value) === entryCommand(action.entry);
-  const epoch = entryEpoch(action.entry) ?? (isStored ? entryEpoch(stored?.value) : null);
-  const title = entryTitle(server.name, index, formatJsonValue(action.entry));
+  };
+
+  const isInSnapshot = index <= server.snapshot && entries.every(({ status }) => status === 'stored');
   return (
-    <button type="button" title={title} aria-label={title} onClick={() => (goTo(event), showLine(action))}>
-      <span className="record log-record" data-fill="applied" data-mark={isConflict || undefined}>
-        <span>{entryLabel(action.entry, epoch)}</span>
-      </span>
-    </button>
+    <td>
+      <div>
+        {isInSnapshot ? (
+          <span className="record log-record" data-fill="on-all">
+            {TRACE_TEXT.inSnapshot}
+          </span>
+        ) : (
+          entries.map(renderEntry)
+        )}
+        {!isInSnapshot && entries.length === 0 && <span className="record log-record" data-storage="absent" />}
+      </div>
+    </td>
   );
 }
 
-function UnappliedEntry({
-  server,
-  index,
-  stored,
-}: {
-  readonly server: string;
-  readonly index: number;
-  readonly stored: StoredEntry | undefined;
-}): ReactElement {
-  if (stored === undefined) return <span className="record log-record" data-storage="absent" />;
-  const title = `${entryTitle(server, index, formatJsonValue(stored.value))} (${TRACE_TEXT.notApplied})`;
-  return (
-    <button type="button" title={title} aria-label={title} onClick={() => goTo(stored.event)}>
-      <span className="record log-record" data-storage="fsynced">
-        <span>{entryLabel(stored.value, entryEpoch(stored.value))}</span>
-      </span>
-    </button>
-  );
+function goToEntry({ event, action }: LogEntry): void {
+  goTo(event);
+  if (action !== undefined) showLine(action);
 }

@@ -18,18 +18,16 @@ import { LiveActions } from './LiveActions.tsx';
 import { TraceCode } from './TraceCode.tsx';
 import { TraceLogs } from './TraceLogs.tsx';
 import { TraceControls } from './TraceControls.tsx';
-import { TraceDiagram } from './TraceDiagram.tsx';
-import { TraceEvents } from './TraceEvents.tsx';
+import { TraceMessages } from './TraceMessages.tsx';
 import { TraceInspect } from './TraceInspect.tsx';
 import { TraceServers } from './TraceServers.tsx';
-import { TraceViolation } from './TraceViolation.tsx';
-import { goTo, showTab, traceViewerStore, type TracePane } from '../../run/lab-trace/store.ts';
+import { TraceStory } from './TraceStory.tsx';
+import { goTo, showLevel, showTab, traceViewerStore, type TracePane } from '../../run/lab-trace/store.ts';
 import './trace.css';
 
 const PANES: Readonly<Record<TracePane, ComponentType<{ readonly run: TracedRun }>>> = {
-  diagram: TraceDiagram,
-  violation: TraceViolation,
-  events: TraceEvents,
+  diagram: TraceMessages,
+  story: TraceStory,
   event: TraceInspect,
   servers: TraceServers,
   logs: TraceLogs,
@@ -40,27 +38,23 @@ function tabs(panes: readonly TracePane[], size?: number | string): TabGroup<Tra
   return { id: `trace-${panes.join('-')}`, panes, min: 140, ...(size === undefined ? {} : { size }) };
 }
 
-const LAYOUTS: Readonly<Record<'broad' | 'medium' | 'narrow', PaneLayout<TracePane>>> = {
-  broad: column('trace-broad', row('trace-top', tabs(['diagram']), tabs(['violation'], 380)), {
-    ...row('trace-details', tabs(['events']), tabs(['event'], '35%'), tabs(['servers'], 380)),
-    size: '46%',
-  }),
-  medium: column('trace-medium', tabs(['diagram']), {
-    ...row('trace-bottom', tabs(['events']), tabs(['violation', 'event', 'servers'], '50%')),
-    size: '48%',
-  }),
-  narrow: column('trace-narrow', tabs(['diagram']), tabs(['violation', 'events', 'event', 'servers'], '50%')),
-};
+const DETAILS = ['story', 'event', 'servers'] as const;
 
-const DETAILS = ['violation', 'event', 'events', 'servers'] as const;
+function layoutsOf({ servers, sources }: TracedRun): Readonly<Record<'broad' | 'medium' | 'narrow', PaneLayout<TracePane>>> {
+  // Logs needs a row for each server.
+  const ensemble = column(`trace-ensemble-${servers.length}`, tabs(['logs'], 112 + 26 * servers.length), tabs(['diagram']));
+  if (sources === undefined) {
+    return {
+      broad: row('trace-story-broad', ensemble, tabs(['story'], '30%'), tabs(['event', 'servers'], '28%')),
+      medium: row('trace-story-medium', ensemble, tabs(DETAILS, '48%')),
+      narrow: column('trace-story-narrow', tabs(['logs', 'diagram']), tabs(DETAILS, '62%')),
+    };
+  }
 
-/** The layouts of a run that has its code. Logs needs a row for each server. */
-function layoutsWithCode(servers: number): typeof LAYOUTS {
-  const ensemble = column(`trace-ensemble-${servers}`, tabs(['logs'], Math.max(140, 62 + 26 * servers)), tabs(['diagram']));
   return {
-    broad: row('trace-code-broad', ensemble, tabs(DETAILS, 340), tabs(['code'], '33%')),
-    medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '40%'), tabs(['code'])), size: '48%' }),
-    narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs(['violation', 'code', 'event', 'events', 'servers'], '52%')),
+    broad: row('trace-code-broad', ensemble, tabs(DETAILS, '29%'), tabs(['code'], '30%')),
+    medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '60%'), tabs(['code'])), size: '48%' }),
+    narrow: column('trace-code-narrow', tabs(['logs', 'diagram', 'code']), tabs(DETAILS, '60%')),
   };
 }
 
@@ -68,8 +62,6 @@ export function TracePage(): ReactElement {
   const { run, opened } = traceViewerStore.use();
   const { setup } = liveStore.use();
   const width = useStore(({ isNarrow, isBroad }) => (isNarrow ? 'narrow' : isBroad ? 'broad' : 'medium'));
-  const servers = run?.sources === undefined ? 0 : run.servers.length;
-  const layout = (servers === 0 ? LAYOUTS : layoutsWithCode(servers))[width];
   useEffect(() => {
     if (traceViewerStore.get().run === null) restoreLiveRun();
     return pause;
@@ -84,7 +76,7 @@ export function TracePage(): ReactElement {
           {run.file} · {run.summary}
         </p>
         {violated !== undefined && (
-          <Button className="trace-jump" icon="bad" aria-label={TRACE_TEXT.jump} onPress={() => (goTo(violated), showTab('violation'))}>
+          <Button className="trace-jump" icon="bad" aria-label={TRACE_TEXT.jump} onPress={() => (goTo(violated), showLevel('violation'))}>
             <span>{TRACE_TEXT.jump}</span>
           </Button>
         )}
@@ -97,7 +89,7 @@ export function TracePage(): ReactElement {
         )}
       </div>
       {setup !== null && <LiveActions run={run} setup={setup} />}
-      <SplitLayout layout={layout} Tabbed={Tabbed} regionOf={(pane) => TRACE_PANE_TITLES[pane]} />
+      <SplitLayout layout={layoutsOf(run)[width]} Tabbed={Tabbed} regionOf={(pane) => TRACE_PANE_TITLES[pane]} />
       <TraceControls run={run} />
     </div>
   );
@@ -125,15 +117,15 @@ function LiveRunButtons({ lab }: { readonly lab: string }): ReactElement {
 
 function Tabbed({ group }: { readonly group: TabGroup<TracePane> }): ReactElement | null {
   const { run, tabs: recent } = traceViewerStore.use();
-  const panes = group.panes.filter((id) => id !== 'violation' || run?.violation !== null || group.panes.length === 1);
+  const { panes } = group;
   const pane = recent.find((id) => panes.includes(id)) ?? panes[0];
   if (run === null || pane === undefined) return null;
   const Content = PANES[pane];
   return (
     <Pane
       label={TRACE_PANE_TITLES[pane]}
-      className={group.panes.includes('violation') ? 'pane-side' : ''}
-      tabs={panes.map((id) => ({ id, label: TRACE_PANE_TITLES[id], isBad: id === 'violation' }))}
+      className={group.panes.includes('story') ? 'pane-side' : ''}
+      tabs={panes.map((id) => ({ id, label: TRACE_PANE_TITLES[id] }))}
       value={pane}
       onChange={showTab}
       corner={null}

@@ -6,6 +6,7 @@ import type { MarkKind } from '../../../src/view/space-time/marks.ts';
 import type { LatestRunState } from '../../../src/view/space-time/window.ts';
 import { addArrow, makeSpaceTimeDiagram, type SpaceTimeDiagram } from '../../../src/view/space-time/recorder.ts';
 import { messageName } from '../../../src/lab/trace/payloads.ts';
+import { TRACE_TEXT } from '../../text/trace.ts';
 import type { DiagramAnnotations } from '../../panes/messages/geometry.ts';
 import { mayBeInFlight, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 
@@ -16,13 +17,12 @@ export interface DiagramData {
 }
 
 export function buildDiagramData(run: TracedRun): DiagramData {
-  const { events, names, steps, violation } = run;
-  const diagram = { ...makeSpaceTimeDiagram(), upTo: events.length };
+  const { events, names, steps, story } = run;
+  const diagram = { ...makeSpaceTimeDiagram(), upTo: events.length, changes: listLineChanges(run) };
   const end = timeOf(run, events.length);
   events.forEach((event, i) => addEvent(diagram, run, event, i + 1));
-  addLines(diagram, run);
   const onWay = new Set(events.flatMap(({ at }, i) => (mayBeInFlight(run, at) ? [i + 1] : [])));
-  const violations = steps.slice(-1).map((event) => ({ event, at: timeOf(run, event), property: violation?.rule ?? '' }));
+  const violations = steps.slice(-1).map((event) => ({ event, at: timeOf(run, event), property: story.verdict?.rule ?? TRACE_TEXT.error }));
   const numbered = steps.map((event) => ({ event, at: timeOf(run, event), node: names.indexOf(subjectOf(events[event - 1])) }));
   return { diagram, head: { at: end, onWay, violations }, annotations: { steps: numbered, partitions: partitionsOf(run) } };
 }
@@ -74,7 +74,8 @@ export function arrowName(action: TraceAction): string {
 }
 
 /** Programs don't report when they step down, so only the leader of the highest epoch so far gets the leader's line. */
-function addLines({ changes }: SpaceTimeDiagram, { events, names, servers }: TracedRun): void {
+export function listLineChanges({ events, names, servers }: TracedRun): SpaceTimeDiagram['changes'] {
+  const changes: SpaceTimeDiagram['changes'] = [];
   for (let node = servers.length; node < names.length; node++) changes.push({ how: 'client', epoch: 0, event: 0, at: 0, node });
   let leader = -1;
   let newest = -Infinity;
@@ -93,9 +94,10 @@ function addLines({ changes }: SpaceTimeDiagram, { events, names, servers }: Tra
       [leader, newest] = [node, action.epoch];
     }
   });
+  return changes;
 }
 
-function partitionsOf(run: TracedRun): DiagramAnnotations['partitions'] {
+export function partitionsOf(run: TracedRun): DiagramAnnotations['partitions'] {
   const changes = run.events.flatMap((each, i) =>
     each.type === 'network' ? [{ event: i + 1, at: each.at, isolated: each.isolated }] : [],
   );

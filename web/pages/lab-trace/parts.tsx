@@ -12,6 +12,11 @@ export function EventLink({ event, children }: { readonly event: number; readonl
   );
 }
 
+/** The narrator puts the program's own data in backticks. */
+export function Sentence({ text }: { readonly text: string }): ReactElement {
+  return <>{text.split(/`([^`]*)`/).map((part, i) => (i % 2 === 0 ? part : <code key={`${i} ${part}`}>{part}</code>))}</>;
+}
+
 const TEXT_MAX = 600;
 
 export function ExpandableText({ text }: { readonly text: string }): ReactElement {

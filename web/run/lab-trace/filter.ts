@@ -1,10 +1,10 @@
 /** Selects the events of a trace that the event list shows. */
 import type { TraceEvent } from '../../../src/lab/trace/schema.ts';
 import { actionText } from '../../text/trace.ts';
-import { isKeyEvent, loggedOutput, payloadOf, describeTraceEvent, deliveredAction, subjectOf, type TracedRun } from './indexed-trace.ts';
+import { loggedOutput, payloadOf, describeTraceEvent, deliveredAction, subjectOf, type TracedRun } from './indexed-trace.ts';
 
 export interface EventFilter {
-  readonly mode: 'key' | 'output' | 'all';
+  readonly mode: 'output' | 'all';
   /** Words that must all occur in the event, its payloads, or its actions. */
   readonly search: string;
   /** The only server or client to show; null for all. */
@@ -14,7 +14,7 @@ export interface EventFilter {
 export function filterEvents(run: TracedRun, { mode, search, only }: EventFilter): number[] {
   const words = plain(search).split(/\s+/).filter(Boolean);
   return run.events.flatMap((event, i) => {
-    const isInMode = mode === 'all' || (mode === 'key' ? isKeyEvent(run, i + 1) : loggedOutput(event).length > 0);
+    const isInMode = mode === 'all' || loggedOutput(event).length > 0;
     const isShown = isInMode && (only === null || subjectOf(event) === only) && words.every((word) => textOf(run, event).includes(word));
     return isShown ? [i + 1] : [];
   });

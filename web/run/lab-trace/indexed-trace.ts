@@ -1,5 +1,7 @@
 /** A trace with the indexes that its panes need. Events are numbered from 1. */
 import type { LabTrace, TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
+import type { TraceStory } from '../../../src/lab/trace/story/rows.ts';
+import { tellStory } from '../../../src/lab/trace/story/story.ts';
 import { eventText, lateArrivalText, responseText, TRACE_TEXT } from '../../text/trace.ts';
 
 /** Extra time, beyond the network latency, that a message can take because its sender and receiver fsync. */
@@ -9,6 +11,8 @@ export interface TracedRun extends LabTrace {
   readonly file: string;
   /** The servers, followed by the clients. */
   readonly names: readonly string[];
+  readonly story: TraceStory;
+  /** The events of the story's numbered steps. */
   readonly steps: readonly number[];
   /** The events that receive each action. A lost message has none, and a duplicated one has two. */
   readonly deliveries: ReadonlyMap<TraceAction, readonly number[]>;
@@ -27,11 +31,14 @@ export function indexTrace(trace: LabTrace, file: string): TracedRun {
     const sent = deliveredAction(trace, event);
     if (sent !== undefined) deliveries.set(sent, [...(deliveries.get(sent) ?? []), i + 1]);
   });
+
+  const story = tellStory(trace);
   return {
     ...trace,
     file,
     names: [...trace.servers, ...trace.clients],
-    steps: [...new Set(trace.violation?.steps)],
+    story,
+    steps: story.steps,
     deliveries,
     interrupted,
   };
@@ -71,9 +78,6 @@ export const describeTraceEvent = (run: TracedRun, event: TraceEvent): string =>
   `${subjectOf(event)} ${describeWithoutSubject(run, event)}`.trim();
 
 export const describeResponse = ({ interrupted }: TracedRun, event: TraceEvent): string => responseText(event, interrupted.has(event));
-
-export const isKeyEvent = ({ events, steps }: TracedRun, event: number): boolean =>
-  events[event - 1]?.key === true || steps.includes(event);
 
 export const loggedOutput = ({ actions }: TraceEvent): string[] => actions.flatMap((action) => (action.do === 'log' ? [action.text] : []));
 

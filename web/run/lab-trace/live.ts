@@ -8,7 +8,7 @@ import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
 import type { LiveLogSetup } from '../../worker/jobs/live-log.ts';
 import { indexTrace, timeOf, type TracedRun } from './indexed-trace.ts';
-import { goTo, showTab, showTracedRun, traceViewerStore } from './store.ts';
+import { goTo, showLevel, showTab, showTracedRun, traceViewerStore } from './store.ts';
 
 export interface LiveSetup extends LiveLogSetup {
   /** The name of the lab whose program runs. */
@@ -53,7 +53,7 @@ let timer = 0;
 
 export const followsPlan = ({ plan, actions }: Pick<LiveSetup, 'plan' | 'actions'>): boolean => !isManualPlan(plan) && actions.length === 0;
 
-/** Opens a grader's run at its violation, or a manual one at `until`. Rejects if the program doesn't load. */
+/** Opens a grader's run at its story's opening step, or a manual one at `until`. Rejects if the program doesn't load. */
 export async function openLiveRun(wanted: Omit<LiveSetup, 'until'>, until = MOMENT_US): Promise<void> {
   stopWork();
   showTracedRun(await compute({ ...wanted, until }));
@@ -114,12 +114,12 @@ function enqueue(work: (setup: LiveSetup, run: TracedRun) => Promise<void>): voi
   });
 }
 
-/** Moves the cursor to a time, or to the violation if the run has ended by then. */
+/** Moves the cursor to a time, or to the story's opening step if the run has failed by then. */
 function showTime(run: TracedRun, time: number): void {
   const event = Math.max(1, run.events.findLastIndex(({ at }) => at <= time) + 1);
   if (liveStore.get().end === null || event < run.events.length) return traceViewerStore.set({ event, playhead: time, focus: null });
-  goTo(run.steps.at(-1) ?? event);
-  if (run.violation !== null) showTab('violation');
+  goTo(run.story.opening ?? event);
+  if (run.violation !== null) showLevel('violation');
 }
 
 export function pause(): void {

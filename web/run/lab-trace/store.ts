@@ -1,35 +1,45 @@
-/** The open trace, its cursor, and the filters of its event list. */
+/** The open trace, its cursor, and how much its panes show. */
 import type { SpaceTimeAxis } from '../../../src/view/space-time/window.ts';
 import { createStore } from '../../browser/create-store.ts';
 import { actionText, type TRACE_PANE_TITLES } from '../../text/trace.ts';
-import type { EventFilter } from './filter.ts';
-import { isKeyEvent, subjectOf, type TracedRun } from './indexed-trace.ts';
+import { filterEvents, type EventFilter } from './filter.ts';
+import { subjectOf, type TracedRun } from './indexed-trace.ts';
+import { listRows, type TraceCursor, type TraceLevel } from './story-level.ts';
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 import type { SourceLine } from '../../../src/programs/program.ts';
 
 export type TracePane = keyof typeof TRACE_PANE_TITLES;
 
-interface Viewer extends EventFilter {
+interface Viewer extends Omit<EventFilter, 'mode'>, TraceCursor {
   readonly run: TracedRun | null;
   /** Counts the traces that were opened, so that each one gets a fresh diagram. */
   readonly opened: number;
-  readonly event: number;
+  readonly level: TraceLevel;
+  readonly messages: 'story' | 'all';
   readonly axis: SpaceTimeAxis;
   /** The most recently selected tabs, latest first. */
   readonly tabs: readonly TracePane[];
   /** The line of code that the reader has asked for, and what it did. Moving the cursor clears it. */
   readonly focus: (SourceLine & { readonly label: string }) | null;
   readonly isPlaying: boolean;
-  /** The time that playback has reached, which may lie between two events; null if the reader chose the event. */
-  readonly playhead: number | null;
 }
 
-const FRESH = { axis: 'order', tabs: [], focus: null, isPlaying: false, playhead: null, mode: 'all', search: '', only: null } as const;
+const FRESH = {
+  axis: 'order',
+  tabs: [],
+  focus: null,
+  isPlaying: false,
+  playhead: null,
+  level: 'violation',
+  messages: 'story',
+  search: '',
+  only: null,
+} as const;
 
 export const traceViewerStore = createStore<Viewer>({ run: null, opened: 0, event: 1, ...FRESH });
 
 export function showTracedRun(run: TracedRun): void {
-  traceViewerStore.set({ run, opened: traceViewerStore.get().opened + 1, event: run.steps.at(-1) ?? run.events.length, ...FRESH });
+  traceViewerStore.set({ run, opened: traceViewerStore.get().opened + 1, event: run.story.opening ?? run.events.length, ...FRESH });
 }
 
 export function goTo(event: number): void {
@@ -45,10 +55,18 @@ export function showTab(pane: TracePane): void {
   traceViewerStore.set({ tabs: [...new Set([pane, ...traceViewerStore.get().tabs])] });
 }
 
+export function showLevel(level: TraceLevel): void {
+  traceViewerStore.set({ level });
+  showTab('story');
+}
+
 /** Shows the line that made an action, or one of that line's callers. */
 export function showLine(action: TraceAction, place = action.lines?.[0]): void {
-  if (place === undefined) return;
-  traceViewerStore.set({ focus: { ...place, label: actionText(action) }, isPlaying: false });
+  if (place !== undefined) showPlace(place, actionText(action));
+}
+
+export function showPlace(place: SourceLine, label: string): void {
+  traceViewerStore.set({ focus: { ...place, label }, isPlaying: false });
   showTab('code');
 }
 
@@ -63,7 +81,16 @@ export function step(direction: 1 | -1, node = -1): void {
   moveTo(direction, ({ events, names }, event) => node === -1 || subjectOf(events[event - 1]) === names[node]);
 }
 
-export const stepToKeyEvent = (direction: 1 | -1): void => moveTo(direction, isKeyEvent);
+/** Moves to the nearest row of Story. Among all events, that's a main step. */
+export function stepToRow(direction: 1 | -1): void {
+  const { run, level } = traceViewerStore.get();
+  if (run === null) return;
+
+  const stops = new Set(
+    level === 'output' ? filterEvents(run, { ...traceViewerStore.get(), mode: level }) : listRows(run, level).map(({ event }) => event),
+  );
+  moveTo(direction, (_, event) => stops.has(event));
+}
 
 /** Index of the current event's server or client; -1 for the network. */
 export function currentNode(): number {
