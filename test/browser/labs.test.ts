@@ -20,6 +20,8 @@ async function returnFromRun(page: Page): Promise<void> {
 /** The diagram is a canvas, so this clicks along a row between two servers until a message opens Inspect. */
 async function clickMessage(page: Page): Promise<void> {
   await page.getByRole('tab', { name: 'Servers' }).click();
+  await page.getByRole('button', { name: /^Messages to show/ }).click();
+  await page.getByRole('menuitem', { name: 'All messages' }).click();
   const box = (await page.locator('.space-time-box').boundingBox())!;
   let x = 0;
   const tryNext = async (): Promise<number> => {
@@ -86,8 +88,8 @@ suite('browser', findChromium(), (chromium) => {
     expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);
     await saveScreenshot(page, 'labs-log');
     await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
-    await region(page, 'Violation')
-      .getByText(/got no reply/)
+    await region(page, 'Story')
+      .getByText(/no reply/).first()
       .waitFor();
     await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
     await page.getByRole('button', { name: 'Take over from here' }).click();
@@ -114,8 +116,10 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Logs')
       .getByText(/won epoch [2-9]/)
       .waitFor();
+    await region(page, 'Story').getByText(/s\d crashes/).waitFor();
+    await region(page, 'Story').getByText(/becomes the leader of epoch [2-9]/).first().waitFor();
     await press('Read');
-    await page.getByText('Linearizability violated').waitFor();
+    await page.getByText('Broken rule: linearizability').waitFor();
     await page.reload();
     await expect.poll(() => page.locator('.cm-waiting').allTextContents()).toEqual([mistake]);
     expect(await accessibilityViolations(page)).toEqual([]);

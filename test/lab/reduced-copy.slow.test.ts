@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { beforeAll, expect, inject, onTestFinished, test } from 'vitest';
 import { VERSION } from '../../src/base/version.ts';
+import { FOLLOWED_FILE } from '../../src/scenario/followed-file.ts';
 import { zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
 import { unpackPackage } from '../support/package.ts';
@@ -60,6 +61,16 @@ test('the copy serves the web UI that the handout links to', async () => {
   const address = String(await once(server.stdout, 'data')).trim();
   const [, script = ''] = /type="module"[^>]* src="([^"]+)"/.exec(await (await fetch(address)).text()) ?? [];
   expect((await fetch(new URL(script, address))).headers.get('content-type')).toContain('javascript');
+});
+
+test('the copy serves a trace of lab 7 to its page', async () => {
+  const text = readFileSync('test/kept/lab/deleted-entry.trace.json', 'utf8');
+  writeFileSync(join(project, 'ada-log-4.trace.json'), text);
+  const server = spawn(process.execPath, [LAUNCHER, 'page', '../ada-log-4.trace.json', '--port', '0', '--quiet'], { cwd: lab });
+  onTestFinished(() => void server.kill());
+  const address = String(await once(server.stdout, 'data')).trim();
+  expect(await (await fetch(address)).text()).toContain('content="trace"');
+  expect(await (await fetch(new URL(FOLLOWED_FILE, address))).json()).toMatchObject({ text });
 });
 
 test.for(['zablab', 'zablab/gateway', 'zablab/node'])('require("%s") says that the copy has no CommonJS build', (name) => {

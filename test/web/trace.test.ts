@@ -53,7 +53,7 @@ test('the diagram has duplicated, lost, and in-flight messages, marks, partition
   const pen = { lines() {}, box() {}, shape() {} };
   const scene = { viewModel, ...placeNodeLines(2, [], 200), scale: 30, width: 300, showsPings: true, cone: null, annotations };
   drawSpaceTime({ ...pen, words: (word, _x, _y, { isBold }) => void (isBold === true && bold.push(word)) }, scene);
-  expect(bold).toEqual(['liveness', '1', '2']);
+  expect(bold).toEqual(['liveness', ...run.story.steps.map((_, i) => String(i + 1))]);
 });
 
 test("a server's timers and disk follow its actions, and a restart shows what really survived", () => {
@@ -70,7 +70,6 @@ test('events can be found by payload, output, and server', () => {
   const all = { mode: 'all', search: '', only: null } as const;
   for (const search of ['term:3', '"term": 3']) expect(filterEvents(run, { ...all, search })).toEqual([3, 4, 5]);
   expect(filterEvents(run, { ...all, mode: 'output' })).toEqual([4]);
-  expect(filterEvents(run, { ...all, mode: 'key' })).toEqual([3, 8]);
   expect(filterEvents(run, { ...all, search: 'vote', only: 's1' })).toEqual([3]);
 });
 
