@@ -89,7 +89,8 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'labs-log');
     await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
     await region(page, 'Story')
-      .getByText(/no reply/).first()
+      .getByText(/no reply/)
+      .first()
       .waitFor();
     await page.getByRole('slider', { name: 'Position in the run' }).fill('3');
     await page.getByRole('button', { name: 'Take over from here' }).click();
@@ -116,8 +117,13 @@ suite('browser', findChromium(), (chromium) => {
     await region(page, 'Logs')
       .getByText(/won epoch [2-9]/)
       .waitFor();
-    await region(page, 'Story').getByText(/s\d crashes/).waitFor();
-    await region(page, 'Story').getByText(/becomes the leader of epoch [2-9]/).first().waitFor();
+    await region(page, 'Story')
+      .getByText(/s\d crashes/)
+      .waitFor();
+    await region(page, 'Story')
+      .getByText(/becomes the leader of epoch [2-9]/)
+      .first()
+      .waitFor();
     await press('Read');
     await page.getByText('Broken rule: linearizability').waitFor();
     await page.reload();

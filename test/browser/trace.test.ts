@@ -63,7 +63,9 @@ suite('browser', findChromium(), (chromium) => {
     const { page } = await follow();
     const present = region(page, 'Story').locator('[aria-current=step]');
     await present.getByText(/s2 deletes entry 3/).waitFor();
-    await region(page, 'Logs').getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ }).waitFor();
+    await region(page, 'Logs')
+      .getByRole('button', { name: /^s2, entry 3.*\(deleted\)/ })
+      .waitFor();
     await region(page, 'Logs').getByRole('cell', { name: TRACE_TEXT.partition }).waitFor();
     await region(page, 'Messages').getByText('append [a2], duplicate').waitFor();
     await page.locator('.cm-waiting', { hasText: 'this.save()' }).waitFor();

@@ -25,7 +25,7 @@ test('Logs marks a deleted entry, and says who still has it', () => {
   expect(buildLogTable(run, run.events.length, 5)).toMatchObject({ deletions: '', sentence: 'Entry 3 isn’t the same on every server.' });
 });
 
-test("at every event, Logs counts the servers whose last saved log has the entry", () => {
+test('at every event, Logs counts the servers whose last saved log has the entry', () => {
   const lengths = new Map<string, number>();
   const claims = run.events.flatMap((event, i) => {
     const saved = new Map(event.actions.flatMap((action) => (action.do === 'persist' ? action.values : []))).get('log');
@@ -51,7 +51,9 @@ test.for(['deleted-entry', 'two-leaders', 'applied-twice'])('Messages fits every
     expect(marks.filter(({ badge }) => badge !== null).map(({ row }) => row.event)).toEqual(told.steps);
 
     const boxes = [...marks.flatMap(({ badge }) => badge ?? []), ...arrows.flatMap(({ label }) => label ?? [])];
-    const covered = boxes.filter((a) => boxes.some((b) => a !== b && Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < 14));
+    const covered = boxes.filter((a) =>
+      boxes.some((b) => a !== b && Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < 14),
+    );
     expect(covered).toEqual([]);
     expect(boxes.filter(({ x, y }) => x < 7 || x > width - 7 || y < 7 || y > height - 7)).toEqual([]);
   }
