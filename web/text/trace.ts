@@ -13,6 +13,7 @@ export const TRACE_TEXT = {
   another: 'Open another trace',
   jump: 'Jump to the violation',
   later: 'Go to the later steps',
+  calledFrom: 'called from',
   through: 'through',
   whichMessages: 'Messages to show',
   messages: { story: 'Those in Story', all: 'All messages' },

@@ -13,7 +13,7 @@ import { Sentence } from './parts.tsx';
 
 export function CitedLines({
   run,
-  citation: { deed, line, helper },
+  citation: { deed, line, helper, caller },
 }: {
   readonly run: TracedRun;
   readonly citation: Citation;
@@ -42,6 +42,11 @@ export function CitedLines({
       {helper !== null && (
         <>
           , {TRACE_TEXT.through} {link(helper)}
+        </>
+      )}
+      {helper === null && caller !== null && (
+        <>
+          , {TRACE_TEXT.calledFrom} {link(caller)}
         </>
       )}
       .

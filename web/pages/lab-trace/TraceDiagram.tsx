@@ -15,12 +15,11 @@ import { eventOfHovered, axisPosition, type HoveredObject } from '../../panes/me
 import { ZoomButtons } from '../../panes/messages/ZoomButtons.tsx';
 import { arrowName, buildDiagramData, type DiagramData } from './diagram-data.ts';
 import { Legend } from './Legend.tsx';
+import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
 import {
   payloadOf,
   describeMissingDelivery,
   describeWithoutSubject,
-  deliveredAction,
-  subjectOf,
   timeOf,
   describeResponse,
   type TracedRun,

@@ -10,15 +10,8 @@ import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
 import { serverFilterLabel, TRACE_TEXT } from '../../text/trace.ts';
 import { EventButton, timeColumnStyle } from '../../panes/events/EventButton.tsx';
 import { filterEvents, type EventFilter } from '../../run/lab-trace/filter.ts';
-import {
-  loggedOutput,
-  payloadOf,
-  describeWithoutSubject,
-  deliveredAction,
-  subjectOf,
-  describeResponse,
-  type TracedRun,
-} from '../../run/lab-trace/indexed-trace.ts';
+import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import { loggedOutput, payloadOf, describeWithoutSubject, describeResponse, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { isBadStep } from '../../run/lab-trace/story-level.ts';
 

@@ -7,15 +7,8 @@ import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
 import { actionText, causeText, deliveryText, lineText, TRACE_TEXT } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
-import {
-  payloadOf,
-  describeMissingDelivery,
-  describeTraceEvent,
-  deliveredAction,
-  subjectOf,
-  timeOf,
-  type TracedRun,
-} from '../../run/lab-trace/indexed-trace.ts';
+import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import { payloadOf, describeMissingDelivery, describeTraceEvent, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { showLine, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { liveStore } from '../../run/lab-trace/live.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';

@@ -7,7 +7,8 @@ import { formatJsonValue } from '../../../src/lab/trace/payloads.ts';
 import { diskTitle, noneSinceEventText, serverStatusText, TRACE_TEXT, variablesTitle, writtenAtEventText } from '../../text/trace.ts';
 import '../../panes/inspect/inspect.css';
 import { EventLink, ExpandableList, ExpandableText } from './parts.tsx';
-import { subjectOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
 import { traceViewerStore } from '../../run/lab-trace/store.ts';
 

@@ -8,7 +8,8 @@ import { addArrow, makeSpaceTimeDiagram, type SpaceTimeDiagram } from '../../../
 import { messageName } from '../../../src/lab/trace/payloads.ts';
 import { TRACE_TEXT } from '../../text/trace.ts';
 import type { DiagramAnnotations } from '../../panes/messages/geometry.ts';
-import { mayBeInFlight, subjectOf, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import { mayBeInFlight, timeOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 
 export interface DiagramData {
   readonly diagram: SpaceTimeDiagram;

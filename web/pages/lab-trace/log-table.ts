@@ -1,9 +1,11 @@
 /** Decides what Logs shows at an event: each server's entries, those that it has just deleted, and one sentence. */
-import { entryName } from '../../../src/lab/trace/payloads.ts';
+import { entryEpoch } from '../../../src/lab/trace/payloads.ts';
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
-import { entryEpoch, findStoredEntries } from '../../../src/lab/trace/stored-entries.ts';
-import { subjectOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { isSameEntry } from '../../../src/lab/trace/story/copies.ts';
+import { findStoredEntries, readDiskContents } from '../../../src/lab/trace/stored-entries.ts';
+import { subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { deletedCountText, entryStatusText, epochTitle } from '../../text/trace.ts';
 
 export interface LogEntry {
@@ -64,7 +66,7 @@ export function entriesAt(row: LogRow, index: number): LogEntry[] {
 
   // A program may apply only the command, and keep its term on the disk.
   const value = applied.action.entry;
-  const isStored = kept !== undefined && entryName(kept.value) === entryName(value);
+  const isStored = kept !== undefined && isSameEntry(kept.value, value);
   return [...gone, { ...applied, status: 'applied', value, epoch: entryEpoch(value) ?? (isStored ? entryEpoch(kept.value) : null) }];
 }
 
@@ -115,20 +117,19 @@ function describeEntry(rows: readonly LogRow[], index: number): string {
   const appliers = rows.filter(({ server }) => server.applied >= index).map(({ server }) => server.name);
   if (index === 0 || appliers.length + stored.length === 0) return '';
 
-  const differ = (values: readonly unknown[]): boolean =>
-    new Set(values.map((value) => `${entryEpoch(value)} ${entryName(value)}`)).size > 1;
+  const differ = (values: readonly unknown[]): boolean => values.some((value) => !isSameEntry(value, values[0]));
   // A server that lacks the entry may have it in a snapshot, or in a layout that we can't read.
-  const mayHide = ({ server, stored: log, deleted }: LogRow): boolean =>
-    !log.has(index) &&
-    !deleted.has(index) &&
-    !log.has(1) &&
-    (server.applied >= index || !server.isUp || [...log.keys()].some((each) => each > index));
+  const mayHide = ({ server }: LogRow): boolean => {
+    const { log, snapshotIndex } = readDiskContents(server);
+    const [firstIndex = 1] = log?.keys() ?? [];
+    return log === null || (!log.has(index) && index <= (snapshotIndex ?? firstIndex - 1));
+  };
   const storers = stored.length === 0 || rows.some(mayHide) ? null : stored.length;
   return entryStatusText({
     index,
     appliers: appliers.toSorted(),
     storers,
     servers: rows.length,
-    isDisputed: differ(applied) || differ(stored),
+    isDisputed: differ([...applied, ...stored]) || differ(stored),
   });
 }

@@ -1,7 +1,8 @@
 /** Fits Story's rows and their messages into the Messages pane. Each of their events gets a column, however much time lies between them. */
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 import type { StoryRow } from '../../../src/lab/trace/story/rows.ts';
-import { deliveredAction, subjectOf, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { storyArrowText } from '../../text/trace.ts';
 import { listLineChanges, partitionsOf } from './diagram-data.ts';
 import { placeBadge, placeLabel, type Box, type Point, type Size } from './label-placement.ts';

@@ -1,7 +1,8 @@
 /** Selects the events of a trace that the event list shows. */
 import type { TraceEvent } from '../../../src/lab/trace/schema.ts';
 import { actionText } from '../../text/trace.ts';
-import { loggedOutput, payloadOf, describeTraceEvent, deliveredAction, subjectOf, type TracedRun } from './indexed-trace.ts';
+import { deliveredAction, subjectOf } from '../../../src/lab/trace/arrivals.ts';
+import { loggedOutput, payloadOf, describeTraceEvent, type TracedRun } from './indexed-trace.ts';
 
 export interface EventFilter {
   readonly mode: 'output' | 'all';

@@ -1,11 +1,9 @@
 /** A trace with the indexes that its panes need. Events are numbered from 1. */
+import { deliveredAction, HANDLING_US, subjectOf } from '../../../src/lab/trace/arrivals.ts';
 import type { LabTrace, TraceAction, TraceEvent } from '../../../src/lab/trace/schema.ts';
 import type { TraceStory } from '../../../src/lab/trace/story/rows.ts';
 import { tellStory } from '../../../src/lab/trace/story/story.ts';
 import { eventText, lateArrivalText, responseText, TRACE_TEXT } from '../../text/trace.ts';
-
-/** Extra time, beyond the network latency, that a message can take because its sender and receiver fsync. */
-const HANDLING_US = 10_000;
 
 export interface TracedRun extends LabTrace {
   readonly file: string;
@@ -43,14 +41,6 @@ export function indexTrace(trace: LabTrace, file: string): TracedRun {
     interrupted,
   };
 }
-
-/** The action that a receive event delivers. */
-export function deliveredAction({ events }: LabTrace, event: TraceEvent): TraceAction | undefined {
-  return event.type === 'receive' ? events[event.cause - 1]?.actions[event.action] : undefined;
-}
-
-/** The name of the event's server or client; empty for the network. */
-export const subjectOf = (event: TraceEvent | undefined): string => (event === undefined || event.type === 'network' ? '' : event.node);
 
 export const timeOf = ({ events }: LabTrace, event: number): number => events[event - 1]?.at ?? 0;
 
