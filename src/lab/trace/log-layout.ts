@@ -1,6 +1,6 @@
 /** Works out where a program keeps its log. The protocol doesn't prescribe that, so the entries that servers apply must confirm a layout. */
 import { isRecord } from '../../scenario/yaml-text.ts';
-import { entryCommand, entryEpoch, writesIn } from './payloads.ts';
+import { entryCommand, entryEpoch, hasStoreValues, writesIn } from './payloads.ts';
 import type { TraceEvent } from './schema.ts';
 
 export interface StoredValue {
@@ -150,7 +150,15 @@ function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sam
   const usualShift = hasDummy || (!place.isList && firsts.length === 0) ? 0 : 1;
   const mayHaveDummy = firsts.every((entry) => (entryEpoch(entry) ?? 0) === 0);
 
-  const layouts = (place.isList ? possibleBases(disks) : [null]).flatMap((base) => {
+  const layouts = (
+    place.isList
+      ? possibleBases(
+          place,
+          disks,
+          sightings.map(({ fields }) => fields),
+        )
+      : [null]
+  ).flatMap((base) => {
     const shifts = mayHaveDummy || base !== null ? [usualShift, 1 - usualShift] : [usualShift];
     return shifts.map((shift): LogLayout => ({ ...place, base, shift }));
   });
@@ -160,8 +168,15 @@ function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sam
   });
 }
 
-function possibleBases(disks: readonly Disk[]): (string | null)[] {
+/** `sampled` are the disks that can confirm a base. If none of them comes after a compaction, only a number of the snapshot's will do. */
+function possibleBases({ name }: Place, disks: readonly Disk[], sampled: readonly Disk[]): (string | null)[] {
   const paths = disks.flatMap((fields) => [...fields].flatMap(([path, { value }]) => (typeof value === 'number' ? [path] : [])));
-  const numbers = [...new Set(paths)].filter((path) => !/term|epoch|ballot|view/i.test(path));
-  return [...numbers.filter(isSnapshotIndex), null, ...numbers.filter((path) => !isSnapshotIndex(path))];
+  const numbers = [...new Set(paths)].filter((path) => !/term|epoch|ballot|view|zxid/i.test(path));
+
+  const storesOn = (fields: Disk): string[] =>
+    [...fields].flatMap(([path, { value }]) => (!`${name}.`.startsWith(`${path}.`) && hasStoreValues(value) ? [path] : []));
+  const stores = new Set(disks.flatMap(storesOn));
+  const likely = [...numbers.filter(isSnapshotIndex), ...numbers.filter((path) => stores.has(path.replace(/\.[^.]*$|\[0\]$/, '')))];
+  const canConfirm = stores.size === 0 || sampled.some((fields) => storesOn(fields).length > 0);
+  return [...new Set(canConfirm ? [...likely, null, ...numbers] : likely)];
 }

@@ -18,6 +18,9 @@ export const jsonText = (value: unknown): string => JSON.stringify(value ?? null
 /** The values of the clients' writes that occur anywhere in a program's data. */
 export const writesIn = (value: unknown): string[] => jsonText(value).match(WRITE_VALUE) ?? [];
 
+/** Whether data includes the state machine itself: a client's key with its value. */
+export const hasStoreValues = (value: unknown): boolean => /"[xyz]":"[abc]\d+ /.test(jsonText(value));
+
 /** Names a log entry after its request, whatever the student's format: a write's value, or `get`. */
 export function entryCommand(entry: unknown): string | null {
   // In a text such as "c1 3 put x a3 ", the client's name looks like a value too.

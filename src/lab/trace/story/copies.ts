@@ -1,6 +1,6 @@
 /** Finds an entry on the servers' disks. Every write has a unique value, so that works even where the log can't be read. */
 import { joinWithAnd } from '../../../base/english.ts';
-import { entryCommand, entryEpoch, jsonText, writesIn } from '../payloads.ts';
+import { entryCommand, entryEpoch, hasStoreValues, jsonText, writesIn } from '../payloads.ts';
 import type { DiskContents } from '../stored-entries.ts';
 import { isEqual, isSameRequest } from './disk-change.ts';
 import { serversAt, type History, type Moment } from './history.ts';
@@ -77,7 +77,7 @@ function firstAppliedIndex(moments: readonly Moment[], value: unknown): number {
 /** Whether a disk has the values of the clients' keys, which stand for entries that may no longer show. */
 function holdsStore({ keys }: DiskContents): boolean {
   const hasBareValues = (value: unknown): boolean => writesIn(value).length > 0 && !/put|append/i.test(jsonText(value));
-  return [...keys.values()].some((value) => hasBareValues(value) || /"[xyz]":"[abc]\d+ /.test(jsonText(value)));
+  return [...keys.values()].some((value) => hasBareValues(value) || hasStoreValues(value));
 }
 
 function contains(data: unknown, part: object): boolean {

@@ -1,13 +1,11 @@
 /** Follows one entry through a run: where it's stored, committed, and lost. */
-import { entryCommand, writesIn } from '../payloads.ts';
-import { countCopies, isSameEntry, trackEntry, type TrackedEntry } from './copies.ts';
+import { countCopies, type TrackedEntry } from './copies.ts';
 import { electionSteps, kindOf, senderOf } from './elections.ts';
 import { lastOfEach, stepAt, stepsAt, type Step } from './findings.ts';
 import { isElection, isReceipt, pastOf, type History, type Moment } from './history.ts';
-import { code, diskNote, earlierDiskNote, entryText } from './phrases.ts';
+import { code, diskNote, earlierDiskNote } from './phrases.ts';
 
 const COPIES_MAX = 3;
-const SUSPECTS_MAX = 4;
 
 /** `commit` is where a server applied the entry, or told the client that it succeeded. */
 export function entrySteps(history: History, entry: TrackedEntry, commit: Moment, end: Moment, cites: 'apply' | 'reply'): Step[] {
@@ -46,29 +44,6 @@ export function entrySteps(history: History, entry: TrackedEntry, commit: Moment
     { moment: leader, ending, notes: [], cites: 'lead', isDanger: true },
     ...(wasLostAnyway ? [] : electionSteps(history, leader)),
   ];
-}
-
-/** Finds the first applied entry that a server lost. The run may then hang or throw before any two servers disagree. */
-export function lostEntrySteps(history: History, end: Moment): Step[] {
-  const applied = [...history.firstApplied].map(([index, first]) => ({ index, ...first, command: entryCommand(first.value) }));
-  const suspects = history.moments.slice(0, end.number).flatMap((moment) => {
-    const { deleted, keys } = moment.change;
-    const dropped = moment.disk.log === null ? writesIn(keys.map(({ before }) => before)) : [];
-    if (deleted.length + dropped.length === 0) return [];
-
-    const kept = new Set(writesIn(keys.map(({ after }) => after)));
-    const gone = new Set<string | null>(dropped.filter((write) => !kept.has(write)));
-    const lost = applied.find(
-      ({ index, value, command }) => gone.has(command) || deleted.some((each) => each.index === index && isSameEntry(each.value, value)),
-    );
-    return lost === undefined || lost.moment.number >= moment.number ? [] : [{ ...lost, loss: moment }];
-  });
-
-  for (const { index, value, moment, loss } of suspects.slice(0, SUSPECTS_MAX)) {
-    const entry = trackEntry(history, entryText(value), index, value);
-    if (loses(loss, entry)) return entrySteps(history, entry, moment, loss, 'apply');
-  }
-  return [];
 }
 
 function loses({ previous, disk, change }: Moment, entry: TrackedEntry): boolean {

@@ -5,7 +5,7 @@ import { messageName, writesIn } from '../payloads.ts';
 import type { TraceAction } from '../schema.ts';
 import { changesDisk, changesLog, isEqual } from './disk-change.ts';
 import { kindOf, senderOf } from './elections.ts';
-import { lostEntrySteps } from './entry-steps.ts';
+import { endangeredEntrySteps } from './endangered.ts';
 import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
 import { actionsOf, isElection, isFault, isReceipt, isRestart, momentAt, pastOf, serversAt, type History, type Moment } from './history.ts';
 import { appliedText, code, diskText, timeOf } from './phrases.ts';
@@ -28,7 +28,7 @@ export function explainNoProgress(history: History, isFlood: boolean): Findings 
   const calm = moments.findLast((moment) => isFault(moment) || moment.arrival?.action.do === 'reply')?.number ?? 0;
   const tail = moments.slice(isFlood ? Math.floor(moments.length / 2) : calm).filter(({ node }) => history.byServer.has(node));
   const found = [
-    ...lostEntrySteps(history, last),
+    ...endangeredEntrySteps(history, last),
     ...repeatingSteps(history, tail, behind?.node),
     ...(running.length > 1 ? running.flatMap((server) => lostTimerSteps(history, server)) : []),
     ...(waiting === undefined || isFlood ? [] : requestSteps(history, waiting, last)),
@@ -80,7 +80,13 @@ function repeatingSteps(history: History, tail: readonly Moment[], behind: strin
     const isSending = actionsOf(moment, 'send').length > 0;
     const mayNeedTimer = moment.arrival === null || (isReceipt(moment) && moment.event.actions.length > 0);
     const timers = mayNeedTimer ? [...timeoutNotes(history, moment), timersNote(moment)] : [];
-    return [{ moment, notes: [...timers, repeatNote(moment, all)], isDanger: behind === undefined ? isSending : moment.node === behind }];
+    return [
+      {
+        moment,
+        notes: [...timers, repeatNote(moment, all)],
+        isDanger: behind === undefined ? isSending : moment.node === behind && (isSending || isReceipt(moment)),
+      },
+    ];
   });
 }
 

@@ -3,7 +3,7 @@ import { messageText } from '../payloads.ts';
 import { readBreakdown } from './breakdown.ts';
 import { changesLog } from './disk-change.ts';
 import { senderOf } from './elections.ts';
-import { lostEntrySteps } from './entry-steps.ts';
+import { endangeredEntrySteps } from './endangered.ts';
 import { lastOfEach, stepAt, stepsAt, type Findings } from './findings.ts';
 import { actionsOf, isElection, isReceipt, isRestart, pastOf, type History, type Moment } from './history.ts';
 import { appliedText, diskNote } from './phrases.ts';
@@ -43,7 +43,7 @@ export function explainOneServer(history: History, end: Moment, rule: string, te
       compaction,
       isReceipt(end) ? end.arrival.sender : null,
     ]),
-    ...lostEntrySteps(history, end).map((step) => ({ ...step, isDanger: false })),
+    ...endangeredEntrySteps(history, end).map((step) => ({ ...step, isDanger: false })),
   ];
   const deed = HEADLINES.get(rule);
   const headline = deed === undefined ? `The run violated ${rule}` : `${end.node} ${deed}`;

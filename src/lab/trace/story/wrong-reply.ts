@@ -5,6 +5,7 @@ import { firstNonLinearizableCall } from '../../replicated-log/linearizability.t
 import { entryCommand, writesIn } from '../payloads.ts';
 import { trackEntry } from './copies.ts';
 import { senderOf } from './elections.ts';
+import { endangeredEntrySteps } from './endangered.ts';
 import { entrySteps } from './entry-steps.ts';
 import { stepAt, stepsAt, type Findings, type Step } from './findings.ts';
 import { actionsOf, findSkip, isElection, isReceipt, pastOf, serversAt, type History, type Moment } from './history.ts';
@@ -42,6 +43,7 @@ export function explainWrongReply(history: History, end: Moment): Findings | nul
     ),
     ...(write === undefined ? stepsAt(completed.slice(-3).map(({ reply }) => reply)) : []),
   ];
+  if (!steps.some(({ isDanger }) => isDanger === true)) steps.push(...endangeredEntrySteps(history, end));
   return { steps, end, verdict: { headline: HEADLINES[symptom] } };
 }
 
