@@ -235,6 +235,25 @@ describe('recipes', () => {
     expect(holds(session, 0).join(' ')).toMatch(/p1 is killed.*ends p1’s session and deletes/);
   });
 
+  test.for(["zk.create(claim, '', { ephemeral: true })", "zk.multi([{ create: claim, data: '', ephemeral: true }])"])(
+    'claims that are named after sequential znodes form no line: %s',
+    (create) => {
+      const source = `export async function clerk(zk) {
+      await zk.create('/claims', '').catch(() => {});
+      if (zk.name === 'clerk2') await zk.sleep(1000);
+      for (let job = 0; ; job = 1 - job) {
+        const claim = '/claims/j-000000000' + job;
+        const isClaimed = await ${create}.catch(() => false);
+        await zk.sleep(isClaimed ? 5000 : 200);
+      }
+    }`;
+      const text = scenarioWith(source, { clients: [{ name: 'clerk', count: 2, run: 'clerk', timeout: '4s' }] });
+      const result = resultText(play(text, 4, { kill: 'clerk1' }, 15));
+      expect(result).toContain('clerk2 took over /claims/j-…0.');
+      expect(result).not.toMatch(/in line|\/claims had/);
+    },
+  );
+
   test('a script that has gone off course says so, and nothing else', () => {
     const said = holds(play(scenarioText('services/leader-election'), 3, { kill: 'p2' }, 60), 3).join(' ');
     expect(said).toContain('The script has gone off course');

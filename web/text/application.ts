@@ -39,6 +39,8 @@ export type Emphasized = readonly [before: string, figure: string, after: string
 export const quote = (text: string): string => `“${truncateText(text, 48)}”`;
 export const workloadTitle = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
+const withoutZeros = (path: string): string => path.replace(/\d{10}$/, (number) => `…${Number(number)}`);
+
 /** Drops the prefix and the padding of a sequential znode's name. */
 export const shortPath = (path: string): string =>
   shortenMiddle(
@@ -113,7 +115,7 @@ export function costText({ hasPrograms, workloads: [worst], handover, expiries, 
   if (isHarmed && handover?.role?.recipe !== undefined && worst.wait?.client === handover.to)
     return [`${handover.to} waited `, waitText(worst.wait), ` for ${handover.path}.`];
   if (handover !== null && handover.vacantUs !== null)
-    return [`${handover.path} had no running holder for `, timeSpanText(handover.vacantUs), '.'];
+    return [`${withoutZeros(handover.path)} had no running holder for `, timeSpanText(handover.vacantUs), '.'];
   if (!hasPrograms) return null;
   if (worst !== undefined) return workloadText(worst);
   return [`${expiries.length === 0 ? 'No session' : pluralize(expiries.length, 'session')} expired.`, '', ''];
@@ -136,7 +138,7 @@ function workloadText({ name, effect, failed, wait, gap }: WorkloadCost): Emphas
 
 /** Sequential znodes may be a mere list, so only a new role shows that the next in line took over. */
 export function handoverText({ to, path, isLine, role }: Handover): string {
-  return isLine && role === null ? `${to} became first in line.` : `${to} took over ${path}.`;
+  return isLine && role === null ? `${to} became first in line.` : `${to} took over ${withoutZeros(path)}.`;
 }
 
 const EXPIRIES_NAMED = 2;

@@ -67,9 +67,12 @@ export function voteComparisonTitle(comparison: VoteComparison): string {
 }
 
 export function voteComparisonReason(comparison: VoteComparison): string {
-  const { field, isByOrder } = comparison;
+  const { field, theirs, overriddenBy } = comparison;
   const { candidate } = winnerOf(comparison);
-  if (!isByOrder) return `By these rules, ${candidate} would lose, but a bug in this run or a candidate's zero weight overrides them.`;
+  if (overriddenBy !== undefined) {
+    const cause = { weight: `${theirs.candidate}’s zero weight`, 'own-code': 'your code', bug: 'a bug in this run' }[overriddenBy];
+    return `By these rules, ${candidate} would lose, but ${cause} overrides them.`;
+  }
   return `${TIES[field]}${candidate} wins because it has ${REASONS[field]}.`;
 }
 

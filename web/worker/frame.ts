@@ -23,6 +23,7 @@ import {
 import type { LessonBeat, ScriptLines } from '../../src/scenario/document.ts';
 import type { RecordedRun as RecordedSession } from '../../src/simulation/recording-file.ts';
 import { findMutation } from '../../src/mutations/catalog.ts';
+import type { Mutation } from '../../src/mutations/mutation.ts';
 import { presetMutations } from '../../src/mutations/presets.ts';
 import { buildFrame, type Frame, type KnownRun, type FrameInput, type FrameRequest } from '../../src/view/frame.ts';
 import { EVENTS_MAX, type BeatInfo, type ScriptLineInfo, type NodeInfo, type RecordingInfo, type RunInfo } from '../protocol/protocol.ts';
@@ -48,6 +49,7 @@ function frameInputAtCursor(session: Session): FrameInput {
     ensemble,
     eventLog,
     reports: invariantReports(session),
+    hasOwnVoteOrder: run.mutations.some(isOwnVoteOrder),
     reported: reportedInvariant(activeBranch(session).run.scenario),
     time: session.time,
     nextAt: next === Infinity ? null : next,
@@ -58,6 +60,11 @@ function frameInputAtCursor(session: Session): FrameInput {
     ending: findEnding(session, previewBranch(session)),
     isLesson: run.scenario.document.beats !== undefined,
   };
+}
+
+/** Only a cataloged bug has a known harm, and the user didn't write a sealed one. */
+function isOwnVoteOrder({ harm, isSealed, edits }: Mutation): boolean {
+  return harm === null && isSealed !== true && edits.some((edit) => 'set' in edit && edit.set === 'voteBeats');
 }
 
 /** Returns the length of the script's current `wait`, or 0. During a wait, the script already points to the following line. */

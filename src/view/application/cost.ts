@@ -182,7 +182,7 @@ function findGap(requests: readonly RequestRecord[], faultAt: number, now: numbe
 
 function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonly Expiry[]): Handover | null {
   if (expiries.every(({ deleted }) => deleted.length === 0)) return null;
-  const { processes } = eventLog.live.application;
+  const { processes, chosenNames } = eventLog.live.application;
   const { locks } = detectLocks(eventLog, world.now);
   for (const { event, node, session, deleted } of expiries.toReversed()) {
     for (const { path, spans } of locks) {
@@ -198,7 +198,7 @@ function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonl
         event: gain?.event ?? event,
         at: gain?.at ?? next.from,
         path,
-        isLine: deleted.some((each) => each !== path && lockPathOf(each) === path),
+        isLine: deleted.some((each) => each !== path && lockPathOf(each, chosenNames) === path),
         to: nodeOf(world, successor).name,
         role: gain?.role ?? null,
         vacantUs: owner === undefined || owner.status === 'running' ? null : next.from - Math.max(owner.at, held.from),

@@ -13,6 +13,7 @@ import { reportedValue } from '../../programs/state.ts';
 import type { RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
+import { listChosenNames } from '../record/lock-lanes.ts';
 import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
 import { nodeOf } from '../../kernel/node-index.ts';
 import type { ApplicationHealth } from './health.ts';
@@ -68,6 +69,8 @@ export interface ApplicationHistory {
   readonly scores: Map<string, WorkloadScore[]>;
   readonly watchEvents: Map<number, Moment[]>;
   readonly failures: Map<number, ProgramFailure[]>;
+  /** When each of the `ChosenNames` was first requested. */
+  readonly chosenNames: Map<string, Moment[]>;
   readonly expiries: Expiry[];
   readonly health: ApplicationHealth[];
 }
@@ -82,6 +85,7 @@ export function makeApplicationHistory(): ApplicationHistory {
     scores: new Map(),
     watchEvents: new Map(),
     failures: new Map(),
+    chosenNames: new Map(),
     expiries: [],
     health: [],
   };
@@ -97,6 +101,7 @@ export function applicationHistoryUpTo(history: ApplicationHistory, id: number):
     scores: cut(history.scores),
     watchEvents: cut(history.watchEvents),
     failures: cut(history.failures),
+    chosenNames: cut(history.chosenNames),
     health: history.health.slice(0, countUpToEvent(history.health, id)),
     expiries: history.expiries.slice(0, countUpToEvent(history.expiries, id)),
   };
@@ -167,22 +172,28 @@ function recordStatuses({ processes }: ApplicationHistory, { world, clients }: E
   }
 }
 
-function recordRole({ processes, gains }: ApplicationHistory, ensemble: Ensemble, note: EventNote): void {
+function recordRole({ processes, gains, chosenNames }: ApplicationHistory, ensemble: Ensemble, note: EventNote): void {
   const { id: event, at, node } = ensemble.world.record;
   const { status = 'running', role: before = null } = processes.get(node)?.at(-1) ?? {};
   const name = note.type === 'program-reported' ? reportedValue(note.values, 'role') : undefined;
-  const role = name === undefined ? recipeRoleAfter(before, note) : reportedRole(ensemble, name, gains.get(name)?.[0]?.role);
+  const role = name === undefined ? recipeRoleAfter(before, note) : reportedRole(ensemble, name, gains.get(name)?.[0]?.role, chosenNames);
   if (role === before) return;
   append(processes, node, { event, at, status, role });
   if (role !== null) append(gains, role.name, { event, at, role });
 }
 
-function recordActivity({ calls, failures, watchEvents }: ApplicationHistory, { world: { record } }: Ensemble, note: EventNote): void {
+function recordActivity(
+  { calls, failures, watchEvents, chosenNames }: ApplicationHistory,
+  { world: { record } }: Ensemble,
+  note: EventNote,
+): void {
   const { id: event, at, node } = record;
   const endCall = (peer: string, outcome: CallEnd['outcome'], error = ''): void =>
     append(calls, `${node} ${peer}`, { event, at, node, peer, outcome, error });
   if (note.type === 'client-event') {
     append(watchEvents, node, { event, at });
+  } else if (note.type === 'client-invoked') {
+    for (const path of listChosenNames(note.operation)) if (!chosenNames.has(path)) append(chosenNames, path, { event, at });
   } else if (note.type === 'program-failed') {
     append(failures, node, {
       event,

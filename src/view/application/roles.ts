@@ -4,7 +4,7 @@ import { peek } from '../../base/parts.ts';
 import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
-import { compareInLine, lockPathOf } from '../record/lock-lanes.ts';
+import { compareInLine, lockPathOf, type ChosenNames } from '../record/lock-lanes.ts';
 import { findCurrentLeader } from '../stage/leader.ts';
 
 export interface Role {
@@ -18,9 +18,9 @@ export interface Role {
 const RECIPE_ROLES = { lock: { waits: 'waiting', holds: 'holder' }, elect: { waits: 'candidate', holds: 'leader' } } as const;
 
 /** A role's name means nothing to Zablab, so the `first` process that reports it decides whether it's a holder's. */
-export function reportedRole(ensemble: Ensemble, name: string, first: Role | undefined): Role | null {
+export function reportedRole(ensemble: Ensemble, name: string, first: Role | undefined, chosenNames: ChosenNames): Role | null {
   if (name === '') return null;
-  return { name, isHolder: first?.isHolder ?? isFirstInSomeLine(ensemble, ensemble.world.record.node), recipe: null };
+  return { name, isHolder: first?.isHolder ?? isFirstInSomeLine(ensemble, ensemble.world.record.node, chosenNames), recipe: null };
 }
 
 /** A reported role takes precedence, and a client with several locks shows the first that it holds. */
@@ -47,10 +47,10 @@ export function ownedZnodes({ world }: Ensemble, server: ServerHandle | undefine
   return server === undefined ? [] : ephemeralsOf(world.parts, server.refs, peek(world.parts, clientRefAt(world, node)).session);
 }
 
-function isFirstInSomeLine(ensemble: Ensemble, node: number): boolean {
+function isFirstInSomeLine(ensemble: Ensemble, node: number, chosenNames: ChosenNames): boolean {
   const server = bestInformedServer(ensemble);
   const all = ensemble.clients.flatMap((client) => ownedZnodes(ensemble, server, client.node));
   return ownedZnodes(ensemble, server, node).some(
-    (own) => !all.some((other) => lockPathOf(other) === lockPathOf(own) && compareInLine(other, own) < 0),
+    (own) => !all.some((other) => lockPathOf(other, chosenNames) === lockPathOf(own, chosenNames) && compareInLine(other, own) < 0),
   );
 }

@@ -4,6 +4,8 @@
  */
 import { compareText } from '../../base/text.ts';
 import { forEachZnodeChange, type ZnodeChange } from '../../ensemble/txn-view.ts';
+import type { Operation } from '../../zookeeper/server/protocol.ts';
+import { isSequential } from '../../zookeeper/server/processors/prep-create.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import type { EventLog } from './event-log.ts';
@@ -38,7 +40,11 @@ interface Lock {
   isContested: boolean;
 }
 
+/** The paths that end in a sequence number only because a client chose that name, as when it names a claim after a job. */
+export type ChosenNames = ReadonlyMap<string, unknown>;
+
 interface LockTracker {
+  readonly chosenNames: ChosenNames;
   readonly locks: Map<string, Lock>;
   readonly lost: Map<string, string>;
   /** Time at which each session was opened. */
@@ -47,8 +53,8 @@ interface LockTracker {
 }
 
 /** `end` is the time at which open spans are cut off. */
-export function detectLocks({ commits }: Pick<EventLog, 'commits'>, end: number): RunLocks {
-  const reading: LockTracker = { locks: new Map(), lost: new Map(), opened: new Map(), at: 0 };
+export function detectLocks({ commits, live }: Pick<EventLog, 'commits' | 'live'>, end: number): RunLocks {
+  const reading: LockTracker = { chosenNames: live.application.chosenNames, locks: new Map(), lost: new Map(), opened: new Map(), at: 0 };
   for (const { at, txn } of commits.txns) {
     reading.at = at;
     const body = bodyOf(txn);
@@ -65,8 +71,17 @@ export function detectLocks({ commits }: Pick<EventLog, 'commits'>, end: number)
 const SEQUENTIAL = /\/[^/]*\d{10}$/;
 
 /** The lock that an ephemeral znode stands for: the parent of a sequential one, or else the znode itself. */
-export function lockPathOf(path: string): string {
+export function lockPathOf(path: string, chosenNames: ChosenNames): string {
+  if (chosenNames.has(path)) return path;
   return path.replace(SEQUENTIAL, '') || '/';
+}
+
+/** Returns the chosen names that a request creates. Its transaction doesn't say whether a znode is sequential. */
+export function listChosenNames(operation: Operation): string[] {
+  if (operation.op === 'multi') return operation.ops.flatMap(listChosenNames);
+
+  const isNamed = 'acl' in operation && 'mode' in operation && !isSequential(operation.mode);
+  return isNamed && SEQUENTIAL.test(operation.path) ? [operation.path] : [];
 }
 
 export function compareInLine(a: string, b: string): number {
@@ -75,8 +90,8 @@ export function compareInLine(a: string, b: string): number {
 
 function applyZnodeChange(reading: LockTracker, how: ZnodeChange, path: string, { session }: Txn): void {
   if (how !== 'create-ephemeral' && how !== 'delete') return;
-  const isLine = SEQUENTIAL.test(path);
-  const name = lockPathOf(path);
+  const name = lockPathOf(path, reading.chosenNames);
+  const isLine = name !== path;
   const known = reading.locks.get(name);
   if (how === 'delete') {
     if (known?.line.delete(path) === true) grantLock(reading, known);

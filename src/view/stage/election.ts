@@ -2,7 +2,9 @@
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { makeNameLookup, type NameLookup } from '../../ensemble/names.ts';
-import { processStatus, currentServers } from '../../ensemble/views.ts';
+import { processStatus, currentServers, serverContextOf } from '../../ensemble/views.ts';
+import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
+import { mayLead } from '../../zookeeper/zab/quorum-verifier.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { QuorumRoundEvent } from '../space-time/quorum-rounds.ts';
@@ -14,6 +16,8 @@ export interface VoteViewModel {
   readonly zxid: string;
   readonly sid: number;
 }
+
+type VoteOverride = 'weight' | 'own-code' | 'bug';
 
 export interface VoteComparison {
   readonly event: number;
@@ -28,6 +32,8 @@ export interface VoteComparison {
   readonly field: 'epoch' | 'zxid' | 'sid';
   /** False if a bug or a candidate without weight gave another result than the order of the fields. */
   readonly isByOrder: boolean;
+  /** What gave that other result. */
+  readonly overriddenBy?: VoteOverride;
   /** Whether the server is still looking and still holds the vote that came out of this comparison. */
   readonly isCurrent: boolean;
 }
@@ -62,7 +68,11 @@ export function voteViewModel({ leader, zxid, peerEpoch }: Vote, names: NameLook
   return { candidate: names.server(leader), epoch: peerEpoch, zxid: names.zxid(zxid), sid: leader };
 }
 
-export function electionViewModel(ensemble: Ensemble, agreementEvents: readonly QuorumRoundEvent[]): ElectionViewModel {
+export function electionViewModel(
+  ensemble: Ensemble,
+  agreementEvents: readonly QuorumRoundEvent[],
+  hasOwnVoteOrder: boolean,
+): ElectionViewModel {
   const { world } = ensemble;
   const names = makeNameLookup(ensemble);
   const servers = currentServers(ensemble);
@@ -76,7 +86,15 @@ export function electionViewModel(ensemble: Ensemble, agreementEvents: readonly 
     const agree = recvset.filter(({ leader }) => leader === proposal.leader).length;
     return [{ node, name, round, candidate: names.server(proposal.leader), seen, agree, isFinalizing: stage !== 'looking' }];
   });
-  return { ballots, comparisons: comparisonsUpTo(agreementEvents, world.events, ballots, names) };
+  const comparisons = comparisonsUpTo(agreementEvents, world.events, ballots, names).map((comparison) =>
+    comparison.isByOrder ? comparison : { ...comparison, overriddenBy: findOverride(ensemble, comparison, hasOwnVoteOrder) },
+  );
+  return { ballots, comparisons };
+}
+
+function findOverride(ensemble: Ensemble, { node, isAdopted, theirs }: VoteComparison, hasOwnVoteOrder: boolean): VoteOverride {
+  if (!isAdopted && !mayLead(membersOf(serverContextOf(ensemble, node)).verifier, theirs.sid)) return 'weight';
+  return hasOwnVoteOrder ? 'own-code' : 'bug';
 }
 
 function comparisonsUpTo(

@@ -61,7 +61,7 @@ export function isTtl(mode: CreateMode | 'UNKNOWN'): boolean {
   return mode === 'PERSISTENT_WITH_TTL' || mode === 'PERSISTENT_SEQUENTIAL_WITH_TTL';
 }
 
-function isSequential(mode: CreateMode | 'UNKNOWN'): boolean {
+export function isSequential(mode: CreateMode | 'UNKNOWN'): boolean {
   return mode === 'PERSISTENT_SEQUENTIAL' || mode === 'EPHEMERAL_SEQUENTIAL' || mode === 'PERSISTENT_SEQUENTIAL_WITH_TTL';
 }
 
