@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: "ZOOKEEPER-2845: Server hides a logged write from elections, so a restart revives it"
+name: "ZOOKEEPER-2845: Server hides a logged write from elections, so histories diverge"
 about: >
   An isolated leader logs one more write. That write is in neither its memory nor its votes, so no new leader tells it to truncate. After the others
   have moved on, a restart brings the write back. The fix is to apply the rest of the log to memory before each election.

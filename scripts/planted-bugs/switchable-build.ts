@@ -9,12 +9,17 @@ import { buildAlteredWorker } from '../mutation-testing/build.ts';
 import { applyEdits, readPlantedBugs, type PlantedBug } from './planted-bug.ts';
 import type { withPlantedBug } from './switch.ts';
 
+type Patch = Pick<PlantedBug, 'id' | 'edits'>;
+
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const SWITCH = JSON.stringify(fileURLToPath(new URL('switch.ts', import.meta.url)));
 
 /** Returns the exports of the module `entry`, bundled with its own copy of the simulator, and the switch for that copy. */
-export async function importWithPlantedBugs<Module>(entry: URL): Promise<Module & { readonly withPlantedBug: typeof withPlantedBug }> {
-  const bugs = readPlantedBugs();
+export async function importWithPlantedBugs<Module>(
+  entry: URL,
+  extra: readonly Patch[] = [],
+): Promise<Module & { readonly withPlantedBug: typeof withPlantedBug }> {
+  const bugs = [...readPlantedBugs(), ...extra];
   const planting: Plugin = {
     name: 'zablab-planted-bugs',
     enforce: 'pre',
@@ -36,7 +41,7 @@ export async function importWithPlantedBugs<Module>(entry: URL): Promise<Module 
   }
 }
 
-function addSwitches(file: string, source: string, allBugs: readonly PlantedBug[]): string {
+function addSwitches(file: string, source: string, allBugs: readonly Patch[]): string {
   const bugs = allBugs.filter(({ edits }) => edits.some((edit) => edit.file === file));
   if (bugs.length === 0) return source;
 

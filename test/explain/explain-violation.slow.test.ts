@@ -16,6 +16,7 @@ import { advanceSimulation, openSimulation } from '../../src/simulation/simulati
 import type { Explanation } from '../../src/explain/steps/explanation.ts';
 import { SHIPPED } from '../support/shipped-scenarios.ts';
 import { calloutFlaws, cardFlaws } from './picture-flaws.ts';
+import { untoldRequestFlaws } from './untold-requests.ts';
 
 function read(name: string): Scenario {
   const [file, text] = SHIPPED.find(([each]) => each === `scenarios/${name}.yaml`)!;
@@ -32,7 +33,11 @@ const CLAIMS: readonly (readonly [RegExp, (note: EventNote, zxid: number | null)
   [/^\w+ commits ([\d.]+), .* by starting/, (note, zxid) => note.type === 'established' && note.history >= zxid!],
   [/^\w+ proposes ([\d.]+), /, (note, zxid) => note.type === 'broadcast' && note.zxid === zxid],
   [/^\w+ logs ([\d.]+), /, (note, zxid) => note.type === 'logged' && note.zxid === zxid],
-  [/ calls .* → (?!proposed as|no reply yet|rejected by|.*arrives later)/, (note) => note.type === 'client-returned'],
+  [
+    / calls .* → (?!proposed as|no reply yet|rejected by|.*arrives later|.*takes effect)/,
+    ({ type }) => type === 'client-returned' || type === 'client-sequence-done',
+  ],
+  [/ recovers only through ([\d.]+),/, (note, zxid) => note.type === 'recovered' && note.lastProcessedZxid === zxid],
   [/ rejects \w+'s epoch /, (note) => note.type === 'epoch-refused'],
   [/ wins the election$/, (note) => note.type === 'elected'],
   [/^\w+ sends \w+ an? /, (note) => note.type === 'sync-plan'],
@@ -45,7 +50,8 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
   const addedRequests = steps.filter(({ title }) => / calls .* → /.test(title)).length;
   const hasReconfig = steps.some(({ title }) => title.includes("'s reconfig"));
   const hasCrashAfterBug = steps.some(({ kind }, i) => kind === 'fault' && steps[i - 1]?.mistake !== undefined);
-  const added = addedRequests + Number(hasReconfig) + Number(hasCrashAfterBug);
+  const hasShortRecovery = steps.some(({ title }) => title.includes('although it had acked'));
+  const added = addedRequests + Number(hasShortRecovery) + Number(hasReconfig) + Number(hasCrashAfterBug);
   if (steps.length < 3 || steps.length - added > 6 || steps.length > 9) flaws.push(`${steps.length} steps`);
   if (steps.at(-1)?.event !== end || steps.at(-1)?.kind !== 'violation') flaws.push("doesn't end at the violation");
   if (marks.length === 0) flaws.push('marks nothing');
@@ -69,7 +75,7 @@ function flawsOf(scenario: Scenario, { steps, marks, event: end }: Explanation):
     }
   }
   for (const mark of marks)
-    if (mark.on === 'record' && mark.how === 'missing' && has(mark.node, mark.zxid) !== (mark.label === 'not applied'))
+    if (mark.on === 'record' && mark.how === 'missing' && has(mark.node, mark.zxid) !== ['not applied', 'unreadable'].includes(mark.label))
       flaws.push(`the mark "${mark.label}" isn't true`);
   return flaws;
 }
@@ -85,7 +91,7 @@ test("ZOOKEEPER-4643's steps say why the write is lost, and mark where it's miss
   await expect(explanationText(explanation, String)).toMatchFileSnapshot('../golden/cli/steps.txt');
 });
 
-test('every violation of every bug has a few true steps and labels, and together they cover all but two invariants', () => {
+test('every violation of every bug has a few true steps and labels with the requests that it needs, and together they cover all but two invariants', () => {
   const names = SHIPPED.flatMap(([file]) => /^scenarios\/(bugs\/.*)\.yaml$/.exec(file)?.[1] ?? []);
   const covered = new Set<string>();
   const flaws = [...names, 'failures/stale-sync'].flatMap((name) => {
@@ -99,7 +105,8 @@ test('every violation of every bug has a few true steps and labels, and together
       const explanation = explain(scenario, {}, violation);
       const lacksBug = violation === first && name.startsWith('bugs/') && !explanation.steps.some(({ mistake }) => mistake !== undefined);
       const pictured = violation === first ? [...calloutFlaws(scenario, explanation), ...cardFlaws(scenario, explanation)] : [];
-      return [...flawsOf(scenario, explanation), ...pictured, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
+      const untold = violation === first ? untoldRequestFlaws(scenario, explanation) : [];
+      return [...flawsOf(scenario, explanation), ...pictured, ...untold, ...(lacksBug ? ['no step says what the bug did'] : [])].map(
         (flaw) => `${name} ${violation.property}: ${flaw}`,
       );
     });

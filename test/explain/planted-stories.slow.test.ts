@@ -6,7 +6,14 @@ import { importWithPlantedBugs } from '../../scripts/planted-bugs/switchable-bui
 import { repeats } from '../support/sample.ts';
 import type * as Stories from './minimized-story.ts';
 
-const { tellMinimized, withPlantedBug } = await importWithPlantedBugs<typeof Stories>(new URL('minimized-story.ts', import.meta.url));
+const STALE_INDEX = {
+  id: 'stale-index',
+  edits: [{ file: 'src/zookeeper/server/tree/data-tree.ts', old: '  emptyTable(parts, refs.ephemerals);\n', new: '' }],
+};
+
+const { tellMinimized, withPlantedBug } = await importWithPlantedBugs<typeof Stories>(new URL('minimized-story.ts', import.meta.url), [
+  STALE_INDEX,
+]);
 
 /** The scenarios are short already, so CI minimizes them only briefly. */
 const CANDIDATES = repeats(200, 8);
@@ -16,7 +23,7 @@ function tell(id: string): Stories.MinimizedStory | null {
 }
 
 function textOf({ explanation }: Stories.MinimizedStory): string {
-  return explanation.steps.map(({ title, text }) => `${title}. ${text}`).join('\n');
+  return explanation.steps.map(({ title, text, sequel }) => `${title}. ${text} ${sequel}`).join('\n');
 }
 
 const pathsIn = (text: string): string[] => text.match(/\/[\w/-]+/g) ?? [];
@@ -33,8 +40,11 @@ function countMentions(story: string, request: string): number {
     setAcl: `setACL ${path}.`,
     multi: `multi (${words[1]} ${path}`,
   };
-  const phrases = [`calls ${request} →`, `calls ${request}.`, asTransaction[verb] ?? []].flat();
-  return phrases.reduce((sum, phrase) => sum + story.split(phrase).length - 1, 0);
+  const phrases = [` ${request} →`, ` ${request}, `, `calls ${request}.`, asTransaction[verb] ?? []].flat();
+  const folded = story
+    .split(`calls ${request} `)
+    .map((rest) => (rest.startsWith('twice') ? 2 : Number(/^\((\d+) times/.exec(rest)?.[1] ?? 0)));
+  return [...folded, ...phrases.map((phrase) => story.split(phrase).length - 1)].reduce((sum, count) => sum + count);
 }
 
 test('each request on a znode that the last step names is mentioned', () => {
@@ -82,4 +92,16 @@ test('two replies that disagree are spelled out', () => {
   const [bug] = readPlantedBugs(['failed-multi']);
   const story = withPlantedBug('failed-multi', () => tellMinimized(bug!.scenario.replaceAll('-v 0 ', ''), CANDIDATES, ['I-LIN']));
   expect(story?.explanation.steps.at(-1)?.text).toBe('Both writes returned version 1.');
+});
+
+test("a stale index isn't told as a znode that exists, and the create that failed is said to take effect", () => {
+  const scenario = `name: stale
+mode: coarse
+ensemble: { tickTime: 200ms, snapCount: 2, commitLogCount: 1 }
+clients: [{ name: c1, timeout: 1200ms }]
+script: [until: c1 is connected, { c1: create -e /e0 v27, async: true }, { open: c1, async: true },
+  wait: 100ms, kill: s1, wait: 2s, start: s1]`;
+  const story = withPlantedBug(STALE_INDEX.id, () => tellMinimized(scenario, 0))!;
+  expect(textOf(story)).toMatch(/SESSIONEXPIRED, but .*takes effect[^]*s1's index of ephemeral znodes still lists \/e0/);
+  expect(story.explanation.marks).toEqual([{ on: 'node', node: 0, label: 'stale index' }]);
 });

@@ -134,6 +134,7 @@ function worldOf(sessions: readonly string[], ephemerals: Readonly<Record<string
     sessions: () => sessions,
     ephemeralOwners: () => Object.keys(ephemerals),
     ephemeralsOf: (_, session) => ephemerals[session] ?? [],
+    ownerOf: (_, path) => Object.keys(ephemerals).find((session) => ephemerals[session]?.includes(path)) ?? null,
   });
 }
 

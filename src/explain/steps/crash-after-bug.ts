@@ -2,7 +2,7 @@
 import type { StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import type { ExplanationStep } from './explanation.ts';
-import { MUCH_LATER_US, notableFaults, thenSentence } from './fault-sentences.ts';
+import { MUCH_LATER_US, notableFaults, sequelSentences, type TimedClause } from './fault-sentences.ts';
 import { crashClause, crashSentences, crashVerb, faultSteps, type FaultDescription } from './fault-steps.ts';
 
 /** Adds a step for the crash that follows a mistake, if it hits the same server or leads to an election. */
@@ -25,14 +25,16 @@ export function withCrashAfterBug(
   return crash === undefined ? steps : steps.toSpliced(index + 1, 0, ...faultSteps(evidence, [crash], concerned));
 }
 
-/** Returns a step's title, and the sentences about the faults `after` it. Each fault is in only one of the two. */
+/** Returns a step's title, and the sentences about the faults `after` it and the `requests` among them. Each fault is in only one of the two. */
 export function tellFaultsAfter(
   evidence: ViolationEvidence,
   step: Omit<ExplanationStep, 'sequel'>,
   after: readonly FaultDescription[],
+  requests: readonly TimedClause[],
   concerned: readonly number[],
 ): { readonly title: string; readonly sentences: readonly string[] } {
-  const tell = (faults: readonly FaultDescription[]): string[] => thenSentence(notableFaults(evidence, faults, concerned), step.at);
+  const tell = (faults: readonly FaultDescription[]): string[] =>
+    sequelSentences(notableFaults(evidence, faults, concerned), requests, step.at);
   const [first, ...later] = after;
   const crash = after.flatMap(({ crashes }) => crashes).find(({ node }) => node === step.node && step.kind === 'bug');
   if (first === undefined || crash === undefined) return { title: step.title, sentences: tell(after) };

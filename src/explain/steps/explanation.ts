@@ -30,7 +30,7 @@ export interface ExplanationStep {
   readonly title: string;
   /** Zero or more full sentences. */
   readonly text: string;
-  /** The faults between this step and the next one, in sentences that follow `text` and `contrast`. Empty if there are none. */
+  /** The faults and other requests between this step and the next one, in sentences that follow `text` and `contrast`. Empty if there are none. */
   readonly sequel: string;
   /** Node on whose timeline lane the step belongs; -1 if it has no single actor. */
   readonly node: number;
@@ -86,7 +86,7 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed, a reconfiguration, and the harmed znode's other requests. A very short run may have fewer. */
+  /** Three to six steps in the order in which they happened, or up to nine for an application, plus any other fault that it needed, a reconfiguration, a recovery that lost acked writes, and other requests. A very short run may have fewer. */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }

@@ -60,7 +60,8 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
   'I-LOG': ({ kind, operands: { zxid, last, expected } }) => {
     if (kind === 'hole') return { headline: 'A log has a gap', zxids: [expected], record: MISSING_TXN_LABEL };
     if (kind === 'extra') return { headline: "A log has a transaction that doesn't belong there", zxids: [last], record: "doesn't belong" };
-    return { headline: 'A log is out of order', zxids: [zxid], record: zxid === last ? 'logged twice' : 'out of order' };
+    if (zxid === last) return { headline: 'A server logged a transaction twice', zxids: [zxid], record: 'logged twice' };
+    return { headline: 'A log is out of order', zxids: [zxid], record: 'out of order' };
   },
   'I-DIG': ({ operands }) => ({ headline: "A server's tree differs from the leader's", zxids: [operands.zxid], record: 'wrong digest' }),
   'I-REC': recoveryLabels,
@@ -101,14 +102,7 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
     znode: 'event lost',
     node: 'got no event',
   }),
-  'I-EPH': (found) =>
-    found.kind === 'taken-along'
-      ? { headline: 'A znode was deleted when the wrong session ended', zxids: [found.operands.zxid], znode: 'wrongly deleted' }
-      : {
-          headline: 'An ephemeral znode outlived its session',
-          zxids: found.kind === 'survives' ? [] : [found.operands.zxid, found.operands.closed],
-          znode: 'session is closed',
-        },
+  'I-EPH': ephemeralLabels,
   'I-SESS': sessionLabels,
   'I-EXP': () => ({ headline: "A connected client's session expired", node: 'expired' }),
   'I-CFG': (found) => ({
@@ -249,6 +243,7 @@ function primaryOrderLabels(found: ViolationFor<'I-PO'>): ViolationLabels {
     }
     case 'went-back':
     case 'late':
+      if (zxid === found.operands.last) return { headline: 'A server applied a transaction twice', zxids: [zxid], record: 'applied twice' };
       return { headline: 'A server applied transactions out of order', zxids: [zxid], record: 'out of order' };
     case 'commit-order':
       return { headline: 'A leader committed out of order', zxids: [zxid - 1, zxid], node: 'out of order' };
@@ -264,6 +259,17 @@ function recoveryLabels(found: ViolationFor<'I-REC'>): ViolationLabels {
   return found.kind === 'hole'
     ? { headline: 'Recovery skipped a transaction', zxids: [found.operands.expected], record: MISSING_TXN_LABEL }
     : { headline: "Recovery replayed a transaction that doesn't belong", zxids: [found.operands.last], record: "doesn't belong" };
+}
+
+function ephemeralLabels({ kind, operands }: ViolationFor<'I-EPH'>): ViolationLabels {
+  if (kind === 'taken-along') {
+    return { headline: 'A znode was deleted when the wrong session ended', zxids: [operands.zxid], znode: 'wrongly deleted' };
+  }
+  if (kind === 'survives' && operands.isOnlyIndexed === true) {
+    return { headline: "A server's index of ephemeral znodes is out of date", node: 'stale index' };
+  }
+  const zxids = kind === 'survives' ? [] : [operands.zxid, operands.closed];
+  return { headline: 'An ephemeral znode outlived its session', zxids, znode: 'session is closed' };
 }
 
 function sessionLabels(found: ViolationFor<'I-SESS'>): ViolationLabels {

@@ -18,12 +18,13 @@ import type { Explanation, ExplanationStep } from './explanation.ts';
 import { whileDownClause } from './fault-sentences.ts';
 import { describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
 import { rejectedEpochSteps } from './liveness-steps.ts';
+import { tellRequests, type ToldRequests } from './request-steps.ts';
+import { withShortRecovery } from './short-recovery.ts';
 import { storageSteps } from './storage-steps.ts';
 import { violationStep } from './violation-step.ts';
 import { transactionSteps, withReconfig } from './write-steps.ts';
-import { withZnodeRequests } from './znode-requests.ts';
 
-/** Minimum and maximum number of steps before the violation itself. Earlier faults, a reconfiguration, and a crash can each add one. */
+/** Minimum and maximum number of steps before the violation itself. Earlier faults, requests, a reconfiguration, a crash, and a recovery can add more. */
 const STEP_COUNT = { min: 2, max: 4 } as const;
 
 /** `deciding` is null if the run has no injected bug, or if no single decision causes the violation. */
@@ -63,18 +64,21 @@ function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | n
     ...faultSteps(evidence, needed, concerned),
   ].filter(({ event }) => event < last.event);
   const weightiest = selectCandidates([...(deciding === null ? [] : [bugStep(evidence, deciding)]), ...others]);
-  const selected = [...withReconfig(evidence, weightiest, concerned), last];
+  const selected = [...withShortRecovery(evidence, withReconfig(evidence, weightiest, concerned)), last];
   const faults = [...needed, ...listMissedFaults(all, needed, selected)].sort((a, b) => a.event - b.event);
-  const withRequests = withZnodeRequests(evidence, withEarlierFaults(evidence, selected, faults, concerned), faults);
-  const chosen = withCrashAfterBug(evidence, withRequests, faults, concerned);
+  const requests = tellRequests(evidence, selected, faults);
+  const chosen = withCrashAfterBug(evidence, withEarlierFaults(evidence, requests, faults, concerned), faults, concerned);
 
   const untold = faults.filter(({ event }) => !chosen.some((each) => each.kind === 'fault' && each.event === event));
   return chosen.map((candidate, i) => {
     // A fault can violate an invariant in its own event.
     const end = chosen[i + 1]?.kind === 'violation' ? last.event + 1 : (chosen[i + 1]?.event ?? 0);
     const after = untold.filter(({ event }) => event >= candidate.event && event < end && candidate.kind !== 'violation');
-    const step = candidateToStep(candidate, i + 1, evidence);
-    const { title, sentences } = tellFaultsAfter(evidence, step, after, concerned);
+    const calls = requests.between.filter(({ event }) => event > candidate.event && event <= (chosen[i + 1]?.event ?? 0));
+
+    const opening = i === 0 ? requests.setup : [];
+    const step = candidateToStep({ ...candidate, sentences: [...opening, ...candidate.sentences] }, i + 1, evidence);
+    const { title, sentences } = tellFaultsAfter(evidence, step, after, calls, concerned);
     return { ...step, title, sequel: escapeControlChars(sentences.join(' ')) };
   });
 }
@@ -93,7 +97,7 @@ function selectCandidates(candidates: readonly StepCandidate[]): StepCandidate[]
 /** Adds the faults that precede the first step: as a prefix such as "While s1 is down" if that covers them, or else as their own step. */
 function withEarlierFaults(
   evidence: ViolationEvidence,
-  steps: readonly StepCandidate[],
+  { steps, between }: ToldRequests,
   faults: readonly FaultDescription[],
   concerned: readonly number[],
 ): readonly StepCandidate[] {
@@ -104,7 +108,8 @@ function withEarlierFaults(
   const [request = '', ...more] = first.sentences;
   // A client's request can outlive it, but it wasn't sent while the client was down.
   const hitsSender = earlier.some(({ nodes }) => nodes.some((node) => first.clients?.includes(node) === true));
-  const circumstances = hitsSender ? null : whileDownClause(evidence, earlier, first.requestEvent ?? 0);
+  const hasSequel = between.some(({ event }) => event <= first.event);
+  const circumstances = hitsSender || hasSequel ? null : whileDownClause(evidence, earlier, first.requestEvent ?? 0);
   if (circumstances !== null) return [{ ...first, sentences: [`${circumstances}, ${request}`, ...more] }, ...later];
   return [...faultSteps(evidence, [{ ...opening, role: 'fault' }], concerned), ...steps];
 }

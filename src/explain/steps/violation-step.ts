@@ -3,11 +3,13 @@ import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import { forEachZnodeChange } from '../../ensemble/txn-view.ts';
-import { logView, processStatus, serverAt, currentServers } from '../../ensemble/views.ts';
+import { logView, processStatus, serverAt, serverContextOf, currentServers } from '../../ensemble/views.ts';
 import { describeViolation } from '../../properties/catalog.ts';
+import { parentPath } from '../../properties/history/znode-history.ts';
 import { describeResult } from '../../text/narration/operations.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import { nextTxn, readLogFrom } from '../../zookeeper/zab/txn-log.ts';
 import { subjectAndVerb, quoteZnodeData, type StepCandidate } from './candidate.ts';
 import { findFatalGap, unique, type ViolationEvidence } from './evidence.ts';
 import type { ViolationMark } from './explanation.ts';
@@ -106,7 +108,8 @@ function describeOtherDamage({
   violation,
 }: ViolationEvidence): DamageDescription {
   const [server = -1] = servers;
-  const [path] = paths;
+  // The path of a rejected sequential create is only a prefix. The counter belongs to its parent.
+  const [path] = violation.kind === 'number-taken' ? paths.map(parentPath) : paths;
   const isOnServers = clients.length === 0 || ('sid' in violation.operands && !('client' in violation.operands));
   const marks: ViolationMark[] = [];
   if (harm.record !== undefined && zxid !== undefined && server >= 0)
@@ -126,14 +129,16 @@ function describeOtherDamage({
 function describeMissingTxn(evidence: ViolationEvidence, zxid: Zxid): DamageDescription {
   const { ensemble, history, names, servers, violation } = evidence;
   const [server = -1] = servers;
-  const holders = currentServers(ensemble).flatMap(({ node }) =>
-    logView(ensemble, node).some((each) => each.zxid === zxid) ? [node] : [],
-  );
+  const onDisk = currentServers(ensemble).flatMap(({ node }) => (logView(ensemble, node).some((each) => each.zxid === zxid) ? [node] : []));
+  const holders = onDisk.filter((node) => canReadRecord(evidence, node, zxid));
+  const unreadable = onDisk.filter((node) => !holders.includes(node));
   const losses = [...notesOfType(history, 'truncated'), ...notesOfType(history, 'node-down')].filter(({ log }) => log?.lost.includes(zxid));
   const isLost = violation.property === 'I-LOSS';
-  const lacking = unique([server, ...(isLost ? losses.map(({ node }) => node).filter((node) => !holders.includes(node)) : [])]);
+  const losers = [...losses.map(({ node }) => node).filter((node) => !holders.includes(node)), ...unreadable];
+  const lacking = unique([server, ...(isLost ? losers : [])]);
   const labelOf = (node: number): string => {
     if (holders.includes(node)) return 'not applied';
+    if (unreadable.includes(node)) return 'unreadable';
     const loss = losses.findLast((each) => each.node === node);
     if (loss !== undefined) return loss.note.type === 'truncated' ? 'truncated' : 'lost in crash';
     const wasLogged = notesOfType(history, 'logged').some((each) => each.node === node && each.note.zxid === zxid);
@@ -143,8 +148,19 @@ function describeMissingTxn(evidence: ViolationEvidence, zxid: Zxid): DamageDesc
   const znode = describeStaleZnode(evidence, zxid, lacking);
   const others = holders.filter((node) => node !== server);
   const copies = others.length === 0 ? [] : [`${subjectAndVerb(others, names, 'still has', 'still have')} ${names.zxid(zxid)} on disk.`];
-  const sentences = [...laterLossSentences(evidence, zxid), ...znode.sentences, ...(isLost ? copies : [])];
+  const damage = unreadable.map((node) => `${names.node(node)} wrote ${names.zxid(zxid)} to its log, but can't read it back.`);
+  const sentences = [...laterLossSentences(evidence, zxid), ...znode.sentences, ...damage, ...(isLost ? copies : [])];
   return { marks: [...records, ...znode.marks], sentences };
+}
+
+/** Reads the log as recovery does, which stops at a partial or damaged record. */
+function canReadRecord({ ensemble }: ViolationEvidence, node: number, zxid: Zxid): boolean {
+  const ctx = serverContextOf(ensemble, node);
+  const reader = readLogFrom(ctx, zxid);
+  for (let txn = nextTxn(ctx, reader); txn !== null; txn = nextTxn(ctx, reader)) {
+    if (txn.zxid === zxid) return true;
+  }
+  return false;
 }
 
 /** Connects the transaction in the violation's title with the lost write that the steps follow. */

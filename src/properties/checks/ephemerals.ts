@@ -24,7 +24,8 @@ type Finding =
   | {
       readonly property: 'I-EPH';
       readonly kind: 'survives';
-      readonly operands: { readonly sid: number; readonly session: string; readonly path: string };
+      /** `isOnlyIndexed`: the session's znode is gone from the tree, but not from the index of ephemeral znodes (DataTree.ephemerals). */
+      readonly operands: { readonly sid: number; readonly session: string; readonly path: string; readonly isOnlyIndexed?: true };
     }
   /** A server deleted `path` with the session, although the znode belonged to another one. */
   | {
@@ -74,7 +75,10 @@ function checkClose({ ghost, counts }: CheckState, server: ServerGhost, note: No
 
 function findSurvivingEphemeral({ reader }: GhostState, { sid, node }: ServerGhost, session: string): Finding | null {
   const path = reader?.ephemeralsOf(node, session)[0];
-  return path === undefined ? null : { property: 'I-EPH', kind: 'survives', operands: { sid, session, path } };
+  if (path === undefined) return null;
+
+  const isOnlyIndexed = reader?.ownerOf(node, path) !== session;
+  return { property: 'I-EPH', kind: 'survives', operands: { sid, session, path, ...(isOnlyIndexed && { isOnlyIndexed }) } };
 }
 
 function checkServingStart(ghost: GhostState, server: ServerGhost): Finding | null {
@@ -119,6 +123,9 @@ function sentence(f: Finding, w: NameLookup): string {
   const { path } = f.operands;
   switch (f.kind) {
     case 'survives':
+      if (f.operands.isOnlyIndexed === true) {
+        return `${w.server(f.operands.sid)}'s index of ephemeral znodes still lists ${path} even though its session, ${session}, has ended`;
+      }
       return `${path} still exists on ${w.server(f.operands.sid)} even though its session, ${session}, has ended`;
     case 'taken-along':
       return `${w.server(f.operands.sid)} deleted ${path} when session ${session} closed (${w.zxid(f.operands.zxid)}), but that session didn't own it`;

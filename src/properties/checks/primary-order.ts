@@ -128,6 +128,7 @@ function sentence(f: Finding, w: NameLookup): string {
     case 'skipped':
       return `${w.server(f.operands.sid)} applied ${zxid} right after ${w.zxid(f.operands.last)}, skipping the transactions in between`;
     case 'went-back':
+      if (f.operands.zxid === f.operands.last) return `${w.server(f.operands.sid)} applied ${zxid} twice`;
       return `${w.server(f.operands.sid)} applied ${zxid} after it had already applied ${w.zxid(f.operands.last)}`;
     case 'late':
       return `${w.server(f.operands.sid)} applied ${zxid} from an old epoch after ${w.zxid(f.operands.last)} from a newer one`;
