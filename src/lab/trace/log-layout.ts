@@ -34,6 +34,7 @@ const LOG_NAME = /(?:^|\.)(?:log|entry|entries|history|txns?)[/:_.-]?$/i;
 /** The names of clients and servers end in a number too. */
 const NUMBERED_KEY = /^(\D*)(?<!\b[cs])(\d{1,9})$/;
 export const SNAPSHOT_KEY = /snap|base|offset|first|included|checkpoint/i;
+export const EPOCH_KEY = /term|epoch|ballot|view|zxid/i;
 const INDEX_FIELD = /(?:index|idx|base|offset|first|included|last|count|upto|through|applied|slot)$/i;
 const DEPTH_MAX = 2;
 const SAMPLES_MAX = 24;
@@ -171,7 +172,7 @@ function rateLayouts(place: Place, disks: readonly Disk[], samples: readonly Sam
 /** `sampled` are the disks that can confirm a base. If none of them comes after a compaction, only a number of the snapshot's will do. */
 function possibleBases({ name }: Place, disks: readonly Disk[], sampled: readonly Disk[]): (string | null)[] {
   const paths = disks.flatMap((fields) => [...fields].flatMap(([path, { value }]) => (typeof value === 'number' ? [path] : [])));
-  const numbers = [...new Set(paths)].filter((path) => !/term|epoch|ballot|view|zxid/i.test(path));
+  const numbers = [...new Set(paths)].filter((path) => !EPOCH_KEY.test(path));
 
   const storesOn = (fields: Disk): string[] =>
     [...fields].flatMap(([path, { value }]) => (!`${name}.`.startsWith(`${path}.`) && hasStoreValues(value) ? [path] : []));

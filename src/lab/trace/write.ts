@@ -46,8 +46,6 @@ export function tellRun(outcome: RunOutcome, files: ProgramFiles = {}): ToldRun 
   return { trace, story, text, numbers };
 }
 
-export const serializeTrace = (outcome: RunOutcome, files: ProgramFiles = {}): string => tellRun(outcome, files).text;
-
 /** Returns a run's trace without telling its story, so its only step is where the violation shows. */
 export const buildTrace = (outcome: RunOutcome): TraceFile => convertRun(outcome, {}).file;
 

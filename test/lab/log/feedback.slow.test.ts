@@ -8,7 +8,7 @@ import type { StudentProcessProvider } from '../../../src/lab/replicated-log/pro
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import { shrinkRun } from '../../../src/lab/replicated-log/shrink.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
-import { serializeTrace } from '../../../src/lab/trace/write.ts';
+import { serializeTrace } from './story-text.ts';
 import { serverStatesAfter } from '../../../src/lab/trace/server-state.ts';
 import { describeTraceEvent, indexTrace } from '../../../web/run/lab-trace/indexed-trace.ts';
 import { edited, RAFT, ZAB_PHASES } from './edits.ts';

@@ -8,7 +8,7 @@ import { generateRunPlan, makeManualPlan, seedsForStep, type LogRunPlan } from '
 import { executePlan, outcomeSoFar } from '../../../src/lab/replicated-log/run.ts';
 import { gradeInSandbox } from '../../../src/lab/sandbox/grade-task.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
-import { serializeTrace } from '../../../src/lab/trace/write.ts';
+import { serializeTrace } from './story-text.ts';
 import { describeMissingDelivery, indexTrace } from '../../../web/run/lab-trace/indexed-trace.ts';
 import { TRACE_TEXT } from '../../../web/text/trace.ts';
 import { playLiveLog } from '../../../web/worker/jobs/live-log.ts';

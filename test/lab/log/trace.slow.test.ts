@@ -6,7 +6,7 @@ import { generateRunPlan, PRACTICE_SEEDS, FIRST_SCRIPTED_SEED, seedsForStep } fr
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import type { TraceEvent } from '../../../src/lab/trace/schema.ts';
-import { serializeTrace } from '../../../src/lab/trace/write.ts';
+import { serializeTrace } from './story-text.ts';
 import { inProcess } from './in-process.ts';
 import { MISTAKES } from './mistakes.ts';
 import { appliedTwice, programOf } from './trace-samples.ts';

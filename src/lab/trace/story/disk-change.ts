@@ -1,7 +1,7 @@
 /** Compares a server's disk before and after an event. */
 import { isRecord } from '../../../scenario/yaml-text.ts';
-import { SNAPSHOT_KEY } from '../log-layout.ts';
-import { entryCommand, entryEpoch, entryName, isRequest, jsonText, writesIn } from '../payloads.ts';
+import { EPOCH_KEY, SNAPSHOT_KEY } from '../log-layout.ts';
+import { entryCommand, entryEpoch, entryName, hasStoreValues, isRequest, jsonText, writesIn } from '../payloads.ts';
 import type { DiskContents, StoredEntry } from '../stored-entries.ts';
 import type { IndexedEntry } from './rows.ts';
 
@@ -61,7 +61,14 @@ export function compareDisks(before: DiskContents, after: DiskContents, applied:
 /** The last index that a snapshot covers. One that doesn't say is taken to end where the log starts, if the server has applied that much. */
 function coveredIndex({ log, snapshotIndex, keys }: DiskContents, applied: number): number {
   if (snapshotIndex !== null) return snapshotIndex;
-  const hasState = [...keys].some(([key, value]) => SNAPSHOT_KEY.test(key) || writesIn(value).length > 0);
+
+  const snapshots = [...keys.values()].filter(isRecord).filter(hasStoreValues);
+  const numbers = snapshots
+    .flatMap((snapshot) => Object.entries(snapshot))
+    .flatMap(([key, value]) => (typeof value === 'number' && !EPOCH_KEY.test(key) ? [value] : []));
+  if (numbers.length > 0) return Math.max(...numbers);
+
+  const hasState = [...keys].some(([key, value]) => (SNAPSHOT_KEY.test(key) && typeof value === 'string') || writesIn(value).length > 0);
   const [first = Infinity] = log?.keys() ?? [];
   return hasState ? Math.min(applied, first - 1) : 0;
 }
@@ -98,11 +105,11 @@ export function isSameRequest(a: unknown, b: unknown): boolean {
   return entryName(a) === entryName(b) && agreesOn(/\bc\d\b/g) && agreesOn(/"n":\d+/gi);
 }
 
-/** A Paxos slot may hold only a promise at first, so filling it deletes nothing. */
 function keepsRequest(before: unknown, after: unknown): boolean {
-  if (entryCommand(before) === null)
-    return entryEpoch(before) === null || (isSameRequest(before, after) && entryEpoch(before) === entryEpoch(after));
-  return isSameRequest(before, after);
+  if (entryCommand(before) !== null) return isSameRequest(before, after);
+  if (entryEpoch(before) !== null) return isSameRequest(before, after) && entryEpoch(before) === entryEpoch(after);
+  // A Paxos slot may hold only a promise at first, so filling it deletes nothing.
+  return typeof before !== 'string';
 }
 
 function entriesMissing(log: NonNullable<DiskContents['log']>, other: NonNullable<DiskContents['log']>): IndexedEntry[] {

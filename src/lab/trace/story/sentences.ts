@@ -2,7 +2,7 @@
 import { joinWithAnd, pluralize } from '../../../base/english.ts';
 import { escapeControlChars } from '../../../base/text.ts';
 import { timeSpanText } from '../../../text/time.ts';
-import { compactValue, messageName, messageText } from '../payloads.ts';
+import { compactValue, entryCommand, messageName, messageText } from '../payloads.ts';
 import type { TraceAction } from '../schema.ts';
 import { isSameEntry } from './copies.ts';
 import { changesDisk, type DiskChange } from './disk-change.ts';
@@ -91,7 +91,8 @@ function deletionClauses({ firstApplied }: History, { change: { deleted }, numbe
   if (deleted.length === 0) return [];
   const applied = deleted.flatMap(({ index, value }) => {
     const first = firstApplied.get(index);
-    const stored = first?.moment.disk.log?.get(index)?.value ?? value;
+    // No-ops may be applied without their terms, so only the disk tells them apart.
+    const stored = entryCommand(value) === null ? (first?.moment.disk.log?.get(index)?.value ?? value) : value;
     const isApplied = first !== undefined && first.moment.number < number && isSameEntry(first.value, value) && isSameEntry(stored, value);
     return isApplied ? [{ index, by: first.moment.node }] : [];
   });
