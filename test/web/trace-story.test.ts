@@ -7,7 +7,7 @@ import { buildLogTable, entriesAt } from '../../web/pages/lab-trace/log-table.ts
 import { layOutStory, nearbyRows } from '../../web/pages/lab-trace/story-layout.ts';
 import { indexTrace } from '../../web/run/lab-trace/indexed-trace.ts';
 import { goTo, showLevel, showTracedRun, stepToRow, traceViewerStore } from '../../web/run/lab-trace/store.ts';
-import { listRows, presentRow } from '../../web/run/lab-trace/story-level.ts';
+import { isBadStep, listRows, presentRow } from '../../web/run/lab-trace/story-level.ts';
 
 const open = (name: string) => indexTrace(readTrace(readFileSync(`test/kept/lab/${name}.trace.json`, 'utf8'), name), name);
 const run = open('deleted-entry');
@@ -41,6 +41,12 @@ test('at every event, Logs counts the servers whose last saved log has the entry
 test('two leaders of one epoch both get a crown, and a deposed one gets none', () => {
   const crowns = (of: typeof run) => buildLogTable(of, of.events.length, 5).rows.filter(({ isLeader }) => isLeader).length;
   expect([crowns(open('two-leaders')), crowns(run)]).toEqual([2, 1]);
+});
+
+test("the fair winner's step isn't red, and each side of several partitions stands apart", () => {
+  const told = open('two-leaders');
+  expect(told.steps.filter((event) => isBadStep(told, event)).map((event) => told.events[event - 1])).toMatchObject([{ node: 's4' }]);
+  expect(new Set(buildLogTable(told, told.story.opening!, 5).rows.map(({ side }) => side)).size).toBeGreaterThan(2);
 });
 
 test.for(['deleted-entry', 'two-leaders', 'applied-twice'])('Messages fits every step of %s, and no label covers another', (name) => {

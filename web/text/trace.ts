@@ -14,6 +14,7 @@ export const TRACE_TEXT = {
   jump: 'Jump to the violation',
   later: 'Go to the later steps',
   calledFrom: 'called from',
+  output: 'What the program printed',
   through: 'through',
   whichMessages: 'Messages to show',
   messages: { story: 'Those in Story', all: 'All messages' },

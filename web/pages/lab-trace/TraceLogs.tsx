@@ -16,7 +16,7 @@ import { buildLogTable, entriesAt, type LogEntry } from './log-table.ts';
 const HEADER_PX = 216;
 const ENTRY_PX = 66;
 /** A narrower entry shows only its value. */
-const FULL_NAME_PX = 88;
+const FULL_NAME_PX = 84;
 
 export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {
   const { event } = traceViewerStore.use();
@@ -52,7 +52,7 @@ export function TraceLogs({ run }: { readonly run: TracedRun }): ReactElement {
         <tbody>
           {rows.map((row, i) => (
             <Fragment key={row.server.name}>
-              {rows[i - 1]?.server.isIsolated === !row.server.isIsolated && (
+              {i > 0 && rows[i - 1]?.side !== row.side && (
                 <tr className="trace-partition">
                   <td colSpan={columns.length + 1} aria-label={TRACE_TEXT.partition}>
                     <div className="log-barrier" />

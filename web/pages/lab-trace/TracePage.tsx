@@ -54,7 +54,7 @@ function layoutsOf({ servers, sources }: TracedRun): Readonly<Record<'broad' | '
   return {
     broad: row('trace-code-broad', ensemble, tabs(DETAILS, '29%'), tabs(['code'], '30%')),
     medium: row('trace-code-medium', ensemble, { ...column('trace-code-side', tabs(DETAILS, '60%'), tabs(['code'])), size: '48%' }),
-    narrow: column('trace-code-narrow', tabs(['logs', 'diagram', 'code']), tabs(DETAILS, '60%')),
+    narrow: column('trace-code-narrow', tabs(['logs', 'diagram']), tabs(['story', 'code', 'event', 'servers'], '60%')),
   };
 }
 

@@ -3,6 +3,7 @@ import { useRef, type ReactElement } from 'react';
 import type { StoryRow, Verdict } from '../../../src/lab/trace/story/rows.ts';
 import { shortTimeText } from '../../../src/text/time.ts';
 import { moveFocusByArrows } from '../../browser/arrow-keys.ts';
+import { Disclosure } from '../../browser/ui/Disclosure.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import '../../panes/story/story.css';
@@ -52,7 +53,11 @@ function VerdictHead({ verdict: { headline, text, rule, output } }: { readonly v
       <div>
         <Sentence text={text} />
       </div>
-      {output.length > 0 && <pre className="trace-value">{output.join('\n')}</pre>}
+      {output.length > 0 && (
+        <Disclosure title={TRACE_TEXT.output}>
+          <pre className="trace-value">{output.join('\n')}</pre>
+        </Disclosure>
+      )}
       {rule !== null && <small className="muted">{brokenRuleText(rule)}</small>}
     </header>
   );
@@ -109,7 +114,7 @@ function Row({ run, row, present }: { readonly run: TracedRun; readonly row: Sto
         onClick={() => goTo(event)}
       >
         <time>{shortTimeText(timeOf(run, event))}</time> <i>{step !== null && <StepBadge step={step} isBad={isBadStep(run, event)} />}</i>{' '}
-        <span data-violation={event === run.steps.at(-1) || undefined}>
+        <span data-violation={(event === run.steps.at(-1) && isBadStep(run, event)) || undefined}>
           <Sentence text={text} />
           {(isCurrent || leadsToViolation) &&
             [...new Set(remarks)].map((remark) => (

@@ -20,6 +20,8 @@ export interface LogEntry {
 interface LogRow {
   readonly server: ServerState;
   readonly isLeader: boolean;
+  /** A partition separates servers whose sides differ. */
+  readonly side: number;
   readonly stored: ReadonlyMap<number, { readonly value: unknown; readonly event: number }>;
   /** What its latest step deleted. */
   readonly deleted: ReadonlyMap<number, LogEntry>;
@@ -73,16 +75,29 @@ export function entriesAt(row: LogRow, index: number): LogEntry[] {
 function listLogRows(run: TracedRun, event: number): LogRow[] {
   const servers = serverStatesAfter(run, event);
   const leadingEpoch = latestLeader(servers)?.epoch;
-  const side = ({ isIsolated }: ServerState): number => Number(isIsolated !== servers[0]?.isIsolated);
+  const sides = findSides(run, event);
 
-  return servers
-    .toSorted((a, b) => side(a) - side(b))
-    .map((server) => ({
-      server,
-      isLeader: server.epoch === leadingEpoch,
-      stored: findStoredEntries(server),
-      deleted: findDeleted(run, server.name, event),
-    }));
+  const rows = servers.map((server, i) => ({
+    server,
+    isLeader: server.epoch === leadingEpoch,
+    side: sides.findIndex((side) => side === sides[i]),
+    stored: findStoredEntries(server),
+    deleted: findDeleted(run, server.name, event),
+  }));
+  return rows.toSorted((a, b) => a.side - b.side);
+}
+
+/** Returns the event that cut each server off, or 0. A trace lists who is cut off but not with whom, so that event stands for the side. */
+function findSides({ servers, events }: TracedRun, cursor: number): number[] {
+  let sides = new Map<string, number>();
+  for (const [i, event] of events.slice(0, cursor).entries()) {
+    if (event.type !== 'network' || event.link !== undefined) continue;
+
+    // If the list stays the same, the cut-off servers may have regrouped in any way.
+    const known = event.isolated.length === sides.size ? null : sides;
+    sides = new Map(event.isolated.map((name) => [name, known?.get(name) ?? i + 1]));
+  }
+  return servers.map((name) => sides.get(name) ?? 0);
 }
 
 function findDeleted({ story, events }: TracedRun, server: string, cursor: number): LogRow['deleted'] {
@@ -104,11 +119,11 @@ function groupByEpoch({ events }: TracedRun, cursor: number, columns: LogTable['
   };
 
   const starts = [...columns.entries()].filter(([i, { epoch }]) => epoch !== columns[i - 1]?.epoch);
-  return starts.map(([start, { index, epoch }], i) => ({
-    first: index,
-    span: (starts[i + 1]?.[0] ?? columns.length) - start,
-    title: epoch === null ? '' : epochTitle(epoch, leadersOf(epoch)),
-  }));
+  return starts.map(([start, { index, epoch }], i) => {
+    const span = (starts[i + 1]?.[0] ?? columns.length) - start;
+    // A single column has no room for the leader.
+    return { first: index, span, title: epoch === null ? '' : epochTitle(epoch, span > 1 ? leadersOf(epoch) : []) };
+  });
 }
 
 function describeEntry(rows: readonly LogRow[], index: number): string {

@@ -34,4 +34,7 @@ export function withPresent(rows: readonly StoryRow[], present: StoryRow): Story
 }
 
 /** Whether an event is the step to look at first, or the one where the violation shows. */
-export const isBadStep = ({ story }: TracedRun, event: number): boolean => event === story.opening || event === story.steps.at(-1);
+export function isBadStep({ story, violation }: TracedRun, event: number): boolean {
+  // The second of two leaders may have won fairly.
+  return event === story.opening || (event === story.steps.at(-1) && violation?.rule !== 'election safety');
+}
