@@ -26,20 +26,24 @@ export function wrapText(text: string, width: number): string[] {
   return lines;
 }
 
-/** Returns the text with a line break at its end. `bold` styles the headline and the titles. */
-export function explanationText({ headline, invariant, blame, steps }: Explanation, bold: (text: string) => string, width = 100): string {
+export function stepLines(steps: readonly ExplanationStep[], bold: (text: string) => string = String, width = 100): string[] {
+  const numberWidth = String(steps.length).length + 2;
   const timeWidth = shortTimeText(steps.at(-1)?.at ?? 0).length;
-  const indent = ' '.repeat(timeWidth + 7);
-  const lines = steps.flatMap((step) => [
-    `  ${step.number}. ${shortTimeText(step.at).padStart(timeWidth)}  ${bold(step.title)}${scriptLinesText(step)}`,
+  const indent = ' '.repeat(numberWidth + timeWidth + 4);
+  return steps.flatMap((step) => [
+    `${String(step.number).padStart(numberWidth)}. ${shortTimeText(step.at).padStart(timeWidth)}  ${bold(step.title)}${scriptLinesText(step)}`,
     ...stepParagraphs(step).flatMap((detail) => wrapText(detail, width - indent.length).map((line) => `${indent}${line}`)),
   ]);
+}
+
+/** Returns the text with a line break at its end. `bold` styles the headline and the titles. */
+export function explanationText({ headline, invariant, blame, steps }: Explanation, bold: (text: string) => string, width = 100): string {
   return [
     bold(headline),
     `Broken rule ${invariant.id}: ${invariant.statement}`,
     ...(blame === '' ? [] : wrapText(blame, width)),
     '',
-    ...lines,
+    ...stepLines(steps, bold, width),
     '',
   ].join('\n');
 }

@@ -13,6 +13,7 @@ import type { PropertyReport } from '../properties/checker.ts';
 import { compareHarm } from '../search/hunt/harm-level.ts';
 import type { FunctionCall } from '../text/lab-calls.ts';
 import { harmOf } from './worst-failure.ts';
+import type { StepSource } from './failure-steps.ts';
 
 export interface SubmissionFailure {
   /** The decision in which the student's code differs from the reference solution and that explains the failure; null if there is none. */
@@ -31,6 +32,8 @@ export interface SubmissionFailure {
   readonly event: number;
   /** What the code printed in the call that made the wrong decision, or else in its last call. */
   readonly output: readonly string[];
+  /** Set if the code runs on the clients. */
+  readonly explain?: StepSource;
 }
 
 /** Runs a scenario with the student's code. Returns null if it succeeds. */

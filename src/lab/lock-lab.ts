@@ -5,6 +5,7 @@ import { EFFICIENCY_QUESTIONS } from './lock/efficiency.ts';
 import { FIXED_SCENARIOS, sweepRequests } from './lock/hidden-scenarios.ts';
 import { findLockFailure, passesWithRecipe } from './lock/judge.ts';
 import { acquireWithStudentCode, releaseWithStudentCode, writeWithStudentCode } from './lock/programs.ts';
+import { traceLockFunction } from './lock/trace.ts';
 
 export const LOCK_LAB: CodeLab = {
   id: 'lock',
@@ -17,6 +18,7 @@ export const LOCK_LAB: CodeLab = {
     { layer: 'client', set: 'releases', to: (held) => releaseWithStudentCode(code, held) },
     { layer: 'client', set: 'writesGuarded', to: (target, data, held) => writeWithStudentCode(code, target, utf8OfBytes(data), held) },
   ],
+  tracerOf: (code) => (sequence) => traceLockFunction(code, sequence),
   compared: () => ({}),
   properties: ['I-MUTEX', 'I-RECIPE', 'I-LIVE'],
   grounds: FIXED_SCENARIOS,

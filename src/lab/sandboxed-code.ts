@@ -31,6 +31,8 @@ export interface SandboxedCode extends ModuleExports {
    * beginning.
    */
   readonly drive: (name: string, args: readonly unknown[], answers: readonly ClientAnswer[]) => AsyncCallState;
+  /** Repeats a `drive`, and lists what the function does. `turn` is the number of answers that it had by then. */
+  readonly trace: (...drive: Parameters<SandboxedCode['drive']>) => readonly (CodeAct & { readonly turn: number; readonly line: number })[];
   /** Repeats a sample of the calls so far, and watches which fields they read. */
   readonly findUnknownFields: () => readonly UnknownField[];
   readonly close: () => void;
@@ -68,3 +70,9 @@ export type AsyncCallState =
   | { readonly is: 'stuck' }
   | { readonly is: 'done'; readonly value: unknown }
   | { readonly is: 'failed'; readonly error: string };
+
+export type CodeAct =
+  | { readonly kind: 'request'; readonly method: string; readonly args: readonly unknown[] }
+  | { readonly kind: 'watch'; readonly path: string; readonly event: string }
+  | { readonly kind: 'sleep'; readonly ms: number }
+  | { readonly kind: 'print'; readonly text: string };

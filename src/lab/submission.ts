@@ -27,7 +27,7 @@ export function openSubmission(lab: CodeLab, source: string, code: SandboxedCode
   const missing = lab.exports.filter((name) => !code.exports.includes(name));
   if (missing.length > 0) throw new InputError({ file: code.file, line: 0, column: 0 }, `this file must export ${missing.join(' and ')}.`);
   const { id: mutation } = addCustomMutation(
-    { id: lab.id, edits: lab.editsOf(code), carriedAs: codeKeyOf(lab) },
+    { id: lab.id, edits: lab.editsOf(code), carriedAs: codeKeyOf(lab), traceFunction: lab.tracerOf?.(code) },
     source,
     BUG_FREE_DECISIONS,
   );

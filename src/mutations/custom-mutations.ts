@@ -16,6 +16,7 @@ export interface CustomMutation {
   /** Whether that code is the user's own change to some rules, and not a lab's. */
   readonly isChange?: boolean;
   readonly isSealed?: boolean;
+  readonly traceFunction?: Mutation['traceFunction'];
 }
 
 let known = new Map<string, Mutation>();
@@ -25,7 +26,7 @@ let known = new Map<string, Mutation>();
  * `table` lacks. Identical code replaces the earlier registration.
  */
 export function addCustomMutation(
-  { id, edits, carriedAs, isChange = false, isSealed = false }: CustomMutation,
+  { id, edits, carriedAs, isChange = false, isSealed = false, traceFunction }: CustomMutation,
   code: string,
   table: DecisionTable,
   file: string | null = null,
@@ -48,6 +49,7 @@ export function addCustomMutation(
     versions: '',
     difficulty: 1,
     file,
+    ...(traceFunction && { traceFunction }),
   } as const;
   const mutation = carriedAs === undefined ? own : { ...own, code: { [carriedAs]: code }, change: isChange ? code : undefined, isSealed };
   known.delete(named);

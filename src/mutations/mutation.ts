@@ -7,6 +7,7 @@ import type { ClientDecisions } from '../zookeeper/client/decisions.ts';
 import type { KernelDecisions } from '../kernel/decisions.ts';
 import type { ServerDecisions } from '../zookeeper/server/decisions.ts';
 import type { ZabDecisions } from '../zookeeper/zab/decisions.ts';
+import type { FunctionTracer } from '../zookeeper/client/function-trace.ts';
 
 /** Every decision point of a run, by layer: the flags, predicates, and step orders that a mutation can change. */
 export interface DecisionTable {
@@ -62,6 +63,8 @@ export interface Mutation {
   /** Numbers of other ZooKeeper issues about the same bug. */
   readonly issues: readonly number[];
   readonly edits: readonly DecisionEdit[];
+  /** Set if the edits replace recipes by a user's functions, whose calls then explain a failure. */
+  readonly traceFunction?: FunctionTracer;
   /** Properties that the mutation can violate. The first is the one its scenario expects. */
   readonly properties: readonly string[];
   /** Effect on users; null for a user's own mutation, whose effect is unknown. */

@@ -1,17 +1,18 @@
 /** Why a lock of lab 4 loses points. `name` is the student's function. */
 import { joinWithAnd, pluralize } from '../base/english.ts';
+import { methodName } from './narration/client-calls.ts';
 
-/** The methods of `Client` whose names differ from their requests'. */
-const METHODS: Readonly<Record<string, string>> = { getData: 'get', getChildren: 'children', setData: 'set' };
-const method = (op: string): string => `\`${METHODS[op] ?? op}\``;
+const method = (op: string): string => `\`${methodName(op)}\``;
 
 export const LOCK_TEXT = {
   wrongPath: (prefix: string, value: unknown): string =>
     `\`acquire\` must return the path of your znode, such as ${prefix}-0000000007, but returned ${JSON.stringify(value)}.`,
-  neverResolves: (name: string, hasExpired: boolean): string =>
-    hasExpired
-      ? `\`${name}\` still waits after its session has expired. It must fail when a watch fires with the type \`Expired\`.`
-      : `\`${name}\` awaits something that can never resolve, because it has no pending call, watch, or sleep.`,
+  neverResolves: (name: string): string =>
+    `\`${name}\` awaits something that can never resolve, because it has no pending call, watch, or sleep.`,
+  ignoresExpired: (name: string): string =>
+    `\`${name}\` still waits after its session has expired. It must fail when a watch fires with the type \`Expired\`.`,
+  dropsError: (name: string, call: { readonly method: string; readonly line: number }, error: string): string =>
+    `${method(call.method)}${call.line === 0 ? '' : ` at line ${call.line}`} failed with ${error}, but \`${name}\` still awaits something that can never resolve.`,
   endless: (name: string, calls: number, hasExpired: boolean): string =>
     hasExpired
       ? `\`${name}\` keeps trying after its session has expired. It must fail instead.`

@@ -21,7 +21,7 @@ test('a wrong final state is traced to the errors that lasted, and no faults end
   }`;
   const steps = stepsOf(source, { script: [{ recover: 'all' }], eventually: ['app reports done 1'] });
   expect(steps.slice(0, -1).map(({ title }) => title)).toEqual(
-    [/job4 → created/, /gone.*NONODE/, /job5 → NODEEXISTS/].map((each) => expect.stringMatching(each)),
+    [/job4.* → ok/, /gone.*NONODE/, /job5.* → NODEEXISTS/].map((each) => expect.stringMatching(each)),
   );
 });
 
@@ -77,7 +77,7 @@ test('a wrong read is traced to the write that it saw, with its author and line'
     { until: '10s' },
   );
   expect(text).toMatch(
-    /^writer sets \/a to "bad" \(\S+:2\)\. It commits as (1\.\d+)\.\nreader: get \/a .* state after \1\.\nreader failed/,
+    /^writer: set \/a "bad" .* \(\S+:2\)\. It commits as (1\.\d+)\.\nreader: get \/a .* state after \1\.\nreader failed/,
   );
 });
 
@@ -90,7 +90,7 @@ test("a stale read names the write that it missed, and the server that didn't ha
   ];
   const script = [{ wait: '3s' }, { link: { from: 's3', to: 's1', latency: '300ms' } }, { wait: '3s' }];
   expect(textOf(source, { clients, script })).toMatch(
-    /writer creates \/a .* as (1\.\d+)\.\n.*misses \1, because reader's server, s1, hasn't applied/,
+    /writer: create \/a .* as (1\.\d+)\.\n.*misses \1, because reader's server, s1, hasn't applied/,
   );
 });
 
@@ -112,7 +112,7 @@ test('a move between two reads is shown between them', () => {
     export async function scanner(zk) { await zk.sleep(3000); const found = await zk.exists('/new'); await zk.sleep(4000); zk.assert(found ?? (await zk.exists('/old')), 'gone'); }`,
     { until: '10s' },
   );
-  expect(text).toMatch(/stat \/new.*too early.*\nmover deletes \/old and creates \/new.*\n.*stat \/old/);
+  expect(text).toMatch(/exists \/new.*too early.*\nmover: multi \[delete \/old, create \/new.*\n.*exists \/old/);
 });
 
 test('a write whose reply was lost is shown with its retry', () => {
@@ -120,7 +120,7 @@ test('a write whose reply was lost is shown with its retry', () => {
     for (;;) try { await zk.create('/q/n', '', { sequential: true }); break; } catch {}
     zk.assert(!(await zk.exists('/q/n0000000000')), 'orphan'); }`;
   const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op: 'create' } }, { wait: '6s' }];
-  expect(textOf(source, { script })).toMatch(/n0000000000.*gets CONNECTIONLOSS[^]*n0000000001.*It's a retry/);
+  expect(textOf(source, { script })).toMatch(/CONNECTIONLOSS.*n0000000000[^]*n0000000001.*It's a retry/);
 });
 
 test('a refused call says since when its receiver has been down', () => {
@@ -142,7 +142,7 @@ test.for([2, 3, 5])('a circle of %i watches names its members and each owner, bu
   const members = Array.from({ length: size }, (_, i) => i + 1);
   const text = watchersText([1, ...members.map((i) => (i % size) + 1)]);
   expect(new Set(/Now (.*) are watching each other's/.exec(text)?.[1]?.match(/\d/g)?.map(Number))).toEqual(new Set(members));
-  for (const i of members) expect(text).toMatch(new RegExp(`stat -w /p${i} .* That's p${i}'s znode`));
+  for (const i of members) expect(text).toMatch(new RegExp(`exists /p${i} with a watch .* That's p${i}'s znode`));
 });
 
 test('watches that end at an idle owner, or on znodes without an owner, are no circle', () => {
@@ -157,7 +157,9 @@ test.for(['create', 'getChildren'])('a process that queues twice after losing th
     for (;;) try { await zk.create('/n', '', { sequential: true, ephemeral: true }); await zk.children('/'); break; } catch {}
     await zk.measure('turns', () => new Promise((done) => zk.exists('/n0000000000', done))); }`;
   const script = [{ wait: '3s' }, { 'lose-reply': { client: 'app', op } }, { wait: '6s' }, { recover: 'all' }];
-  expect(textOf(source, { script })).toMatch(/creates \/n0+ [^]*CONNECTIONLOSS[^]*creates \/n0+1 .*still has \/n0+ [^]*its own znode/);
+  expect(textOf(source, { script })).toMatch(
+    /^(?=[^]*CONNECTIONLOSS)[^]*create[sd] \/n0+\b[^]*created \/n0+1 .*still has \/n0+ [^]*its own znode/,
+  );
 });
 
 test("a watch on a process's own znode doesn't hide a change that it missed", () => {

@@ -45,6 +45,7 @@ function codeOf(isEven: (n: number) => boolean): SandboxedCode {
     output: () => [],
     call: (_, [n]) => isEven(Number(n)),
     drive: () => ({ is: 'done', value: null }),
+    trace: () => [],
     lastCall: () => null,
     findUnknownFields: () => [],
     close: () => undefined,

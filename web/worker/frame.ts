@@ -27,12 +27,13 @@ import type { Mutation } from '../../src/mutations/mutation.ts';
 import { presetMutations } from '../../src/mutations/presets.ts';
 import { buildFrame, type Frame, type KnownRun, type FrameInput, type FrameRequest } from '../../src/view/frame.ts';
 import { EVENTS_MAX, type BeatInfo, type ScriptLineInfo, type NodeInfo, type RecordingInfo, type RunInfo } from '../protocol/protocol.ts';
-import { hasGuide } from './facts/branch-facts.ts';
+import { hasGuide, knownExplanation } from './facts/branch-facts.ts';
 import { findEnding } from './live/ending.ts';
 import { previewBranch } from './preview.ts';
 import { activeBranch, isAtHead, isStuck, eventCount, type Session } from './session.ts';
 import { invariantReports } from './invariant-reports.ts';
 import { runsPrograms } from '../../src/scenario/programs/client-programs.ts';
+import { harmedPathsAt } from '../../src/explain/steps/callouts.ts';
 
 export function frameAt(session: Session, request: FrameRequest): Frame {
   return buildFrame(frameInputAtCursor(session), request);
@@ -59,6 +60,7 @@ function frameInputAtCursor(session: Session): FrameInput {
     known: knownRun(session),
     ending: findEnding(session, previewBranch(session)),
     isLesson: run.scenario.document.beats !== undefined,
+    harmedPaths: harmedPathsAt(knownExplanation(activeBranch(session)), world.events),
   };
 }
 

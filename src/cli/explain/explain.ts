@@ -11,12 +11,12 @@ import { differenceAtDecisiveEvent } from '../../explain/divergence/decisive-dif
 import { differenceReport, differenceText, type DifferenceLevel, type DifferenceReport } from '../../explain/divergence/report.ts';
 import { findFirstDifference, type FirstDifference } from '../../explain/divergence/first-difference.ts';
 import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
-import { brokenRuleText, replaysText } from '../../explain/explanation-text.ts';
+import { brokenRuleText, replaysText, stepLines } from '../../explain/explanation-text.ts';
 import { findPreventingChanges, type PreventingChanges } from '../../explain/prevention.ts';
 import { staysSealed } from '../../mutations/mutation.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
-import { violationToExplain } from '../../explain/run-in-slices.ts';
+import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
 import { openRun, runToEnd, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { BUG_AND_FIX, DIFFERENCE_TEXT, PREVENTION_TEXT, WITH_AND_WITHOUT, type SideNames } from '../../text/explain.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -38,6 +38,7 @@ import type { Terminal } from '../io/terminal.ts';
 import { explainWithReplays } from '../../explain/explain-violation.ts';
 import { watchCommand } from '../io/watch-command.ts';
 import { warnOfAssumedReleases } from '../io/assumed-releases.ts';
+import { explainProgramFailure } from '../../explain/program-failure.ts';
 
 export interface ExplainFlags extends Pick<RunFlags, 'seed' | 'set' | 'program' | 'preset' | 'mutate'>, OutputFlags {
   readonly against?: string;
@@ -52,7 +53,9 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const run = openRun(scenario, options);
   warnOfAssumedReleases(terminal, run.preset, scenario);
   const isSilent = json === true || quiet === true;
-  const result = await terminal.atOnce(() => (against === undefined ? runToEnd(run) : nullOnInternalError(() => runToEnd(run))));
+  const result = await terminal.atOnce(() =>
+    against === undefined ? runOrTellError(run, options, isSilent, terminal) : nullOnInternalError(() => runToEnd(run)),
+  );
   const violation = result && violationToExplain(scenario, result);
   const line = result === null || against !== undefined ? null : await explainLine(run, options, result, isSilent, terminal);
   if (line === 'interrupted') return EXIT_CODE.interrupted;
@@ -86,6 +89,22 @@ export async function explainCommand(named: string, flags: ExplainFlags, termina
   const lastLine = watch === null ? advice : `To watch: ${watch}\n`;
   printResult(terminal, flags, { json: whole, answer: quiet === true ? brief : (isHeldBack ? outline : '') + rows + text + lastLine });
   return isUseful || (line !== null && violation === null) ? EXIT_CODE.ok : EXIT_CODE.failed;
+}
+
+/** An error in a user's function ends the run, so the calls that led to it are printed before it's reported. */
+function runOrTellError(run: Run, options: RunOptions, isSilent: boolean, terminal: Terminal): RunResult {
+  try {
+    return runToEnd(run);
+  } catch (error) {
+    const hasFunctions = run.mutations.some(({ traceFunction }) => traceFunction !== undefined);
+    if (error instanceof InputError && hasFunctions && !isSilent) {
+      const steps = runToCompletion(
+        explainProgramFailure(run.scenario, options, { event: run.ensemble.world.events, title: error.message }),
+      );
+      for (const line of stepLines(steps.slice(0, -1), terminal.colors.bold, terminal.columns)) terminal.out(`${line}\n`);
+    }
+    throw error;
+  }
 }
 
 async function explainLine(

@@ -43,6 +43,7 @@ import { ensureWritableDirectory, assertWritableFile, writeOutputFile } from '..
 import { isDetailed, printResult, type OutputFlags } from '../io/printer.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import { findPublishedCopies } from './published.ts';
+import { stepLines } from '../../explain/explanation-text.ts';
 
 export interface LabGradeFlags extends OutputFlags {
   readonly lab?: string;
@@ -365,6 +366,7 @@ async function markJson({
   withheld,
   scenario,
   output = [],
+  steps,
   story,
   rerun,
   ms,
@@ -382,6 +384,7 @@ async function markJson({
     ...(withheld === undefined ? {} : { withheld }),
     ...(output.length === 0 ? {} : { output: [...output] }),
     ...(story === undefined ? {} : { story }),
+    ...(steps === undefined ? {} : { story: stepLines(steps).join('\n') }),
     ...(rerun === undefined ? {} : { rerun }),
     ...(ms === undefined ? {} : { ms }),
   };

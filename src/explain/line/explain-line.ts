@@ -11,6 +11,7 @@ import { examineLine, type LineFindings } from './history.ts';
 import { replayFailedLine, type LineReplays } from './replays.ts';
 import { shortenHistory } from './shorten.ts';
 import { describeRunLimit } from './wordings/lines.ts';
+import type { ExplanationStep } from '../steps/explanation.ts';
 
 /** Plain data, so it can cross a thread. Control characters are escaped. */
 export interface LineHistory extends Pick<LineFindings, 'event' | 'at' | 'line' | 'place' | 'mismatch' | 'times' | 'others'> {
@@ -41,9 +42,11 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
 
   // A fault that the answer mentions is always in its history.
   const mentioned = [...needed, ...chainOf(account.cause).flatMap(({ blames }) => blames)];
-  const steps = [...account.steps, ...faultSteps.filter((step) => mentioned.includes(step.event)).map(decisive)];
+  const faults = faultSteps.filter((step) => mentioned.includes(step.event)).map(decisive);
+  const history = findings.calls.length > 0 ? listCalls(findings.calls, faults) : shortenHistory([...account.steps, ...faults]);
 
   const remarks = [
+    ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
     ...(lateUs === null
       ? []
       : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, line ${place.line} would have passed.`]),
@@ -59,8 +62,17 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
     mismatch,
     times,
     cause: cause === null ? null : escapeControlChars(`${capitalize(cause)}.`),
-    ...shortenHistory(steps),
+    ...history,
     remarks: remarks.map((remark) => escapeControlChars(remark)),
     others,
   };
+}
+
+/** The last of a program's steps is the failed line itself. */
+function listCalls(calls: readonly ExplanationStep[], faults: readonly CausalStep[]): Pick<LineHistory, 'steps' | 'omitted'> {
+  const told = calls
+    .slice(0, -1)
+    .map(({ event, at, title, text }) => ({ event, at, subject: '', text: text === '' ? title : `${title}. ${text}` }));
+  const { steps, omitted } = shortenHistory(faults.filter((fault) => !calls.some(({ kind, at }) => kind === 'fault' && at === fault.at)));
+  return { steps: [...told, ...steps].sort((a, b) => a.event - b.event), omitted };
 }

@@ -42,6 +42,9 @@ import { accountForReply, accountForSequence, accountForSilence } from './reply.
 import { accountForOutage, explainStopped, quorumHistory } from './servers.ts';
 import type { RunLimit } from './wordings/lines.ts';
 import { groupFailures, summarizeOtherFailures, type LineFailure } from '../../text/failures.ts';
+import { explainProgramFailure } from '../program-failure.ts';
+import type { ExplanationStep } from '../steps/explanation.ts';
+import { findProgramSymptom } from './program-symptom.ts';
 
 /** What the run itself shows, before any replay. */
 export interface LineFindings extends Moment, LineFailure {
@@ -50,6 +53,8 @@ export interface LineFindings extends Moment, LineFailure {
   /** Whether the line limits a measurement, so that its result is a figure. */
   readonly isMeasured: boolean;
   readonly account: Account;
+  /** If the line is about a client's own code, the steps of that code. They replace the account's. */
+  readonly calls: readonly ExplanationStep[];
   readonly outlook: Outlook;
   /** How much more time would have satisfied the line; null if none is known to. */
   readonly lateUs: number | null;
@@ -136,6 +141,8 @@ export function* examineLine(
 
   const lateUs = isMet === null ? null : yield* measureTimeUntil({ from: ensemble, isOver: isMet });
   const outlook = yield* findOutlook(account.cause, isMet !== null && lateUs === null ? ensemble : null);
+  const symptom = findProgramSymptom(run, result, ensemble.world.events);
+  const steps = symptom === null ? [] : yield* explainProgramFailure(scenario, options, symptom);
   return {
     ...first,
     event: ensemble.world.events,
@@ -143,6 +150,7 @@ export function* examineLine(
     checkedAt: now,
     isMeasured: threshold !== undefined,
     account,
+    calls: steps.some(({ place: source }) => source !== null) ? steps : [],
     outlook,
     lateUs,
     runLimit: isCutShort ? limitOf(run) : null,

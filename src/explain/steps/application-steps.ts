@@ -2,52 +2,143 @@
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
+import { methodName } from '../../text/narration/client-calls.ts';
 import { atLine } from '../../text/narration/programs.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { groupByKey } from '../../view/logs/collapse.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
-import { isCounted } from './cleared-faults.ts';
+import { isCleared, isCounted } from './cleared-faults.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
-import type { FaultDescription } from './fault-steps.ts';
+import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
-import { endingOf } from '../../measurements/requests.ts';
 import { dataSteps } from './data-steps.ts';
-import { culpritSteps, findProposal, hasCommit, noteStep, replyStep, wasCommitted } from './program-steps.ts';
+import { culpritSteps, hasCommit, noteStep, replyStep, wasCommitted } from './program-steps.ts';
+import { PROGRAM_STEPS_MAX, programCallStep, withSentences } from './call-steps.ts';
+import type { ViolationMark } from './explanation.ts';
+import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
+import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
+import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
+import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
+import { listItems } from './items.ts';
+import { errorThrownBy, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
+import { pollingSteps, waitingSteps } from './waiting-steps.ts';
+import type { Write } from './data-flow.ts';
 
-const STEPS_MAX = 8;
+interface Findings {
+  readonly check: FailedCheck;
+  /** Without those that the replays have cleared. */
+  readonly faults: readonly FaultDescription[];
+  readonly hits: readonly FaultHit[];
+}
+
 const FAULTS_MAX = 4;
 const PERSISTENT_ERRORS_MAX = 2;
-/** Violations that show long after their cause. */
-const LATE_KINDS: readonly string[] = ['eventually', 'never-held', 'stuck', 'failing'];
 
-/** Returns the steps before the violation, in order. */
-export function applicationSteps(evidence: ViolationEvidence, faults: readonly FaultDescription[]): StepCandidate[] {
+/** Returns the steps in order, ending with `last`, and the marks on the harmed item's znodes. */
+export function explainApplication(evidence: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
+  const check = describeFailedCheck(evidence);
+  const faults = describeFaults(evidence).filter((fault) => !isCleared(evidence, fault));
+  const findings = { check, faults, hits: listFaultHits(evidence) };
+  const item = findHarmedItem(evidence, check, listItems(evidence), findings.hits);
+
+  const counted = faults.filter((fault) => fault.role !== 'repair' && isCounted(evidence, fault));
+  const candidates = [
+    ...(item === null ? followCheck(evidence, findings) : followItem(evidence, findings, item)),
+    ...counted.map((fault) => faultStep(evidence, fault)),
+    ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
+  ];
+  const failure = withSentences(withFailedLine(evidence, last), ...(item === null ? [] : missingSentences(item)));
+  return { steps: [...selectSteps(evidence, candidates, counted), failure], marks: item === null ? [] : itemMarks(evidence, item) };
+}
+
+/** The item's calls, the faults that hit them, and what its processes missed. */
+function followItem(evidence: ViolationEvidence, { check, faults, hits }: Findings, item: HarmedItem): StepCandidate[] {
+  // If no fault hit a stuck item, one may have hit the process that should have picked it up.
+  const isUntouched = item.hits.length === 0 && check.isLate;
+  const causes = (isUntouched ? hits.slice(-1) : item.hits).slice(0, 20);
+  const own = faults.filter(({ event }) => causes.some(({ fault }) => fault.event === event)).slice(0, 2);
+  const isConsequence = ({ node, event }: StepCandidate): boolean =>
+    causes.some(({ call }) => call.node === node && call.sent.event < event);
+  const expiries = expirySteps(evidence);
+  const written = new Set(item.calls.flatMap((call) => writeOf(call)?.changes ?? []).map(({ path }) => path));
+
+  return [
+    ...itemSteps(evidence, check, item),
+    ...own.map((fault) => faultStep(evidence, fault)),
+    ...expiries.filter(isConsequence).slice(0, 1),
+    ...expiries
+      .filter(({ paths = [] }) => paths.some((path) => written.has(path)))
+      .map((step) => ({ ...step, weight: STEP_WEIGHTS.direct + 5 })),
+    ...dataSteps(evidence, check, (write) => evidence.violation.kind === 'exception' || item.calls.some((call) => writeOf(call) === write)),
+    ...(check.isLate ? [] : culpritSteps(evidence, true)),
+    ...(isUntouched ? hitSteps(evidence, causes) : []),
+  ];
+}
+
+/** Without an item: the latest faults, the calls that they hit, and where the check's inputs came from. */
+function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandidate[] {
+  const { check, faults, hits } = findings;
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
   const recent = hasFaults ? faults.filter((fault) => fault.event >= since || isCounted(evidence, fault)) : [];
-  const data = dataSteps(evidence);
-  const isTraced = data.length > 0;
-  const candidates = [
+  const expiries = expirySteps(evidence).filter(({ event }) => event >= since);
+  const data = dataSteps(evidence, check, (write) => !isRoutine(evidence, findings, write));
+
+  return [
     ...data,
     ...recent.map((fault) => faultStep(evidence, fault)),
-    ...[...expirySteps(evidence), ...reportSteps(evidence), ...(hasFaults ? errorSteps(evidence, since, data) : [])].filter(
-      ({ event }) => event >= since,
+    ...expiries,
+    ...expiries.slice(-1).flatMap((expiry) => creationSteps(evidence, expiry)),
+    ...reportSteps(evidence, check),
+    ...hitSteps(
+      evidence,
+      hits.filter(({ fault }) => recent.some(({ event }) => event === fault.event)),
     ),
-    ...(LATE_KINDS.includes(evidence.violation.kind) ? persistentErrorSteps(evidence, since) : []),
-    ...culpritSteps(evidence, isTraced),
+    ...(check.isLate ? persistentErrorSteps(evidence, since) : []),
+    ...culpritSteps(evidence, data.length > 0),
   ];
-  // A fault can break a condition in its own event.
-  const last = evidence.violation.event;
-  const counted = recent.flatMap((fault) => (fault.role !== 'repair' && isCounted(evidence, fault) ? fault.event : []));
-  return candidates
-    .filter(({ event, kind }) => event < last || (event === last && kind === 'fault'))
-    .toSorted((a, b) => b.weight - a.weight || b.event - a.event)
-    .filter((candidate, i, all) => all.findIndex(({ event }) => event === candidate.event) === i)
-    .filter(({ event }, i) => i < STEPS_MAX || counted.includes(event))
-    .sort((a, b) => a.event - b.event);
+}
+
+/** Whether a write is one of many from its line, long after the fault. Then nothing singles it out, except that it came last. */
+function isRoutine(evidence: ViolationEvidence, { hits }: Findings, write: Write): boolean {
+  const writes = listProgramCalls(evidence).filter((each) => writeOf(each) !== undefined);
+  const call = writes.find((each) => writeOf(each) === write);
+  if (call === undefined || hits.length === 0) return false;
+
+  const alike = writes.filter((each) => siteOf(each) === siteOf(call));
+  const isNextTo = ({ call: hit }: FaultHit): boolean =>
+    hit === call ||
+    alike.find(({ node, sent }) => node === hit.node && sent.event > hit.sent.event) === call ||
+    alike.findLast(({ node, sent }) => node === hit.node && sent.event < hit.sent.event) === call;
+  return alike.length > 2 && !hits.some(isNextTo);
+}
+
+function inputSteps(evidence: ViolationEvidence, { inputs }: FailedCheck): StepCandidate[] {
+  return inputs.map((call) => programCallStep(evidence, call, call === inputs.at(-1) ? STEP_WEIGHTS.direct + 4 : STEP_WEIGHTS.cause + 1));
+}
+
+/** Keeps the weightiest candidates and every fault that was needed. Candidates for the same step pool their sentences. */
+function selectSteps(
+  { violation }: ViolationEvidence,
+  candidates: readonly StepCandidate[],
+  needed: readonly FaultDescription[],
+): StepCandidate[] {
+  const ranked = candidates
+    .filter(({ event, kind }) => event < violation.event || (event === violation.event && kind === 'fault'))
+    .toSorted((a, b) => b.weight - a.weight || b.event - a.event);
+  const distinct = groupByKey(ranked, ({ event }) => String(event)).map(([first, ...others]) => {
+    const same = others.filter(({ title }) => title === first.title);
+    return { ...first, sentences: unique([first, ...same].flatMap(({ sentences }) => sentences)) };
+  });
+
+  const required = distinct.filter((step) => needed.some(({ event }) => event === step.event));
+  const room = PROGRAM_STEPS_MAX - Math.min(required.length, FAULTS_MAX);
+  return [...required, ...distinct.filter((step) => !required.includes(step)).slice(0, room)].sort((a, b) => a.event - b.event);
 }
 
 /** Adds the line that failed to the violation's own step. */
-export function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCandidate): StepCandidate {
+function withFailedLine({ violation, ensemble }: ViolationEvidence, step: StepCandidate): StepCandidate {
   if (violation.property !== 'I-APP' || !('place' in violation.operands)) return { ...step, node: -1, servers: [], callouts: [] };
   const { place, client, node } = violation.operands;
   const files = ensemble.spec.clients.find(({ name }) => name === client)?.program?.files ?? {};
@@ -71,7 +162,7 @@ function faultStep(evidence: ViolationEvidence, fault: FaultDescription): StepCa
   return {
     ...stepPosition(fault),
     kind: fault.role === 'repair' ? 'recovery' : 'fault',
-    weight: fault.role === 'fault' ? STEP_WEIGHTS.subject : STEP_WEIGHTS.cause,
+    weight: fault.role === 'repair' ? STEP_WEIGHTS.cause : STEP_WEIGHTS.subject - (fault.role === 'fault' ? 0 : 9),
     title: fault.clause,
     sentences,
     place,
@@ -103,7 +194,8 @@ function latestRole(reports: readonly RecordedNoteOf<'program-reported'>[]): str
   return reports.flatMap(({ note }) => note.values).findLast(([name]) => name === 'role')?.[1];
 }
 
-function expirySteps({ history, names }: ViolationEvidence): StepCandidate[] {
+function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
+  const { history, names } = evidence;
   return notesOfType(history, 'session-expired').flatMap((expiry): StepCandidate[] => {
     const { session } = expiry.note;
     const node = clientOfSession(history, session);
@@ -117,34 +209,59 @@ function expirySteps({ history, names }: ViolationEvidence): StepCandidate[] {
     const subject = `${names.node(node)}'s ${isOld ? 'previous ' : ''}session`;
     // A leader that has lost its quorum still times sessions out, but they survive.
     const title = closes.length > 0 ? `${subject} expires` : `${subject} times out on ${names.node(expiry.node)}`;
-    const sentences = paths.length === 0 ? [] : [`ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`];
+    const sentences =
+      paths.length === 0
+        ? []
+        : [
+            `ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`,
+            ...(isOld ? [] : awarenessSentences(evidence, node, expiry.event)),
+          ];
     const weight = paths.length > 0 ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
     return [{ ...stepPosition(expiry), node, kind: 'fault', weight, title, sentences, clients: [node], paths }];
   });
 }
 
-/** Each process's latest change of role, or of a value that the broken condition names. */
-function reportSteps(evidence: ViolationEvidence): StepCandidate[] {
-  const { history, violation } = evidence;
-  const named = 'condition' in violation.operands ? String(violation.operands.condition).split(/\s+/) : [];
-  const latest = (wanted: readonly string[], weight: number): StepCandidate[] => {
-    const reports = notesOfType(history, 'program-reported').filter(({ note }) => note.values.some(([name]) => wanted.includes(name)));
-    return [...new Map(reports.map((each) => [each.node, each])).values()].map((each) => noteStep(evidence, each, each.note.place, weight));
-  };
-  return [...latest(named, STEP_WEIGHTS.direct), ...latest(['role'], STEP_WEIGHTS.related - 1)];
+/** What a running process could know of its session's end, and whether it did anything in the next one. */
+function awarenessSentences(evidence: ViolationEvidence, node: number, event: number): string[] {
+  const { history, names } = evidence;
+  const state = latestNote(history, 'client-state', node, event);
+  if (state === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > state.event) return [];
+
+  const who = names.node(node);
+  const sentences = state.note.state === 'CONNECTING' ? [`${who} has been disconnected since ${shortTimeText(state.at)}.`] : [];
+  const renewal = notesOfType(history, 'client-session').find(
+    (each) => each.node === node && each.event > event && each.note.how === 'created',
+  );
+  if (renewal === undefined) return sentences;
+
+  const hasCreated = listProgramCalls(evidence).some(
+    (call) => call.node === node && call.sent.event > event && writeOf(call)?.changes.some(({ kind }) => kind === 'create'),
+  );
+  return [...sentences, `${who} gets a new session at ${shortTimeText(renewal.at)}${hasCreated ? '' : ', and creates no znode in it'}.`];
 }
 
-/** Each write that only seemed to fail and, unless the `data` steps have a better lead, each process's first error after the faults begin. */
-function errorSteps(evidence: ViolationEvidence, since: number, data: readonly StepCandidate[]): StepCandidate[] {
-  const errors = notesOfType(evidence.history, 'client-returned').filter(({ event, note }) => event >= since && hasThrown(note));
-  const firsts = new Map((data.length > 0 ? [] : errors).toReversed().map((each) => [each.node, each]));
-  const doubtful = errors.filter(({ note }) => note.error === 'CONNECTIONLOSS' && note.xid > 0).slice(0, 100);
+/** The call that had created a znode that an expiry deletes. */
+function creationSteps(evidence: ViolationEvidence, { event, paths = [] }: StepCandidate): StepCandidate[] {
+  const creation = listProgramCalls(evidence).findLast(
+    (call) => call.sent.event < event && writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && paths.includes(path)),
+  );
+  return creation === undefined ? [] : [programCallStep(evidence, creation, STEP_WEIGHTS.cause - 1)];
+}
+
+/** Each process's latest change of a value that the broken condition names, and for the last two of them, the calls that led to it. */
+function reportSteps(evidence: ViolationEvidence, { isLate }: FailedCheck): StepCandidate[] {
+  const { history, violation } = evidence;
+  const named = 'condition' in violation.operands ? String(violation.operands.condition).split(/\s+/) : [];
+  const reports = notesOfType(history, 'program-reported').filter(({ note }) => note.values.some(([name]) => named.includes(name)));
+  const latest = [...new Map(reports.map((each) => [each.node, each])).values()].sort((a, b) => a.event - b.event);
+
+  // If too many processes report a value, the others have no part in it.
+  const claims = latest.filter(({ note }) => note.values.some(([name, value]) => named.includes(name) && named.includes(value)));
+  const shown = !isLate && claims.length > 1 ? claims : latest;
+  const reasons = shown.slice(-2).flatMap(({ node, event }) => listLastRound(evidence, node, event));
   return [
-    ...doubtful
-      .filter((each) => wasCommitted(evidence, each) && !data.some(({ event }) => event === findProposal(evidence, each)?.event))
-      .slice(-2)
-      .map((each) => replyStep(evidence, each, STEP_WEIGHTS.direct + 1)),
-    ...[...firsts.values()].map((each) => replyStep(evidence, each, STEP_WEIGHTS.related)),
+    ...shown.map((each) => noteStep(evidence, each, each.note.place, STEP_WEIGHTS.direct)),
+    ...reasons.map((call) => programCallStep(evidence, call, isLate ? STEP_WEIGHTS.related : STEP_WEIGHTS.cause + 2)),
   ];
 }
 
@@ -156,7 +273,7 @@ function persistentErrorSteps(evidence: ViolationEvidence, since: number): StepC
   const onsets = new Map<string, RecordedNoteOf<'client-returned'>>();
   for (const reply of replies) {
     const key = `${reply.node} ${lineOf(reply)}`;
-    if (!hasThrown(reply.note)) onsets.delete(key);
+    if (errorThrownBy(reply.note.operation, reply.note) === null) onsets.delete(key);
     else if (!onsets.has(key)) onsets.set(key, reply);
   }
   // The error didn't recur, and the process went on to a line that it had never reached before.
@@ -173,16 +290,10 @@ function persistentErrorSteps(evidence: ViolationEvidence, since: number): StepC
     .flatMap((onset) => {
       const step = replyStep(evidence, onset, STEP_WEIGHTS.cause - 1);
       const before = replies.findLast(({ node, event }) => node === onset.node && event < onset.event);
-      const lasts = `No later ${onset.note.operation.op} by ${evidence.names.node(onset.node)} at this line succeeds.`;
+      const lasts = `No later ${methodName(onset.note.operation.op)} by ${evidence.names.node(onset.node)} at this line succeeds.`;
       return [
         ...(before !== undefined && wasCommitted(evidence, before) ? [replyStep(evidence, before, STEP_WEIGHTS.related)] : []),
         { ...step, sentences: [...step.sentences, lasts] },
       ];
     });
-}
-
-/** A failed multi has its error among its results, and `exists` returns null for a missing znode. */
-function hasThrown(note: RecordedNoteOf<'client-returned'>['note']): boolean {
-  const { error } = endingOf(note, true);
-  return error !== 'OK' && !(error === 'NONODE' && note.operation.op === 'exists');
 }

@@ -3,11 +3,14 @@ import { truncateText } from '../../base/text.ts';
 import { classifyTxn } from '../../ensemble/txn-view.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
-import { describeCallOutcome, sourceLineText } from '../../text/narration/programs.ts';
-import { shortTimeText } from '../../text/time.ts';
+import { sourceLineText } from '../../text/narration/programs.ts';
+import { programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
+import { callsUpTo, jsonFields, listProgramCalls } from './program-calls.ts';
+import { errorOf } from '../../zookeeper/client/sequence.ts';
+import { isWrite } from '../../zookeeper/server/protocol.ts';
 
 export function findProposal(
   { history }: ViolationEvidence,
@@ -31,26 +34,39 @@ export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): St
   const { history, clients, violation } = evidence;
   const failure = { node: clients[0] ?? -1, event: violation.event };
   const replies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
-  const calls = lastTwo(evidence, [...notesOfType(history, 'call-received'), ...notesOfType(history, 'call-ended')], failure);
+  // A call that came in long ago was merely the last.
+  const isPrompted = violation.at - (latestNote(history, 'call-received', failure.node)?.at ?? -Infinity) < SLOW_US;
+  const calls = lastTwo(
+    evidence,
+    [...(isPrompted ? notesOfType(history, 'call-received') : []), ...notesOfType(history, 'call-ended')],
+    failure,
+  );
   const latest = lastTwo<RecordedNote>(evidence, [...replies, ...calls], failure);
   const clash = clashingCalls(evidence, latest.at(-1));
   if (clash.length > 0) return clash.flatMap((call) => callSteps(evidence, call));
   // An assertion on a reply usually compares it with the one before, whatever the process's other tasks did in between.
   const shown = (latest.at(-1) === replies.at(-1) ? replies : latest).slice(isTraced ? -1 : 0);
   const isShown = ({ event }: RecordedNote): boolean => shown.some((each) => each.event === event);
+  const isInput = ({ at, note }: (typeof replies)[number]): boolean =>
+    !isWrite(note.operation) || at === violation.at || errorOf(note) !== 'OK';
   return [
     ...earlierCallSteps(evidence, latest.at(-1)),
-    ...replies.filter(isShown).map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 1)),
+    ...replies.filter((reply) => isShown(reply) && isInput(reply)).map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 1)),
     ...calls.filter(isShown).flatMap((call) => callSteps(evidence, call).slice(0, isTraced ? 1 : undefined)),
   ];
 }
 
-/** If a call fails an assertion whose message quotes it, returns the latest earlier call with the same quoted values, and the call itself. */
+/** If a call fails an assertion whose message quotes it, returns the latest earlier call with the same quoted values, and the call itself. Without a quote, it takes the call's only duplicate. */
 function clashingCalls(evidence: ViolationEvidence, cause: RecordedNote | undefined): RecordedNoteOf<'call-received'>[] {
   if (cause?.note.type !== 'call-received') return [];
   const { history } = evidence;
   const quoted = quotedFields(evidence, cause.note.message);
-  if (quoted.length === 0) return [];
+  if (quoted.length === 0) {
+    const { message } = cause.note;
+    const copies = notesOfType(history, 'call-received').filter(({ node, note }) => node === cause.node && note.message === message);
+    return copies.length === 2 ? copies : [];
+  }
+
   const matches = notesOfType(history, 'call-received').filter(({ note }) =>
     quoted.every(({ key, value }) => jsonFields(note.message).some((each) => each.key === key && each.value === value)),
   );
@@ -76,7 +92,9 @@ function earlierCallSteps(evidence: ViolationEvidence, cause: RecordedNote | und
   if (earlier === undefined) return [];
   const reason = lastTwo(evidence, notesOfType(history, 'client-returned'), earlier).slice(-1);
   return [
-    noteStep(evidence, earlier, earlier.note.place, STEP_WEIGHTS.direct + 3),
+    ...listProgramCalls(evidence).flatMap((each) =>
+      each.id === earlier.note.call ? programCallStep(evidence, each, STEP_WEIGHTS.direct + 3) : [],
+    ),
     ...reason.map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.direct + 3)),
   ];
 }
@@ -86,12 +104,6 @@ function quotedFields({ violation }: ViolationEvidence, message: string): Return
   if (violation.property !== 'I-APP' || violation.kind !== 'assertion') return [];
   const words = new Set(violation.operands.message.match(/\w+/g));
   return jsonFields(message).filter(({ value }) => value.match(/\w+/g)?.every((word) => words.has(word)));
-}
-
-/** Lists the numbers and strings in a message, at any depth. */
-function jsonFields(json: string): { readonly key: string; readonly value: string }[] {
-  const fields = json.matchAll(/(?:"(\w+)":)?("(?:[^"\\]|\\.)*"|-?[\d.]+)(:?)/g);
-  return [...fields].flatMap(([, key = '', value = '', colon]) => (colon === '' ? { key, value } : []));
 }
 
 /** Returns the last two of these notes that a process had before an event. */
@@ -107,31 +119,20 @@ function lastTwo<T extends RecordedNote>(
 
 /** A call that was received comes with the replies on which its caller acted, if there's room. */
 function callSteps(evidence: ViolationEvidence, { note }: RecordedNoteOf<'call-received' | 'call-ended'>): StepCandidate[] {
-  const call = notesOfType(evidence.history, 'call-sent').findLast((each) => each.note.call === note.call);
+  const call = listProgramCalls(evidence).findLast(({ id }) => id === note.call);
   if (call === undefined) return [];
-  const step = noteStep(evidence, call, call.note.place, STEP_WEIGHTS.direct + 1);
-  if (note.type === 'call-ended')
-    return [{ ...step, sentences: [`The result is ${describeCallOutcome(note.outcome)}.`, ...downtimeSentences(evidence, call)] }];
-  const previous = latestNote(evidence.history, 'call-sent', call.node, call.event - 1)?.event ?? 0;
-  const replies = lastTwo(evidence, notesOfType(evidence.history, 'client-returned'), call).filter(({ event }) => event > previous);
-  return [step, ...replies.map((reply) => replyStep(evidence, reply, STEP_WEIGHTS.background))];
+  const step = programCallStep(evidence, call, STEP_WEIGHTS.direct + 1);
+  if (note.type === 'call-ended') return [step];
+
+  const earlier = callsUpTo(evidence, call.node, call.sent.event - 1).slice(-2);
+  const reasons = earlier.slice(earlier.findLastIndex(({ kind }) => kind === 'peer') + 1);
+  return [step, ...reasons.map((each) => programCallStep(evidence, each, STEP_WEIGHTS.related))];
 }
 
-/** The crash may be too old to have a step of its own. */
-function downtimeSentences({ ensemble, history }: ViolationEvidence, { event, note: { peer } }: RecordedNoteOf<'call-sent'>): string[] {
-  const node = ensemble.world.nodes.findIndex(({ name }) => name === peer);
-  const down = latestNote(history, 'node-down', node, event);
-  if (down === undefined || down.event <= (latestNote(history, 'node-up', node, event)?.event ?? 0)) return [];
-  return [`${peer} has been down since ${shortTimeText(down.at)}.`];
-}
-
+/** A script's request has no program's call, and keeps its zkCli command. */
 export function replyStep(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>, weight: number): StepCandidate {
-  const request = notesOfType(evidence.history, 'program-requested').findLast(({ note }) => note.call === reply.note.call);
-  const isDone = reply.note.error === 'CONNECTIONLOSS' && reply.note.xid > 0 && wasCommitted(evidence, reply);
-  return {
-    ...noteStep(evidence, reply, request?.note.place ?? null, weight),
-    sentences: isDone ? ['ZooKeeper commits the write anyway.'] : [],
-  };
+  const call = listProgramCalls(evidence).findLast((each) => each.kind === 'request' && each.reply === reply);
+  return call === undefined ? noteStep(evidence, reply, null, weight) : programCallStep(evidence, call, weight);
 }
 
 export function noteStep({ names }: ViolationEvidence, recorded: RecordedNote, place: SourceLine | null, weight: number): StepCandidate {

@@ -5,7 +5,7 @@
 import { escapeControlChars } from '../../base/text.ts';
 import { PROPERTIES_BY_ID } from '../../properties/catalog.ts';
 import { capitalizeSentence } from '../../text/capitalization.ts';
-import { applicationSteps, withFailedLine } from './application-steps.ts';
+import { explainApplication } from './application-steps.ts';
 import { bugStep, type DecisiveEvent } from './bug-step.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { causeSteps } from './cause-steps.ts';
@@ -17,6 +17,7 @@ import { gatherEvidence, unique, type ViolationEvidence, type ReplayedRun } from
 import type { Explanation, ExplanationStep } from './explanation.ts';
 import { whileDownClause } from './fault-sentences.ts';
 import { describeFaults, faultSteps, type FaultDescription } from './fault-steps.ts';
+import { functionSteps } from './function-steps.ts';
 import { rejectedEpochSteps } from './liveness-steps.ts';
 import { tellRequests, type ToldRequests } from './request-steps.ts';
 import { withShortRecovery } from './short-recovery.ts';
@@ -35,18 +36,23 @@ export function buildExplanation(
   const evidence = gatherEvidence(replayed);
   const { violation, harm } = evidence;
   const { step: last, marks } = violationStep(evidence);
-  const steps = violation.property === 'I-APP' ? explainApplication(evidence, last) : explainServers(evidence, deciding, last);
+  const ofCode = explainClientCode(evidence, last);
+  const steps =
+    ofCode?.steps.map((candidate, i) => ({ ...candidateToStep(candidate, i + 1, evidence), sequel: '' })) ??
+    explainServers(evidence, deciding, last);
   const invariant = {
     id: violation.property,
     statement: capitalizeSentence(`${PROPERTIES_BY_ID[violation.property].statement}.`, evidence),
   };
-  return { headline: harm.headline, invariant, event: violation.event, steps, marks };
+  return { headline: harm.headline, invariant, event: violation.event, steps, marks: [...marks, ...(ofCode?.marks ?? [])] };
 }
 
-function explainApplication(evidence: ViolationEvidence, last: StepCandidate): ExplanationStep[] {
-  const faults = describeFaults(evidence).filter((fault) => !isCleared(evidence, fault));
-  const chosen = [...applicationSteps(evidence, faults), withFailedLine(evidence, last)];
-  return chosen.map((candidate, i) => ({ ...candidateToStep(candidate, i + 1, evidence), sequel: '' }));
+/** Returns null unless the violation is that of a user's program or function. */
+function explainClientCode(evidence: ViolationEvidence, last: StepCandidate): ReturnType<typeof explainApplication> | null {
+  const { property } = evidence.violation;
+  const calls = ['I-APP', 'I-MUTEX', 'I-RECIPE'].includes(property) ? functionSteps(evidence) : [];
+  if (calls.length > 0) return { steps: [...calls, last], marks: [] };
+  return property === 'I-APP' ? explainApplication(evidence, last) : null;
 }
 
 function explainServers(evidence: ViolationEvidence, deciding: DecisiveEvent | null, last: StepCandidate): ExplanationStep[] {

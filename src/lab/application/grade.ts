@@ -12,13 +12,18 @@ import { currentShrinkResult, prepareShrinkJob } from '../../search/shrink/shrin
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import { describeSymptoms } from '../failure.ts';
-import type { GradedItem, GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
+import type { GradedItemTimer, GradeTask, PublicScenario } from '../grade.ts';
 import { publicPoints, submissionFileName, type ApplicationLab } from '../lab.ts';
 import { collectClues, lastError, lastPrints, makeClues } from './clues.ts';
 import { embedApplication, makeSourceReader } from './files.ts';
 import { invariantLabel } from '../../properties/names.ts';
+import { listFailedLines } from '../../explain/line/failure.ts';
+import { findProgramSymptom } from '../../explain/line/program-symptom.ts';
+import { explainProgramFailure } from '../../explain/program-failure.ts';
+import { failsRun } from '../../simulation/outcome.ts';
+import type { UnexplainedItem } from '../failure-steps.ts';
 
-type Failure = Pick<GradedItem, 'why' | 'scenario' | 'event' | 'output'>;
+type Failure = Pick<UnexplainedItem, 'why' | 'scenario' | 'event' | 'output' | 'explain'>;
 
 const PASSED: Failure = { why: [], scenario: null };
 /** Maximum number of candidates to try when a counterexample is minimized. */
@@ -44,11 +49,11 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
   }
 }
 
-export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, GradedItem[]> {
+export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, UnexplainedItem[]> {
   const { source, scenarios, seed, seeds, isPractice = false } = task;
   const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
   const failures = embedded.slice(0, scenarios.length).map((scenario) => findFailure(lab, scenario));
-  const marks = scenarios.map(({ file }, i): GradedItem => {
+  const marks = scenarios.map(({ file }, i): UnexplainedItem => {
     const of = publicPoints(lab, i, scenarios.length);
     return lap({ title: file, points: failures[i] === null ? of : 0, of, ...(failures[i] ?? PASSED) });
   });
@@ -72,15 +77,22 @@ export function findFailure(lab: ApplicationLab, { file, text }: PublicScenario)
   const run = openRun(parseScenario(text, file));
   const names = makeNameLookup(run.ensemble);
   const clues = makeClues(submissionFileName(lab));
-  const result = runToEnd(run, ({ world }) => collectClues(clues, world.record, names));
+  let lineFailedAt: number | undefined;
+  const result = runToEnd(run, ({ world }) => {
+    collectClues(clues, world.record, names);
+    if (world.record.notes.length > 0 && run.monitor.outcome.decided.some(failsRun)) lineFailedAt ??= world.events;
+  });
   if (result.ok && result.violation === null) return null;
 
   const event = result.violation?.violation?.event ?? result.events;
+  const [line] = listFailedLines(run.scenario, result.expectations);
+  const failure = result.violation?.violation ?? (line === undefined ? null : findProgramSymptom(run, line, lineFailedAt ?? event));
   return {
     why: [...describeSymptoms(run, result).slice(0, 1), ...lastError(clues), ...clues.unknownFields],
     scenario: text,
     event,
     output: lastPrints(clues, event),
+    explain: failure === null ? undefined : () => explainProgramFailure(run.scenario, {}, failure),
   };
 }
 

@@ -5,8 +5,9 @@ import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt } from '../../ensemble/memory.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { serverView } from '../../ensemble/views.ts';
-import { describeViolation } from '../../properties/catalog.ts';
-import { parseCondition } from '../../scenario/condition.ts';
+import { awaitedClient } from '../../explain/line/program-symptom.ts';
+import { explainProgramFailure } from '../../explain/program-failure.ts';
+import { describeViolation, type Violation } from '../../properties/catalog.ts';
 import type { ScriptLine } from '../../scenario/parse-scenario.ts';
 import { failsRun, type ExpectationResult } from '../../simulation/outcome.ts';
 import { listFinalExpectations } from '../../simulation/result.ts';
@@ -28,6 +29,7 @@ interface Flaw {
   readonly event: number;
   /** The call that `cause` is about, if it didn't end at that event. */
   readonly call?: LockCall;
+  readonly violation?: Violation;
 }
 
 interface JudgedRun extends PlayedRun {
@@ -50,6 +52,9 @@ export function findLockFailure(submission: Submission, text: string, file: stri
   // A public scenario's item already has its name.
   const seen = file.startsWith('public-') ? [flaw.cause] : [flaw.cause, LOCK_TEXT.circumstances(run.scenario.document.name, lost)];
   const call = flaw.call ?? calls.find(({ end }) => end?.event === flaw.event);
+  // An error ends the run in the event after the last complete one.
+  const event = flaw.cause === error?.message ? run.ensemble.world.events : flaw.event;
+  const failure = flaw.violation ?? { event, title: flaw.cause.replaceAll('`', ''), client: call?.client };
   return {
     decision: null,
     call: call === undefined ? null : { name: call.name, args: listArguments(call, calls) },
@@ -59,6 +64,7 @@ export function findLockFailure(submission: Submission, text: string, file: stri
     scenario: embedStudentCode(text, file, lab, source),
     event: flaw.event,
     output: code.output(),
+    explain: () => explainProgramFailure(run.scenario, { mutations: [submission.mutation] }, failure),
     share: flaw.isUnsafe || isUseless ? 0 : SHARE_IF_STUCK,
     error: error?.message ?? null,
   };
@@ -102,6 +108,7 @@ function findViolations({ properties }: CodeLab, { run, result }: PlayedRun): Fl
       isUnsafe: id === 'I-MUTEX',
       cause: `${describeViolation(violation, makeNameLookup(run.ensemble))} (${id}).`,
       event: violation.event,
+      violation,
     };
   });
 }
@@ -159,12 +166,6 @@ function explainFailedLine(
   }
   const stuck = calls.find(({ client, end }) => end === null && client === awaitedClient(line));
   return stuck === undefined ? null : { isUnsafe: false, cause: describeStuckCall(stuck, calls, ensemble), call: stuck };
-}
-
-function awaitedClient(line: ScriptLine | undefined): string | null {
-  if (line?.verb === 'operation') return line.client;
-  const condition = line?.verb === 'until' ? parseCondition(line.value) : null;
-  return condition?.is === 'client' && condition.state === 'idle' ? condition.client : null;
 }
 
 function describeStuckCall({ id, node, client, name, replies }: LockCall, calls: readonly LockCall[], ensemble: Ensemble): string {

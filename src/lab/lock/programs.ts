@@ -19,7 +19,7 @@ const SLOWDOWN_US = 50_000;
 /** Calls fail at once after the session has expired, so no slowdown can end a loop there. */
 const CALLS_MAX = 200;
 
-const EXPIRED: OperationResult = { error: 'SESSIONEXPIRED', result: null };
+export const EXPIRED: OperationResult = { error: 'SESSIONEXPIRED', result: null };
 
 export function* acquireWithStudentCode(code: SandboxedCode, path: string, tag: string): Program {
   const end = yield* runStudentFunction(code, 'acquire', [tag, path]);
@@ -52,7 +52,7 @@ function* runStudentFunction(code: SandboxedCode, name: string, args: readonly u
     const next = code.drive(name, args, answers);
     if (next.is === 'done') return { value: next.value, zxid };
     if (next.is === 'failed') return { error: errors.find((each) => each === next.error && each !== 'OK') ?? 'SYSTEMERROR' };
-    if (next.is === 'stuck') throw inputError(code, LOCK_TEXT.neverResolves(name, hasExpired));
+    if (next.is === 'stuck') throw inputError(code, describeDeadEnd(code, name, args, answers));
     if (answers.length === CALLS_MAX) throw inputError(code, LOCK_TEXT.endless(name, CALLS_MAX, hasExpired));
     const { operation, read } = next.is === 'waiting' ? toWait(next) : toLockRequest(code.file, next.method, next.args);
     // The client would end the program at its next request on a closed handle, and hide a function that retries forever.
@@ -61,6 +61,15 @@ function* runStudentFunction(code: SandboxedCode, name: string, args: readonly u
     zxid = writtenZxid(answer) ?? zxid;
     answers.push(read(answer));
   }
+}
+
+/** Says why nothing can wake the function, by the last thing that happened to it. */
+function describeDeadEnd(code: SandboxedCode, name: string, args: readonly unknown[], answers: readonly ClientAnswer[]): string {
+  const act = code.trace(name, args, answers).findLast(({ kind }) => kind !== 'print');
+  const answer = answers.at(-1);
+  if (act?.kind === 'watch' && act.event === 'Expired') return LOCK_TEXT.ignoresExpired(name);
+  if (act?.kind === 'request' && answer !== undefined && 'error' in answer) return LOCK_TEXT.dropsError(name, act, answer.error);
+  return LOCK_TEXT.neverResolves(name);
 }
 
 function* expiresInSlowdown(calls: number): Program<boolean> {

@@ -21,6 +21,8 @@ import stat from '../../library/sandbox/guest/stat.ts?raw';
 import type { UnknownStatRead } from './guest/client.ts';
 import client from './guest/client.ts?raw';
 import globals from './guest/globals.ts?raw';
+import type { JournalEntry } from './guest/journal.ts';
+import journal from './guest/journal.ts?raw';
 import main from './guest/main.ts?raw';
 
 export interface Sandbox {
@@ -44,7 +46,7 @@ let prelude: string | null = null;
 
 /** The script that runs before the untrusted code, which therefore can't replace the functions that it uses. */
 function preludeFor(script: string): string {
-  prelude ??= linkScript('OUTPUT_LINE_MAX, expectsChanged', [globals, stat, client, main], 'entries');
+  prelude ??= linkScript('OUTPUT_LINE_MAX, expectsChanged', [journal, globals, stat, client, main], 'entries');
   return `${prelude}(${OUTPUT_LINE_MAX}, ${expectsChanged(script)})`;
 }
 
@@ -128,12 +130,25 @@ export function openCode(runtime: QuickJSRuntime, source: string, file: string, 
     output: () => printed.lines,
     ...trackCalls(file, run, remembered),
     drive: (name, args, received) => remembered(`${name}${JSON.stringify([args, received])}`, () => drive(name, args, received)),
+    trace: (name, args, received) => keepJournal(file, run, () => drive(name, args, received)),
     close: () => {
       for (const handle of [own, code]) handle.dispose();
       context.dispose();
       runtime.dispose();
     },
   };
+}
+
+/** Returns what the code does during `work`, up to an error if it throws one. */
+function keepJournal(file: string, run: (how: string, name: string) => unknown, work: () => void): ReturnType<SandboxedCode['trace']> {
+  run('openJournal', '');
+  try {
+    work();
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+  }
+  const entries = run('closeJournal', '') as JournalEntry[];
+  return entries.map(({ stack, ...act }) => ({ ...act, line: locationInStack(stack, file).line }));
 }
 
 /** Calls exported functions, and keeps the arguments as JSON, because servers later modify the lists that they passed. */

@@ -27,7 +27,14 @@ export interface ApplicationStage {
   readonly calls: readonly ApplicationCall[];
 }
 
-export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: number, step: PictureStep | null): ApplicationStage | null {
+/** `harmed` has the znodes of the item that a failure's steps follow. Other work then stays in the background. */
+export function applicationStage(
+  ensemble: Ensemble,
+  eventLog: EventLog,
+  time: number,
+  step: PictureStep | null,
+  harmed: readonly string[] = [],
+): ApplicationStage | null {
   if (!hasApplication(ensemble, eventLog.live.application)) return null;
   const moment = makeMoment(ensemble, eventLog, time);
 
@@ -41,12 +48,14 @@ export function applicationStage(ensemble: Ensemble, eventLog: EventLog, time: n
   const ofStep = step === null ? [] : stepTies(step);
   const znodes = seatZnodes(moment, {
     ofStep: ofStep[0]?.paths ?? [],
+    harmed,
     urgent: near.flatMap(({ ownerships }) => ownerships.flatMap(({ countdown, paths }) => (countdown === null ? [] : paths))),
     watched: near.flatMap(({ watched }) => watched),
   });
 
   const written = ofStep.flatMap(({ facts, paths }) => (facts.kind === 'step' && !facts.isInbound ? paths : []));
-  const ties = [...ofStep, ...near.flatMap((process) => standingTies(moment, process)), ...writeTies(moment, znodes, written)];
+  const lastWriters = harmed.length > 0 ? [] : writeTies(moment, znodes, written);
+  const ties = [...ofStep, ...near.flatMap((process) => standingTies(moment, process)), ...lastWriters];
   return {
     hasPrograms: hasPrograms(ensemble),
     service: findServiceState(moment),

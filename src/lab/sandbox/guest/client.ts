@@ -1,5 +1,6 @@
 /** The `Client` of lab 4. It only lists calls, watches, and sleeps, and the host answers them one at a time. */
 import { observeStats } from '../../../library/sandbox/guest/stat.ts';
+import { addEntry, takeStack } from './journal.ts';
 
 /** Whether the code expects every change to have the type `Changed`. */
 declare const expectsChanged: boolean;
@@ -9,6 +10,7 @@ export type Answer = { readonly error: string } | { readonly value: unknown; rea
 interface Call {
   readonly method: string;
   readonly args: readonly unknown[];
+  readonly stack: string;
   readonly resolve: (value: unknown) => void;
   readonly reject: (error: Error) => void;
 }
@@ -28,9 +30,16 @@ const method =
   (...args: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) => {
       const watch = args[watchAt];
-      const call = { resolve, reject, method: name, args: args.map((each) => (typeof each === 'function' ? true : each)) };
+      const call = {
+        resolve,
+        reject,
+        stack: takeStack(),
+        method: name,
+        args: args.map((each) => (typeof each === 'function' ? true : each)),
+      };
       if (typeof watch === 'function') waiting.watches.push({ path: args[0], watch: watch as (event: object) => void, call });
       waiting.calls.push(call);
+      addEntry({ kind: 'request', method: name, args: call.args }, call.stack);
     });
 
 export const client = {
@@ -42,8 +51,12 @@ export const client = {
   delete: method('delete'),
   multi: method('multi'),
   sync: method('sync'),
-  sleep: (ms: unknown): Promise<void> =>
-    new Promise((resolve) => waiting.sleeps.push({ ms: Math.max(0, Math.min(Math.floor(Number(ms) || 0), SLEEP_MAX_MS)), resolve })),
+  sleep: (asked: unknown): Promise<void> =>
+    new Promise((resolve) => {
+      const ms = Math.max(0, Math.min(Math.floor(Number(asked) || 0), SLEEP_MAX_MS));
+      waiting.sleeps.push({ ms, resolve });
+      addEntry({ kind: 'sleep', ms });
+    }),
 };
 
 export interface UnknownStatRead {
@@ -69,7 +82,11 @@ export const wake = (answer: Answer): void => {
   const isOver = 'error' in answer;
   const fired = waiting.watches.filter(({ path }) => isOver || path === answer.value);
   waiting.watches = waiting.watches.filter((each) => !fired.includes(each));
-  for (const { path, watch } of fired) watch({ type: isOver ? 'Expired' : expectsChanged ? 'Changed' : answer.event, path });
+  for (const { path, watch, call } of fired) {
+    const type = isOver ? 'Expired' : expectsChanged ? 'Changed' : answer.event;
+    addEntry({ kind: 'watch', path: String(path), event: String(type) }, call.stack);
+    watch({ type, path });
+  }
   if (!isOver && answer.value !== '') return;
   const { sleeps } = waiting;
   const least = isOver ? Infinity : Math.min(...sleeps.map(({ ms }) => ms));

@@ -1,4 +1,5 @@
 /** Takes clocks and randomness away from the untrusted code, and gives it a console. */
+import { addEntry } from './journal.ts';
 
 declare const OUTPUT_LINE_MAX: number;
 
@@ -24,6 +25,10 @@ const show = (value: unknown): string => {
   }
 };
 
-const log = (...values: unknown[]): void => print(values.map(show).join(' ').slice(0, OUTPUT_LINE_MAX));
+const log = (...values: unknown[]): void => {
+  const text = values.map(show).join(' ').slice(0, OUTPUT_LINE_MAX);
+  addEntry({ kind: 'print', text });
+  print(text);
+};
 
 Object.assign(globalThis, { console: { log, info: log, warn: log, error: log, debug: log } });

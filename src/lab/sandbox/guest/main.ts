@@ -1,6 +1,7 @@
 /** The functions that sandbox.ts calls. Each takes the untrusted module, the name of an export, and JSON. */
 import { answerCall, client, unknownStatReads, waiting, wake, type Answer } from './client.ts';
 import { parse, stringify } from './globals.ts';
+import { journal } from './journal.ts';
 
 type Module = Readonly<Record<string, unknown>>;
 type Thrown = { code?: unknown; message?: unknown } | null | undefined;
@@ -59,6 +60,13 @@ export const entries = {
   call: (code: Module, name: string, args: string): string => stringify(apply(functionNamed(code, name), undefined, parse(args))),
   probe,
   unknownStatReads: (): string => stringify(unknownStatReads),
+  openJournal: (): void => {
+    [journal.isOn, journal.turn, journal.entries] = [true, 0, []];
+  },
+  closeJournal: (): string => {
+    journal.isOn = false;
+    return stringify(journal.entries.splice(0));
+  },
   start: (code: Module, name: string, args: string): void => {
     [waiting.calls, waiting.watches, waiting.sleeps, outcome, missing, hasExpired] = [[], [], [], null, '', false];
     const [who, ...rest] = parse(args) as unknown[];
@@ -72,6 +80,7 @@ export const entries = {
   },
   answer: (_code: Module, _name: string, text: string): void => {
     const answer = parse(text) as Answer;
+    journal.turn += 1;
     hasExpired ||= 'error' in answer && answer.error === 'SESSIONEXPIRED';
     const call = waiting.calls.shift();
     if (call === undefined) wake(answer);

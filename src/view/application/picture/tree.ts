@@ -44,11 +44,13 @@ export type ZnodeSeats = readonly (ZnodeRow | null)[];
 export interface WantedPaths {
   /** These get a row even if their siblings are folded. */
   readonly ofStep: readonly string[];
+  /** These keep their rows after they're deleted, and other znodes' changes are marked only as they happen. */
+  readonly harmed: readonly string[];
   readonly urgent: readonly string[];
   readonly watched: readonly string[];
 }
 
-interface TreeMoment extends PictureMoment {
+interface TreeMoment extends PictureMoment, Pick<WantedPaths, 'harmed'> {
   /** Wanted paths that don't exist. */
   readonly absent: readonly string[];
 }
@@ -59,16 +61,16 @@ const SPARE_SEATS = 2;
 const STEP_ROWS_MAX = 4;
 const DEPTH_MAX = 4;
 /** How long a change stays marked. An expiry's deletions are rare, so they can stay long enough to be read at full speed. */
-const FRESH_US = { write: 600_000, expiry: 3_000_000 } as const;
+const FRESH_US = { step: 10_000, write: 600_000, expiry: 3_000_000 } as const;
 
 const OTHERS_KEY = 'others';
 const moreKey = (parent: string): string => `more ${parent}`;
 
-export function seatZnodes(picture: PictureMoment, { ofStep, urgent, watched }: WantedPaths): ZnodeSeats {
+export function seatZnodes(picture: PictureMoment, { ofStep, harmed, urgent, watched }: WantedPaths): ZnodeSeats {
   if (picture.server === null) return [];
-  const wanted = [...new Set([...ofStep, ...urgent, ...watched])].filter(isValidPath);
+  const wanted = [...new Set([...ofStep, ...harmed, ...urgent, ...watched])].filter(isValidPath);
   const absent = wanted.filter((path) => znodeAt(picture, path) === null).slice(0, SEATS_MAX);
-  const moment = { ...picture, absent };
+  const moment = { ...picture, absent, harmed };
 
   const spare = countDemand(moment, '/', 0) > SEATS_MAX ? SPARE_SEATS : 0;
   const seats = seatChildren(moment, '/', 0, SEATS_MAX - spare);
@@ -76,7 +78,7 @@ export function seatZnodes(picture: PictureMoment, { ofStep, urgent, watched }: 
   const hasNoRow = (path: string): boolean => isValidPath(path) && !seats.some((row) => row?.key === path);
   const outside = wanted.filter((path) => path === '/' || !isUserNode(path) || znodeAt(moment, path) === null);
   const expired = recentDeletions(moment, moment.index.deletions).filter((each) => spare > 0 && each.endsSession && isFresh(moment, each));
-  const extras = [...new Set([...ofStep, ...urgent, ...expired.map(({ path }) => path), ...outside])].filter(hasNoRow);
+  const extras = [...new Set([...ofStep, ...harmed, ...urgent, ...expired.map(({ path }) => path), ...outside])].filter(hasNoRow);
   const room = Math.max(SPARE_SEATS, Math.min(STEP_ROWS_MAX, ofStep.filter(hasNoRow).length));
   const rows = extras.slice(0, room).map((path) => describeRow(moment, path, 0, true));
 
@@ -198,7 +200,9 @@ function latestVersions({ ensemble }: PictureMoment, versions: readonly ZnodeVer
   return versions.slice(Math.max(0, end - 2 * SEATS_MAX), end);
 }
 
-function isFresh({ time }: PictureMoment, { at, endsSession }: ZnodeVersion): boolean {
+function isFresh({ time, harmed }: TreeMoment, { at, endsSession, path, text }: ZnodeVersion): boolean {
+  if (harmed.includes(path) && text === null) return true;
+  if (harmed.length > 0 && !harmed.includes(path)) return time - at < FRESH_US.step;
   return time - at < (endsSession ? FRESH_US.expiry : FRESH_US.write);
 }
 

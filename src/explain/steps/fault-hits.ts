@@ -1,0 +1,120 @@
+/** Finds the calls that faults hit, and tells what their processes did around them. */
+import { truncateText } from '../../base/text.ts';
+import { DOUBTFUL_ERRORS, programCallStep, requestText, SLOW_US, withPlace, withSentences } from './call-steps.ts';
+import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { isCleared } from './cleared-faults.ts';
+import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import { describeFaults, type FaultDescription } from './fault-steps.ts';
+import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { notesOfType } from './history.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { AT_ONCE_US } from './data-flow.ts';
+
+/** A call that failed or was held up after a fault, or a process's last call before a fault on that process. */
+export interface FaultHit {
+  readonly call: ProgramCall;
+  readonly fault: FaultDescription;
+}
+
+const FAULTS_MAX = 50;
+const HITS_MAX = 2;
+/** How many calls before and after a hit may belong to the same piece of work. */
+const NEIGHBORS_MAX = 3;
+
+/** Returns the hits in order, without those of faults that the replays have cleared. */
+export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
+  const faults = describeFaults(evidence)
+    .filter(({ role }) => role !== 'repair')
+    .slice(-FAULTS_MAX)
+    .map((fault) => withExpiredClient(evidence, fault));
+  const isClient = (node: number): boolean => evidence.ensemble.clients.some((client) => client.node === node);
+
+  const disturbed = listProgramCalls(evidence)
+    .filter(isDisturbed)
+    .flatMap((call) => {
+      const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
+      const isParty = (node: number): boolean =>
+        node === call.node || (call.kind === 'peer' && node >= 0 && evidence.names.node(node) === call.peer);
+      const fault = earlier.findLast(({ nodes }) => nodes.some(isParty) || !nodes.some(isClient));
+      return fault === undefined ? [] : { call, fault };
+    });
+  const interrupted = faults
+    .filter(({ role, nodes }) => role === 'fault' && nodes.every(isClient))
+    .filter(({ event }) => !isMessageRule(evidence, event))
+    .flatMap((fault) => fault.nodes.flatMap((node) => callsUpTo(evidence, node, fault.event).slice(-1)).map((call) => ({ call, fault })));
+  return [...disturbed, ...interrupted]
+    .filter(({ fault }) => !isCleared(evidence, fault))
+    .sort((a, b) => a.call.sent.event - b.call.sent.event);
+}
+
+/** A forced expiry happens on the leader, but it's the client that it hits. */
+function withExpiredClient({ history }: ViolationEvidence, fault: FaultDescription): FaultDescription {
+  const expiry = notesOfType(history, 'session-expired').find(({ at, event }) => at === fault.at && event >= fault.event);
+  const client = expiry === undefined ? null : clientOfSession(history, expiry.note.session);
+  return client === null || fault.crashes.length > 0 ? fault : { ...fault, nodes: [client] };
+}
+
+/** A rule only waits for its message, so it interrupts nothing when it's set. */
+function isMessageRule({ history }: ViolationEvidence, event: number): boolean {
+  return history.faultSnapshots.some((each) => each.event === event && each.action?.type === 'message-rule');
+}
+
+function isDisturbed({ kind, error, sent, end }: ProgramCall): boolean {
+  return DOUBTFUL_ERRORS.includes(error) || error === 'REFUSED' || (kind === 'request' && end !== null && end.at - sent.at >= SLOW_US);
+}
+
+/** The first hit of each of the latest faults, with what its process had just done, and did next. Hits on writes come first. */
+export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[]): StepCandidate[] {
+  const firsts = new Map(hits.toReversed().map(({ call, fault }) => [`${fault.event} ${call.node} ${call.error === null}`, call]));
+  const isLostWrite = (call: ProgramCall): boolean => call.error !== null && call.kind === 'request' && isAction(call);
+  const ranked = [...firsts.values()].sort((a, b) => Number(isLostWrite(b)) - Number(isLostWrite(a)));
+
+  return ranked.slice(0, HITS_MAX).flatMap((call, rank) => {
+    const weight = (isLostWrite(call) ? STEP_WEIGHTS.direct + 1 : STEP_WEIGHTS.cause - 2) - 10 * rank;
+    const step = withNextCall(evidence, call, programCallStep(evidence, call, weight));
+    return [
+      withSentences(step, ...skippedSentences(evidence, call)),
+      ...listNeighbors(evidence, call).map((each) => programCallStep(evidence, each, weight - (isAction(each) ? 2 : 8))),
+    ];
+  });
+}
+
+/** The earlier calls in the same turn of the process's loop, and the later ones up to its next write. */
+function listNeighbors(evidence: ViolationEvidence, call: ProgramCall): ProgramCall[] {
+  const earlier = callsUpTo(evidence, call.node, call.sent.event - 1).slice(-NEIGHBORS_MAX);
+  const turn = earlier.slice(earlier.findLastIndex((each) => siteOf(each) === siteOf(call)) + 1);
+  const before = turn.filter(({ end }, i) => (end !== null && (turn[i + 1] ?? call).sent.at - end.at < SLOW_US) || i === turn.length - 1);
+
+  const later = callsAfter(evidence, call)
+    .filter(({ error }) => !DOUBTFUL_ERRORS.includes(error))
+    .slice(0, NEIGHBORS_MAX);
+  const action = later.findIndex(isAction);
+  const isLost = call.error !== null && writeOf(call) === undefined;
+  return [...before, ...later.slice(0, action === -1 && isLost ? 1 : action + 1)];
+}
+
+/** Names the action that followed the same call at another time, if it doesn't follow now. */
+function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): string[] {
+  const shapeOf = (each: ProgramCall): string =>
+    `${siteOf(each)} ${each.kind === 'peer' ? '' : pathsOf(each.operation).join().replaceAll(/\d/g, '')}`;
+  const nextActions = (each: ProgramCall): ProgramCall[] => callsAfter(evidence, each).slice(0, NEIGHBORS_MAX).filter(isAction);
+  const other = listProgramCalls(evidence).find((each) => each !== call && each.error === null && shapeOf(each) === shapeOf(call));
+  const [usual] = other === undefined || (writeOf(call) === undefined && call.end === null) || !isAction(call) ? [] : nextActions(other);
+  if (other === undefined || usual === undefined || shapeOf(usual) === shapeOf(call)) return [];
+
+  const [actual] = nextActions(call);
+  if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || requestText(actual) === requestText(call))) return [];
+  const action = withPlace(truncateText(requestText(usual), 80), usual.place);
+  return [`At ${shortTimeText(other.sent.at)}, such a call is followed by ${action}, but this one isn't.`];
+}
+
+/** Adds how the process went on after an error, which shows whether it retried. */
+export function withNextCall(evidence: ViolationEvidence, call: ProgramCall, step: StepCandidate): StepCandidate {
+  if (call.error === null || evidence.violation.at - (call.end ?? call.sent).at <= AT_ONCE_US) return step;
+
+  const who = evidence.names.node(call.node);
+  const [next] = callsAfter(evidence, call);
+  if (next === undefined) return withSentences(step, `${who} makes no further call.`);
+  if (requestText(next) === requestText(call)) return withSentences(step, `${who} repeats the call.`);
+  return withSentences(step, `${withPlace(`${who}'s next call is ${truncateText(requestText(next), 80)}`, next.place)}.`);
+}

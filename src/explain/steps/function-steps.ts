@@ -1,0 +1,211 @@
+/** Explains the failure of a user's function that replaces a recipe: its calls, and those of the functions that it depended on. */
+import { pluralize } from '../../base/english.ts';
+import type { SourceLine } from '../../programs/program.ts';
+import { clientCallText, clientResultText } from '../../text/narration/client-calls.ts';
+import { shortTimeText } from '../../text/time.ts';
+import type { FunctionAct, FunctionTrace } from '../../zookeeper/client/function-trace.ts';
+import { isWrite } from '../../zookeeper/server/protocol.ts';
+import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import { callTitle, fateSentences, foldRepeats, printSentences, PROGRAM_STEPS_MAX, SLOW_US, withPlace } from './call-steps.ts';
+import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { findStaleWrite, traceData, type Write } from './data-flow.ts';
+import { changesText, staleSentence } from './data-steps.ts';
+import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
+import { latestNote, notesOfType } from './history.ts';
+import { errorThrownBy, pathsOf } from './program-calls.ts';
+import type { Moment, RecordedSequence } from './sequence-record.ts';
+
+type TracedCall = RecordedSequence & FunctionTrace;
+type Act<Kind extends FunctionAct['kind']> = Extract<FunctionAct, { readonly kind: Kind }>;
+
+/** Returns the steps before the failure, in order. Empty unless a user's function took part in it. */
+export function functionSteps(evidence: ViolationEvidence): StepCandidate[] {
+  const failing = findFailingCall(evidence);
+  if (failing === undefined) return [];
+
+  const related = findRelatedCalls(evidence, failing);
+  const own = callSteps(evidence, failing, STEP_WEIGHTS.cause);
+  const others = related.map((call) => callSteps(evidence, call, STEP_WEIGHTS.related));
+  // Of a function that has done its job, only the writes and the last call matter.
+  const background = others.flatMap((steps) => steps.filter(({ weight }) => weight > STEP_WEIGHTS.related));
+  const calls = [...background, ...own];
+  const nodes = unique([failing, ...related].map(({ node }) => node));
+  const candidates = [...calls, ...deletionSteps(evidence, calls), ...sessionSteps(evidence, nodes, calls)];
+
+  const ranked = candidates.toReversed().sort((a, b) => b.weight - a.weight || b.event - a.event);
+  const kept = ranked.slice(0, PROGRAM_STEPS_MAX);
+  return candidates
+    .filter((step) => kept.includes(step))
+    .map((step) => withOmissions(step, [own, ...others].find((steps) => steps.includes(step)) ?? [], kept))
+    .sort((a, b) => a.event - b.event);
+}
+
+/** A reader would take a call that isn't shown for one that the code forgot. */
+function withOmissions(step: StepCandidate, all: readonly StepCandidate[], kept: readonly StepCandidate[]): StepCandidate {
+  const before = all.slice(0, all.indexOf(step));
+  const count = before.length - 1 - before.findLastIndex((each) => kept.includes(each));
+  if (count === 0) return step;
+  return {
+    ...step,
+    sentences: [...step.sentences, `(${pluralize(count, 'step')} before this one ${count === 1 ? "isn't" : "aren't"} shown.)`],
+  };
+}
+
+/** The last call of the client that the failure names. Without one, it's the longest wait, or else the call that ended last. */
+function findFailingCall({ history, clients: [client] }: ViolationEvidence): RecordedSequence | undefined {
+  const all = history.functions?.sequences ?? [];
+  if (client !== undefined) return all.findLast(({ node }) => node === client);
+
+  const lastWrite = all.findLast(({ state }) => state.command.op === 'guarded-set');
+  return all.find(({ end }) => end === null) ?? lastWrite ?? all.at(-1);
+}
+
+/** How the client got the lock, how a rival did, and what the owner of the znode that it waits for has done. */
+function findRelatedCalls({ history, clients }: ViolationEvidence, failing: RecordedSequence): RecordedSequence[] {
+  const all = history.functions?.sequences ?? [];
+  const acquires = all.filter(({ state }) => state.command.op === 'lock');
+  const creatorOf = (path: string | null): RecordedSequence | undefined =>
+    acquires.findLast(({ state }) => path?.startsWith(`${state.command.path}/${state.tag}`));
+
+  const blockers =
+    failing.end === null && failing.state.command.op === 'lock' ? listAwaited(failing).flatMap((path) => creatorOf(path) ?? []) : [];
+  const releases = all.filter(({ state }) => state.command.op === 'unlock' && blockers.some((each) => each === creatorOf(state.held)));
+  const rivals = clients.slice(1).map((rival) => acquires.findLast(({ node }) => node === rival));
+  const related = unique([creatorOf(failing.state.held), ...rivals, ...blockers, ...releases]);
+  return related.flatMap((call) => (call === undefined || call === failing ? [] : call));
+}
+
+/** The znode that it watches or, if it polls or watches the parent, those that it last listed. */
+function listAwaited({ state: { waits, answers, command } }: RecordedSequence): string[] {
+  if (waits?.startsWith(`${command.path}/`) === true) return [waits];
+  const lists = answers.flatMap(({ result }) => (result !== null && 'children' in result ? [result.children] : []));
+  return (lists.at(-1) ?? []).map((name) => `${command.path}/${name}`);
+}
+
+/** Steps that change or reveal something weigh more than `weight`, and so does the last. */
+function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, weight: number): StepCandidate[] {
+  const trace = evidence.history.functions?.trace(sequence.state) ?? null;
+  if (trace === null) return [];
+  const call = { ...sequence, ...trace };
+
+  const steps: StepCandidate[] = [];
+  let prints: { text: string; place: SourceLine | null }[] = [];
+  const append = (sentences: readonly string[], bonus = 0): void => {
+    const last = steps.pop() ?? { ...blankStep(call, call.turns[0], null, weight), title: `${actorOf(evidence, call)} starts` };
+    steps.push({ ...last, weight: last.weight + bonus, sentences: [...last.sentences, ...sentences] });
+  };
+  for (const act of call.acts) {
+    if (act.kind === 'print') {
+      prints.push({ text: act.text, place: placeOf(call, act) });
+      continue;
+    }
+    if (prints.length > 0) append(printSentences(prints));
+    prints = [];
+    steps.push(act.kind === 'request' ? requestStep(evidence, call, act, weight) : waitStep(evidence, call, act, weight));
+  }
+  append([...printSentences(prints), ...endingSentences(call)], STEP_WEIGHTS.background);
+  return foldRepeats(steps);
+}
+
+function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'request'>, weight: number): StepCandidate {
+  const { operation, end } = act;
+  const sent = momentOf(call, act.turn);
+  const ended = end === null ? sent : momentOf(call, end.turn);
+  const latest = latestNote(evidence.history, 'client-returned', call.node, ended.event);
+  const reply = latest?.event === ended.event && ended !== sent ? latest : undefined;
+
+  const flow = traceData(evidence);
+  const write = flow.writes.find(({ proposal: { note } }) => note.txn.session === reply?.note.session && note.txn.cxid === reply.note.xid);
+  const missed = reply && findStaleWrite(flow, reply);
+  const error = end && errorThrownBy(operation, end.answer);
+  const isReconnecting = call.state.answers[act.turn - 1]?.error === 'CONNECTIONLOSS';
+  const sentences = [
+    ...(ended.at - sent.at >= SLOW_US && !isReconnecting ? [`The call was made at ${shortTimeText(sent.at)}.`] : []),
+    ...fateSentences(operation, error, write),
+    ...(missed === undefined ? [] : [staleSentence(missed)]),
+  ];
+
+  const unanswered = call.end === null ? 'no reply yet' : 'never sent';
+  const result = end === null ? unanswered : clientResultText(operation, end.answer);
+  const isNotable = isWrite(operation) || error !== null || missed !== undefined;
+  const step = blankStep(call, ended, placeOf(call, act), isNotable ? weight + 10 : weight);
+  return {
+    ...step,
+    title: callTitle(actorOf(evidence, call), clientCallText(operation), result, placeOf(call, act)),
+    sentences,
+    paths: write?.changes.map(({ path }) => path) ?? pathsOf(operation),
+    zxids: write === undefined ? [] : [write.zxid],
+  };
+}
+
+function waitStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'watch' | 'sleep'>, weight: number): StepCandidate {
+  const place = placeOf(call, act);
+  const text = act.kind === 'sleep' ? `sleep ${act.ms} ms` : `the watch on ${act.path} fires with ${act.event}`;
+  return { ...blankStep(call, momentOf(call, act.turn), place, weight), title: withPlace(`${actorOf(evidence, call)}: ${text}`, place) };
+}
+
+function endingSentences({ name, end, state }: TracedCall): string[] {
+  if (end === null) return state.waits === null || state.waits === '' ? [] : [`Then ${name} waits, with a watch on ${state.waits}.`];
+  if (end.error !== 'OK') return [`Then ${name} fails with ${end.error === 'SYSTEMERROR' ? 'an error of its own' : end.error}.`];
+
+  const [output] = end.output;
+  return [`Then ${name} returns ${output?.key === 'path' ? output.path : 'normally'}.`];
+}
+
+/** How the znodes that the calls name came to be deleted. */
+function deletionSteps(evidence: ViolationEvidence, calls: readonly StepCandidate[]): StepCandidate[] {
+  const { history, names } = evidence;
+  const named = new Set(calls.flatMap(({ paths = [] }) => paths));
+  return traceData(evidence).writes.flatMap((write): StepCandidate[] => {
+    const { txn } = write.proposal.note;
+    const node = clientOfSession(history, txn.session);
+    const paths = write.changes.flatMap(({ kind, path }) => (kind === 'delete' && named.has(path) ? path : []));
+    if (node === null || paths.length === 0 || calls.some(({ zxids }) => zxids?.includes(write.zxid))) return [];
+
+    const isClose = bodyOf(txn).type === 'closeSession';
+    const subject = isClose ? `${sessionEndText(evidence, node, write.proposal)}, which` : names.node(node);
+    const about = { ...stepPosition(write.proposal), node, clients: [node], paths, sentences: [] };
+    return [{ ...about, kind: isClose ? 'fault' : 'request', weight: STEP_WEIGHTS.direct, title: `${subject} ${changesText(write)}` }];
+  });
+}
+
+/** The crashes and pauses of these clients since the first call, and the ends of their sessions that delete nothing. */
+function sessionSteps(evidence: ViolationEvidence, nodes: readonly number[], calls: readonly StepCandidate[]): StepCandidate[] {
+  const { history, names } = evidence;
+  const since = Math.min(...calls.map(({ event }) => event));
+  const ends = notesOfType(history, 'broadcast').flatMap((proposal) => {
+    const body = bodyOf(proposal.note.txn);
+    const node = clientOfSession(history, proposal.note.txn.session);
+    if (node === null || body.type !== 'closeSession' || body.paths2Delete.length > 0) return [];
+    return { ...proposal, node, title: `${sessionEndText(evidence, node, proposal)}, which deletes no znode` };
+  });
+  const pauses = notesOfType(history, 'node-paused').map((each) => ({ ...each, title: `${names.node(each.node)} is paused` }));
+  const crashes = notesOfType(history, 'node-down').map((each) => ({ ...each, title: `${names.node(each.node)} goes down` }));
+
+  return [...ends, ...pauses, ...crashes]
+    .filter(({ node, event }) => nodes.includes(node) && event > since)
+    .map(({ event, at, node, title }) => ({
+      event,
+      at,
+      node,
+      title,
+      kind: 'fault',
+      weight: STEP_WEIGHTS.direct,
+      sentences: [],
+      clients: [node],
+    }));
+}
+
+function sessionEndText({ history, names }: ViolationEvidence, node: number, { event, note: { txn } }: Write['proposal']): string {
+  const isOld = latestNote(history, 'client-session', node, event)?.note.session !== txn.session;
+  const hasExpired = notesOfType(history, 'session-expired').some(({ note }) => note.session === txn.session);
+  return `${names.node(node)}'s ${isOld ? 'previous ' : ''}session ${hasExpired ? 'expires' : 'ends'}`;
+}
+
+function blankStep({ node }: TracedCall, moment: Moment, place: SourceLine | null, weight: number): Omit<StepCandidate, 'title'> {
+  return { ...moment, node, kind: 'request', weight, sentences: [], clients: [node], place };
+}
+
+const actorOf = ({ names }: ViolationEvidence, { node, name }: TracedCall): string => `${names.node(node)}'s ${name}`;
+const momentOf = ({ turns }: TracedCall, turn: number): Moment => turns[turn] ?? turns[0];
+const placeOf = ({ file }: TracedCall, { line }: FunctionAct): SourceLine | null => (line === 0 ? null : { file, line });

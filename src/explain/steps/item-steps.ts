@@ -1,0 +1,98 @@
+/** The steps that follow the harmed item, and the marks on its znodes. */
+import { truncateText } from '../../base/text.ts';
+import { methodName } from '../../text/narration/client-calls.ts';
+import { atLine } from '../../text/narration/programs.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { groupByKey } from '../../view/logs/collapse.ts';
+import { programCallStep, requestText, resultText, withSentences } from './call-steps.ts';
+import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { affects, findStaleWrite, isEphemeralCreation, traceData } from './data-flow.ts';
+import { unique, type ViolationEvidence } from './evidence.ts';
+import type { ViolationMark } from './explanation.ts';
+import type { FailedCheck } from './failed-check.ts';
+import { withNextCall } from './fault-hits.ts';
+import type { HarmedItem } from './harmed-item.ts';
+import { isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { staleSentence } from './data-steps.ts';
+
+const GROUPS_MAX = 60;
+const MARKS_MAX = 3;
+
+export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item: HarmedItem): StepCandidate[] {
+  const calls = item.calls.filter((call) => !item.implied.has(call) || call.node !== check.node || item.effects.includes(call));
+  const groups = groupByKey(calls, (call) => `${call.node} ${siteOf(call)} ${requestText(call)} ${resultText(call)}`).slice(-GROUPS_MAX);
+
+  return groups.flatMap((group) => {
+    const [first] = group;
+    if (group.length < 3) return group.map((call) => itemStep(evidence, item, call, weigh(item, call)));
+
+    // A loop that gets nowhere is the symptom of a stuck item.
+    const step = itemStep(evidence, item, first, Math.max(weigh(item, first), check.isLate ? STEP_WEIGHTS.direct : 0));
+    return withSentences(step, `The same happens ${group.length - 1} more times, until ${shortTimeText((group.at(-1) ?? first).sent.at)}.`);
+  });
+}
+
+function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCall, weight: number): StepCandidate {
+  const step = withNextCall(evidence, call, programCallStep(evidence, call, weight));
+  const missed = call.kind === 'request' && call.reply !== undefined ? findStaleWrite(traceData(evidence), call.reply) : undefined;
+  if (missed !== undefined) return withSentences(step, staleSentence(missed));
+
+  const name = truncateText(item.name);
+  const isSecond = item.effects.filter((each) => siteOf(each) === siteOf(call))[1] === call;
+  if (isSecond) return withSentences(step, `That's the second time for ${name}.`);
+  return item.implied.has(call) && isAction(call)
+    ? withSentences(step, `It follows ${evidence.names.node(call.node)}'s calls about ${name}.`)
+    : step;
+}
+
+function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall): number {
+  if (effects.includes(call)) return STEP_WEIGHTS.direct + 6;
+  if (hits.some((hit) => hit.call === call)) return STEP_WEIGHTS.direct + (call.kind === 'request' ? 6 : 1);
+
+  // Losing a race for a znode is routine, unless the process has a part in the harm.
+  const isInvolved = [...effects, ...hits.map((hit) => hit.call)].some(({ node }) => node === call.node);
+  if (call.error !== null) return isInvolved ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
+
+  const write = writeOf(call);
+  if (isOutdated(calls, call)) return STEP_WEIGHTS.direct + 1;
+  if (siteOf(call) === siteOf(calls[0])) return STEP_WEIGHTS.cause + 3;
+  if (write === undefined) return implied.has(call) ? STEP_WEIGHTS.background : STEP_WEIGHTS.related + (call.kind === 'peer' ? 1 : 2);
+  const isObstacle = calls.some(
+    (each) => each.kind === 'request' && each.error !== null && each.sent.event > call.sent.event && affects(write, each.operation),
+  );
+  const isLasting = write.changes.some((change) => change.kind !== 'delete' && !isEphemeralCreation(change));
+  return STEP_WEIGHTS.cause + (isLasting ? 11 : 0) + (isObstacle ? 2 : 0);
+}
+
+/** Whether another call changed what this one read, before the reader's next write. */
+function isOutdated(calls: readonly ProgramCall[], read: ProgramCall): boolean {
+  if (read.kind === 'peer' || read.reply === undefined || isAction(read)) return false;
+
+  const { zxid: seen } = read.reply.note;
+  const [next] = calls.flatMap((each) => (each.node === read.node && each.sent.event > read.sent.event ? (writeOf(each) ?? []) : []));
+  const writes = calls.flatMap((each) => writeOf(each) ?? []);
+  return next !== undefined && writes.some((write) => write.zxid > seen && write.zxid < next.zxid && affects(write, read.operation));
+}
+
+/** Says what never happened to the item, since no step can show that. */
+export function missingSentences({ name, missing }: HarmedItem): string[] {
+  if (missing === undefined || missing.place === null) return [];
+  const method = missing.kind === 'peer' ? `call to ${missing.peer}` : methodName(missing.operation.op);
+  return [`No process reaches the ${method}${atLine(missing.place)} for ${truncateText(name)}.`];
+}
+
+/** Marks the item's own znodes: those that the check read, or else any. */
+export function itemMarks(evidence: ViolationEvidence, { name, aliases, effects, calls }: HarmedItem): ViolationMark[] {
+  const ownPaths = (some: readonly ProgramCall[]): string[] =>
+    unique(some.flatMap((call) => writeOf(call)?.changes ?? []).map(({ path }) => path)).filter((path) =>
+      aliases.some((alias) => path.endsWith(`/${alias}`)),
+    );
+  const paths = ownPaths(effects).length > 0 ? ownPaths(effects) : ownPaths(calls);
+  const creations = traceData(evidence).writes.flatMap(({ changes }) => changes.filter(({ kind }) => kind === 'create'));
+
+  return paths.slice(0, MARKS_MAX).map((path) => {
+    const count = creations.filter((each) => each.path === path).length;
+    const once = path.endsWith(name) ? 'affected' : truncateText(name, 20);
+    return { on: 'znode', path, nodes: [], label: count > 1 ? `created ${count === 2 ? 'twice' : `${count} times`}` : once };
+  });
+}

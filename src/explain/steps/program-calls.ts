@@ -1,0 +1,139 @@
+/** Every call that the programs made, to ZooKeeper or to each other, with its line, its result, and the write that it committed. */
+import type { CallOutcome, SourceLine } from '../../programs/program.ts';
+import { errorOf, type OperationResult } from '../../zookeeper/client/sequence.ts';
+import { isWrite, type Operation } from '../../zookeeper/server/protocol.ts';
+import { traceData, type Reply, type Write } from './data-flow.ts';
+import { clientOfSession, type ViolationEvidence } from './evidence.ts';
+import { latestNote, notesOfType } from './history.ts';
+import type { Moment } from './sequence-record.ts';
+
+interface CallBase {
+  readonly id: number;
+  readonly node: number;
+  readonly place: SourceLine | null;
+  readonly sent: Moment;
+  /** Null if it had no result before the failure. */
+  readonly end: Moment | null;
+  /** The code that it threw. */
+  readonly error: string | null;
+}
+
+export interface RequestCall extends CallBase {
+  readonly kind: 'request';
+  readonly operation: Operation;
+  readonly reply: Reply | undefined;
+  readonly write: Write | undefined;
+}
+
+interface PeerCall extends CallBase {
+  readonly kind: 'peer';
+  readonly peer: string;
+  readonly message: string;
+  readonly outcome: CallOutcome | undefined;
+  readonly isReceived: boolean;
+}
+
+export type ProgramCall = RequestCall | PeerCall;
+
+const known = new WeakMap<ViolationEvidence, readonly ProgramCall[]>();
+
+/** Returns the calls in the order in which they were made. */
+export function listProgramCalls(evidence: ViolationEvidence): readonly ProgramCall[] {
+  const calls =
+    known.get(evidence) ??
+    [...listRequests(evidence), ...listPeerCalls(evidence)].sort((a, b) => a.sent.event - b.sent.event || a.id - b.id);
+  known.set(evidence, calls);
+  return calls;
+}
+
+/** Returns the calls that a client's process had made by an event, since it last started. */
+export function callsUpTo(evidence: ViolationEvidence, node: number, event: number): ProgramCall[] {
+  const started = latestNote(evidence.history, 'node-down', node, event - 1)?.event ?? 0;
+  return listProgramCalls(evidence).filter((call) => call.node === node && call.sent.event > started && call.sent.event <= event);
+}
+
+/** Returns the client's calls after this one's result, including those after a restart. */
+export function callsAfter(evidence: ViolationEvidence, { node, sent, end }: ProgramCall): ProgramCall[] {
+  return listProgramCalls(evidence).filter(
+    (call) => call.node === node && call.sent.event > sent.event && call.sent.event >= (end ?? sent).event,
+  );
+}
+
+export function writeOf(call: ProgramCall): Write | undefined {
+  return call.kind === 'request' ? call.write : undefined;
+}
+
+/** Whether the call tries to change something outside its process. */
+export function isAction(call: ProgramCall): boolean {
+  return call.kind === 'peer' || isWrite(call.operation);
+}
+
+/** Identifies the expression that made the call, as well as its line can. */
+export function siteOf(call: ProgramCall): string {
+  return `${call.place?.file}:${call.place?.line} ${call.kind === 'peer' ? 'call' : call.operation.op}`;
+}
+
+export function pathsOf(operation: Operation): string[] {
+  if ('ops' in operation) return operation.ops.flatMap(pathsOf);
+  return 'path' in operation && operation.path !== null ? [operation.path] : [];
+}
+
+/** A failed multi has its error among its results, and `exists` returns null for a missing znode. */
+export function errorThrownBy({ op }: Operation, answer: OperationResult): string | null {
+  const error = errorOf(answer);
+  return error === 'OK' || (error === 'NONODE' && op === 'exists') ? null : error;
+}
+
+function listRequests(evidence: ViolationEvidence): RequestCall[] {
+  const { history, writes, places } = traceData(evidence);
+  const unclaimed = new Map(writes.map((write) => [`${write.proposal.note.txn.session} ${write.proposal.note.txn.cxid}`, write]));
+  // The requests of a recipe share its number.
+  const replies = new Map<string, { readonly reply: Reply; readonly write: Write | undefined }[]>();
+  for (const reply of notesOfType(history, 'client-returned')) {
+    const [call, request] = [`${reply.node} ${reply.note.call}`, `${reply.note.session} ${reply.note.xid}`];
+    const write = reply.note.xid > 0 ? unclaimed.get(request) : undefined;
+    replies.set(call, [...(replies.get(call) ?? []), { reply, write }]);
+    unclaimed.delete(request);
+  }
+
+  // Without a reply, there's no xid to match.
+  const claimWrite = (node: number, event: number, operation: Operation): Write | undefined => {
+    const paths = isWrite(operation) ? pathsOf(operation) : [];
+    const restart = notesOfType(history, 'node-up').find((each) => each.node === node && each.event > event)?.event ?? Infinity;
+    for (const [request, write] of unclaimed) {
+      const { proposal, changes } = write;
+      const isOwn = proposal.event > event && proposal.event < restart && clientOfSession(history, proposal.note.txn.session) === node;
+      if (!isOwn || !changes.some((change) => change.body !== null && paths.some((path) => change.path.startsWith(path)))) continue;
+      unclaimed.delete(request);
+      return write;
+    }
+    return undefined;
+  };
+
+  return notesOfType(history, 'client-invoked').flatMap(({ node, event, at, note: { call: id, operation } }): RequestCall[] => {
+    const place = places.get(`${node} ${id}`);
+    if (place === undefined) return [];
+
+    const call = { kind: 'request', id, node, place, sent: { event, at }, operation } as const;
+    const answered = replies.get(`${node} ${id}`)?.shift();
+    if (answered === undefined) return [{ ...call, end: null, error: null, reply: undefined, write: claimWrite(node, event, operation) }];
+    return [{ ...call, ...answered, end: answered.reply, error: errorThrownBy(operation, answered.reply.note) }];
+  });
+}
+
+function listPeerCalls({ history }: ViolationEvidence): PeerCall[] {
+  const ends = new Map(notesOfType(history, 'call-ended').map((each) => [each.note.call, each]));
+  const received = new Set(notesOfType(history, 'call-received').map(({ note }) => note.call));
+  return notesOfType(history, 'call-sent').map(({ node, event, at, note: { call: id, place, peer, message } }) => {
+    const end = ends.get(id) ?? null;
+    const outcome = end?.note.outcome;
+    const error = outcome !== undefined && 'code' in outcome ? outcome.code : null;
+    return { kind: 'peer', id, node, place, sent: { event, at }, end, error, peer, message, outcome, isReceived: received.has(id) };
+  });
+}
+
+/** Lists the numbers and strings in a message, at any depth. Strings keep their quotes. */
+export function jsonFields(json: string): { readonly key: string; readonly value: string }[] {
+  const fields = json.matchAll(/(?:"(\w+)":)?("(?:[^"\\]|\\.)*"|-?[\d.]+)(:?)/g);
+  return [...fields].flatMap(([, key = '', value = '', colon]) => (colon === '' ? { key, value } : []));
+}

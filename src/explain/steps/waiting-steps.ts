@@ -1,0 +1,74 @@
+/** When something never happens, these steps show where the processes have stopped. */
+import { processStatus } from '../../ensemble/views.ts';
+import { waitingLineAt } from '../../ensemble/with-program.ts';
+import { atLine } from '../../text/narration/programs.ts';
+import { shortTimeText } from '../../text/time.ts';
+import { programCallStep, requestText, resultText, withSentences } from './call-steps.ts';
+import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { affects, traceData } from './data-flow.ts';
+import type { ViolationEvidence } from './evidence.ts';
+import { listLastRound, type FailedCheck } from './failed-check.ts';
+import { latestNote } from './history.ts';
+import { callsUpTo, isAction, siteOf, type ProgramCall } from './program-calls.ts';
+
+const SILENCE_US = 2_000_000;
+const PROCESSES_MAX = 2;
+
+/** The last calls of the processes that fell silent after a read or an error. Of those at the same line, the last one is told. */
+export function waitingSteps(evidence: ViolationEvidence): StepCandidate[] {
+  const { ensemble, violation, names } = evidence;
+  const lastCalls = ensemble.clients
+    .filter(({ node }) => processStatus(ensemble.world, node) === 'up')
+    .flatMap(({ node }) => callsUpTo(evidence, node, violation.event).slice(-1))
+    .filter((call) => violation.at - call.sent.at >= SILENCE_US && (!isAction(call) || call.error !== null))
+    .sort((a, b) => a.sent.event - b.sent.event);
+
+  return [...new Map(lastCalls.map((call) => [siteOf(call), call])).values()].slice(-PROCESSES_MAX).flatMap((last) => {
+    const who = names.node(last.node);
+    const place = waitingLineAt(ensemble, last.node);
+    const sentences = [
+      `${who} makes no further call.`,
+      ...(place === null ? [] : [`It's still waiting${atLine(place)}.`]),
+      ...watchSentences(evidence, last),
+    ];
+    const before = listLastRound(evidence, last.node, last.sent.event).slice(-2);
+    return [
+      withSentences(programCallStep(evidence, last, STEP_WEIGHTS.direct + 1), ...sentences),
+      ...before.map((call) => programCallStep(evidence, call, STEP_WEIGHTS.related + 3)),
+    ];
+  });
+}
+
+/** The last call of a process that has long been making the same reads, with the same results, and nothing else. */
+export function pollingSteps(evidence: ViolationEvidence, check: FailedCheck): StepCandidate[] {
+  const { ensemble, violation, names } = evidence;
+  const textOf = (call: ProgramCall): string => `${requestText(call)} ${resultText(call)}`;
+  const steps = ensemble.clients.flatMap(({ node }) => {
+    const calls = callsUpTo(evidence, node, violation.event).filter(({ end }) => end !== null);
+    const round = new Set(
+      listLastRound(evidence, node, violation.event)
+        .filter((call) => !isAction(call))
+        .map(textOf),
+    );
+    const loop = calls.slice(calls.findLastIndex((call) => !round.has(textOf(call))) + 1);
+    const [first, last] = [loop[0], loop.at(-1)];
+    if (first === undefined || last === undefined || last.sent.at - first.sent.at < SILENCE_US) return [];
+
+    const step = programCallStep(evidence, last, node === check.node ? STEP_WEIGHTS.related : STEP_WEIGHTS.direct);
+    return withSentences(step, `Since ${shortTimeText(first.sent.at)}, ${names.node(node)} has only read, with the same results.`);
+  });
+  return steps.slice(0, PROCESSES_MAX);
+}
+
+function watchSentences(evidence: ViolationEvidence, call: ProgramCall): string[] {
+  if (call.kind === 'peer' || call.reply === undefined || call.error !== null) return [];
+  const { operation, reply, node } = call;
+  if (!('watch' in operation) || !operation.watch) return [];
+
+  const event = latestNote(evidence.history, 'client-event', node);
+  if (event !== undefined && event.event > reply.event && event.note.path === operation.path) {
+    return [`The watch fires with ${event.note.event} at ${shortTimeText(event.at)}.`];
+  }
+  const isChanged = traceData(evidence).writes.some((write) => write.zxid > reply.note.zxid && affects(write, operation));
+  return isChanged ? [] : ["What it watches doesn't change after that."];
+}

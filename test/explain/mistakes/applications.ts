@@ -1,0 +1,142 @@
+// Mistakes in applications that are written unlike ours. Each names the decisive events that its steps must contain, in order.
+
+interface ApplicationMistake {
+  readonly source: string;
+  readonly scenario: object;
+  readonly tells: readonly RegExp[];
+  /** Work that went well, and that no step's title may name. */
+  readonly innocent?: RegExp;
+}
+
+const RETRY = `const again = async (f) => { for (;;) try { return await f(); } catch (e) { if (e.code !== 'CONNECTIONLOSS') throw e; } };`;
+
+const after = (wait: string, ...faults: object[]) => ({ script: [{ wait }, ...faults, { wait: '12s' }] });
+const twice = (run: string, ...others: string[]) => ({
+  clients: [{ name: run, run, count: 2, timeout: '4s' }, ...others.map((name) => ({ name, run: name }))],
+});
+
+export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> = {
+  'a counter repeats an increment whose reply was lost': {
+    source: `${RETRY}
+      export async function clicker(zk) { await zk.create('/hits', '0');
+        for (let n = 0; n < 8; n++) { await zk.sleep(700); await again(async () => {
+          const { text, stat } = await zk.get('/hits');
+          await zk.set('/hits', String(+text + 1), stat.version); }); }
+        zk.assert((await zk.get('/hits')).text === '8', 'miscounted'); }`,
+    scenario: after('3s', { 'lose-reply': { client: 'clicker', op: 'set' } }),
+    tells: [/set \/hits.*CONNECTIONLOSS.*commits the write anyway/, /get \/hits/, /set \/hits/, /get \/hits → "9"/],
+    innocent: /set \/hits "[789]"/,
+  },
+  'a bank crashes between a debit and its credit': {
+    source: `const add = async (zk, path, n) => zk.set(path, String(+(await zk.get(path)).text + n));
+      export async function teller(zk) { await zk.sleep(2000); for (let n = 0; n < 3; n++) {
+        await add(zk, '/checking', -10); zk.report({ phase: 'half' + n }); await zk.sleep(50);
+        await add(zk, '/savings', 10); await zk.sleep(500); } }
+      export async function auditor(zk) { await zk.create('/checking', '100'); await zk.create('/savings', '0'); await zk.sleep(12000);
+        const sum = +(await zk.get('/checking')).text + +(await zk.get('/savings')).text;
+        zk.assert(sum === 100, 'the total is ' + sum); }`,
+    scenario: after('1s', { until: 'teller reports phase half1' }, { kill: 'teller' }, { start: 'teller' }),
+    tells: [/set \/checking "80"/, /teller is killed/],
+    innocent: /set \/checking "50"|set \/savings "40"/,
+  },
+  'a mailer sends before it removes the letter': {
+    source: `export async function mailer(zk) { await zk.sleep(2500); for (;;) try { await zk.sleep(300);
+        for (const key of (await zk.children('/outbox')).sort()) {
+          const letter = JSON.parse((await zk.get('/outbox/' + key)).text);
+          await zk.call('smtp', letter);
+          await zk.delete('/outbox/' + key); } } catch {} }
+      export async function smtp(zk) { let sent = 0; zk.onCall(() => void sent++); await zk.create('/outbox');
+        for (const to of ['ann', 'ben', 'cy', 'dee']) await zk.create('/outbox/m', JSON.stringify({ kind: 'welcome', to }), { sequential: true });
+        await zk.sleep(9000); zk.assert(sent === 4, 'too much mail'); }`,
+    scenario: after('2s', { 'lose-request': { client: 'mailer', op: 'delete', skip: 1 } }),
+    tells: [/call smtp.*ben/, /delete.*CONNECTIONLOSS/, /call smtp.*ben.*second time/],
+    innocent: /ann|cy|dee/,
+  },
+  'two sellers count the seats and then take one': {
+    source: `export async function seller(zk) { await zk.sleep(3000 - zk.now);
+        if ((await zk.children('/seats')).length < 1) { await zk.sleep(200);
+          await zk.create('/seats/s', zk.name, { sequential: true }); } }
+      export async function usher(zk) { await zk.create('/seats'); await zk.sleep(5000);
+        zk.assert((await zk.children('/seats')).length <= 1, 'oversold'); }`,
+    scenario: { ...twice('seller', 'usher'), ...after('1s') },
+    tells: [/seller\d: children \/seats → \[\]/, /create \/seats/, /create \/seats/],
+  },
+  'a leader ignores the end of its session': {
+    source: `export async function node(zk) { for (;;) { await zk.sleep(zk.name === 'node1' ? 0 : 2000);
+        if (await zk.create('/boss', zk.name, { ephemeral: true }).catch(() => false)) break; }
+        zk.report({ role: 'boss' }); await zk.sleep(1e6); }`,
+    scenario: { ...twice('node'), ...after('3s', { 'cut-off': 'node1' }), always: ['at most 1 of node report role boss'] },
+    tells: [/node1 reports role boss/, /node1's session expires.*disconnected since/, /node2: create \/boss/],
+  },
+  'a candidate takes NODEEXISTS after a retry for a rival': {
+    source: `${RETRY}
+      export async function solo(zk) { await zk.sleep(3000);
+        try { await again(() => zk.create('/boss', zk.name, { ephemeral: true })); zk.report({ role: 'boss' }); }
+        catch { zk.report({ role: 'standby' }); await new Promise((go) => zk.exists('/boss', go)); } }`,
+    scenario: { ...after('2s', { 'lose-reply': { client: 'solo', op: 'create' } }), eventually: ['solo reports role boss'] },
+    tells: [/create \/boss.*CONNECTIONLOSS.*anyway/, /create \/boss.*NODEEXISTS/, /exists \/boss with a watch/],
+  },
+  'a publisher announces a release before it uploads it': {
+    source: `export async function publisher(zk) { await zk.create('/v0', 'x'); await zk.create('/current', 'v0');
+        for (let n = 1; ; n++) { await zk.sleep(2000);
+          await zk.set('/current', 'v' + n); await zk.sleep(300);
+          await zk.create('/v' + n, 'x'); } }
+      export async function loader(zk) { await zk.sleep(4500); for (;;) { await zk.sleep(200);
+        const { text } = await zk.get('/current');
+        await zk.get('/' + text); } }`,
+    scenario: after('1s'),
+    tells: [/publisher: set \/current/, /loader: get \/current/, /loader: get \/v\d → NONODE/],
+  },
+  'a cache sets its watch after its read': {
+    source: `export async function admin(zk) { await zk.create('/flag', 'off'); await zk.sleep(4100 - zk.now); await zk.set('/flag', 'on'); }
+      export async function cache(zk) { await zk.sleep(4000 - zk.now); for (;;) {
+        zk.report({ flag: (await zk.get('/flag')).text }); await zk.sleep(300);
+        await new Promise((go) => zk.exists('/flag', go)); } }`,
+    scenario: { ...after('1s'), eventually: ['cache reports flag on'] },
+    tells: [/cache: get \/flag → "off"/, /admin: set \/flag "on"/, /cache: exists \/flag with a watch/],
+  },
+  "a service doesn't register in its new session": {
+    source: `export async function api(zk) { await zk.create('/api', '', { ephemeral: true });
+        for (;;) { await zk.sessionEnd(); zk.open(); await zk.sleep(100); } }`,
+    scenario: { ...after('3s', { expire: 'api' }), eventually: ['/api exists on all'] },
+    tells: [/api: create \/api as ephemeral/, /deletes \/api.*new session/],
+  },
+  'a service registers for good': {
+    source: `export async function api(zk) { await zk.create('/up'); await zk.create('/up/api'); zk.onCall(() => 1); }
+      export async function router(zk) { await zk.sleep(10000);
+        for (const name of await zk.children('/up'))
+          await zk.call(name, 'ping'); }`,
+    scenario: after('3s', { kill: 'api' }),
+    tells: [/create \/up\/api as persistent/, /api is killed/, /children \/up → \[api\]/],
+  },
+  'two allocators hand out the same number': {
+    source: `export async function minter(zk) { await zk.sleep(3000 - zk.now); for (;;) {
+        const n = +(await zk.get('/next')).text;
+        await zk.set('/next', String(n + 1));
+        await zk.call('ledger', { ticket: n }); await zk.sleep(500); } }
+      export async function ledger(zk) { await zk.create('/next', '40'); const seen = new Set();
+        zk.onCall(({ ticket }) => { zk.assert(!seen.has(ticket), 'a duplicate'); seen.add(ticket); }); }`,
+    scenario: { ...twice('minter', 'ledger'), ...after('1s') },
+    tells: [/get \/next → "40"/, /set \/next "41" at any version/, /set \/next "41" at any version/],
+  },
+  'a consumer saves its offset before it delivers': {
+    source: `export async function consumer(zk) { await zk.sleep(2000); for (;;) try { await zk.sleep(400);
+        const n = +(await zk.get('/offset')).text; if (n === 8) return;
+        await zk.set('/offset', String(n + 1));
+        await zk.call('sink', n); } catch {} }
+      export async function sink(zk) { await zk.create('/offset', '0'); let count = 0; zk.onCall(() => void count++);
+        await zk.sleep(12000); zk.assert(count === 8, 'only ' + count + ' arrived'); }`,
+    scenario: after('2s', { 'lose-reply': { client: 'consumer', op: 'set', skip: 2 } }),
+    tells: [/set \/offset "3".*CONNECTIONLOSS.*anyway.*call sink/, /get \/offset → "3"/],
+    innocent: /call sink [67]/,
+  },
+  "a paused holder deletes its successor's lock": {
+    source: `export async function job(zk) { await zk.sleep(zk.name === 'job1' ? 0 : 2000);
+        while (!(await zk.create('/mutex', zk.name, { ephemeral: true }).catch(() => false))) await zk.sleep(500);
+        await zk.sleep(zk.name === 'job1' ? 3000 : 9000);
+        if (zk.name === 'job2') zk.assert(await zk.exists('/mutex'), 'my lock is gone');
+        for (;;) try { return await zk.delete('/mutex'); } catch { if (zk.state === 'CLOSED') zk.open(); await zk.sleep(100); } }`,
+    scenario: { ...twice('job'), ...after('2s', { pause: 'job1', for: '8s' }) },
+    tells: [/job1's session expires/, /job2: create \/mutex.*→ ok/, /job1: delete \/mutex → ok/],
+  },
+};

@@ -1,0 +1,118 @@
+// Mistakes in lab 5. Each names the scenario that shows it, and the decisive events that its steps must contain, in order.
+
+import { edited } from '../../lab/log/edits.ts';
+import { FIXES, REPAIRED } from '../../lab/repair/fixes.ts';
+
+interface QueueMistake {
+  readonly run: string;
+  readonly source: string;
+  readonly tells: readonly RegExp[];
+  /** The only order that a step's title may name. */
+  readonly order?: string;
+}
+
+const [[PERSISTENT, CLAIM], [SEPARATE, BOOK], [UNMARKED, ACCEPT]] = FIXES;
+const NAMED = "zk.multi([{ create: `/state/${order}` }, { create: `/queue/${order}`, data: order }]).catch(ignore('NODEEXISTS'))";
+const ADD = "zk.set('/balance', String(Number(text) + price), stat.version)";
+const REMOVE = 'zk.delete(`/queue/${job}`)';
+
+const changed = (...edits: (readonly [string, string])[]): string => edited(REPAIRED, edits);
+
+export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
+  'names jobs after their orders, and keeps no record': {
+    run: 'public-3',
+    source: changed([ACCEPT, "zk.create(`/queue/${order}`, order).catch(ignore('NODEEXISTS'))"]),
+    tells: [
+      /create \/queue\/order-3.*CONNECTIONLOSS.*commits the write anyway/,
+      /set \/balance/,
+      /create \/queue\/order-3.*second time/,
+      /set \/balance.*second time/,
+    ],
+    order: 'order-3',
+  },
+  'deletes the job before it books': {
+    run: 'hidden-4',
+    source: changed([ACCEPT, NAMED], [BOOK, `${REMOVE};\n  await ${ADD};`]),
+    tells: [/delete \/queue\/order-3 → CONNECTIONLOSS/, /No process reaches the set/],
+    order: 'order-3',
+  },
+  'books before it deletes the job': {
+    run: 'public-2',
+    source: changed([BOOK, SEPARATE]),
+    tells: [/set \/balance.*CONNECTIONLOSS.*commits the write anyway/, /set \/balance.*second time for order-1/],
+    order: 'order-1',
+  },
+  'queues a repeated order again': {
+    run: 'public-3',
+    source: changed([ACCEPT, UNMARKED]),
+    tells: [/create \/queue\/job- "order-3".*CONNECTIONLOSS/, /create \/queue\/job- "order-3".*second time/],
+    order: 'order-3',
+  },
+  'makes its claims persistent': {
+    run: 'public-1',
+    source: changed([CLAIM, PERSISTENT]),
+    tells: [/worker1: create \/claims\S+ \S+ as persistent → ok/, /worker1 is killed/, /worker2: create \/claims.*NODEEXISTS.*more times/],
+    order: 'order-1',
+  },
+  'records an order before it queues it': {
+    run: 'public-3',
+    source: changed([ACCEPT, `zk.create('/state/seen-' + order).then(() =>\n ${UNMARKED}, ignore('NODEEXISTS'))`]),
+    tells: [/create \/state\/seen-order-3.*CONNECTIONLOSS/, /seen-order-3.*NODEEXISTS.*answers shop with ok/],
+    order: 'order-3',
+  },
+  'takes a lost request for a success': {
+    run: 'hidden-3',
+    source: changed([ACCEPT, ACCEPT.replace("'NODEEXISTS'", "'NODEEXISTS', 'CONNECTIONLOSS'")]),
+    tells: [/CONNECTIONLOSS.*hasn't taken effect.*answers shop with ok/],
+    order: 'order-1',
+  },
+  'answers before its write has a result': {
+    run: 'hidden-3',
+    source: changed([`await ${ACCEPT}`, `${ACCEPT}.catch(() => {})`]),
+    tells: [/answers shop with ok before this call has a result/],
+  },
+  'deletes the record when it books': {
+    run: 'public-3',
+    source: changed([BOOK, BOOK.replace(']);', ", { delete: '/state/' + order.text }]);")]),
+    tells: [/CONNECTIONLOSS/, /delete \/state\/order-3/, /create \/state\/order-3.*second time/],
+    order: 'order-3',
+  },
+  'sets the balance at any version': {
+    run: 'hidden-1',
+    source: changed([', version: stat.version', '']),
+    tells: [/worker1: get \/balance/, /worker2: .*set \/balance/, /worker1: .*at any version.*overwrites/],
+  },
+  'drops a job after an error': {
+    run: 'hidden-5',
+    source: changed(["ignore('NONODE', 'BADVERSION', 'TIMEOUT')", `(error) => { console.log('skipping', error.code); return ${REMOVE}; }`]),
+    tells: [/call shop.*TIMEOUT.*prints "skipping TIMEOUT" at repair.ts:\d+/, /delete \/queue/],
+  },
+  "doesn't recognize its own claim": {
+    run: 'hidden-4',
+    source: changed([`await ${CLAIM}.catch(ignore('NODEEXISTS'));`, `return ${CLAIM}.then(() => true, ignore('NODEEXISTS'));`]),
+    tells: [/worker1: create \/claims.*CONNECTIONLOSS/, /worker1: create \/claims.*NODEEXISTS/],
+  },
+  'lets a conflict escape': {
+    run: 'hidden-1',
+    source: changed(["'BADVERSION', ", '']),
+    tells: [/set \/balance.*BADVERSION/, /didn't catch/],
+  },
+  'waits for a change although there are jobs': {
+    run: 'public-1',
+    source: changed(['jobs.length > 0 ? null : jobs', 'jobs']),
+    tells: [/children \/queue with a watch → \[job.*no further call/],
+  },
+  'tries each job only once': {
+    run: 'hidden-5',
+    source: changed(
+      ['if (!(await claim', 'if (tried.has(job) || !tried.add(job) || !(await claim'],
+      ['/** Accepts', 'const tried = new Set();\n/** Accepts'],
+    ),
+    tells: [/call shop "order-1" → TIMEOUT/, /worker1: children \/queue/],
+  },
+  'joins the balance and the price as text': {
+    run: 'public-1',
+    source: changed(['Number(text) + price', 'text + price']),
+    tells: [/set \/balance "0\d{6}"/],
+  },
+};

@@ -1,0 +1,123 @@
+// When a user's code fails, the steps contain the event that decided it, and the grade, `explain`, and the workbench agree on them.
+
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { requireLab } from '../../src/cli/lab/lab-directory.ts';
+import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import type { ExplanationStep } from '../../src/explain/steps/explanation.ts';
+import { embedApplication } from '../../src/lab/application/files.ts';
+import { findFailure } from '../../src/lab/application/grade.ts';
+import { isApplicationLab } from '../../src/lab/lab.ts';
+import { LOCK_LAB } from '../../src/lab/lock-lab.ts';
+import { FIXED_SCENARIOS, sweepRequests } from '../../src/lab/lock/hidden-scenarios.ts';
+import { findLockFailure } from '../../src/lab/lock/judge.ts';
+import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
+import { openSubmission } from '../../src/lab/submission.ts';
+import { explainFile } from '../../web/worker/jobs/explain-file.ts';
+import { gradeOf } from '../lab/solutions.ts';
+import { runProgram } from '../programs/run-program.ts';
+import { zablab } from '../support/command-line.ts';
+import { newFolder } from '../support/folder.ts';
+import { APPLICATION_MISTAKES } from './mistakes/applications.ts';
+import { LOCK_MISTAKES } from './mistakes/locks.ts';
+import { QUEUE_MISTAKES } from './mistakes/work-queue.ts';
+
+const sandbox = await loadSandbox();
+
+function failLock(name: string) {
+  const { run, source } = LOCK_MISTAKES[name]!;
+  const submission = openSubmission(LOCK_LAB, source, sandbox.open(source, 'lock.ts'));
+  const grounds = [...FIXED_SCENARIOS, ...sweepRequests(submission)].filter((ground) => typeof ground === 'function');
+  for (const seed of [0, 1, 2, 3]) {
+    for (const text of grounds.map((ground) => ground(seed)).filter((each) => each.includes(run))) {
+      const failure = findLockFailure(submission, text, 'hidden.yaml');
+      if (failure !== null) return { scenario: failure.scenario, steps: runToCompletion(failure.explain!()) };
+    }
+  }
+  throw new Error(`no run fails with "${name}"`);
+}
+
+function failQueue(name: string) {
+  const { run, source } = QUEUE_MISTAKES[name]!;
+  const lab = requireLab('5', 'test');
+  if (!isApplicationLab(lab)) throw new Error('lab 5 is an application');
+  const [file, text] = Object.entries(lab.files).find(([each]) => each.startsWith(run))!;
+  const scenario = embedApplication(lab, { file, text }, source);
+  return { scenario, steps: runToCompletion(findFailure(lab, { file, text: scenario })!.explain!()) };
+}
+
+function failApplication(source: string, scenario: object) {
+  const { run, result } = runProgram(source, scenario);
+  return runToCompletion(explainViolation(run.scenario, {}, earliestViolation(result)!));
+}
+
+const titlesOf = (steps: readonly ExplanationStep[]): string[] => steps.slice(0, -1).map(({ title }) => title);
+
+function expectTold(steps: readonly ExplanationStep[], tells: readonly RegExp[]): void {
+  const story = steps.map(({ title, text }) => `${title} ${text}`).join('\n');
+  expect(story).toMatch(new RegExp(tells.map(({ source }) => source).join('.*\\n[^]*')));
+  expect(steps.length).toBeLessThanOrEqual(10);
+}
+
+test.for(Object.entries(LOCK_MISTAKES))('a lock that %s', ([name, { tells }]) => {
+  expectTold(failLock(name).steps, tells);
+});
+
+test.for(Object.entries(QUEUE_MISTAKES))('a work queue that %s', ([name, { tells, order }]) => {
+  const { steps } = failQueue(name);
+  expectTold(steps, tells);
+  const others = titlesOf(steps)
+    .join()
+    .match(/order-\d+|reports role/g)
+    ?.filter((each) => order !== undefined && each !== order);
+  expect(others ?? []).toEqual([]);
+});
+
+test.for(Object.entries(APPLICATION_MISTAKES))('%s', ([, { source, scenario, tells, innocent }]) => {
+  const { steps } = failApplication(source, scenario);
+  expectTold(steps, tells);
+  expect(titlesOf(steps).filter((title) => innocent?.test(title))).toEqual([]);
+});
+
+test.for([0, 1, 2, 3])('whichever letter the fault hits is the one that is followed and marked: %i', (skip) => {
+  const { source } = APPLICATION_MISTAKES['a mailer sends before it removes the letter']!;
+  const script = [{ wait: '2s' }, { 'lose-request': { client: 'mailer', op: 'delete', skip } }, { wait: '9s' }];
+  const { steps, marks } = failApplication(source, { seed: skip + 1, script });
+  expect(
+    new Set(
+      titlesOf(steps)
+        .join()
+        .match(/ann|ben|cy|dee/g),
+    ),
+  ).toEqual(new Set([['ann', 'ben', 'cy', 'dee'][skip]]));
+  expect(marks.filter(({ on }) => on === 'znode')).toMatchObject([{ path: `/outbox/m000000000${skip}` }]);
+});
+
+test.for([
+  ['a violation', () => failLock('checks and then sets')],
+  ['a failed line', () => failLock('ignores a failed delete')],
+  ['an error', () => failLock('drops an error')],
+  ["an application's failed line", () => failQueue('makes its claims persistent')],
+] as const)("explain tells the grade's steps for %s", async ([, fail]) => {
+  const { scenario, steps } = fail();
+  const file = join(newFolder(), 'run.yaml');
+  writeFileSync(file, scenario);
+  const { out } = await zablab('explain', file);
+  for (const title of titlesOf(steps)) expect(out).toContain(title);
+  expect(out).not.toContain('hits the bug');
+});
+
+test("the workbench tells the grade's steps, and its picture shows the harmed item in place of the latest one", () => {
+  const { scenario, steps } = failQueue('names jobs after their orders, and keeps no record');
+  const { explanation, stages } = explainFile(scenario)!;
+  expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
+  expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
+});
+
+test('only the mistake to fix first has steps, so a grade tells of no further hidden run', async () => {
+  const { marks } = await gradeOf('lock', LOCK_MISTAKES['sorts by name']!.source, 3);
+  expect(marks.filter(({ steps }) => steps !== undefined)).toEqual([marks.find(({ points, of }) => points < of)]);
+  expect(structuredClone(marks)).toEqual(marks);
+});
