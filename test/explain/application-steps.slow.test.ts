@@ -102,7 +102,7 @@ test.for([
     export async function reader(zk) { await zk.exists('/a', () => {}); await zk.sleep(1e6); }`;
   const script = [{ wait: '3s' }, ...faults, { wait: '6s' }];
   expect(textOf(source, { script, eventually: ['reader reports done 1'] })).toMatch(
-    new RegExp(`writer .*reader gets no event.*:2 ${reason}`),
+    new RegExp(`writer: .*reader gets no event.*:2 ${reason}`),
   );
 });
 

@@ -104,7 +104,7 @@ test.for([
   const { scenario, steps } = fail();
   const file = join(newFolder(), 'run.yaml');
   writeFileSync(file, scenario);
-  const { out } = await zablab('explain', file);
+  const { out } = await zablab(['explain', file]);
   for (const title of titlesOf(steps)) expect(out).toContain(title);
   expect(out).not.toContain('hits the bug');
 });

@@ -21,11 +21,11 @@ export function formatGradescopeResults({ submissions, notJudged: notGraded, mis
   const [ungraded] = notGraded;
   if (ungraded !== undefined) throw new InputError(wholeFileLocation('--gradescope'), `this submission wasn't graded: ${ungraded.why}`);
   const tests = submissions.flatMap(({ lab, marks }) =>
-    marks.map(({ title, points, of, why, call = '', output = [], story = '', link }) => ({
+    marks.map(({ title, points, of, why, call = '', output = [], steps = [], story = '', link }) => ({
       name: submissions.length === 1 ? title : `${lab}: ${title}`,
       score: points,
       max_score: of,
-      output: escapeControlChars([...why, call, ...output, story, link ?? ''].filter((line) => line !== '').join('\n'), '\n'),
+      output: escapeControlChars([...why, call, ...output, ...steps, story, link ?? ''].filter((line) => line !== '').join('\n'), '\n'),
     })),
   );
   const ms = submissions.flatMap(({ marks }) => marks).reduce((sum, mark) => sum + (mark.ms ?? 0), 0);

@@ -384,7 +384,7 @@ async function markJson({
     ...(withheld === undefined ? {} : { withheld }),
     ...(output.length === 0 ? {} : { output: [...output] }),
     ...(story === undefined ? {} : { story }),
-    ...(steps === undefined ? {} : { story: stepLines(steps).join('\n') }),
+    ...(steps === undefined ? {} : { steps: stepLines(steps) }),
     ...(rerun === undefined ? {} : { rerun }),
     ...(ms === undefined ? {} : { ms }),
   };

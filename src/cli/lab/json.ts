@@ -19,7 +19,9 @@ const mark = z.strictObject({
   link: z.string().nullable(),
   /** What the student's code printed in the failing call. */
   output: z.array(z.string()).optional(),
-  /** The steps of the failed run as text, for labs in which students write clients or servers. */
+  /** The calls that led to the first mistake in a client's code, as lines of text. */
+  steps: z.array(z.string()).optional(),
+  /** Text description of the run, for labs whose runs are not scenarios. */
   story: z.string().optional(),
   /** For lab 7, the values of `--step` and `--seed` that repeat the failed run. */
   rerun: z.strictObject({ step: z.int(), seed: z.int() }).optional(),

@@ -54,11 +54,12 @@ function formatScore(item: Item, { colors }: Terminal): string {
 }
 
 function formatFeedback(item: Item, reasons: readonly string[], view: readonly string[] | undefined, indent: string): string {
-  const { call, output = [], story = '', rerun } = item;
+  const { call, output = [], steps = [], story = '', rerun } = item;
   const lines = [
     ...reasons,
     ...(call?.split('\n') ?? []),
     ...(output.length === 0 ? [] : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
+    ...(steps.length === 0 ? [] : ['What happened:', ...steps]),
     ...(rerun === undefined ? [] : [`For every event, add --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
     ...(view ?? []),
   ];
