@@ -207,7 +207,7 @@ export const INSPECTOR_TEXT = {
   away: 'disconnected',
   more: (clients: number): string => `and ${clients} more`,
   ago: (span: string): string => `${span} ago`,
-  noLeader: 'not counting down while there is no leader',
+  noLeader: 'not counting down while no leader has a quorum',
   messageAbout: 'in flight',
   heldBy: { partition: 'held by a partition', rule: 'held by a fault', behind: 'queued behind a held message' },
   arrived: 'arrived but not read yet',

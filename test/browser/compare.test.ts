@@ -99,10 +99,10 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Branch clear all faults' }).click();
     await page.getByRole('menuitem', { name: 'Compare runs' }).click();
     await region(page, '1: main')
-      .getByRole('heading', { name: /Writes stopped.*took over/ })
+      .getByRole('heading', { name: /No write was possible.*took over/ })
       .waitFor();
     await region(page, '2: clear all faults')
-      .getByRole('heading', { name: /Writes stopped for \d(\.\d)? s/ })
+      .getByRole('heading', { name: /No write was possible for \d(\.\d)? s/ })
       .waitFor();
     expect(await accessibilityViolations(page, '.compare-sides')).toEqual([]);
   });

@@ -69,7 +69,7 @@ suite('browser', findChromium(), (chromium) => {
     const card = region(page, 'Result');
     await card.waitFor();
     expect(await card.getByRole('heading').textContent()).toMatch(
-      /^You isolated s3\. Writes stopped for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
+      /^You isolated s3\. No write was possible for [\d.]+ s\. s2 took over\. No confirmed write was lost\.$/,
     );
     await card.getByRole('button', { name: 'Why?' }).click();
     await storyRows(page).getByText('is now the leader of epoch 2').waitFor();

@@ -85,7 +85,7 @@ suite('browser', findChromium(), (chromium) => {
     await currentSentence(page).getByText('You isolated').waitFor();
     await runCommand(page, '25s');
     await region(page, 'Result').waitFor();
-    expect(await storyRows(page).innerText()).toMatch(/You isolated.*gives up on.*wins the election.*reconnects.*Writes stopped/s);
+    expect(await storyRows(page).innerText()).toMatch(/You isolated.*gives up on.*wins the election.*reconnects.*No write was possible/s);
     expect(await page.locator('.story-end').count()).toBe(0);
 
     await button(page, 'Edit scenario').click();

@@ -32,7 +32,7 @@ test.for([
 test.for(['kill', 'stop'])('servers are shown as down from `%s` until they start', (verb) => {
   const session = openSession({ text: scenario('s3', `${verb}: [s1, s2], wait: 3s, start: [s1, s2]`), file: 'a.yaml' });
   extendBranch(session, 6e6, Infinity);
-  const { faultSnapshots, lanes } = activeBranch(session).eventLog;
+  const { faultSnapshots, processes } = activeBranch(session).eventLog;
   expect(listFaultSpans(faultSnapshots, 6e6).map(({ text, from, to }) => [text, to - from])).toEqual([['Down: s1, s2', 3e6]]);
-  expect(lanes.phases.filter(({ role }) => role === 'down')).toHaveLength(2);
+  expect(processes.servers.filter(({ role }) => role === 'down')).toHaveLength(2);
 });

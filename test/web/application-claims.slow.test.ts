@@ -80,7 +80,7 @@ function checkClaims(session: Session): void {
     expect(outage?.durationUs).toBe(figures.get(`${name} outage`));
     expect(effect === 'waiting' ? gaps.at(-1) : Math.max(...gaps)).toBeGreaterThanOrEqual(wait!.durationUs);
   }
-  if (result.isSettled) expect(expiries.length).toBe(eventLog.live.application.expiries.length);
+  if (result.isSettled) expect(expiries.length).toBe(eventLog.expiries.length);
   for (const { event, client } of expiries) {
     const own = notes.flatMap(({ name, note }) => (name === client && note.type === 'client-session' ? note.session : []));
     expect(notes.some(({ id, note }) => id === event && note.type === 'session-closed' && own.includes(note.session))).toBe(true);

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { describeEndState } from '../../src/view/end-state-text.ts';
-import { headlineText, listRemarks, longestWaitText } from '../../web/text/fault-result.ts';
+import { headlineText, listRemarks, waitRows } from '../../web/text/fault-result.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { click, openAtFault, playTo } from './menu-faults.ts';
 import { resultCauses } from './why.ts';
@@ -42,7 +42,7 @@ test.for([
   [[{ network: { loss: '40%' } }, 27, { network: { loss: '1%' } }, 20], /all links \(40% loss, then 1% loss\)/],
   [[{ network: { loss: '40%' } }, 0.1, { network: { loss: '1%' } }, 5], /all links \(1% loss\)\. Writes (?!stopped)/],
   [[{ hold: { type: 'COMMIT', to: 's1' } }, 0.1, { calm: 'all' }, 5], /Writes weren’t interrupted\./],
-  [[DOWN, 5, { start: 's1' }, 8], /stopped for [\d.]+ s, until you started s1\./],
+  [[DOWN, 5, { start: 's1' }, 8], /possible for [\d.]+ s, until you started s1\./],
   [[{ pause: 's3' }, 4, { resume: 's3' }, 5], /until you resumed s3\./],
   [
     [{ partition: [['s3']] }, 20, { heal: 'all' }, 20],
@@ -106,5 +106,5 @@ test('without traffic, a card says how long there was no quorum', () => {
   const session = openAtFault('basics/one-write');
   const card = cardOf(play([DOWN, 31, { alice: 'set /flag blue' }, 0.01, { calm: 'all' }, 20], session));
   expect(headlineText(card, null)).toMatch(/No quorum was possible for 31 s\./);
-  expect(longestWaitText(card)).toBeNull();
+  expect(waitRows(card)).toEqual([]);
 });

@@ -3,7 +3,6 @@ import type { EventNote } from '../../src/actions/note.ts';
 import type { EventLogEntry } from '../../src/view/record/event-log.ts';
 import { makeNameLookup } from '../../src/ensemble/names.ts';
 import { buildActivityLanes } from '../../src/view/record/lanes.ts';
-import { lostSessions } from '../../src/view/record/lost-sessions.ts';
 import { findCurrentLeader } from '../../src/view/stage/leader.ts';
 import { hasSession } from '../../src/zookeeper/server/session-table.ts';
 import { allCauses, mainCauses } from '../../web/worker/causes.ts';
@@ -73,7 +72,7 @@ test('in random runs, a session is shown as lost exactly if the last leader no l
     const { simulation, eventLog } = activeBranch(session);
     const leader = findCurrentLeader(simulation.ensemble);
     if (leader === null) continue;
-    const lost = lostSessions(eventLog);
+    const lost = new Set(eventLog.expiries.map((each) => each.session));
     for (const note of entriesOf(session).flatMap(({ notes }) => notes)) {
       if (note.type !== 'session-expired') continue;
       const isAlive = hasSession(simulation.ensemble.world.parts, leader.refs.sessions, note.session);

@@ -37,7 +37,7 @@ test('truncating an event log drops only the later events', () => {
   const event = eventLog.entries[10]!.event;
   const part = eventLogUpTo(eventLog, event);
   expect(part.entries).toEqual(eventLog.entries.slice(0, 11));
-  expect(part.lanes.phases).toEqual(eventLog.lanes.phases.filter((phase) => phase.event <= event));
+  expect(part.processes.servers).toEqual(eventLog.processes.servers.filter((phase) => phase.event <= event));
   expect(part.keyEvents).toEqual(eventLog.keyEvents.filter((key) => key.event <= event));
   expect(countEntriesUpTo(eventLog, event)).toBe(11);
   expect(countEntriesUpTo(eventLog, event - 1)).toBe(10);

@@ -160,8 +160,8 @@ describe('staggered starts', () => {
     ['a start line', STAGGERED],
     ['the beginning', resizeEnsemble('- not a scenario', NAMES, 17, 0, true)],
   ])('%s starts the last server first, and none of it is told as a fault', (_, text) => {
-    const { lanes, live } = activeBranch(openAll(text, 12_000)).eventLog;
-    const starts = Array.from({ length: 17 }, (__, node) => lanes.phases.find((phase) => phase.node === node)?.at);
+    const { processes, live } = activeBranch(openAll(text, 12_000)).eventLog;
+    const starts = Array.from({ length: 17 }, (__, node) => processes.servers.find((phase) => phase.node === node)?.at);
     expect(starts).toEqual(starts.map((__, node) => (16 - node) * 3000));
     expect(live.steps.filter(({ facts }) => facts.kind === 'fault')).toEqual([]);
   });

@@ -119,7 +119,7 @@ test('a watch is on its znode until it fires, and is restored with the last zxid
 test('an ephemeral znode stays tied to the session that created it', () => {
   const { before, after } = step(10, 6);
   expect(server(before, 's3').znodes[0]!.owner).toEqual({ client: 'bob', number: 1 });
-  expect([before, after].map((scene) => client(scene, 'bob').sessions.map(({ isOver }) => isOver))).toEqual([
+  expect([before, after].map((scene) => client(scene, 'bob').sessions.map(({ end }) => end === 'expired'))).toEqual([
     [false, false],
     [true, false],
   ]);

@@ -18,7 +18,7 @@ test('clients, expired sessions and leaders have lanes on the axis of the charts
   const [alice, bob] = lanes.clients;
   const [expiry] = alice!.expired;
   // A paused client learns that its session has expired only when it continues. It then opens a new one.
-  expect(expiry!.heardAt).toBeGreaterThan(expiry!.at);
+  expect(expiry!.news).toEqual({ kind: 'heard', afterUs: expect.toSatisfy((us: number) => us > 0) });
   expect(alice!.spans.length).toBeGreaterThan(1);
   expect(bob!.expired).toEqual([]);
   expect(lanes.leaders.map(({ name }) => name)).toEqual(['s3']);
@@ -39,7 +39,7 @@ test('real clients have one lane per session, and a lost lock names its next hol
   ]);
   expect(holder!.expired).toMatchObject([{ lock: '/lock' }]);
   // The client was cut off. It learned of the loss when it reached a server again.
-  expect(holder!.expired[0]!.heardAt).toBeGreaterThan(holder!.expired[0]!.at);
+  expect(holder!.expired[0]!.news).toEqual({ kind: 'heard', afterUs: expect.toSatisfy((us: number) => us > 0) });
   expect(waiter!.expired).toEqual([]);
   expect(lanes.locks.map((lock) => `${lock.path}: ${spansOf(lock).join(' ')}`)).toEqual(['/lock: 127.0.0.1:51806 127.0.0.1:55300']);
 });

@@ -1,4 +1,4 @@
-// No two panes contradict each other or the world, in the shipped scenarios with their bugs on.
+// No two panes contradict each other or the world, in the shipped scenarios with their bugs on, and in generated runs.
 
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -9,11 +9,13 @@ import { collectZnodeFacts } from '../../src/view/znodes/znode-facts.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { activeBranch, extendBranch, type Session } from '../../web/worker/session.ts';
 import { repeats } from '../support/sample.ts';
-import { ALL, sessionAt } from './moment.ts';
+import { ALL, NOTHING, sessionAt } from './moment.ts';
 import { liveMoments } from './live-run.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
 import { recordFill } from '../../src/view/logs/record-fill.ts';
 import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
+import { describePlan, MENU_FAULTS, planFaults, playPlan } from './generated-faults.ts';
+import { compareOutages, compareProcesses, compareSessionEnds, makeDeadlineCheck } from './world-oracles.ts';
 
 const FOLDERS = ['basics', 'bugs', 'failures', 'services', 'sync'];
 /** In these, a server has applied an uncommitted write or skipped a deletion, or it receives a SNAP. */
@@ -92,6 +94,22 @@ function listContradictions(id: string, stride: number): string[] {
 test('the cards, Znodes, Logs, the caption, and the strip agree on copies, records, the leader, and the quorum', () => {
   const sample = scenarios.filter((id, i) => HARD_CASES.includes(id) || i % repeats(1, 6) === 0);
   expect(sample.flatMap((id) => listContradictions(id, repeats(13, HARD_CASES.includes(id) ? 13 : 97)))).toEqual([]);
+});
+
+test('the card, Messages, Metrics, lessons, and countdowns agree with the world under every fault in the menus', () => {
+  const found: string[] = [];
+  for (let seed = 1; seed <= repeats(1000, MENU_FAULTS.length); seed++) {
+    const plan = planFaults(seed);
+    const checks = [compareProcesses, compareSessionEnds, makeDeadlineCheck(), compareOutages];
+    const firstSeen = new Map<string, number>();
+
+    for (const session of playPlan(plan, 97)) {
+      const frame = frameAt(session, NOTHING);
+      for (const what of checks.flatMap((check) => [...check(session, frame)])) firstSeen.set(what, firstSeen.get(what) ?? session.time);
+    }
+    found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
+  }
+  expect(found).toEqual([]);
 });
 
 test.for([1, 2, 3, 4])('a record looks the same on a card and in its log during a live run with faults (seed %i)', (seed) => {

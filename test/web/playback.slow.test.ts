@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { currentCaption } from '../../web/run/playback/caption.ts';
 import { CAPTION_MIN_MS, isSlowReplay, makePacer, nextClockMove, offerCaption, passUserAction } from '../../web/run/playback/pacer.ts';
 import { INITIAL_STATE, type State } from '../../web/store/state.ts';
-import { headlineText, longestWaitText, partLabel } from '../../web/text/fault-result.ts';
+import { headlineText, waitRows, partLabel } from '../../web/text/fault-result.ts';
 import { addClientLines, trafficLines } from '../../web/panes/ensemble/traffic.ts';
 import { resizeEnsemble } from '../../src/scenario/resize.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
@@ -76,14 +76,16 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
     s2 leads, and alice and bob have yet to reconnect.
     s2 is the new leader, and writes are flowing. One more failure would stop them."
   `);
-  expect(cardOf(session)).toMatch(/^You isolated s3\. Writes stopped for 1\d(\.\d)? s\. s2 took over\. No confirmed write was lost\.$/);
+  expect(cardOf(session)).toMatch(
+    /^You isolated s3\. No write was possible for 1\d(\.\d)? s\. s2 took over\. No confirmed write was lost\.$/,
+  );
   const result = stateOf(session).live.results[0]!;
   expect(result.parts.map((part) => partLabel(part, result))).toEqual([
     'The followers waited out syncLimit',
     'They elected s2 and synchronized',
     'The first client reconnected',
   ]);
-  expect(longestWaitText(result)?.[0]).toBe('Longest outage for one client (bob)');
+  expect(waitRows(result).at(-1)?.[0]).toBe('Longest outage for one client (bob)');
   expect(resultCauses(session, result.event).map(({ subject, text }) => `${subject} ${text}`.trim())).toMatchInlineSnapshot(`
     [
       "s3 is isolated from the rest",

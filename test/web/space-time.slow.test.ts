@@ -86,9 +86,9 @@ test('overlapping arrows are merged unless they are of different kinds', () => {
 test("a server's line shows it looking, leading an epoch, and down from a kill until its restart", () => {
   const session = sessionAt('failures/leader-crash', 900);
   const { changes, marks } = viewModelOf(session);
-  const lives = changes.filter(({ node }) => node === 2).map(({ how, epoch }) => `${how} ${epoch}`);
-  expect(lives.slice(0, 3)).toEqual(['looking 0', 'leading 0', 'leading 1']);
-  expect(lives).toContain('down 1');
+  const lives = changes.filter(({ node }) => node === 2).map(({ role, epoch }) => `${role} ${epoch}`);
+  expect(lives.slice(0, 3)).toEqual(['looking 0', 'elected 0', 'leader 1']);
+  expect(lives).toContain('down 0');
   expect(marks.filter(({ kind }) => kind === 'crash')).toHaveLength(1);
   expect(marks.some(({ kind, node }) => kind === 'fsync' && node === 2)).toBe(true);
 });
@@ -102,10 +102,10 @@ test('a leader that loses its quorum, or a follower that receives nothing, has a
 test("a window in the middle of a run knows each line's starting state", () => {
   const session = sessionAt('basics/first-steps', 800);
   const { changes } = viewModelOf(session, { from: 790, to: 800 });
-  expect(changes.filter(({ node }) => node < 3).map(({ node, how }) => `${node} ${how}`)).toEqual([
-    '0 following',
-    '1 following',
-    '2 leading',
+  expect(changes.filter(({ node }) => node < 3).map(({ node, role }) => `${node} ${role}`)).toEqual([
+    '0 follower',
+    '1 follower',
+    '2 leader',
   ]);
 });
 

@@ -19,8 +19,8 @@ export const clientCaption = ({ server, state }: LessonClient): string =>
   state === 'connected' && server !== null ? CLIENT_TEXT.connectedTo(server) : CLIENT_STATE_CAPTIONS[state];
 
 /** The leader rounds expiry up to its next tick, which would show more time than the timeout. */
-function secondsLeft({ expiresAt, timeoutMs, isOver }: ClientSession, time: number): number | null {
-  if (isOver) return 0;
+function secondsLeft({ expiresAt, timeoutMs, end }: ClientSession, time: number): number | null {
+  if (end !== null) return 0;
   return expiresAt === null ? null : Math.max(0, Math.min(timeoutMs / 1e3, (expiresAt - time) / 1e6));
 }
 
@@ -40,7 +40,9 @@ export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIEN
         return (
           <p key={session.number} className="robot-remark num">
             {CLIENT_TEXT.session(session.number)}{' '}
-            <b>{session.isOver ? CLIENT_TEXT.over : left === null ? CLIENT_TEXT.untracked : CLIENT_TEXT.timeLeft(left)}</b>
+            <b>
+              {session.end !== null ? CLIENT_TEXT.ends[session.end] : left === null ? CLIENT_TEXT.untracked : CLIENT_TEXT.timeLeft(left)}
+            </b>
           </p>
         );
       })}

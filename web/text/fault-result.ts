@@ -13,6 +13,7 @@ import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { listText } from './lists.ts';
 import { zxidsText } from './sync.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
+import type { Downtime } from '../../src/view/live/downtime.ts';
 
 export const RESULT_TEXT = {
   title: 'Result',
@@ -80,9 +81,11 @@ function quorumText(result: FaultResult): Emphasized | null {
   if (!isOutageUnmeasured(result)) return null;
 
   const lack = result.hasOneServer ? 'The only server was out of service' : 'No quorum was possible';
-  const clients = result.impact.kind === 'interrupted' ? ` ${serviceText(result).join('')}` : '';
+  const clients = result.impact.kind === 'interrupted' ? ` ${serviceText({ ...result, downtime: null }).join('')}` : '';
   return [`${lack} for `, timeSpanText(result.noQuorumUs), `.${clients}`];
 }
+
+const downtimeText = ({ from, to }: Downtime): string => timeSpanText(to - from);
 
 function serviceText(result: FaultResult): Emphasized {
   const { impact, traffic } = result;
@@ -90,6 +93,8 @@ function serviceText(result: FaultResult): Emphasized {
   const repair = headlineRepair(result);
   const backoff = result.parts.some(({ phase }) => phase === 'backoff') && result.elected === null ? ' and TCP retransmitted' : '';
   const until = repair === undefined ? '' : `, until ${repairText(repair)}${backoff}`;
+  if (result.downtime !== null) return ['No write was possible for ', downtimeText(result.downtime), `${until}.`];
+
   switch (impact.kind) {
     case 'still-stopped':
       return [
@@ -195,7 +200,7 @@ function discardText(alike: readonly [Discard, ...Discard[]]): string {
 
 function lacksWrites(result: FaultResult): boolean {
   const { traffic, impact, writes, elected, application, longestWait } = result;
-  if (application !== null || traffic === 'reads' || isOutageUnmeasured(result)) return false;
+  if (application !== null || result.downtime !== null || traffic === 'reads' || isOutageUnmeasured(result)) return false;
   if (impact.kind === 'stopped') return impact.longest.isOver && !impact.longest.hasResumed;
   return impact.kind === 'interrupted' && elected !== null && writes.confirmed === 0 && longestWait === null;
 }
@@ -212,8 +217,21 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
   }[phase];
 }
 
-/** The label and figure of the longest wait of one client; null if it adds nothing to the headline. */
-export function longestWaitText(result: FaultResult): readonly [label: string, figure: string] | null {
+type FigureRow = readonly [label: string, figure: string];
+
+/** Returns what the clients measured, where it adds to the headline. Their outage begins only with the next request. */
+export function waitRows(result: FaultResult): FigureRow[] {
+  return [measuredStopRow(result), longestWaitRow(result)].filter((row) => row !== null);
+}
+
+function measuredStopRow({ downtime, impact, traffic }: FaultResult): FigureRow | null {
+  if (downtime === null || impact.kind !== 'stopped') return null;
+
+  const figure = `${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)}`;
+  return figure === downtimeText(downtime) ? null : [`Outage that the clients’ ${traffic} measured`, figure];
+}
+
+function longestWaitRow(result: FaultResult): FigureRow | null {
   const { impact, longestWait } = result;
   if (isOutageUnmeasured(result)) return null;
   if (longestWait === null || !['stopped', 'still-stopped', 'interrupted'].includes(impact.kind)) return null;

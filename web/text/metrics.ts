@@ -6,6 +6,8 @@ import type { RequestReport, RequestTotals } from '../../src/view/live/request-t
 import type { FaultSpan } from '../../src/view/record/fault-spans.ts';
 import type { MetricName } from '../../src/view/record/metrics.ts';
 import type { ServerViewModel } from '../../src/view/stage/nodes.ts';
+import { shortTimeText, timeSpanText } from '../../src/text/time.ts';
+import type { SessionExpiryMark } from '../../src/view/record/lanes.ts';
 
 export const METRICS_PANE_TEXT = {
   title: 'Metrics over time',
@@ -18,8 +20,6 @@ export const METRICS_PANE_TEXT = {
   leads: 'Leader',
   holds: (lock: string): string => `Lock ${lock}`,
   now: (serving: number, servers: number): string => `${serving} of ${servers} serving`,
-  lost: (client: string, lock: string | null, at: string, later: string | null): string =>
-    `${client} lost ${lock === null ? 'its session' : `the lock ${lock}`} at ${at} and ${later === null ? "doesn't know yet" : `found out ${later} later`}.`,
   more: (clients: number): string => `${clients} more clients`,
   expired: (client: string, at: string): string => `${client}'s session expires at ${at}`,
   span: (who: string, from: string, to: string): string => `${who}, from ${from} to ${to}`,
@@ -120,4 +120,10 @@ function describeWhen({ kind, details, text }: FaultSpan): string {
   const state = FAULT_STATES[kind];
   if (kind === 'partition') return 'during the partition';
   return state === undefined || details.length > 1 ? `during “${text}”` : `while ${details[0]} was ${state}`;
+}
+
+export function lostSessionText(client: string, { at, lock, news }: SessionExpiryMark): string {
+  const loss = `${client} lost ${lock === null ? 'its session' : `the lock ${lock}`} at ${shortTimeText(at)}`;
+  if (news.kind !== 'heard') return news.kind === 'dead' ? `${loss}.` : `${loss} and doesn't know yet.`;
+  return news.afterUs === 0 ? `${loss}, after giving the session up.` : `${loss} and found out ${timeSpanText(news.afterUs)} later.`;
 }

@@ -109,7 +109,7 @@ export const CLIENT_TEXT = {
   lastZxid: (zxid: string) => `last zxid ${zxid}`,
   session: (number: number) => `Session ${number}:`,
   timeLeft: (seconds: number) => `${seconds.toFixed(1)} s left`,
-  over: 'expired',
+  ends: { expired: 'expired', closed: 'closed', dropped: 'ended' },
   untracked: 'no leader',
 } as const;
 

@@ -11,6 +11,7 @@ import { messageCategory, packetTitle, type MessageCategory } from '../../view/s
 import { packetReadByEvent } from '../../view/space-time/arrows.ts';
 import { violationToExplain } from '../run-in-slices.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
+import { makeProcessHistory, recordProcesses, type RoleChange } from '../../view/facts/processes.ts';
 
 /** A message that was delivered during the run. */
 export interface ReportMessage {
@@ -41,6 +42,7 @@ export interface RunReportData {
   readonly lines: readonly TranscriptLine[];
   readonly messages: readonly ReportMessage[];
   readonly events: readonly ReportEvent[];
+  readonly roles: readonly RoleChange[];
   readonly violation: Violation | null;
   /** Description of the violation. Empty if there is none. */
   readonly explanation: string;
@@ -62,12 +64,14 @@ export function startReportCollector(run: Run, afterEvent?: (ensemble: Ensemble)
   const transcriber = makeTranscriber(run.monitor.measurements, 'story', names);
   const messages: ReportMessage[] = [];
   const events: ReportEvent[] = [];
+  const processes = makeProcessHistory();
   const onEvent = (ensemble: Ensemble): void => {
     const { record } = ensemble.world;
     afterEvent?.(ensemble);
     lines.push(...transcriber.next(ensemble));
     const { id, at, node, cause } = record;
     events.push({ id, at, node, cause, notes: notesOf(record).slice() });
+    recordProcesses(processes, ensemble);
     const message = receivedMessage(record, events);
     if (message !== null) messages.push(message);
   };
@@ -78,7 +82,18 @@ export function startReportCollector(run: Run, afterEvent?: (ensemble: Ensemble)
     const violation = violationToExplain(run.scenario, result);
     const nodes = run.ensemble.world.nodes.map(({ name }) => name);
     const explanation = violation === null ? '' : describeViolation(violation, names);
-    return { run, result, nodes, servers: run.ensemble.servers.length, lines, messages, events, violation, explanation };
+    return {
+      run,
+      result,
+      nodes,
+      servers: run.ensemble.servers.length,
+      lines,
+      messages,
+      events,
+      roles: processes.all,
+      violation,
+      explanation,
+    };
   };
   return { slices: runInSlices(simulation, SLICE_EVENTS), report };
 }

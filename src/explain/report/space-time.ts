@@ -5,10 +5,9 @@
  */
 import { unreachable } from '../../base/assert.ts';
 import { isHeartbeat } from '../../view/space-time/arrows.ts';
-import { processStateAfter, PROCESS_DOWN, type ProcessState } from '../../view/space-time/process-state.ts';
+import type { RoleChange } from '../../view/facts/processes.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { REPORT_TEXT as WORDS } from '../../text/report.ts';
-import type { EventNote } from '../../actions/note.ts';
 import type { ReportMessage, RunReportData } from './collect.ts';
 import { escapeXml, svgText } from '../../base/xml.ts';
 import { invariantLabel } from '../../properties/names.ts';
@@ -38,13 +37,13 @@ const STYLE = `
 const MESSAGE_FAMILIES = ['election', 'discovery', 'sync', 'broadcast', 'client'] as const;
 
 /** Input of the diagram. It comes from a simulated ZooKeeper run or from a run of a student's own replicated log. */
-export interface SpaceTimeDiagramInput extends Pick<RunReportData, 'nodes' | 'servers' | 'explanation'> {
+export interface SpaceTimeDiagramInput extends Pick<RunReportData, 'nodes' | 'roles' | 'explanation'> {
   readonly title: string;
   /** Names of the message families that occur, for the legend. */
   readonly legend: Readonly<Partial<Record<(typeof MESSAGE_FAMILIES)[number], string>>>;
   readonly lines: readonly Omit<RunReportData['lines'][number], 'note'>[];
   readonly messages: readonly Omit<ReportMessage, 'sentAt' | 'receivedAt'>[];
-  readonly events: readonly Omit<RunReportData['events'][number], 'cause'>[];
+  readonly events: readonly Pick<RunReportData['events'][number], 'id' | 'at'>[];
   readonly violation: { readonly property: string; readonly event: number } | null;
 }
 
@@ -152,49 +151,45 @@ function arrowSvg({ family, title, from, to, sent, received }: SpaceTimeDiagramI
 /** Draws the line of a node in segments: down, looking, following, or leading in an epoch. */
 function lifeline(report: SpaceTimeDiagramInput, node: number, first: number, y: Scale): string[] {
   const last = report.violation?.event ?? report.events.length;
-  const isServer = node < report.servers;
-  let life = PROCESS_DOWN;
+  const changes = report.roles.filter((change) => change.node === node && change.event <= last);
+  const placeOf = (event: number): number =>
+    report.events.slice(first - 1, event).reduce((place, { id }) => Math.max(place, y.of(id)), TOP);
+
+  let life: Life = { role: 'down', epoch: 0 };
   let from = TOP;
-  let place = TOP;
   const out: string[] = [];
-  for (const { id, node: who, notes } of report.events) {
-    if (id > last) break;
-    if (id >= first) place = Math.max(place, y.of(id));
-    if (who !== node && !notes.some(isPowerNote)) continue;
-    for (const note of notes) {
-      const next = who === node ? processStateAfter(life, note, isServer) : life;
-      if (next === life) continue;
-      out.push(lifelineSegmentSvg(life, node, from, place));
-      if (next.how === 'down' && id >= first) out.push(crossSvg(node, place));
-      [life, from] = [next, place];
-    }
+  for (const change of changes) {
+    const place = placeOf(change.event);
+    out.push(lifelineSegmentSvg(life, node, from, place));
+    if (change.role === 'down' && change.event >= first) out.push(crossSvg(node, place));
+    [life, from] = [change, place];
   }
   out.push(lifelineSegmentSvg(life, node, from, y.end));
   return out;
 }
 
-function isPowerNote(note: EventNote): boolean {
-  return note.type === 'node-down' || note.type === 'node-up';
-}
+type Life = Pick<RoleChange, 'role' | 'epoch'>;
 
-function lifelineSegmentSvg({ how, epoch }: ProcessState, node: number, from: number, to: number): string {
+function lifelineSegmentSvg({ role, epoch }: Life, node: number, from: number, to: number): string {
   if (to <= from) return '';
   const x = xOf(node);
   const bar = (width: number, fill: string, opacity: number): string =>
-    `<rect x="${x - width / 2}" y="${from}" width="${width}" height="${to - from}" rx="${Math.min(3, width / 2)}" fill="var(--${fill})" opacity="${opacity}"><title>${escapeXml(WORDS.epoch(epoch))}</title></rect>`;
-  switch (how) {
+    `<rect x="${x - width / 2}" y="${from}" width="${width}" height="${to - from}" rx="${Math.min(3, width / 2)}" fill="var(--${fill})" opacity="${opacity}"><title>${escapeXml(epoch > 0 ? WORDS.epoch(epoch) : role)}</title></rect>`;
+  switch (role) {
     case 'down':
       return `<path class="off" d="M${x} ${from}V${to}"/>`;
     case 'looking':
       return bar(3, 'muted', 0.6);
-    case 'following':
+    case 'follower':
+    case 'observer':
       return bar(6, 'muted', 1);
-    case 'leading':
+    case 'elected':
+    case 'leader':
       return bar(11, 'ink', 1) + (epoch < 1 || to - from < ROW_HEIGHT ? '' : svgText(x + 11, from + 12, 'epoch', WORDS.epoch(epoch)));
     case 'client':
       return `<path class="life" d="M${x} ${from}V${to}" style="stroke-width:2"/>`;
     default:
-      return unreachable(how);
+      return unreachable(role);
   }
 }
 

@@ -1,6 +1,5 @@
 /** Draws a run of lab 7 as a space-time diagram, with one event for each recorded entry. */
-import type { EventNote } from '../../actions/note.ts';
-import { drawSpaceTime } from '../../explain/report/space-time.ts';
+import { drawSpaceTime, type SpaceTimeDiagramInput } from '../../explain/report/space-time.ts';
 import { LAB_TEXT } from '../../text/labs.ts';
 import { briefRows } from '../trace/story/lines.ts';
 import type { ToldRun } from '../trace/write.ts';
@@ -20,8 +19,8 @@ export function drawRunDiagram(outcome: RunOutcome, { story, numbers }: ToldRun)
     title: runHeading(plan),
     legend: { broadcast: LAB_TEXT.messages },
     nodes: names,
-    servers: names.length,
-    events: entries.map((entry, i) => ({ id: i + 1, at: entry.at, node: entry.server, notes: notesOf(entry) })),
+    roles: entries.flatMap(listRoleChanges),
+    events: entries.map((entry, i) => ({ id: i + 1, at: entry.at })),
     lines: briefRows(story).flatMap(({ event, text }) => {
       const id = numbers.indexOf(event);
       const entry = entries[id];
@@ -33,15 +32,12 @@ export function drawRunDiagram(outcome: RunOutcome, { story, numbers }: ToldRun)
   });
 }
 
-/** Notes that change the server's line in the diagram: up, down, or leading an epoch. */
-function notesOf({ line, actions }: RunEntry): readonly EventNote[] {
-  if (line['event'] === 'start') return [{ type: 'node-up' }];
-  if (line['event'] === 'crash') return [{ type: 'node-down', how: 'power-loss', why: '' }];
-  return actions.flatMap((action): EventNote[] => {
-    if (action.do !== 'lead' || action.epoch === null) return [];
-    return [
-      { type: 'current-epoch', epoch: action.epoch },
-      { type: 'state', state: 'LEADING', epoch: action.epoch },
-    ];
-  });
+/** Returns how an entry changes its server's line: up, down, or leading an epoch. */
+function listRoleChanges({ at, server, line, actions }: RunEntry, index: number): SpaceTimeDiagramInput['roles'] {
+  const moment = { event: index + 1, at, node: server, epoch: 0 };
+  if (line['event'] === 'start') return [{ ...moment, role: 'looking' }];
+  if (line['event'] === 'crash') return [{ ...moment, role: 'down' }];
+  return actions.flatMap((action) =>
+    action.do === 'lead' && action.epoch !== null ? { ...moment, role: 'leader', epoch: action.epoch } : [],
+  );
 }

@@ -10,12 +10,13 @@ import { isMeasured, type RequestRecord } from '../live/requests.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { detectLocks, lockPathOf } from '../record/lock-lanes.ts';
-import { hasPrograms, latestAt, type Expiry } from './history.ts';
+import { hasPrograms, latestAt } from './history.ts';
 import type { Role } from './roles.ts';
 import { LONG_WAIT_US } from './status.ts';
 import { isUnusuallyIdle } from '../../measurements/idle-periods.ts';
 import type { HealthItem } from './health.ts';
 import { hasProblem } from './problem.ts';
+import { ofSimulatedClients, type ClientExpiry } from '../facts/session-ends.ts';
 
 export interface ClientWait {
   readonly client: string;
@@ -79,7 +80,7 @@ const BASELINE_US = 5_000_000;
 
 /** Whether the programs have had time to react to the faults, and have been served since `stableSince`. */
 export function haveProgramsSettled(
-  { live, faultSnapshots }: EventLog,
+  { expiries, live, faultSnapshots }: EventLog,
   { world, clients }: Ensemble,
   { workloads }: MeasurementState,
   { leader }: WorkingQuorum,
@@ -91,7 +92,7 @@ export function haveProgramsSettled(
   // A restarted process leaves a session behind, which is yet to expire.
   const sessions = new Set(clients.map(({ client }) => peek(world.parts, client).session));
   if ([...peek(world.parts, leader.refs.sessions).keys()].some((session) => !sessions.has(session))) return false;
-  const disturbedAt = Math.max(changedAt, live.application.expiries.at(-1)?.at ?? 0);
+  const disturbedAt = Math.max(changedAt, expiries.at(-1)?.at ?? 0);
   const failing = [...workloads.values()].flatMap((tally) => [...tally.clients.values()].filter(({ hasFailed }) => hasFailed));
   const waiting = [...live.requests.open.values()].filter((request) => isMeasured(request) && request.at <= disturbedAt);
   return ![...failing, ...waiting].some(({ node }) => isRunning(world, node));
@@ -104,7 +105,7 @@ export function applicationCost(
   measurements: MeasurementState,
   fault: Onset,
 ): ApplicationCost | null {
-  const { expiries: all } = eventLog.live.application;
+  const all = ofSimulatedClients(eventLog.expiries);
   const expiries = all.slice(countUpToEvent(all, fault.event - 1));
   const handover = findHandover(eventLog, ensemble, expiries);
   if (handover === null && !hasPrograms(ensemble)) return null;
@@ -180,7 +181,7 @@ function findGap(requests: readonly RequestRecord[], faultAt: number, now: numbe
   return requests.length > 1 && isUnusuallyIdle(longest.durationUs, usualUs) ? longest : null;
 }
 
-function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonly Expiry[]): Handover | null {
+function findHandover(eventLog: EventLog, { world }: Ensemble, expiries: readonly ClientExpiry[]): Handover | null {
   if (expiries.every(({ deleted }) => deleted.length === 0)) return null;
   const { processes, chosenNames } = eventLog.live.application;
   const { locks } = detectLocks(eventLog, world.now);

@@ -1,10 +1,8 @@
 /**
- * Records what an application did: its processes' roles, calls, failures, and expired sessions. A run has an application if its clients
+ * Records what an application did: its processes' roles, calls, and failures. A run has an application if its clients
  * run programs, or use the `lock` or `elect` recipe.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
-import { sessionRecordOf } from '../../actions/script-memory.ts';
-import { hasExpired } from '../../actions/session-record.ts';
 import { peek } from '../../base/parts.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { clientRefAt, isSimulatedClient } from '../../ensemble/memory.ts';
@@ -15,8 +13,9 @@ import { countUpToEvent } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { listChosenNames } from '../record/lock-lanes.ts';
 import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
-import { nodeOf } from '../../kernel/node-index.ts';
 import type { ApplicationHealth } from './health.ts';
+import { runStateOf, type RunState } from '../facts/processes.ts';
+import { isExpired } from '../facts/session-ends.ts';
 
 interface Moment {
   readonly event: number;
@@ -25,14 +24,8 @@ interface Moment {
 
 /** A process's state from this event on. */
 export interface ProcessChange extends Moment {
-  readonly status: 'running' | 'paused' | 'down';
+  readonly status: RunState;
   readonly role: Role | null;
-}
-
-export interface Expiry extends Moment {
-  readonly node: number;
-  readonly session: string;
-  readonly deleted: readonly string[];
 }
 
 export interface CallEnd extends Moment {
@@ -71,7 +64,6 @@ export interface ApplicationHistory {
   readonly failures: Map<number, ProgramFailure[]>;
   /** When each of the `ChosenNames` was first requested. */
   readonly chosenNames: Map<string, Moment[]>;
-  readonly expiries: Expiry[];
   readonly health: ApplicationHealth[];
 }
 
@@ -86,7 +78,6 @@ export function makeApplicationHistory(): ApplicationHistory {
     watchEvents: new Map(),
     failures: new Map(),
     chosenNames: new Map(),
-    expiries: [],
     health: [],
   };
 }
@@ -103,7 +94,6 @@ export function applicationHistoryUpTo(history: ApplicationHistory, id: number):
     failures: cut(history.failures),
     chosenNames: cut(history.chosenNames),
     health: history.health.slice(0, countUpToEvent(history.health, id)),
-    expiries: history.expiries.slice(0, countUpToEvent(history.expiries, id)),
   };
 }
 
@@ -122,29 +112,18 @@ export function latestAt<T extends Pick<Moment, 'event'>>(list: readonly T[] | u
 }
 
 /** Whether the servers have expired the session that this client had last. The client may not know that yet. */
-export function isSessionExpired({ world }: Ensemble, { expiries }: ApplicationHistory, node: number): boolean {
-  const { session } = peek(world.parts, clientRefAt(world, node));
-  return expiries.some((each) => each.session === session && each.event <= world.events);
+export function isSessionExpired({ world }: Ensemble, node: number): boolean {
+  return isExpired(world, peek(world.parts, clientRefAt(world, node)).session);
 }
 
 /** Records the latest event, which `ended` these requests. */
-export function recordApplication(
-  { live, sessionOwners, faultSnapshots }: EventLog,
-  ensemble: Ensemble,
-  ended: readonly RequestRecord[],
-): void {
+export function recordApplication({ live, faultSnapshots }: EventLog, ensemble: Ensemble, ended: readonly RequestRecord[]): void {
   const { application: history } = live;
   const { world } = ensemble;
   const { id: event, at, node } = world.record;
   if (faultSnapshots.at(-1)?.event === event) recordStatuses(history, ensemble);
   for (const note of notesOf(world.record)) {
-    if (note.type === 'session-closed' || (note.type === 'local-session' && note.what === 'closed')) {
-      const { session } = note;
-      const deleted = note.type === 'session-closed' ? note.deleted : [];
-      const owner = sessionOwners.get(session);
-      const isNew = hasExpired(sessionRecordOf(world), session) && !history.expiries.some((each) => each.session === session);
-      if (isNew && owner !== undefined) history.expiries.push({ event, at, node: owner, session, deleted });
-    } else if (node !== -1 && isSimulatedClient(world, node)) {
+    if (node !== -1 && isSimulatedClient(world, node)) {
       recordRole(history, ensemble, note);
       recordActivity(history, ensemble, note);
     }
@@ -160,12 +139,10 @@ export function recordApplication(
   }
 }
 
-/** Reads the world, because one action, such as `calm`, can resume or start many processes without a note for each. */
 function recordStatuses({ processes }: ApplicationHistory, { world, clients }: Ensemble): void {
   const { id: event, at } = world.record;
   for (const { node } of clients) {
-    const { power, paused } = peek(world.parts, nodeOf(world, node).part);
-    const status = power !== 'up' ? 'down' : paused ? 'paused' : 'running';
+    const status = runStateOf(world, node);
     const last = processes.get(node)?.at(-1);
     if (status !== (last?.status ?? 'down'))
       append(processes, node, { event, at, status, role: status === 'down' ? null : (last?.role ?? null) });

@@ -56,7 +56,7 @@ export function applicationStatus(
   // A caption can't keep up with a role that's taken in turns.
   const isSteady = ({ at }: { readonly at: number }): boolean => time - at > RECENT_US;
   const holder = holders.find((each) => isSteady(each) && peersOf(each).length === 0);
-  const stale = holders.find(({ node }) => isSessionExpired(ensemble, history, node));
+  const stale = holders.find(({ node }) => isSessionExpired(ensemble, node));
   const rivals = stale === undefined ? [] : peersOf(stale);
   const overdue = waiting.find((each) => isMeasured(each) && time - each.at > LONG_WAIT_US && isRunning(world, each.node));
   const { items = [], excuse = null } = latestAt(history.health, world.events) ?? {};

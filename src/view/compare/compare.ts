@@ -21,6 +21,7 @@ import { applicationStage } from '../application/stage.ts';
 import { withoutSpareClients } from '../frame.ts';
 import type { FaultResult } from '../live/fault-results.ts';
 import { liveViewModel } from '../live/view-model.ts';
+import { makeExpiryLookup } from '../facts/session-deadline.ts';
 
 /** One of the compared runs: its whole history, and its state at the compared moment. */
 export interface CompareSide {
@@ -185,7 +186,8 @@ export function stageViewModelAt(eventLog: EventLog, ensemble: Ensemble, path: s
   const { events, now } = ensemble.world;
   const committed = committedUpTo(eventLog, events);
   const subject = path === null ? null : znodeSubject({ ensemble, eventLog, committed }, path);
-  const stage = withoutSpareClients(stageViewModel(ensemble, committed), liveViewModel(ensemble, eventLog, now));
+  const wholeStage = stageViewModel(ensemble, committed, () => false, [], makeExpiryLookup(ensemble, eventLog));
+  const stage = withoutSpareClients(wholeStage, liveViewModel(ensemble, eventLog, now));
   const step = stepOfEvent(eventLog, events, ensemble.world.record.node);
   return { ...stage, subject, application: applicationStage(ensemble, eventLog, now, step) };
 }

@@ -2,20 +2,16 @@
 import { peek } from '../../base/parts.ts';
 import { sortedKeys } from '../../base/table.ts';
 import { zxidText } from '../../base/zxid.ts';
-import type { Ensemble, ServerHandle } from '../../ensemble/ensemble.ts';
+import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { realClients, type RealClient } from '../../ensemble/real-clients.ts';
 import { clientView } from '../../ensemble/views.ts';
-import { worldTimeOf } from '../../kernel/clock.ts';
-import { nodeOf } from '../../kernel/node-index.ts';
 import { NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { sessionHex } from '../../zookeeper/server/session-id.ts';
-import type { TrackedSession } from '../../zookeeper/server/thread-state.ts';
 import { clientInfos } from '../../zookeeper/server/tree/acl.ts';
 import { ephemeralsOf } from '../../zookeeper/server/tree/data-tree.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { INSPECTOR_TEXT as WORDS } from '../../text/inspector.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
-import type { CauseEvidence } from '../causes/evidence.ts';
 import { findSessionTimeout } from '../causes/session-timeout.ts';
 import { lastHeard, type SessionContact } from '../record/session-contacts.ts';
 import { findOwningClient } from '../record/session-owners.ts';
@@ -34,6 +30,10 @@ import { threadSections, formatTimeUntil } from './thread-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { reportAt } from '../../ensemble/with-program.ts';
 import type { Role } from '../application/roles.ts';
+import { sessionRecordOf } from '../../actions/script-memory.ts';
+import { findSession } from '../../actions/session-record.ts';
+import { makeExpiryLookup } from '../facts/session-deadline.ts';
+import type { EventLog } from '../record/event-log.ts';
 
 const { rows: NAMES, sections: TITLES } = WORDS;
 
@@ -42,7 +42,7 @@ export function clientDetails(
   ensemble: Ensemble,
   node: number,
   names: NameLookup,
-  evidence: CauseEvidence,
+  eventLog: EventLog,
   role: Role | null = null,
 ): InspectorDetails | null {
   const handle = ensemble.clients.find((client) => client.node === node);
@@ -50,7 +50,7 @@ export function clientDetails(
     const real = realClients(ensemble);
     if (node === ensemble.outside?.node) return realClientListDetails(ensemble.outside.name, real, names);
     const client = real.find(({ place }) => place === node);
-    return client === undefined ? null : realClientDetails(ensemble, client, names, evidence);
+    return client === undefined ? null : realClientDetails(ensemble, client, names, eventLog);
   }
   const { state, power } = clientView(ensemble, node);
   return makeDetails(handle.name, power === 'up' ? state : WORDS.power[power], [
@@ -112,7 +112,7 @@ function realClientListDetails(name: string, clients: readonly RealClient[], nam
 }
 
 /** Builds a real client's details from the servers' state, because its process is outside the simulation. */
-function realClientDetails(ensemble: Ensemble, client: RealClient, names: NameLookup, evidence: CauseEvidence): InspectorDetails {
+function realClientDetails(ensemble: Ensemble, client: RealClient, names: NameLookup, eventLog: EventLog): InspectorDetails {
   const { address, session, server, isCutOff } = client;
   const about = [realClientState(ensemble, client), ...(isCutOff ? [WORDS.cutOff] : [])].join(', ');
   return makeDetails(address, about, [
@@ -120,7 +120,7 @@ function realClientDetails(ensemble: Ensemble, client: RealClient, names: NameLo
       server === -1 ? null : detailRow('server', NAMES.server, [detailValue(names.node(server), { kind: 'server', node: server })]),
       session === '' ? null : detailRow('session', NAMES.session, [detailValue(sessionHex(session), { kind: 'session', id: session })]),
       ...identityRows(ensemble, client),
-      ...(session === '' ? [] : sessionRows(ensemble, session, names, evidence)),
+      ...(session === '' ? [] : sessionRows(ensemble, session, names, eventLog)),
     ]),
     ...(session === '' ? [] : ownedSections(ensemble, session)),
   ]);
@@ -137,15 +137,15 @@ function identityRows({ servers, world }: Ensemble, { server, link }: RealClient
 }
 
 /** Rows for a session's timeout, its expiry, and the time since its last contact with each server. */
-function sessionRows(ensemble: Ensemble, id: string, names: NameLookup, evidence: CauseEvidence): (DetailRow | null)[] {
-  const leader = findCurrentLeader(ensemble);
-  const isKnown = negotiatedTimeoutMs(ensemble, id) !== null;
-  const timeoutMs = isKnown ? findSessionTimeout(ensemble, evidence, id).timeoutMs : null;
-  const lastHeardFrom = ensemble.servers.flatMap(({ node }) => lastHeard(evidence.hearings, ensemble.world.events, node, id) ?? []);
+function sessionRows(ensemble: Ensemble, id: string, names: NameLookup, eventLog: EventLog): (DetailRow | null)[] {
+  const endsAt = makeExpiryLookup(ensemble, eventLog)(id);
+  const isKnown = endsAt !== null || negotiatedTimeoutMs(ensemble, id) !== null;
+  const timeoutMs = isKnown ? findSessionTimeout(ensemble, eventLog, id).timeoutMs : null;
+  const lastHeardFrom = ensemble.servers.flatMap(({ node }) => lastHeard(eventLog.hearings, ensemble.world.events, node, id) ?? []);
   const ago = ({ at }: SessionContact): string => WORDS.ago(timeSpanText(ensemble.world.now - at));
   return [
     timeoutMs === null ? null : detailRow('timeout', NAMES.timeout, timeSpanText(timeoutMs * 1000)),
-    timeoutMs === null ? null : detailRow('expires', NAMES.expires, expiryWords(ensemble, leader, id)),
+    timeoutMs === null ? null : detailRow('expires', NAMES.expires, expiryWords(ensemble, id, endsAt)),
     ...lastHeardFrom.map((contacts) =>
       detailRow(`heard ${contacts.node}`, NAMES.lastHeardFrom(names.node(contacts.node)), [
         detailValue(ago(contacts), { kind: 'moment', event: contacts.event }),
@@ -169,34 +169,25 @@ function ownedSections(ensemble: Ensemble, id: string): DetailSection[] {
   ];
 }
 
-export function sessionDetails(ensemble: Ensemble, id: string, names: NameLookup, evidence: CauseEvidence): InspectorDetails {
+export function sessionDetails(ensemble: Ensemble, id: string, names: NameLookup, eventLog: EventLog): InspectorDetails {
   const { parts } = ensemble.world;
   const knowing = ensemble.servers.filter(({ refs }) => peek(parts, refs.sessions).has(id));
   const client = findOwningClient(ensemble, id);
   return makeDetails(names.session(id), knowing.length === 0 ? WORDS.sessionGone : WORDS.sessionAbout, [
     detailSection('session', TITLES.session, [
       client === null ? null : detailRow('client', NAMES.client, [detailValue(client.name, { kind: 'client', node: client.node })]),
-      ...sessionRows(ensemble, id, names, evidence),
+      ...sessionRows(ensemble, id, names, eventLog),
       detailRow('known', NAMES.known, knowing.length === 0 ? WORDS.nobody : knowing.map(({ name }) => name).join(', ')),
     ]),
     ...ownedSections(ensemble, id),
   ]);
 }
 
-function expiryWords(ensemble: Ensemble, leader: ServerHandle | null, id: string): string {
-  const tracked = leader === null ? null : trackedBy(ensemble, leader, id);
-  if (leader === null || tracked === null) return WORDS.noLeader;
-  const { world } = ensemble;
-  const { clock } = peek(world.parts, nodeOf(world, leader.node).part);
-  return tracked.closing ? WORDS.closing : formatTimeUntil(worldTimeOf(clock, tracked.expiresAt) - world.now);
-}
+function expiryWords({ world }: Ensemble, id: string, endsAt: number | null): string {
+  if (endsAt !== null) return formatTimeUntil(endsAt - world.now);
 
-function trackedBy({ world }: Ensemble, { refs }: ServerHandle, id: string): TrackedSession | null {
-  return (
-    peek(world.parts, refs.trackers)
-      .trackers.findLast(({ running }) => running)
-      ?.sessions.get(id) ?? null
-  );
+  const known = findSession(sessionRecordOf(world), id);
+  return known === undefined || (known.decision === null && known.closeZxid === null) ? WORDS.noLeader : WORDS.closing;
 }
 
 /** Rows for the watches of the session's current connection, as registered at its server. */

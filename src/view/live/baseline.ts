@@ -28,7 +28,7 @@ function requestsBetween({ live }: EventLog, from: number, to: number): RequestR
 
 /** A fault does harm beyond its repair: until the roles are settled, no request goes unanswered, and each client has had an answer again. */
 function requestsAfterRecovery(eventLog: EventLog, from: number, to: number): RequestRecord[] {
-  const lastRoleChange = eventLog.lanes.phases.findLast(({ event }) => event < to)?.event ?? 0;
+  const lastRoleChange = eventLog.processes.servers.findLast(({ event }) => event < to)?.event ?? 0;
   const settled = requestsBetween(eventLog, Math.max(from, lastRoleChange), to);
   const answered = settled.slice(settled.findLastIndex(({ end }) => end?.isAnswered !== true) + 1);
 

@@ -37,6 +37,7 @@ export function expiryStep(
   note: EventNote,
   eventLog: EventLog,
 ): NextStep | null {
+  if (note.type === 'local-session') return localExpiryStep(eventLog, ensemble);
   if (note.type !== 'session-expired' && note.type !== 'committed') return null;
   const { id, at, node } = ensemble.world.record;
   const isFirstOf = (kind: ExpiryFacts['kind']): boolean =>
@@ -77,6 +78,18 @@ export function overtakenExpiryStep({ live, commits }: EventLog, ensemble: Ensem
 
   const sentence = `${facts.server}’s attempt to expire ${facts.client}’s session has no effect, because ${leader} took over without it`;
   return { sequence, index: sequence.count, facts: { kind: 'event', sentence }, isQuiet: true };
+}
+
+function localExpiryStep({ expiries, live }: EventLog, ensemble: Ensemble): NextStep | null {
+  const { id, node } = ensemble.world.record;
+  const expiry = expiries.at(-1);
+  if (expiry?.event !== id || !expiry.isLocal) return null;
+
+  const names = makeNameLookup(ensemble);
+  const client = expiry.node === null ? sessionOwnerName(ensemble, expiry.session) : names.node(expiry.node);
+  const sentence = `${names.node(node)} expires ${client}’s local session. No other server knew it, so nothing is committed`;
+  const sequence = { topic: 'event', first: id, count: 1, isBrief: false } as const;
+  return { sequence, index: 1, facts: { kind: 'event', sentence }, focus: { node }, ...(live.isChaosOn && { isQuiet: true }) };
 }
 
 function sessionEndStep(steps: readonly Step[], txn: Txn, node: number, leader: string): NextStep | null {

@@ -22,8 +22,8 @@ export function lastExpiryStep(eventLog: EventLog, ensemble: Ensemble): NextStep
 }
 
 /** Returns the last step of each synchronization whose learner has left its role in the latest event. */
-export function lastSyncSteps({ lanes, live }: EventLog, ensemble: Ensemble): NextStep[] {
-  const exit = lanes.phases.at(-1);
+export function lastSyncSteps({ processes, live }: EventLog, ensemble: Ensemble): NextStep[] {
+  const exit = processes.servers.at(-1);
   if (exit?.event !== ensemble.world.record.id) return [];
 
   const name = makeNameLookup(ensemble).node(exit.node);

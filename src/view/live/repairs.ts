@@ -56,12 +56,12 @@ export function listDiscards({ live: { syncs } }: EventLog, since: number, { mem
   });
 }
 
-function findRole({ live, lanes }: EventLog, actions: Repair['actions'], stop: Stall | undefined): Repair['role'] {
+function findRole({ live, processes }: EventLog, actions: Repair['actions'], stop: Stall | undefined): Repair['role'] {
   const [{ event, at }] = actions;
   const before = live.faults.actions[countUpToEvent(live.faults.actions, event - 1) - 1];
   if (before === undefined || stop === undefined || !stop.hasResumed || at < stop.from) return 'unknown';
   if (at > stop.to) return 'late';
   if (!before.isQuorumPossible) return actions.some(({ isQuorumPossible }) => isQuorumPossible) ? 'decisive' : 'unknown';
-  const hasElected = lanes.phases.some((phase) => phase.role === 'leader' && phase.event > before.event && phase.at <= stop.to);
+  const hasElected = processes.servers.some((phase) => phase.role === 'leader' && phase.event > before.event && phase.at <= stop.to);
   return !hasElected && !before.hasQuorum && actions.some(({ hasQuorum }) => hasQuorum) ? 'decisive' : 'unknown';
 }

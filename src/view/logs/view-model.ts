@@ -126,11 +126,11 @@ export function logViewModel(ensemble: Ensemble, eventLog: EventLog, request: Lo
   };
 }
 
-function listEpochSpans({ world }: Ensemble, { lanes }: EventLog, columns: readonly ZxidRange[]): EpochSpan[] {
+function listEpochSpans({ world }: Ensemble, { processes }: EventLog, columns: readonly ZxidRange[]): EpochSpan[] {
   return groupByKey(columns, ({ from, to }) => `${epochOf(from)} ${epochOf(to)}`).map((group) => {
     const [first] = group;
     const epoch = epochOf(first.from);
-    const term = lanes.phases.find((phase) => phase.role === 'leader' && phase.epoch === epoch);
+    const term = processes.servers.find((phase) => phase.role === 'leader' && phase.epoch === epoch);
     const leader = world.nodes[term?.node ?? -1]?.name ?? '';
     return { epoch, lastEpoch: epochOf(first.to), leader, start: columns.indexOf(first), columns: group.length };
   });

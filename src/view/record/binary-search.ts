@@ -16,3 +16,7 @@ export function firstIndexBeyond(length: number, isBeyond: (place: number) => bo
 export function countUpToEvent(list: readonly { readonly event: number }[], id: number): number {
   return firstIndexBeyond(list.length, (i) => (list[i]?.event ?? Infinity) > id);
 }
+
+export function entriesUpTo<T extends { readonly event: number }>(list: readonly T[], id: number): T[] {
+  return list.slice(0, countUpToEvent(list, id));
+}

@@ -18,7 +18,7 @@ import type { Checker } from '../../properties/checker.ts';
 import { isFaultNote } from '../timeline/event-row.ts';
 import { addKeyEventToRows, addTrafficToRows, eventRowsUpTo, isRoutineNote, type EventRows } from './event-rows.ts';
 import { recordHighlights, type LessonHighlight } from './highlights.ts';
-import { countUpToEvent } from './binary-search.ts';
+import { countUpToEvent, entriesUpTo } from './binary-search.ts';
 import { recordKeyEventStep } from '../live/event-steps.ts';
 import { isOffCourse } from '../live/steps.ts';
 import { isLeftoverNote } from '../live/takeover.ts';
@@ -27,6 +27,9 @@ import { isLastEvent } from '../live/fault-results.ts';
 import { hasApplication, hasPrograms } from '../application/history.ts';
 import { exchangesUpTo, recordExchanges, type ExchangeHistory } from '../application/picture/exchanges.ts';
 import { isDelivery } from '../application/story/process-acts.ts';
+import { makeProcessHistory, processHistoryUpTo, recordProcesses, type ProcessHistory } from '../facts/processes.ts';
+import { recordExpiry, type Expiry } from '../facts/session-ends.ts';
+import { indexContact, type ContactsBySession } from './session-contacts.ts';
 
 export interface EventLogEntry {
   readonly event: number;
@@ -54,6 +57,9 @@ export interface EventLog extends CauseEvidence {
   readonly sessionClaims: { readonly event: number; readonly session: string; readonly node: number }[];
   /** The first fault that came from outside the script; Infinity for none. */
   firstManualFault: number;
+  readonly processes: ProcessHistory;
+  readonly expiries: Expiry[];
+  readonly contactsBySession: ContactsBySession;
   readonly lanes: LaneHistory;
   readonly live: LiveHistory;
   readonly diagram: SpaceTimeDiagram;
@@ -83,6 +89,7 @@ interface Call {
 }
 
 export function makeEventLog(): EventLog {
+  const processes = makeProcessHistory();
   return {
     entries: [],
     keyEvents: [],
@@ -90,9 +97,12 @@ export function makeEventLog(): EventLog {
     sessionOwners: new Map(),
     sessionClaims: [],
     firstManualFault: Infinity,
+    processes,
+    expiries: [],
+    contactsBySession: new Map(),
     lanes: makeLaneHistory(),
     live: makeLiveHistory(),
-    diagram: makeSpaceTimeDiagram(),
+    diagram: makeSpaceTimeDiagram(processes.all),
     logs: makeLogHistory(),
     figures: makeMetricSeries(),
     faultSnapshots: [],
@@ -110,26 +120,31 @@ export function makeEventLog(): EventLog {
 
 /** Returns a copy of the record up to event `id`, as the past of a new branch. */
 export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
-  const sessionClaims = eventLog.sessionClaims.slice(0, countUpToEvent(eventLog.sessionClaims, id));
+  const sessionClaims = entriesUpTo(eventLog.sessionClaims, id);
+  const processes = processHistoryUpTo(eventLog.processes, id);
+  const hearings = entriesUpTo(eventLog.hearings, id);
   return {
-    entries: eventLog.entries.slice(0, countUpToEvent(eventLog.entries, id)),
-    keyEvents: eventLog.keyEvents.slice(0, countUpToEvent(eventLog.keyEvents, id)),
+    entries: entriesUpTo(eventLog.entries, id),
+    keyEvents: entriesUpTo(eventLog.keyEvents, id),
     rows: eventRowsUpTo(eventLog.rows, id),
     sessionOwners: new Map(sessionClaims.map(({ session, node }) => [session, node])),
     sessionClaims,
     firstManualFault: eventLog.firstManualFault <= id ? eventLog.firstManualFault : Infinity,
+    processes,
+    expiries: entriesUpTo(eventLog.expiries, id),
     lanes: laneHistoryUpTo(eventLog.lanes, id),
     live: liveHistoryUpTo(eventLog.live, id),
-    diagram: spaceTimeUpTo(eventLog.diagram, id),
+    diagram: spaceTimeUpTo(eventLog.diagram, id, processes.all),
     logs: logHistoryUpTo(eventLog.logs, id),
     figures: metricsUpTo(eventLog.figures, id),
-    faultSnapshots: eventLog.faultSnapshots.slice(0, countUpToEvent(eventLog.faultSnapshots, id)),
-    hearings: eventLog.hearings.slice(0, countUpToEvent(eventLog.hearings, id)),
-    disconnects: eventLog.disconnects.slice(0, countUpToEvent(eventLog.disconnects, id)),
-    agreementEvents: eventLog.agreementEvents.slice(0, countUpToEvent(eventLog.agreementEvents, id)),
-    highlights: eventLog.highlights.slice(0, countUpToEvent(eventLog.highlights, id)),
-    withStat: eventLog.withStat.slice(0, countUpToEvent(eventLog.withStat, id)),
-    reconfigResults: eventLog.reconfigResults.slice(0, countUpToEvent(eventLog.reconfigResults, id)),
+    faultSnapshots: entriesUpTo(eventLog.faultSnapshots, id),
+    hearings,
+    contactsBySession: hearings.reduce(indexContact, new Map()),
+    disconnects: entriesUpTo(eventLog.disconnects, id),
+    agreementEvents: entriesUpTo(eventLog.agreementEvents, id),
+    highlights: entriesUpTo(eventLog.highlights, id),
+    withStat: entriesUpTo(eventLog.withStat, id),
+    reconfigResults: entriesUpTo(eventLog.reconfigResults, id),
     commits: commitRecordUpTo(eventLog.commits, id),
     exchanges: exchangesUpTo(eventLog.exchanges, id),
     upTo: id,
@@ -149,6 +164,8 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   if (record.id <= eventLog.upTo) return;
   eventLog.upTo = record.id;
   recordConnectivity(eventLog, ensemble);
+  const contact = eventLog.hearings.at(-1);
+  if (contact?.event === record.id) indexContact(eventLog.contactsBySession, contact);
   recordMetrics(eventLog.figures, ensemble);
   if (record.notes.length === 0 && !record.isExit && !isLastEvent(ensemble)) {
     const mayHaveStep = record.effect?.type === 'send' || (isDelivery(record.input) && hasPrograms(ensemble));
@@ -156,6 +173,8 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
     return;
   }
   recordQuorumRounds(eventLog.agreementEvents, ensemble);
+  recordProcesses(eventLog.processes, ensemble);
+  recordExpiry(eventLog, ensemble.world);
   recordLaneHistory(eventLog.lanes, ensemble);
   const ended = recordLiveHistory(eventLog, ensemble, { measurements, checker });
   if (hasApplication(ensemble, eventLog.live.application)) recordExchanges(eventLog.exchanges, ensemble);

@@ -15,7 +15,6 @@ const TYPES = [
   'recovered',
   'follower-ahead',
   'connect-refused-newer-zxid',
-  'session-closed',
   'client-session',
   'client-expired',
   'client-invoked',

@@ -60,6 +60,26 @@ export function isAbout({ touches }: SessionContact, session: string): boolean {
   return touches.some((each) => each.session === session);
 }
 
+export type ContactsBySession = Map<string, SessionContact[]>;
+
+export function indexContact(index: ContactsBySession, contact: SessionContact): ContactsBySession {
+  for (const { session } of contact.touches) {
+    const own = index.get(session) ?? [];
+    own.push(contact);
+    index.set(session, own);
+  }
+  return index;
+}
+
+/** Returns the contacts since the client's own last one up to event `id`, newest first. */
+export function latestContacts(index: ContactsBySession, session: string, id: number): SessionContact[] {
+  const own = index.get(session) ?? [];
+  const end = countUpToEvent(own, id);
+  let first = Math.max(0, end - 1);
+  while (first > 0 && own[first]?.learner !== -1) first--;
+  return own.slice(first, end).toReversed();
+}
+
 /** Returns the server's latest contact with the session up to event `id`; null for none. */
 export function lastHeard(hearings: readonly SessionContact[], id: number, node: number, session: string): SessionContact | null {
   for (let i = countUpToEvent(hearings, id) - 1; i >= 0; i--) {

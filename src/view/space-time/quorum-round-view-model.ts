@@ -9,7 +9,7 @@ import type { Zxid } from '../../base/zxid.ts';
 import type { QuorumRound, QuorumRoundEvent, ElectionRound, ReceivedVote, WriteRound } from './quorum-rounds.ts';
 import { findLoggedTxn, type LogHistory } from '../record/log-history.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
-import type { ProcessState } from './process-state.ts';
+import type { RoleChange } from '../facts/processes.ts';
 import { voteChanges } from '../stage/vote-cards.ts';
 import { visitArrowsSince, arrowSentBy, type Arrow, type SpaceTimeDiagram } from './recorder.ts';
 
@@ -345,8 +345,8 @@ function rowsOf(
   ];
 }
 
-function processStateAt({ changes }: SpaceTimeDiagram, node: number, event: number): ProcessState['how'] | null {
-  return changes.findLast((change) => change.node === node && change.event <= event)?.how ?? null;
+function processStateAt({ changes }: SpaceTimeDiagram, node: number, event: number): RoleChange['role'] | null {
+  return changes.findLast((change) => change.node === node && change.event <= event)?.role ?? null;
 }
 
 /** Returns the index of the latest write or election that has begun by this event, or else 0; -1 if there are none at all. */

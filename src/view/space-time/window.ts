@@ -5,12 +5,12 @@ import {
   makeArrowColumns,
   type ArrowBlock,
   type ArrowColumns,
-  type ProcessStateChange,
   type NodeEventMark,
   type SpaceTimeDiagram,
 } from './recorder.ts';
 import type { ArrowKind } from './arrows.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
+import type { RoleChange } from '../facts/processes.ts';
 
 /** Horizontal coordinate of an event: its number, or its virtual time in microseconds. */
 export type SpaceTimeAxis = 'order' | 'time';
@@ -49,7 +49,7 @@ export interface SpaceTimeViewModel extends SpaceTimeRequest {
   readonly lost: Uint8Array;
   readonly marks: readonly NodeEventMark[];
   /** Changes of state in the window, preceded by each line's last change before it. */
-  readonly changes: readonly ProcessStateChange[];
+  readonly changes: readonly RoleChange[];
   readonly violations: readonly ViolationMark[];
   readonly head: number;
   readonly headAt: number;
@@ -144,9 +144,9 @@ function marksIn({ marks }: SpaceTimeDiagram, { axis, from, to, step }: SpaceTim
   return found;
 }
 
-function changesIn({ changes }: SpaceTimeDiagram, { axis, from, to }: SpaceTimeRequest): ProcessStateChange[] {
-  const before: (ProcessStateChange | undefined)[] = [];
-  const inside: ProcessStateChange[] = [];
+function changesIn({ changes }: SpaceTimeDiagram, { axis, from, to }: SpaceTimeRequest): RoleChange[] {
+  const before: (RoleChange | undefined)[] = [];
+  const inside: RoleChange[] = [];
   for (const change of changes) {
     const place = axis === 'order' ? change.event : change.at;
     if (place > to) break;

@@ -76,10 +76,10 @@ function workloadLanes({ live }: EventLog, { world }: Ensemble, window: LaneWind
 }
 
 /** Of many processes, those that lost a session come first, and then the holders. */
-function processLanes({ live: { application } }: EventLog, { clients }: Ensemble, window: LaneWindow): ApplicationLane[] {
+function processLanes({ live: { application }, expiries: all }: EventLog, { clients }: Ensemble, window: LaneWindow): ApplicationLane[] {
   const lanes = clients.flatMap(({ node, name }): ApplicationLane[] => {
     const changes = application.processes.get(node) ?? [];
-    const expiries = application.expiries.filter((each) => each.node === node && each.at >= window.from && each.at <= window.to);
+    const expiries = all.filter((each) => each.node === node && each.at >= window.from && each.at <= window.to);
     if (expiries.length === 0 && changes.every(({ role }) => role === null)) return [];
     const spans: ApplicationSpan[] = [];
     const slots = new Set<string>();

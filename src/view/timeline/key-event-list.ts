@@ -58,14 +58,14 @@ export function describeIsolation({ live: { faults } }: EventLog, event: number)
 }
 
 function foldedRow(eventLog: EventLog, start: RowStart, end: number, names: NameLookup): EventRow[] {
-  const { keyEvents, lanes } = eventLog;
+  const { keyEvents, processes } = eventLog;
   const members = keyEvents.slice(countUpToEvent(keyEvents, start.event - 1), countUpToEvent(keyEvents, end));
   const last = members.at(-1);
   if (last === undefined) return [];
   const row = { ...keyRow(eventLog, last, names), at: start.at };
   if (members.length === 1) return [row];
   const nodes = [...new Set(members.map(({ node }) => node))].sort((a, b) => a - b);
-  const noun = lanes.phases.some(({ node }) => node === last.node) ? 'server' : 'client';
+  const noun = processes.servers.some(({ node }) => node === last.node) ? 'server' : 'client';
   const { subject, others } = FOLDED_TEXT.who(row.subject === '' ? [] : nodes.map(names.node), noun);
   const times = members.length > nodes.length || subject === '' ? FOLDED_TEXT.times(members.length) : '';
   const detail = [others, times].filter((text) => text !== '').join(' · ');

@@ -4,7 +4,7 @@ import { STUCK_US } from '../../measurements/outages.ts';
 import { outagesSince } from '../live/stalls.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import type { EventLog } from '../record/event-log.ts';
-import { ongoingFaults, type FaultEvent, type LaneMark, type LaneRole, type OngoingFault } from '../record/lane-history.ts';
+import { ongoingFaults, type FaultEvent, type LaneMark, type OngoingFault } from '../record/lane-history.ts';
 import { firstIndexBeyond } from '../record/binary-search.ts';
 import { latestResults } from '../live/fault-results.ts';
 import { defaultRange, WINDOW_US, roundTickInterval, wholeRange, type AxisRange } from './axis.ts';
@@ -13,6 +13,7 @@ import { applicationLanes, type ApplicationLane, type ApplicationSpan } from './
 import { leaderSpans } from './leaders.ts';
 import { hasApplication, hasPrograms } from '../application/history.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
+import type { RoleChange, ServerRole } from '../facts/processes.ts';
 
 /** The time range that the timeline shows; null to follow the cursor. */
 export type TimelineView = AxisRange | 'whole' | null;
@@ -40,7 +41,7 @@ export interface TimelineSource {
 }
 
 export interface RoleSpan extends AxisRange {
-  readonly role: LaneRole;
+  readonly role: ServerRole;
   readonly epoch: number;
 }
 
@@ -110,7 +111,7 @@ export function timelineViewModel(
   const marks = marksIn(eventLog.lanes.marks, window);
   const faults = eventLog.faultSnapshots.map((each) => ({ at: each.at, faults: ongoingFaults(each) }));
   const faulty = new Set(faults.flatMap((each) => each.faults.map(({ node }) => node)));
-  const phases = new Map(groupByKey(eventLog.lanes.phases, ({ node }) => String(node)).map((own) => [own[0].node, own]));
+  const phases = new Map(groupByKey(eventLog.processes.servers, ({ node }) => String(node)).map((own) => [own[0].node, own]));
   const stalls = outagesSince(eventLog, from, events, length)
     .filter((stall) => stall.from < to && stall.to - stall.from >= Math.max(STUCK_US, cellUs))
     .map((stall) => ({ from: stall.from, to: stall.to, hasResumed: stall.hasResumed }));
@@ -175,7 +176,7 @@ function spansOf<T extends { readonly at: number }>(changes: readonly T[], windo
 }
 
 /** Of the roles that begin in one cell, only the first and the last are kept. */
-function phasesOf(changes: readonly EventLog['lanes']['phases'][number][], window: Window): RoleSpan[] {
+function phasesOf(changes: readonly RoleChange<ServerRole>[], window: Window): RoleSpan[] {
   const spans = spansOf(changes, window);
   const cellAt = (i: number): number => window.cellOf(spans[i]?.from ?? NaN);
   return spans

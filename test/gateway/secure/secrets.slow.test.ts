@@ -8,7 +8,7 @@ import { makeNameLookup } from '../../../src/ensemble/names.ts';
 import { realClients } from '../../../src/ensemble/real-clients.ts';
 import { openRun, runToEnd } from '../../../src/simulation/run-scenario.ts';
 import { parseScenarioOrRecording } from '../../../src/simulation/recording-run.ts';
-import { makeCauseEvidence } from '../../../src/view/causes/evidence.ts';
+import { makeEventLog } from '../../../src/view/record/event-log.ts';
 import { clientDetails } from '../../../src/view/inspector/client-details.ts';
 import { detailRowText } from '../../../src/view/inspector/details.ts';
 import { memoryTerminal, zablab } from '../../support/command-line.ts';
@@ -85,9 +85,7 @@ function inspected(recording: string): string[] {
   const { scenario, options } = parseScenarioOrRecording(recording, 'recording');
   const shown = new Set<string>();
   runToEnd(openRun(scenario, options), (ensemble) => {
-    const detailsList = realClients(ensemble).map(({ place }) =>
-      clientDetails(ensemble, place, makeNameLookup(ensemble), makeCauseEvidence()),
-    );
+    const detailsList = realClients(ensemble).map(({ place }) => clientDetails(ensemble, place, makeNameLookup(ensemble), makeEventLog()));
     for (const row of detailsList.flatMap((details) => details?.sections[0]?.rows ?? []))
       if (row.key.startsWith('identity')) shown.add(detailRowText(row));
   });

@@ -77,7 +77,7 @@ export function arrowName(action: TraceAction): string {
 /** Programs don't report when they step down, so only the leader of the highest epoch so far gets the leader's line. */
 export function listLineChanges({ events, names, servers }: TracedRun): SpaceTimeDiagram['changes'] {
   const changes: SpaceTimeDiagram['changes'] = [];
-  for (let node = servers.length; node < names.length; node++) changes.push({ how: 'client', epoch: 0, event: 0, at: 0, node });
+  for (let node = servers.length; node < names.length; node++) changes.push({ role: 'client', epoch: 0, event: 0, at: 0, node });
   let leader = -1;
   let newest = -Infinity;
   events.forEach((each, i) => {
@@ -85,13 +85,13 @@ export function listLineChanges({ events, names, servers }: TracedRun): SpaceTim
     const at = each.at;
     const node = names.indexOf(subjectOf(each));
     if (each.type === 'start' || each.type === 'crash') {
-      changes.push({ how: each.type === 'start' ? 'following' : 'down', epoch: 0, event, at, node });
+      changes.push({ role: each.type === 'start' ? 'follower' : 'down', epoch: 0, event, at, node });
       if (leader === node) leader = -1;
     }
     for (const action of each.actions) {
       if (action.do !== 'lead' || action.epoch === null || action.epoch < newest) continue;
-      if (leader !== -1 && action.epoch > newest) changes.push({ how: 'following', epoch: 0, event, at, node: leader });
-      changes.push({ how: 'leading', epoch: action.epoch, event, at, node });
+      if (leader !== -1 && action.epoch > newest) changes.push({ role: 'follower', epoch: 0, event, at, node: leader });
+      changes.push({ role: 'leader', epoch: action.epoch, event, at, node });
       [leader, newest] = [node, action.epoch];
     }
   });

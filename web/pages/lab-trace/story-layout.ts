@@ -120,8 +120,9 @@ function listSpans(run: TracedRun): (Span & { readonly node: number })[] {
   });
 
   const nextChanges = new Map<number, number>();
-  for (const { node, how, event } of listLineChanges(run).toReversed()) {
-    if (how === 'leading' || how === 'down') spans.push({ kind: how, node, from: event, to: nextChanges.get(node) ?? Infinity });
+  for (const { node, role, event } of listLineChanges(run).toReversed()) {
+    const span = { node, from: event, to: nextChanges.get(node) ?? Infinity };
+    if (role === 'leader' || role === 'down') spans.push({ ...span, kind: role === 'leader' ? 'leading' : 'down' });
     nextChanges.set(node, event);
   }
   return spans;

@@ -1,6 +1,6 @@
 /** Draws a space-time diagram. With many messages it shows only thin lines. Zooming in adds arrowheads, and then message labels. */
 import type { MessageCategory, MessageIcon } from '../../../src/view/stage/messages.ts';
-import type { ProcessStateChange } from '../../../src/view/space-time/recorder.ts';
+import type { RoleChange } from '../../../src/view/facts/processes.ts';
 import type { MarkKind } from '../../../src/view/space-time/marks.ts';
 import { SPACE_TIME_TEXT } from '../../text/messages.ts';
 import { drawPartitions, drawViolationSteps } from './annotations.ts';
@@ -33,11 +33,13 @@ function drawAxis(pen: DiagramRenderer, scene: DiagramScene): void {
 // Node lines
 
 /** Line style for each role. The leader's line is the thickest. */
-const LINE_STYLES: Readonly<Record<ProcessStateChange['how'], LineStyle | null>> = {
+const LINE_STYLES: Readonly<Record<RoleChange['role'], LineStyle | null>> = {
   down: null,
   looking: { ink: 'muted', width: 1.5, isDashed: true },
-  following: { ink: 'line-strong', width: 1.75 },
-  leading: { ink: 'ink', width: 5 },
+  follower: { ink: 'line-strong', width: 1.75 },
+  observer: { ink: 'line-strong', width: 1.75 },
+  elected: { ink: 'ink', width: 5 },
+  leader: { ink: 'ink', width: 5 },
   client: { ink: 'line', width: 1.5 },
 };
 /** Width in pixels that the epoch's number needs on the leader's line. */
@@ -58,11 +60,10 @@ function drawNodeLines(pen: DiagramRenderer, scene: DiagramScene): void {
   });
 }
 
-function drawLineSegment(pen: DiagramRenderer, { how, epoch }: ProcessStateChange, from: number, to: number, y: number): void {
-  const style = LINE_STYLES[how];
+function drawLineSegment(pen: DiagramRenderer, { role, epoch }: RoleChange, from: number, to: number, y: number): void {
+  const style = LINE_STYLES[role];
   if (style !== null) pen.lines([from, y, to, y], style);
-  if (how === 'leading' && epoch > 0 && to - from > EPOCH_LABEL_WIDTH)
-    pen.words(SPACE_TIME_TEXT.epoch(epoch), from + 10, y + 15, { ink: 'muted', size: 11 });
+  if (epoch > 0 && to - from > EPOCH_LABEL_WIDTH) pen.words(SPACE_TIME_TEXT.epoch(epoch), from + 10, y + 15, { ink: 'muted', size: 11 });
 }
 
 // Messages

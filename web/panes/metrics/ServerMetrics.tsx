@@ -2,12 +2,12 @@
 import type { CSSProperties, MouseEvent, ReactElement } from 'react';
 import type { ClientLane, SessionExpiryMark } from '../../../src/view/record/lanes.ts';
 import type { MetricChart, MetricsViewModel } from '../../../src/view/record/metrics.ts';
-import { shortTimeText, timeSpanText } from '../../../src/text/time.ts';
+import { shortTimeText } from '../../../src/text/time.ts';
 import { goTo } from '../../run/controller.ts';
 import { useHighlight } from '../../run/highlight.ts';
 import { useQuery } from '../../run/use-query.ts';
 import { useStore } from '../../store/store.ts';
-import { METRIC_TEXT, formatMetricValue, multipleLeadersText, METRICS_PANE_TEXT } from '../../text/metrics.ts';
+import { METRIC_TEXT, formatMetricValue, lostSessionText, multipleLeadersText, METRICS_PANE_TEXT } from '../../text/metrics.ts';
 import { PaneNote } from '../../browser/ui/Pane.tsx';
 import { axisTicks } from '../messages/axis.ts';
 
@@ -60,10 +60,8 @@ function Summary({ viewModel: { lanes } }: Props): ReactElement {
     <div className="small">
       <PaneNote>{serving}</PaneNote>
       <p>{claims}</p>
-      {lost.slice(0, REPORTED_MAX).map(({ name, lock, at, heardAt }) => (
-        <p key={`${name} ${at}`}>
-          {METRICS_PANE_TEXT.lost(name, lock, shortTimeText(at), heardAt === null ? null : timeSpanText(heardAt - at))}
-        </p>
+      {lost.slice(0, REPORTED_MAX).map((each) => (
+        <p key={`${each.name} ${each.at}`}>{lostSessionText(each.name, each)}</p>
       ))}
     </div>
   );

@@ -60,7 +60,7 @@ function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
   ] as const;
   const shown = rows.filter(({ outcome }) => writes[outcome] > 0);
   const sessions = words.sessionRows(result);
-  const [waitLabel, waitFigure] = words.longestWaitText(result) ?? [];
+  const waits = words.waitRows(result);
   return (
     <>
       {parts.length > 0 && (
@@ -79,13 +79,13 @@ function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
           </ul>
         </>
       )}
-      {(shown.length > 0 || sessions.length > 0 || waitLabel !== undefined) && (
+      {(shown.length > 0 || sessions.length > 0 || waits.length > 0) && (
         <ul className="result-ledger result-writes">
-          {waitLabel !== undefined && (
-            <li>
-              <Icon name="clock" size={12} /> {waitLabel} <b>{waitFigure}</b>
+          {waits.map(([label, figure]) => (
+            <li key={label}>
+              <Icon name="clock" size={12} /> {label} <b>{figure}</b>
             </li>
-          )}
+          ))}
           {sessions.map(([label, figure]) => (
             <li key={label}>
               <Icon name="plug" size={12} /> {label} <b>{figure}</b>

@@ -22,6 +22,7 @@ import { mechanismText } from '../../text/verb-wordings.ts';
 import { unneededEvents, type ReplayReport } from '../../../src/explain/replay/report.ts';
 import { listSuspectedFaults } from '../../../src/view/live/circumstances.ts';
 import { describeOutsiders } from '../../../src/view/end-state-text.ts';
+import { ofSimulatedClients } from '../../../src/view/facts/session-ends.ts';
 
 export interface ResultCause extends CausalStep {
   /** Why the event matters; '' if it speaks for itself. */
@@ -44,7 +45,7 @@ export function resultCauses(session: Session, result: FaultResult, replays: Rep
   const cleared = new Set(unneededEvents(replays));
   for (const { event: id, isRepair, ends } of faults.actions)
     if (isRepair && ends.length > 0 && ends.every((each) => cleared.has(each))) cleared.add(id);
-  const roles = during(result, eventLog.lanes.phases);
+  const roles = during(result, eventLog.processes.servers);
   const leader = roles.findLast(({ role }) => role === 'leader');
   const effect = leader ?? during(result, faults.interruptions)[0] ?? roles[0];
   const chain = new Set(effect === undefined ? [] : allCauses(session, effect.event).map((cause) => cause.event));
@@ -166,7 +167,7 @@ function fatalExits({ exits }: FaultResult): ResultCause[] {
   return exits.slice(0, CAUSES_MAX).map(({ event, at, subject }) => ({ event, at, subject, text: FATAL_EXIT_TEXT, reason: '' }));
 }
 
-function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] {
+function serverEvents({ live, processes }: EventLog, result: FaultResult): Reason[] {
   const departures = listDepartures(live, result);
   const winner = result.elected === null ? undefined : during(result, live.steps).findLast(({ facts }) => facts.kind === 'winner');
   const [first] = departures;
@@ -183,15 +184,15 @@ function serverEvents({ live, lanes }: EventLog, result: FaultResult): Reason[] 
     ...[winner, trigger, ...failedAttempts].map(withoutReason),
     [loop?.event, REASONS.loop(turns.findLast(({ node }) => node === loop?.node)?.turn ?? 0)],
     [
-      during(result, lanes.phases).find(({ event }) => losses.has(event))?.event,
+      during(result, processes.servers).find(({ event }) => losses.has(event))?.event,
       condition === 'reconnecting' ? `${REASONS.lost} ${REASONS.refused}` : REASONS.lost,
     ],
   ];
 }
 
-function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reason[] {
+function clientEvents({ expiries, live, keyEvents }: EventLog, result: FaultResult): Reason[] {
   const { impact, application, elected } = result;
-  const others = [...during(result, live.application.expiries).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
+  const others = [...during(result, ofSimulatedClients(expiries)).slice(0, CAUSES_MAX), application?.handover].map(withoutReason);
   if (impact.kind === 'still-stopped') return others;
   const losses = during(result, live.faults.interruptions);
   const reconnectionAfter = (loss: (typeof losses)[number] | undefined): Reason =>
@@ -217,8 +218,8 @@ function clientEvents({ live, keyEvents }: EventLog, result: FaultResult): Reaso
 
 function describeEvent(session: Session, id: number): CausalStep[] {
   const names = makeNameLookup(headEnsemble(session));
-  const { live } = activeBranch(session).eventLog;
-  const expiry = live.application.expiries.find(({ event }) => event === id);
+  const { live, expiries } = activeBranch(session).eventLog;
+  const expiry = ofSimulatedClients(expiries).find(({ event }) => event === id);
   if (expiry !== undefined) {
     const [old = null] = live.steps.flatMap(({ event, facts }) => (event === id && facts.kind === 'session-end' ? [facts.old] : []));
     return [{ event: id, at: expiry.at, subject: '', text: expiryText(names.node(expiry.node), expiry.deleted, old) }];

@@ -21,13 +21,14 @@ import { messageViews } from '../../stage/network.ts';
 import type { Act, Activity, WrittenChange } from './acts.ts';
 import { findRequest } from './record.ts';
 import { firstError, nameRequest, shortValue } from './replies.ts';
+import { isExpired } from '../../facts/session-ends.ts';
 
 type Strike = Extract<Act, { readonly kind: 'strike' }>;
 
-export function findExpiry({ live }: EventLog, ensemble: Ensemble): Activity | null {
+export function findExpiry({ expiries }: EventLog, ensemble: Ensemble): Activity | null {
   const { world } = ensemble;
-  const expiry = live.application.expiries.at(-1);
-  if (expiry?.event !== world.record.id) return null;
+  const expiry = expiries.at(-1);
+  if (expiry?.event !== world.record.id || expiry.node === null) return null;
 
   const { node, session, deleted } = expiry;
   const isOld = ![session, NO_SESSION].includes(peek(world.parts, clientRefAt(world, node)).session);
@@ -61,8 +62,9 @@ export function recordWrite({ live, sessionOwners, commits }: EventLog, ensemble
   const place = findRequest(live.story, node, findPending(ensemble, node, txn.cxid)?.call)?.place ?? null;
   if (bodyOf(txn).type !== 'closeSession') return { node, acts: [{ kind: 'write', changes: [first, ...rest], place }] };
 
-  const hasExpired = live.application.expiries.some(({ session }) => session === txn.session);
-  return hasExpired ? null : { node, acts: [{ kind: 'closed', deleted: [first, ...rest].map(({ path }) => path), place }] };
+  return isExpired(ensemble.world, txn.session)
+    ? null
+    : { node, acts: [{ kind: 'closed', deleted: [first, ...rest].map(({ path }) => path), place }] };
 }
 
 /** Returns what a message rule did to the request, reply, or watch event that the latest event sent. */

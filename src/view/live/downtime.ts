@@ -1,0 +1,56 @@
+/** Finds the time in which no write was possible. A stall can be shorter, because it begins only when some client happens to write. */
+import type { RoleChange } from '../facts/processes.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import type { EventLog } from '../record/event-log.ts';
+import type { FaultAction } from './fault-actions.ts';
+import { waitingRequests, type Stall } from './requests.ts';
+
+export type Downtime = Pick<Stall, 'from' | 'to'>;
+
+/**
+ * Returns the time from the loss of the working quorum until the first client is back; null if the actions didn't cost that quorum, or if the
+ * stall belongs to another outage. `winner` is the only leader that has been established since the first action.
+ */
+export function findDowntime(
+  eventLog: EventLog,
+  actions: readonly FaultAction[],
+  winner: RoleChange | undefined,
+  stall: Stall | undefined,
+): Downtime | null {
+  const recoveredAt = winner?.at ?? (stall?.hasResumed === true ? stall.from : null);
+  if (recoveredAt === null) return null;
+
+  const before = actions.filter(({ at }) => at <= recoveredAt);
+  const lostAt = before[before.findLastIndex(({ hasQuorum }) => hasQuorum) + 1]?.at ?? Infinity;
+  if (winner === undefined) return stall === undefined || lostAt === Infinity ? null : { from: lostAt, to: stall.to };
+
+  const former = eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event < winner.event);
+  if (former === undefined) return null;
+
+  // A fault such as `stop` or a stalled thread leaves the quorum in place at first.
+  const from = Math.min(lostAt, findElectionStart(eventLog, former, winner));
+  const to = findFirstReturn(eventLog, winner);
+  if (stall !== undefined && stall.to < from) return null;
+
+  const stalledAt = lostAt === Infinity ? Math.max(stall?.from ?? Infinity, before.at(-1)?.at ?? 0) : Infinity;
+  return { from: Math.min(from, stalledAt), to };
+}
+
+function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, winner: RoleChange): number {
+  const between = steps.slice(countUpToEvent(steps, former.event), countUpToEvent(steps, winner.event));
+  const first = between.findLast(({ sequence }) => sequence.topic === 'election')?.sequence.first;
+  return between.find(({ event }) => event === first)?.at ?? winner.at;
+}
+
+/** Returns when the first of the running clients had reconnected, and had the answer to any write that was waiting for that. */
+function findFirstReturn({ entries, processes, live }: EventLog, winner: RoleChange): number {
+  const wasRunning = (node: number): boolean => processes.all.every((change) => change.node !== node || change.event < winner.event);
+  const connection = entries
+    .slice(countUpToEvent(entries, winner.event))
+    .find(({ node, notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established') && wasRunning(node));
+  if (connection === undefined) return winner.at;
+
+  const wasWaiting = waitingRequests(live.requests, connection.event).some(({ node, isWrite }) => isWrite && node === connection.node);
+  const answer = live.requests.stalls.find(({ event, hasResumed }) => event > connection.event && hasResumed);
+  return wasWaiting && answer !== undefined && answer.from <= connection.at ? answer.to : connection.at;
+}

@@ -1,0 +1,104 @@
+// Runs in which a pane could easily state its own version of a session's deadline, its end, who is running, or an outage.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { makeNameLookup } from '../../src/ensemble/names.ts';
+import { clientView } from '../../src/ensemble/views.ts';
+import { startReportCollector } from '../../src/explain/report/collect.ts';
+import { spaceTimeSvg } from '../../src/explain/report/space-time.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun } from '../../src/simulation/run-scenario.ts';
+import { sessionDetails } from '../../src/view/inspector/client-details.ts';
+import { formatTimeUntil } from '../../src/view/inspector/thread-rows.ts';
+import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
+import { buildActivityLanes } from '../../src/view/record/lanes.ts';
+import { headlineText, sessionRows, waitRows } from '../../web/text/fault-result.ts';
+import { lostSessionText } from '../../web/text/metrics.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { openLive, playTo } from './live-run.ts';
+import { NOTHING, sessionAt } from './moment.ts';
+
+const scenario = (lines: string, ensemble = 'servers: 3'): string =>
+  `name: Facts\nensemble: { ${ensemble} }\nclients: [{ name: alice, servers: [s1] }]\nscript: [{ until: all serving }, ${lines}, { wait: 40s }]`;
+const open = (text: string): Session => openSession({ text, file: 'facts.yaml', event: 0 });
+const logOf = (session: Session) => activeBranch(session).eventLog;
+const lanesOf = (session: Session) => buildActivityLanes(logOf(session), makeNameLookup(session.cursor.ensemble), session.time);
+const cardOf = (session: Session) => logOf(session).live.faults.results.at(-1)!;
+const deadlineAt = (session: Session, second: number) =>
+  frameAt(playTo(session, second), NOTHING).stage.clients.find(({ isUp }) => !isUp)?.expiresAt;
+
+test("the facts import no pane's folder", () => {
+  const sources = readdirSync('src/view/facts').map((name) => readFileSync(`src/view/facts/${name}`, 'utf8'));
+  expect(new Set(sources.join().match(/(?<=from '\.\.\/)[\w-]+/g))).toEqual(new Set(['record']));
+});
+
+test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true length after a kill at %d s", (second) => {
+  const session = playTo(playTo(openLive(), second, { kill: 'leader' }), second + 5);
+  const card = cardOf(session);
+  const established = logOf(session).entries.findLast(({ notes }) => notes.some(({ type }) => type === 'established'))!;
+
+  expect(card.parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
+  expect(Math.abs(card.parts[0]!.durationUs - (established.at - second * 1e6))).toBeLessThan(2000);
+  expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
+});
+
+test('what the clients measured is a row with another name', () => {
+  const card = cardOf(playTo(playTo(openLive(), 5.85, { kill: 'leader' }), 11));
+  expect(waitRows(card)[0]).toEqual(['Outage that the clients’ writes measured', '147 ms']);
+});
+
+test.for(['services/group-membership', 'services/lock'])("in %s, a dead client's countdown ends when its session does", (id) => {
+  const session = sessionAt(id, 0);
+  const deadlines = new Set([2.1, 2.2, 2.3, 2.5, 3, 5].flatMap((second) => deadlineAt(session, second) ?? []));
+  expect(deadlines.size).toBe(1);
+  expect(logOf(playTo(session, 12)).expiries[0]!.at / 1e6).toBeCloseTo([...deadlines][0]! / 1e6, 1);
+});
+
+test("in Metrics, a dead client isn't connected or waiting for news, and a plain ephemeral znode isn't a lock", () => {
+  const alice = lanesOf(playTo(sessionAt('basics/ephemeral-znode', 0), 20)).clients.find(({ name }) => name === 'alice')!;
+  expect(alice.spans.at(-1)!.to).toBeLessThan(3e6);
+  expect(lostSessionText('alice', alice.expired[0]!)).toMatch(/^alice lost its session at [\d.]+ s\.$/);
+});
+
+test("a stopped leader is down in a report's diagram, and its writes don't count as its successor's", () => {
+  const text = scenario('{ alice: create /a 1 }, { stop: leader }, { until: new leader }');
+  const { slices, report } = startReportCollector(openRun(parseScenario(text, 'facts.yaml')));
+  Array.from(slices);
+  expect(spaceTimeSvg(report()).match(/class="cross"/g)).toHaveLength(1);
+  expect(frameAt(playTo(open(text), 3), NOTHING).live).toMatchObject({ flow: 'none', condition: { kind: 'working' } });
+});
+
+test.for([
+  ['{ isolate: leader }', null],
+  ['{ alice: close }', 'closed'],
+  ['{ kill: alice }', 'expired'],
+])("after %s, a lesson says that the session's end is %s", ([line, end]) => {
+  const text = scenario(`{ alice: create -e /a }, ${line}`, 'servers: 3, tickTime: 500ms, syncLimit: 10').replace(
+    '[s1]',
+    '[s1], timeout: 4s',
+  );
+  const session = playTo(open(text), 14);
+  expect(lessonViewModel(session.cursor.ensemble, logOf(session), []).clients[0]!.sessions).toMatchObject([{ end }]);
+});
+
+test('a paused leader gives no countdown', () => {
+  const session = open(scenario('{ alice: create -e /a }, { kill: alice }, { wait: 2s }, { pause: leader }'));
+  expect([2, 5, 15, 35].map((second) => deadlineAt(session, second) !== null)).toEqual([true, false, true, false]);
+});
+
+test('a local session has a countdown, and its expiry has a step, a mark in Metrics, and a row on the card', () => {
+  const session = playTo(open(scenario('{ alice: ls / }', 'servers: 3, localSessionsEnabled: true')), 5, { kill: 'alice' });
+  const deadline = deadlineAt(session, 9)!;
+  const { ensemble } = session.cursor;
+  const id = clientView(ensemble, ensemble.clients[0]!.node).session;
+  const inspected = sessionDetails(ensemble, id, makeNameLookup(ensemble), logOf(session));
+  expect(JSON.stringify(inspected)).toContain(formatTimeUntil(deadline - ensemble.world.now));
+  expect(frameAt(session, NOTHING).live.countdowns).toMatchObject([{ kind: 'session', endsAt: deadline }]);
+
+  playTo(session, 25);
+  expect(lanesOf(session).clients[0]!.expired[0]!.at / 1e6).toBeCloseTo(deadline / 1e6, 2);
+  expect(JSON.stringify(logOf(session).live.steps)).toContain('s1 expires alice’s local session');
+  expect(sessionRows(cardOf(session))).toEqual([['Expired sessions (alice)', '1']]);
+});
