@@ -83,7 +83,7 @@ suite('browser', findChromium(), (chromium) => {
     const verdict = page.getByRole('region', { name: 'Results' });
     await verdict.getByText('0 of 5 points', { exact: true }).waitFor();
     await verdict.getByText('Short trace').click();
-    await verdict.getByText(/s1 starts with/).waitFor();
+    await verdict.getByText(/never gets a reply/).waitFor();
     const score = (await verdict.getByText('0 of 5 points').boundingBox())!;
     expect(score.y + 100).toBeLessThan(page.viewportSize()!.height);
     await saveScreenshot(page, 'labs-log');

@@ -123,9 +123,10 @@ suite('browser', findChromium(), (chromium) => {
 
   test('a long trace is drawn in part, and the keyboard moves along its lines and messages', async () => {
     const page = await openTrace(longTrace(30_000));
-    await page.getByRole('button', { name: TRACE_TEXT.jump }).click();
     await choose(page, 'Level of detail', 'All events');
     await choose(page, 'Messages to show', 'All messages');
+    await page.getByRole('slider', { name: 'Position in the run' }).fill('30000');
+    await titled(page, 'Step 2: Persistence').click();
     await atEvent(page, '30,000');
     expect(await region(page, 'Story').getByRole('listitem').count()).toBeLessThan(40);
     await page.keyboard.press('ArrowLeft');

@@ -5,17 +5,17 @@ import type { LiveCommand } from '../../../src/lab/replicated-log/live-run.ts';
 import type { IconName } from '../../browser/icons.tsx';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, Submenu } from '../../browser/ui/Menu.tsx';
-import type { TracedRun } from '../../run/lab-trace/indexed-trace.ts';
+import { violationEvent, type TracedRun } from '../../run/lab-trace/indexed-trace.ts';
 import { act, followsPlan, liveStore, type LiveSetup } from '../../run/lab-trace/live.ts';
 import { goTo, traceViewerStore } from '../../run/lab-trace/store.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
 
 /** Says why the run can't continue from the cursor; empty if it can. */
-function useObstacle({ violation, steps, events }: TracedRun): string {
+function useObstacle(run: TracedRun): string {
   const { event } = traceViewerStore.use();
-  if (liveStore.use().end === 'too long' && event === events.length) return LIVE_LOG_TEXT.tooLong;
-  return violation !== null && event >= (steps.at(-1) ?? 0) ? LIVE_LOG_TEXT.rewind : '';
+  if (liveStore.use().end === 'too long' && event === run.events.length) return LIVE_LOG_TEXT.tooLong;
+  return event >= (violationEvent(run) ?? Infinity) ? LIVE_LOG_TEXT.rewind : '';
 }
 
 export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly setup: LiveSetup }): ReactElement {
@@ -53,8 +53,8 @@ export function LiveActions({ run, setup }: { readonly run: TracedRun; readonly 
 }
 
 /** A run ends at its violation, so the latest point to take over is just before it. */
-function takeOver({ steps }: TracedRun, event: number): void {
-  goTo(Math.min(event, (steps.at(-1) ?? Infinity) - 1));
+function takeOver(run: TracedRun, event: number): void {
+  goTo(Math.min(event, (violationEvent(run) ?? Infinity) - 1));
   act({ do: 'take-over' });
 }
 

@@ -42,6 +42,9 @@ export function indexTrace(trace: LabTrace, file: string): TracedRun {
   };
 }
 
+/** The event at which the grader found the violation. A story of no progress can end earlier, with what keeps repeating. */
+export const violationEvent = ({ violation }: LabTrace): number | undefined => violation?.steps.at(-1);
+
 export const timeOf = ({ events }: LabTrace, event: number): number => events[event - 1]?.at ?? 0;
 
 /** A trace doesn't record losses, so a message counts as lost only once it's overdue. */

@@ -7,7 +7,7 @@ import { readProgram } from '../../store/saved-program.ts';
 import { LIVE_LOG_TEXT } from '../../text/live-log.ts';
 import { jobFailureMessage, startJobClient } from '../../worker/jobs/job-client.ts';
 import type { LiveLogSetup } from '../../worker/jobs/live-log.ts';
-import { indexTrace, timeOf, type TracedRun } from './indexed-trace.ts';
+import { indexTrace, timeOf, violationEvent, type TracedRun } from './indexed-trace.ts';
 import { goTo, showLevel, showTab, showTracedRun, traceViewerStore } from './store.ts';
 
 export interface LiveSetup extends LiveLogSetup {
@@ -128,7 +128,7 @@ export function pause(): void {
 
 export function play(): void {
   const { run, event } = traceViewerStore.get();
-  if (liveStore.get().end !== null && event >= (run?.steps.at(-1) ?? run?.events.length ?? 0)) goTo(1);
+  if (liveStore.get().end !== null && run !== null && event >= (violationEvent(run) ?? run.events.length)) goTo(1);
   liveStore.set({ message: '' });
   traceViewerStore.set({ isPlaying: true });
   scheduleTick();
