@@ -112,7 +112,7 @@ suite(
       const grade = await graded('log.py', looks, AROUND);
       expect(pointsOf(grade)).toEqual(NONE);
       const said = grade.marks.map(({ story = '' }) => story).join('\n');
-      expect(said).toMatch(/logs "\[[^"]*'usr'/);
+      expect(said).toMatch(/prints `\[[^`]*'usr'/);
       expect(said).not.toMatch(/'(home|root|var|work)'/);
     });
   },

@@ -1,5 +1,6 @@
 /** Finds an entry on the servers' disks. Every write has a unique value, so that works even where the log can't be read. */
 import { joinWithAnd } from '../../../base/english.ts';
+import { compareText } from '../../../base/text.ts';
 import { isRecord } from '../../../scenario/yaml-text.ts';
 import { entryCommand, entryEpoch, hasStoreValues, jsonText, writesIn } from '../payloads.ts';
 import type { DiskContents } from '../stored-entries.ts';
@@ -18,7 +19,7 @@ export interface TrackedEntry {
 /** A program may apply only the command, and keep its term on the disk. */
 export function isSameEntry(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string' && a.length === b.length) return a === b;
-  if (isRecord(a) && isRecord(b) && isEqual(Object.keys(a).sort(), Object.keys(b).sort())) {
+  if (isRecord(a) && isRecord(b) && isEqual(Object.keys(a).sort(compareText), Object.keys(b).sort(compareText))) {
     // A flag such as `committed` may change while the entry stays the same.
     return Object.keys(a).every((key) => typeof a[key] === 'boolean' || isEqual(a[key], b[key]));
   }

@@ -1,5 +1,6 @@
 /** Explains a run that gets nowhere: where it last made progress, and what has kept repeating since. */
 import { formatCount, joinWithAnd } from '../../../base/english.ts';
+import { compareText } from '../../../base/text.ts';
 import { timeSpanText } from '../../../text/time.ts';
 import { messageName, writesIn } from '../payloads.ts';
 import type { TraceAction } from '../schema.ts';
@@ -33,7 +34,8 @@ export function explainNoProgress(history: History, isFlood: boolean): Findings 
     ...(running.length > 1 ? running.flatMap((server) => lostTimerSteps(history, server)) : []),
     ...(waiting === undefined || isFlood ? [] : requestSteps(history, waiting, last)),
     ...(behind === undefined ? [] : lastProgressSteps(history, behind)),
-    ...stepsAt([history.firstApplied.get(newest)?.moment]),
+    // A program that never gets going may have printed why when it started.
+    ...stepAt(history.firstApplied.get(newest)?.moment ?? moments.find((moment) => actionsOf(moment, 'log').length > 0)),
   ];
   const leader = moments.findLast(isElection);
   if (leader !== undefined && !found.some(({ moment }) => isElection(moment))) found.push(...stepAt(leader, timersNote(leader)));
@@ -102,7 +104,7 @@ function patternOf({ event, arrival }: Moment): string {
 }
 
 function repeatNote(moment: Moment, all: readonly Moment[]): string {
-  const servers = joinWithAnd([...new Set(all.map(({ node }) => node))].sort());
+  const servers = joinWithAnd([...new Set(all.map(({ node }) => node))].sort(compareText));
   const isSame =
     isReceipt(moment) &&
     all.slice(all.indexOf(moment)).every((each) => isReceipt(each) && isEqual(each.arrival.action.message, moment.arrival.action.message));
