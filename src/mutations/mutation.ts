@@ -201,3 +201,8 @@ function indexOfStep(plan: Plan, step: string): number {
 export function isHarmful(mutation: Mutation): mutation is Mutation & { readonly harm: Exclude<BugImpact, 'none'> } {
   return mutation.harm !== null && mutation.harm !== 'none';
 }
+
+/** Returns undefined unless a user's functions replace recipes. */
+export function findFunctionTracer(mutations: readonly Mutation[]): FunctionTracer | undefined {
+  return mutations.flatMap(({ traceFunction }) => traceFunction ?? [])[0];
+}

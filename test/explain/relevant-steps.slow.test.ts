@@ -42,7 +42,7 @@ test.each([
 export async function audit(zk) { await zk.sleep(1000); await zk.create('/n', '0'); await zk.sleep(8000); zk.assert((await zk.get('/n')).text === '${count}', 'lost'); }`;
   const clients = `clients: [{ name: worker, count: ${count}, run: worker }, { name: audit, run: audit }]`;
   const out = await explain(`name: t\n${clients}\nscript: [wait: 15s]\n${program(source)}`);
-  expect(out).toMatch(/worker1: get \/n → "0"[^]*worker2 sets \/n.*\n.*commits as (\S+)\.\n.*worker1 sets \/n.*\n.*overwrites \1,/);
+  expect(out).toMatch(/worker1: get \/n → "0"[^]*worker2: set \/n.*\n.*commits as (\S+)\.\n.*worker1: set \/n.*\n.*overwrites \1,/);
 });
 
 test('a wrong report leads to its read, and not to an error that the program got past', async () => {
@@ -54,7 +54,7 @@ test('a wrong report leads to its read, and not to an error that the program got
 }`;
   const head = 'clients: [{ name: worker, count: 2, run: worker }]\neventually: [2 of worker report met true]';
   const out = await explain(`name: t\n${head}\nscript: [wait: 10s]\n${program(source)}`);
-  expect(out).toMatch(/worker1: stat \/room\/worker2 → NONODE.*\n.*too early/);
+  expect(out).toMatch(/worker1: exists \/room\/worker2 → null.*\n.*too early/);
   expect(out).not.toContain('NODEEXISTS');
 });
 

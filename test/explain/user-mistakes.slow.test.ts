@@ -15,6 +15,9 @@ import { FIXED_SCENARIOS, sweepRequests } from '../../src/lab/lock/hidden-scenar
 import { findLockFailure } from '../../src/lab/lock/judge.ts';
 import { loadSandbox } from '../../src/lab/sandbox/sandbox.ts';
 import { openSubmission } from '../../src/lab/submission.ts';
+import { listFunctionErrorSteps } from '../../web/worker/function-error.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { moveTo } from '../../web/worker/seek.ts';
 import { explainFile } from '../../web/worker/jobs/explain-file.ts';
 import { gradeOf } from '../lab/solutions.ts';
 import { runProgram } from '../programs/run-program.ts';
@@ -114,6 +117,13 @@ test("the workbench tells the grade's steps, and its picture shows the harmed it
   const { explanation, stages } = explainFile(scenario)!;
   expect(titlesOf(explanation.steps)).toEqual(titlesOf(steps));
   expect(stages.at(-1)?.application?.znodes.flatMap((row) => (row?.kind === 'deleted' ? row.path : []))).toEqual(['/queue/order-3']);
+});
+
+test("the workbench tells the grade's steps for an error in a lock", () => {
+  const { scenario, steps } = failLock('drops an error');
+  const session = openSession({ text: scenario, file: 'scenario' });
+  while (moveTo(session, { event: steps.at(-1)!.event }) !== undefined);
+  expect(listFunctionErrorSteps(session)).toEqual(steps);
 });
 
 test('only the mistake to fix first has steps, so a grade tells of no further hidden run', async () => {

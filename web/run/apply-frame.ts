@@ -78,7 +78,7 @@ function applyBeat({ isOver, right, verdict, needsOnlyTime, todo, since, problem
 
 function notifyAboutFrame(before: State): void {
   const { internalError, refusal, cursor, run, notices } = getState();
-  if (internalError !== null && !notices.some(({ id }) => id === 'bug')) {
+  if (internalError !== null && internalError.functionError === undefined && !notices.some(({ id }) => id === 'bug')) {
     const { event, seed, message } = internalError;
     notify({ id: 'bug', of: 'branch', kind: 'bug', ...words.internalErrorNotice(event, seed, message), offers: ['copy-link', 'restart'] });
   }

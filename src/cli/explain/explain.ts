@@ -13,7 +13,7 @@ import { findFirstDifference, type FirstDifference } from '../../explain/diverge
 import { fixBugs, type Fix } from '../../explain/divergence/fix.ts';
 import { brokenRuleText, replaysText, stepLines } from '../../explain/explanation-text.ts';
 import { findPreventingChanges, type PreventingChanges } from '../../explain/prevention.ts';
-import { staysSealed } from '../../mutations/mutation.ts';
+import { staysSealed, findFunctionTracer } from '../../mutations/mutation.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { runToCompletion, violationToExplain } from '../../explain/run-in-slices.ts';
@@ -96,7 +96,7 @@ function runOrTellError(run: Run, options: RunOptions, isSilent: boolean, termin
   try {
     return runToEnd(run);
   } catch (error) {
-    const hasFunctions = run.mutations.some(({ traceFunction }) => traceFunction !== undefined);
+    const hasFunctions = findFunctionTracer(run.mutations) !== undefined;
     if (error instanceof InputError && hasFunctions && !isSilent) {
       const steps = runToCompletion(
         explainProgramFailure(run.scenario, options, { event: run.ensemble.world.events, title: error.message }),

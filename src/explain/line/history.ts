@@ -44,7 +44,7 @@ import type { RunLimit } from './wordings/lines.ts';
 import { groupFailures, summarizeOtherFailures, type LineFailure } from '../../text/failures.ts';
 import { explainProgramFailure } from '../program-failure.ts';
 import type { ExplanationStep } from '../steps/explanation.ts';
-import { findProgramSymptom } from './program-symptom.ts';
+import { findProgramSymptom, hasRelevantCall } from './program-symptom.ts';
 
 /** What the run itself shows, before any replay. */
 export interface LineFindings extends Moment, LineFailure {
@@ -150,7 +150,7 @@ export function* examineLine(
     checkedAt: now,
     isMeasured: threshold !== undefined,
     account,
-    calls: steps.some(({ place: source }) => source !== null) ? steps : [],
+    calls: symptom !== null && hasRelevantCall(symptom, steps) ? steps : [],
     outlook,
     lateUs,
     runLimit: isCutShort ? limitOf(run) : null,

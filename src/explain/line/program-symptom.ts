@@ -8,11 +8,13 @@ import { isSequence } from '../../zookeeper/client/sequence.ts';
 import type { Symptom } from '../program-failure.ts';
 import { isSamePlace } from '../replay/suspects.ts';
 import { listConditionTexts } from './failure.ts';
+import { findFunctionTracer } from '../../mutations/mutation.ts';
+import type { ExplanationStep } from '../steps/explanation.ts';
 
 /** Returns null for a line about anything else, such as the servers. `event` is where it failed. */
 export function findProgramSymptom({ scenario, mutations, ensemble }: Run, failed: ExpectationResult, event: number): Symptom | null {
   const line = scenario.lines.find((each) => isSamePlace(each.place, failed.place));
-  const hasFunctions = mutations.some(({ traceFunction }) => traceFunction !== undefined);
+  const hasFunctions = findFunctionTracer(mutations) !== undefined;
   const hasPrograms = ensemble.spec.clients.some(({ program }) => Boolean(program));
   const title = describeUnmetExpectation(failed.text, failed.found);
 
@@ -23,6 +25,13 @@ export function findProgramSymptom({ scenario, mutations, ensemble }: Run, faile
   const parsed = other === undefined ? parseCondition(condition) : null;
   const isAboutCode = parsed !== null && (parsed.is === 'reports' || 'path' in parsed);
   return isAboutCode && (hasFunctions || hasPrograms) ? { event, title, condition } : null;
+}
+
+/** Whether the steps have a call that bears on the symptom. A znode that only the script touches has its own history. */
+export function hasRelevantCall({ condition = '' }: Symptom, steps: readonly ExplanationStep[]): boolean {
+  const parsed = parseCondition(condition);
+  const subject = parsed !== null && 'path' in parsed ? parsed.path?.split('*')[0] : undefined;
+  return steps.some(({ place, paths }) => place !== null && (subject === undefined || paths.some((path) => path.startsWith(subject))));
 }
 
 export function awaitedClient(line: ScriptLine | undefined): string | null {

@@ -62,7 +62,7 @@ export function findLockFailure(submission: Submission, text: string, file: stri
     seen,
     promises: [],
     scenario: embedStudentCode(text, file, lab, source),
-    event: flaw.event,
+    event,
     output: code.output(),
     explain: () => explainProgramFailure(run.scenario, { mutations: [submission.mutation] }, failure),
     share: flaw.isUnsafe || isUseless ? 0 : SHARE_IF_STUCK,

@@ -18,6 +18,7 @@ import { ViolationActions } from './violation-parts.ts';
 import './story.css';
 
 const EventBrowser = lazy(async () => ({ default: (await import('../events/EventsPane.tsx')).EventBrowser }));
+const FunctionErrorSteps = lazy(async () => ({ default: (await import('../violation/FunctionErrorSteps.tsx')).FunctionErrorSteps }));
 
 type Detail = keyof typeof STORY_TEXT.details;
 
@@ -33,6 +34,7 @@ function hasRoomForMenu(state: State): boolean {
 export function StoryPane(): ReactElement {
   const detail = useStore(currentDetail);
   const hasRoomBesideTabs = useStore(hasRoomForMenu);
+  const hasFunctionError = useStore(({ internalError }) => internalError?.functionError !== undefined);
   const menu = <DetailMenu current={detail} />;
 
   return (
@@ -42,7 +44,7 @@ export function StoryPane(): ReactElement {
         {detail === 'steps' || detail === 'violation' ? (
           <>
             <StoryHead>{!hasRoomBesideTabs && menu}</StoryHead>
-            <StoryList />
+            {hasFunctionError && detail === 'steps' ? <FunctionErrorSteps /> : <StoryList />}
           </>
         ) : (
           <EventBrowser>{!hasRoomBesideTabs && menu}</EventBrowser>

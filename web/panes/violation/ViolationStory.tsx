@@ -51,6 +51,8 @@ export function ViolationVerdict({ explanation: { headline, invariant, blame } }
 export function ViolationSteps({ explanation }: { readonly explanation: Explanation }): ReactElement {
   const { steps, brokenRule, replays, knownBugs } = explanation;
   const last = steps.at(-1);
+  // What became of a call is often the whole point, so those steps never hide their text.
+  const isAboutCode = steps.some(({ place }) => place !== null);
   const reached = useStore(({ cursor }) => steps.findLast(({ event }) => event <= cursor.event)?.event ?? -1);
   const isPast = useStore(({ cursor }) => cursor.event > (last?.event ?? 0));
   const canContinue = useStore((state) => state.cursor.nextAt !== null && !isRunPlaying(state));
@@ -71,7 +73,7 @@ export function ViolationSteps({ explanation }: { readonly explanation: Explanat
             isBad={kind === 'violation'}
             onSelect={() => goTo(event)}
           >
-            {isOpen && <StepText step={step} />}
+            {(isOpen || (isAboutCode && step.text !== '')) && <StepText step={step} />}
             {!isOpen && step === ruleStep && brokenRule !== null && <p>{VIOLATION_TEXT.breaksRule(brokenRule.firing.server)}</p>}
             {!isOpen && sequel !== '' && <p>{sequel}</p>}
             {isOpen && step === ruleStep && brokenRule !== null && (
