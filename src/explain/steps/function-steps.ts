@@ -78,6 +78,8 @@ function findRelatedCalls({ history, clients }: ViolationEvidence, failing: Reco
 /** The znode that it watches or, if it polls or watches the parent, those that it last listed. */
 function listAwaited({ state: { waits, answers, command } }: RecordedSequence): string[] {
   if (waits?.startsWith(`${command.path}/`) === true) return [waits];
+  if (answers.at(-1)?.error !== 'OK') return [];
+
   const lists = answers.flatMap(({ result }) => (result !== null && 'children' in result ? [result.children] : []));
   return (lists.at(-1) ?? []).map((name) => `${command.path}/${name}`);
 }
@@ -112,7 +114,8 @@ function requestStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'re
   const sent = momentOf(call, act.turn);
   const ended = end === null ? sent : momentOf(call, end.turn);
   const latest = latestNote(evidence.history, 'client-returned', call.node, ended.event);
-  const reply = latest?.event === ended.event && ended !== sent ? latest : undefined;
+  // A request that never left has xid 0, like the transactions that open and expire its session.
+  const reply = latest?.event === ended.event && ended !== sent && latest.note.xid > 0 ? latest : undefined;
 
   const flow = traceData(evidence);
   const write = flow.writes.find(({ proposal: { note } }) => note.txn.session === reply?.note.session && note.txn.cxid === reply.note.xid);

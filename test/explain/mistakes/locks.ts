@@ -48,7 +48,7 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
     run: 'expires just before request 4',
     source: TERSE,
     tells: [
-      /prints "place 1" at lock.ts:9/,
+      /prints "place 1" at lock.ts:9/, /session expires, which deletes/,
       /exists .*SESSIONEXPIRED \(lock.ts:11/,
       /exists at line 11 failed with SESSIONEXPIRED(?!.*watch)/,
     ],
