@@ -57,6 +57,8 @@ export const followsPlan = ({ plan, actions }: Pick<LiveSetup, 'plan' | 'actions
 export async function openLiveRun(wanted: Omit<LiveSetup, 'until'>, until = MOMENT_US): Promise<void> {
   stopWork();
   showTracedRun(await compute({ ...wanted, until }));
+  // Its last event is usually a heartbeat, which the reader never chose.
+  if (liveStore.get().end === null) traceViewerStore.set({ playhead: until });
 }
 
 /** Brings the run back after a reload. */
