@@ -107,7 +107,7 @@ function Row({ run, row, present }: { readonly run: TracedRun; readonly row: Sto
     <li className="story-row" data-present={isCurrent || undefined} data-upcoming={(event > present && !leadsToViolation) || undefined}>
       <button
         type="button"
-        className="story-summary"
+        className="story-summary trace-row"
         tabIndex={isCurrent ? 0 : -1}
         aria-current={isCurrent ? 'step' : undefined}
         onKeyDown={moveFocusByArrows}
