@@ -26,7 +26,7 @@ test("a create's NONODE leads to whoever deleted the parent", async () => {
   const source = `export async function writer(zk) { await zk.sleep(1000); await zk.create('/shards'); await zk.sleep(4000); await zk.create('/shards/b'); }
 export async function reaper(zk) { await zk.sleep(3500); await zk.delete('/shards'); }`;
   const clients = 'clients: [{ name: writer, run: writer }, { name: reaper, run: reaper }]';
-  expect(await explain(`name: t\n${clients}\nscript: [wait: 12s]\n${program(source)}`)).toContain('reaper deletes /shards');
+  expect(await explain(`name: t\n${clients}\nscript: [wait: 12s]\n${program(source)}`)).toContain('reaper: delete /shards');
 });
 
 test.each([

@@ -150,7 +150,7 @@ export function* examineLine(
     checkedAt: now,
     isMeasured: threshold !== undefined,
     account,
-    calls: symptom !== null && hasRelevantCall(symptom, steps) ? steps : [],
+    calls: symptom !== null && hasRelevantCall(symptom, steps, account.cause !== null) ? steps : [],
     outlook,
     lateUs,
     runLimit: isCutShort ? limitOf(run) : null,

@@ -27,8 +27,14 @@ export function findProgramSymptom({ scenario, mutations, ensemble }: Run, faile
   return isAboutCode && (hasFunctions || hasPrograms) ? { event, title, condition } : null;
 }
 
-/** Whether the steps have a call that bears on the symptom. A znode that only the script touches has its own history. */
-export function hasRelevantCall({ condition = '' }: Symptom, steps: readonly ExplanationStep[]): boolean {
+/**
+ * Whether the steps have a call that bears on the symptom. A line keeps its own history if only the script touches its znode, or if that
+ * history proves a cause and the programs only read.
+ */
+export function hasRelevantCall({ condition = '', client }: Symptom, steps: readonly ExplanationStep[], hasCause: boolean): boolean {
+  const hasWrite = steps.some(({ place, zxids }) => place !== null && zxids.length > 0);
+  if (hasCause && client === undefined && !hasWrite) return false;
+
   const parsed = parseCondition(condition);
   const subject = parsed !== null && 'path' in parsed ? parsed.path?.split('*')[0] : undefined;
   return steps.some(({ place, paths }) => place !== null && (subject === undefined || paths.some((path) => path.startsWith(subject))));

@@ -14,7 +14,7 @@ import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { dataSteps } from './data-steps.ts';
 import { culpritSteps, hasCommit, noteStep, replyStep, wasCommitted } from './program-steps.ts';
-import { PROGRAM_STEPS_MAX, programCallStep, withSentences } from './call-steps.ts';
+import { PROGRAM_STEPS_MAX, programCallStep } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
@@ -48,7 +48,8 @@ export function explainApplication(evidence: ViolationEvidence, last: StepCandid
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
-  const failure = withSentences(withFailedLine(evidence, last), ...(item === null ? [] : missingSentences(item)));
+  const failed = withFailedLine(evidence, last);
+  const failure = { ...failed, sentences: [...(item === null ? [] : missingSentences(item)), ...failed.sentences] };
   return { steps: [...selectSteps(evidence, candidates, counted), failure], marks: item === null ? [] : itemMarks(evidence, item) };
 }
 

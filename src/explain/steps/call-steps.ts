@@ -32,6 +32,7 @@ export function programCallStep(evidence: ViolationEvidence, call: ProgramCall, 
   const sentences = [
     ...(at - sent.at >= SLOW_US ? [`The call was made at ${shortTimeText(sent.at)}.`] : []),
     ...(call.kind === 'request' ? fateSentences(call.operation, call.error, write) : deliverySentences(evidence, call)),
+    ...(call.kind === 'request' && end === null ? [unansweredSentence(call.operation, write)] : []),
     ...reactionSentences(evidence, call),
   ];
   const title = callTitle(evidence.names.node(node), requestText(call), resultText(call), place);
@@ -88,6 +89,11 @@ export function foldRepeats(steps: readonly StepCandidate[]): StepCandidate[] {
     const count = `That makes ${group.length} times since ${shortTimeText(group[0].at)}.`;
     return step === group.at(-1) ? { ...step, sentences: [count, ...step.sentences] } : [];
   });
+}
+
+function unansweredSentence(operation: Operation, write: Write | undefined): string {
+  if (write !== undefined) return 'ZooKeeper commits the write, but no reply arrives before the failure.';
+  return isWrite(operation) ? "The write still hasn't taken effect when the run fails." : 'No reply arrives before the failure.';
 }
 
 /** The receiver's crash may be too old to have a step of its own. */

@@ -30,7 +30,7 @@ export function listFaultHits(evidence: ViolationEvidence): FaultHit[] {
   const isClient = (node: number): boolean => evidence.ensemble.clients.some((client) => client.node === node);
 
   const disturbed = listProgramCalls(evidence)
-    .filter(isDisturbed)
+    .filter((call) => isDisturbed(call, evidence.violation.at))
     .flatMap((call) => {
       const earlier = faults.filter(({ event }) => event <= (call.end ?? call.sent).event);
       const isParty = (node: number): boolean =>
@@ -59,8 +59,8 @@ function isMessageRule({ history }: ViolationEvidence, event: number): boolean {
   return history.faultSnapshots.some((each) => each.event === event && each.action?.type === 'message-rule');
 }
 
-function isDisturbed({ kind, error, sent, end }: ProgramCall): boolean {
-  return DOUBTFUL_ERRORS.includes(error) || error === 'REFUSED' || (kind === 'request' && end !== null && end.at - sent.at >= SLOW_US);
+function isDisturbed({ kind, error, sent, end }: ProgramCall, now: number): boolean {
+  return DOUBTFUL_ERRORS.includes(error) || error === 'REFUSED' || (kind === 'request' && (end?.at ?? now) - sent.at >= SLOW_US);
 }
 
 /** The first hit of each of the latest faults, with what its process had just done, and did next. Hits on writes come first. */

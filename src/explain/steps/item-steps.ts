@@ -47,14 +47,21 @@ function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCa
 
 function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall): number {
   if (effects.includes(call)) return STEP_WEIGHTS.direct + 6;
-  if (hits.some((hit) => hit.call === call)) return STEP_WEIGHTS.direct + (call.kind === 'request' ? 6 : 1);
+  if (hits.some((hit) => hit.call === call)) {
+    const isRepeat = hits.find((hit) => siteOf(hit.call) === siteOf(call))?.call !== call;
+    if (call.kind === 'request') return STEP_WEIGHTS.direct + (isRepeat ? 0 : 6);
+    return isRepeat ? STEP_WEIGHTS.related : STEP_WEIGHTS.direct + 1;
+  }
+  if (call.end === null && isAction(call)) return STEP_WEIGHTS.direct + 1;
 
   // Losing a race for a znode is routine, unless the process has a part in the harm.
   const isInvolved = [...effects, ...hits.map((hit) => hit.call)].some(({ node }) => node === call.node);
   if (call.error !== null) return isInvolved ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
 
   const write = writeOf(call);
-  if (isOutdated(calls, call)) return STEP_WEIGHTS.direct + 1;
+  const previous = calls.findLast((each) => each.node === call.node && each.sent.event < call.sent.event);
+  const isRecovery = call.kind === 'request' && hits.some((hit) => hit.call === previous);
+  if (isRecovery || isOutdated(calls, call)) return STEP_WEIGHTS.direct + 1;
   if (siteOf(call) === siteOf(calls[0])) return STEP_WEIGHTS.cause + 3;
   if (write === undefined) return implied.has(call) ? STEP_WEIGHTS.background : STEP_WEIGHTS.related + (call.kind === 'peer' ? 1 : 2);
   const isObstacle = calls.some(
@@ -64,14 +71,15 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   return STEP_WEIGHTS.cause + (isLasting ? 11 : 0) + (isObstacle ? 2 : 0);
 }
 
-/** Whether another call changed what this one read, before the reader's next write. */
+/** Whether another call changed what this one read, before the reader's next lasting write. */
 function isOutdated(calls: readonly ProgramCall[], read: ProgramCall): boolean {
   if (read.kind === 'peer' || read.reply === undefined || isAction(read)) return false;
 
   const { zxid: seen } = read.reply.note;
   const [next] = calls.flatMap((each) => (each.node === read.node && each.sent.event > read.sent.event ? (writeOf(each) ?? []) : []));
   const writes = calls.flatMap((each) => writeOf(each) ?? []);
-  return next !== undefined && writes.some((write) => write.zxid > seen && write.zxid < next.zxid && affects(write, read.operation));
+  if (next === undefined || next.changes.every(isEphemeralCreation)) return false;
+  return writes.some((write) => write.zxid > seen && write.zxid < next.zxid && affects(write, read.operation));
 }
 
 /** Says what never happened to the item, since no step can show that. */

@@ -115,7 +115,9 @@ function mentionsOf(call: ProgramCall): string[] {
   if (call.kind === 'peer') return valuesIn(call.message);
 
   const paths = [...pathsOf(call.operation), ...(call.write?.changes.map(({ path }) => path) ?? [])];
-  return [...paths.flatMap((path) => path.split('/')), ...operationsOf(call.operation).flatMap(dataOf)];
+  const result = call.reply?.note.result;
+  const read = result?.op === 'getData' && result.data !== null ? [utf8OfBytes(result.data)].filter((text) => /\D/.test(text)) : [];
+  return [...paths.flatMap((path) => path.split('/')), ...operationsOf(call.operation).flatMap(dataOf), ...read];
 }
 
 function operationsOf(operation: Operation): readonly Operation[] {

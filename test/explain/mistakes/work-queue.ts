@@ -36,6 +36,24 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     tells: [/delete \/queue\/order-3 → CONNECTIONLOSS/, /No process reaches the set/],
     order: 'order-3',
   },
+  'deletes the job while its booking is delayed': {
+    run: 'hidden-1',
+    source: changed([ACCEPT, NAMED], [BOOK, `${REMOVE};\n  await ${ADD};`]),
+    tells: [/will delay/, /delete \/queue\/order-1 → ok/, /set \/balance.*still hasn't taken effect/],
+    order: 'order-1',
+  },
+  'notes its last order before it queues it': {
+    run: 'hidden-3',
+    source: changed([
+      `await ${ACCEPT}`,
+      `const last = await zk.get('/last').catch(ignore('NONODE'));
+       if (last?.text === order) return;
+       await (last ? zk.set('/last', order) : zk.create('/last', order));
+       await ${UNMARKED}`,
+    ]),
+    tells: [/set \/last "order-3".*commits the write/, /frontend is killed/, /get \/last → "order-3"/],
+    order: 'order-3',
+  },
   'books before it deletes the job': {
     run: 'public-2',
     source: changed([BOOK, SEPARATE]),
