@@ -91,8 +91,11 @@ suite('browser', findChromium(), (chromium) => {
     await page.reload();
     await page.getByText('ada-log-3.trace.json ·').waitFor();
 
+    saveTest(runs, { 3: 'passed' }, true);
+    await page.getByText('The run below is from an earlier test').waitFor();
     await dropText(page, APPLIED_TWICE, 'other.trace.json');
     await titled(page, /^Step 2/).waitFor();
+    expect(await page.getByText('The run below is from an earlier test').count()).toBe(0);
     saveTest(runs, { 3: 'passed', 4: 'deleted-entry' });
     await page.getByRole('button', { name: 'Open the trace' }).click();
     await titled(page, /^Step 4/).waitFor();

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { FIRST_SCRIPTED_SEED, generateRunPlan, PRACTICE_SEEDS, seedsForStep } from '../../../src/lab/replicated-log/plan.ts';
 import { executePlan } from '../../../src/lab/replicated-log/run.ts';
 import type { RunOutcome } from '../../../src/lab/replicated-log/state.ts';
+import { partitionsAfter } from '../../../src/lab/trace/partitions.ts';
 import { readTrace } from '../../../src/lab/trace/read.ts';
 import { tellStory } from '../../../src/lab/trace/story/story.ts';
 import { tellRun } from '../../../src/lab/trace/write.ts';
@@ -105,6 +106,28 @@ test.for([...READABLE, UNREADABLE] as const)(
 
 const ONE_LIST = studentRaft('one list').replace(/tell\(\) \{.*/, 'tell() {}');
 
+test("a trace's partitions are those of its run, even where they overlap", () => {
+  let overlaps = 0;
+  for (let seed = 1; seed <= 12; seed++) {
+    const outcome = play(ONE_LIST, 3, seed);
+    const { trace, numbers } = tellRun(outcome);
+    const sides: string[] = [];
+    for (const [id, { line }] of outcome.entries.entries()) {
+      const side = JSON.stringify(line['side']);
+      if (line['event'] === 'cut') sides.push(side);
+      else if (line['event'] !== 'heal') continue;
+      else if (line['side'] === undefined) sides.length = 0;
+      else sides.splice(sides.indexOf(side), 1);
+
+      if (sides.length > 1) overlaps++;
+      expect(partitionsAfter(trace.events, numbers[id]!).map((each) => JSON.stringify(each.side))).toEqual(sides);
+      const reworded = trace.events.map((event) => ({ ...event, text: 'something changes' }));
+      expect(partitionsAfter(reworded, numbers[id]!)).toEqual([]);
+    }
+  }
+  expect(overlaps).toBeGreaterThan(0);
+});
+
 test.for<[string, string, number, string, string, RegExp]>([
   [
     'an ack for entries that were never compared',
@@ -120,7 +143,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     5,
     'm.lastTerm - this.termAt(this.last) || ',
     '',
-    /lastTerm: 1.*\n.*ok: true.*\n.*disk held.*\(term 2\)\.\n.*> \d+\. s\d becomes the leader.*but it lacks/,
+    /lastTerm: 1.*\n.*\n.*\n.*ok: true.*\n.*disk held.*\(term 2\)\.\n.*> \d+\. s\d becomes the leader.*but it lacks/,
   ],
   [
     'a vote that a restart loses',
@@ -152,7 +175,7 @@ test.for<[string, string, number, string, string, RegExp]>([
     3,
     "timer('election', 150, 300); // heard",
     '//',
-    /receives `append`.*\n.*\n.*\n.*It sets no timer/,
+    /receives `append`.*\n.*\n.*It sets no timer/,
   ],
   [
     'a hang after an old leader overwrote entries',

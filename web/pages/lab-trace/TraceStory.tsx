@@ -99,7 +99,7 @@ function MoreRows({ row, label }: { readonly row: StoryRow | undefined; readonly
 }
 
 function Row({ run, row, present }: { readonly run: TracedRun; readonly row: StoryRow; readonly present: number }): ReactElement {
-  const { event, level, step, text, remarks, citation } = row;
+  const { event, level, step, text, remarks, briefRemarks, citation } = row;
   const isCurrent = event === present;
   const leadsToViolation = level === 'steps';
 
@@ -116,13 +116,12 @@ function Row({ run, row, present }: { readonly run: TracedRun; readonly row: Sto
         <time>{shortTimeText(timeOf(run, event))}</time> <i>{step !== null && <StepBadge step={step} isBad={isBadStep(run, event)} />}</i>{' '}
         <span data-violation={(event === run.steps.at(-1) && isBadStep(run, event)) || undefined}>
           <Sentence text={text} />
-          {(isCurrent || leadsToViolation) &&
-            [...new Set(remarks)].map((remark) => (
-              <small key={remark}>
-                {' '}
-                <Sentence text={remark} />
-              </small>
-            ))}
+          {[...new Set(isCurrent ? remarks : briefRemarks)].map((remark) => (
+            <small key={remark}>
+              {' '}
+              <Sentence text={remark} />
+            </small>
+          ))}
         </span>
       </button>
       {isCurrent && citation !== null && <CitedLines run={run} citation={citation} />}

@@ -1,4 +1,5 @@
 /** Decides what Logs shows at an event: each server's entries, those that it has just deleted, and one sentence. */
+import { partitionsAfter, separates } from '../../../src/lab/trace/partitions.ts';
 import { entryEpoch } from '../../../src/lab/trace/payloads.ts';
 import type { TraceAction } from '../../../src/lab/trace/schema.ts';
 import { latestLeader, serverStatesAfter, type ServerState } from '../../../src/lab/trace/server-state.ts';
@@ -75,29 +76,16 @@ export function entriesAt(row: LogRow, index: number): LogEntry[] {
 function listLogRows(run: TracedRun, event: number): LogRow[] {
   const servers = serverStatesAfter(run, event);
   const leadingEpoch = latestLeader(servers)?.epoch;
-  const sides = findSides(run, event);
+  const partitions = partitionsAfter(run.events, event);
 
-  const rows = servers.map((server, i) => ({
+  const rows = servers.map((server) => ({
     server,
     isLeader: server.epoch === leadingEpoch,
-    side: sides.findIndex((side) => side === sides[i]),
+    side: servers.findIndex(({ name }) => !partitions.some((each) => separates(each, name, server.name))),
     stored: findStoredEntries(server),
     deleted: findDeleted(run, server.name, event),
   }));
   return rows.toSorted((a, b) => a.side - b.side);
-}
-
-/** Returns the event that cut each server off, or 0. A trace lists who is cut off but not with whom, so that event stands for the side. */
-function findSides({ servers, events }: TracedRun, cursor: number): number[] {
-  let sides = new Map<string, number>();
-  for (const [i, event] of events.slice(0, cursor).entries()) {
-    if (event.type !== 'network' || event.link !== undefined) continue;
-
-    // If the list stays the same, the cut-off servers may have regrouped in any way.
-    const known = event.isolated.length === sides.size ? null : sides;
-    sides = new Map(event.isolated.map((name) => [name, known?.get(name) ?? i + 1]));
-  }
-  return servers.map((name) => sides.get(name) ?? 0);
 }
 
 function findDeleted({ story, events }: TracedRun, server: string, cursor: number): LogRow['deleted'] {

@@ -17,12 +17,22 @@ let isPolling = false;
 export async function followTrace(): Promise<void> {
   if (isPolling) return;
   isPolling = true;
+  dismissNoticeOnLeaving();
 
   for (;;) {
     const file = await fetchFollowed<FollowedTrace>('trace', latest?.revision ?? null, latest?.name);
     if (file !== null) onTest(file);
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
+}
+
+/** The notice speaks of the followed run, so it must not stay above another. */
+function dismissNoticeOnLeaving(): void {
+  let wasShowingFile = false;
+  traceViewerStore.subscribe(() => {
+    if (wasShowingFile && !isShowingFile()) dismiss(NOTICE.id);
+    wasShowingFile = isShowingFile();
+  });
 }
 
 export function openFollowedTrace(): void {

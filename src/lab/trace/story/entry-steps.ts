@@ -56,6 +56,8 @@ function formerLeaderSteps(history: History, loss: Moment): Step[] {
   const sender = loss.arrival?.sender;
   const latest = history.moments.slice(0, loss.number).findLast(isElection);
   if (sender === undefined || latest === undefined || sender.epoch === null || sender.node === latest.node) return [];
+  // In Zab, the next leader replaces its followers' logs before it reports that it leads.
+  if (history.moments.slice(loss.number).find(isElection)?.arrival?.sender === loss) return [];
 
   const news = pastOf(history, sender.node, sender).find(({ number, change }) => number > latest.number && change.keys.length > 0);
   return [

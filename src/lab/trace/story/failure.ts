@@ -1,10 +1,11 @@
 /** Chooses the steps that lead to a trace's violation, and the faults and elections to show between them. */
+import { partitionsAfter, separates } from '../partitions.ts';
 import type { LabTrace } from '../schema.ts';
 import { explainConflict } from './conflict.ts';
 import { changesDisk } from './disk-change.ts';
 import { explainTwoLeaders } from './elections.ts';
 import { stepAt, type Findings, type Step } from './findings.ts';
-import { isElection, isFault, isRestart, momentAt, pastOf, type History, type Moment } from './history.ts';
+import { isElection, isFault, isReceipt, isRestart, momentAt, pastOf, type History, type Moment } from './history.ts';
 import { explainNoProgress } from './no-progress.ts';
 import { explainOneServer } from './one-server.ts';
 import type { Verdict } from './rows.ts';
@@ -82,13 +83,27 @@ function findLostState(history: History, chosen: readonly Moment[]): Moment[] {
   return [...restarts, ...latest(isCutShort), ...latest(goesBack)];
 }
 
-function findContext({ moments }: History, steps: readonly Moment[], end: Moment): Map<Moment, number> {
+/** A script can hold messages behind a partition and deliver them itself. Such a partition would only contradict the steps. */
+function findStandingPartitions(history: History, steps: readonly Moment[], first: Moment): Moment[] {
+  const { events } = history.trace;
+  const crossed = steps
+    .filter(isReceipt)
+    .filter(({ arrival }) => !arrival.isDuplicate)
+    .flatMap(({ number, node, arrival: { sender } }) =>
+      partitionsAfter(events, number).filter((each) => each.event < sender.number && separates(each, node, sender.node)),
+    );
+  return partitionsAfter(events, first.number)
+    .filter(({ event }) => !crossed.some((each) => each.event === event))
+    .map(({ event }) => momentAt(history, event));
+}
+
+function findContext(history: History, steps: readonly Moment[], end: Moment): Map<Moment, number> {
+  const { moments } = history;
   const [first = end] = steps;
   const before = moments.slice(0, first.number);
-  const partition = before.findLast(({ event }) => event.type === 'network');
   const standing = [
     before.findLast(isElection),
-    partition?.event.type === 'network' && partition.event.isolated.length > 0 ? partition : undefined,
+    ...findStandingPartitions(history, steps, first),
     ...before.filter(({ event, next }) => event.type === 'crash' && (next === null || next.number >= first.number)),
   ];
   const between = moments

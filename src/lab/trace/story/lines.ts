@@ -11,12 +11,11 @@ export function briefRows({ rows, verdict }: TraceStory): readonly StoryRow[] {
 }
 
 export function formatRows({ events }: LabTrace, { opening }: TraceStory, rows: readonly StoryRow[], isDetailed = false): string[] {
-  const lines = rows.flatMap(({ event, level, step, text, remarks, citation }) => {
+  const lines = rows.flatMap(({ event, step, text, remarks, briefRemarks, citation }) => {
     const number = step === null ? '' : `${event === opening ? '> ' : ''}${step}.`;
     const margin = `${shortTimeText(events[event - 1]?.at ?? 0).padStart(8)} ${number.padStart(5)} `;
-    if (level !== 'steps' && !isDetailed) return [margin + text];
     const place = citation === null || (step === null && !isDetailed) ? '' : ` (${citationText(citation)})`;
-    return [margin + text + place, ...remarks.map((remark) => `${' '.repeat(margin.length + 2)}${remark}`)];
+    return [margin + text + place, ...(isDetailed ? remarks : briefRemarks).map((remark) => `${' '.repeat(margin.length + 2)}${remark}`)];
   });
 
   const start = rows.find(({ event }) => event === opening);

@@ -28,6 +28,8 @@ export interface StoryRow {
   readonly step: number | null;
   readonly text: string;
   readonly remarks: readonly string[];
+  /** Those to show in a list of rows. The others repeat the step before, or only detail a consequence. */
+  readonly briefRemarks: readonly string[];
   readonly citation: Citation | null;
   /** The events that receive the messages, requests, and replies that the row is about. */
   readonly messages: readonly number[];

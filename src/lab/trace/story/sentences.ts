@@ -17,8 +17,15 @@ const HEADLINE_LENGTH_MAX = 90;
 const PRINTS_MAX = 5;
 const NAMED_ENTRIES_MAX = 2;
 
-/** `outcome` is what the program did instead of responding, such as "throws an exception". */
-export function tellEvent(history: History, moment: Moment, outcome: string | null, ending?: string): Telling {
+/** What the run's violation adds to an event. */
+interface Emphasis {
+  /** What the program did instead of responding, such as "throws an exception". */
+  readonly outcome: string | null;
+  readonly ending: string | undefined;
+  readonly disputedIndex: number | null;
+}
+
+export function tellEvent(history: History, moment: Moment, { outcome, ending, disputedIndex }: Emphasis): Telling {
   const { event, node } = moment;
   if (event.type === 'network')
     return { text: escapeControlChars(`${event.text.charAt(0).toUpperCase()}${event.text.slice(1)}.`), remarks: [] };
@@ -31,7 +38,7 @@ export function tellEvent(history: History, moment: Moment, outcome: string | nu
   const aftermath = [
     ...(moment.reported.length === 0 ? [] : [`It reports ${keyChangesText(moment.reported)}.`]),
     ...crashRemarks(moment),
-    ...prints(moment),
+    ...printRemarks(moment),
   ];
   if (event.type === 'start') {
     return {
@@ -44,7 +51,7 @@ export function tellEvent(history: History, moment: Moment, outcome: string | nu
   if (deeds.length > 0) {
     return {
       text: `${node} ${joinClauses(deeds)}${ending === undefined ? '' : `, ${ending}`}.`,
-      remarks: [...causeRemarks(moment), ...entryRemarks(moment), ...gapRemarks(moment), ...response],
+      remarks: [...causeRemarks(moment), ...entryRemarks(moment, disputedIndex), ...gapRemarks(moment), ...response],
     };
   }
   if (saves.length > 0 && (sends.length === 0 || saves.join().length <= HEADLINE_LENGTH_MAX)) {
@@ -117,8 +124,9 @@ function storageClauses({ stored, rewritten }: DiskChange): string[] {
   ];
 }
 
-function entryRemarks({ change: { deleted, rewritten }, diskBefore }: Moment): string[] {
-  const rewrites = rewritten.slice(-NAMED_ENTRIES_MAX).map(({ index, value }) => {
+function entryRemarks({ change: { deleted, rewritten }, diskBefore }: Moment, disputedIndex: number | null): string[] {
+  const disputed = rewritten.filter(({ index }) => index === disputedIndex);
+  const rewrites = (disputed.length > 0 ? disputed : rewritten.slice(-NAMED_ENTRIES_MAX)).map(({ index, value }) => {
     const versions = [diskBefore.log?.get(index)?.value, value];
     const isNamedAlike = new Set(versions.map(entryText)).size === 1;
     const [before, after] = versions.map((each) => (isNamedAlike ? code(compactValue(each)) : entryText(each)));
@@ -161,7 +169,7 @@ function recoveryRemarks(moment: Moment): string[] {
   ];
 }
 
-function causeRemarks({ event, arrival }: Moment): string[] {
+export function causeRemarks({ event, arrival }: Moment): string[] {
   if (event.type === 'timer') return [`Its timer ${code(event.name)} fired.`];
   if (arrival === null) return [];
 
@@ -190,6 +198,10 @@ function exchangeText(moment: Moment): string {
   const action = arrival?.action;
   const name = action?.do === 'request' ? action.command : messageName(action?.do === 'send' ? action.message : null);
   return `${node} receives ${code(name)} from ${arrival?.sender.node} and ${response}.`;
+}
+
+export function tellsEveryMessage(moment: Moment): boolean {
+  return new Set(actionsOf(moment, 'send').map(({ message }) => messageText(message))).size <= MESSAGES_MAX;
 }
 
 function sendClauses(moment: Moment): string[] {
@@ -240,7 +252,7 @@ function crashRemarks(moment: Moment): string[] {
   return clauses.length === 0 ? [] : [`A crash prevents the rest of its response, in which it ${joinClauses(clauses)}.`];
 }
 
-function prints(moment: Moment): string[] {
+export function printRemarks(moment: Moment): string[] {
   const lines = actionsOf(moment, 'log');
   const rest = lines.length > PRINTS_MAX ? [`It prints ${pluralize(lines.length - PRINTS_MAX, 'more line')}.`] : [];
   return [...lines.slice(0, PRINTS_MAX).map(({ text }) => `It prints ${code(text)}.`), ...rest];

@@ -2,6 +2,7 @@
 import { pluralize } from '../../../base/english.ts';
 import { writesIn } from '../payloads.ts';
 import type { LabTrace } from '../schema.ts';
+import { chooseBriefRemarks } from './brief-remarks.ts';
 import { citeEvent, findHelpers } from './citations.ts';
 import { changesLog } from './disk-change.ts';
 import { explainFailure, type Failure } from './failure.ts';
@@ -42,18 +43,25 @@ function tellRow(history: History, moment: Moment, failure: Failure | null, help
   const position = failure?.steps.findIndex((step) => step.moment === moment) ?? -1;
   const step = failure?.steps[position];
   const breakdown = failure?.end === moment ? failure.breakdown : undefined;
-  const { text, remarks } = tellEvent(history, moment, breakdown?.outcome ?? null, step?.ending);
+  const told = tellEvent(history, moment, {
+    outcome: breakdown?.outcome ?? null,
+    ending: step?.ending,
+    disputedIndex: failure?.verdict.index ?? null,
+  });
 
   // A broadcast matters only where it arrives, which has a row of its own.
   const answers = moment.event.actions.filter(
     (action) => action.do === 'reply' || ('to' in action && action.to === moment.arrival?.sender.node && !isElection(moment)),
   );
   const omitted = step === undefined ? failure?.context.get(moment) : undefined;
+  const remarks = omitted === undefined ? [...told.remarks, ...(step?.notes ?? [])] : omissionRemarks(omitted);
+  const isListed = failure !== null && (step !== undefined || omitted !== undefined);
   return {
     event: moment.number,
     step: step === undefined ? null : position + 1,
-    text,
-    remarks: omitted === undefined ? [...remarks, ...(step?.notes ?? [])] : omissionRemarks(omitted),
+    text: told.text,
+    remarks,
+    briefRemarks: isListed ? chooseBriefRemarks(failure, moment, remarks) : [],
     citation: breakdown === undefined ? citeEvent(moment, helpers, step?.cites) : breakdown.citation,
     messages: [
       ...(moment.arrival === null ? [] : [moment.number]),
