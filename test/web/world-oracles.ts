@@ -124,7 +124,8 @@ export function makeDeadlineCheck(): (session: Session, frame: Frame) => Generat
       if (deadline === undefined) continue;
 
       const actual = expiresAt ?? record.decision?.at ?? session.time;
-      if (Math.abs(actual - deadline) > 1000) yield `${name}'s deadline moved from ${deadline} to ${actual}`;
+      // The scheduler wakes a sleeping thread up to 2 ms late.
+      if (Math.abs(actual - deadline) > 5000) yield `${name}'s deadline moved from ${deadline} to ${actual}`;
     }
   };
 }

@@ -42,13 +42,16 @@ function findElectionStart({ live: { steps } }: EventLog, former: RoleChange, wi
   return between.find(({ event }) => event === first)?.at ?? winner.at;
 }
 
-/** Returns when the first of the running clients had reconnected, and had the answer to any write that was waiting for that. */
+/** Returns when the first client had reconnected, and had the answer to any write that was waiting for that. */
 function findFirstReturn({ entries, processes, live }: EventLog, winner: RoleChange): number {
-  const wasRunning = (node: number): boolean => processes.all.every((change) => change.node !== node || change.event < winner.event);
   const connection = entries
     .slice(countUpToEvent(entries, winner.event))
-    .find(({ node, notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established') && wasRunning(node));
+    .find(({ notes }) => notes.some((note) => note.type === 'client-state' && note.why === 'established'));
   if (connection === undefined) return winner.at;
+
+  // A client that started later wasn't waiting for this leader.
+  const start = processes.all.findLast(({ node, event }) => node === connection.node && event < connection.event);
+  if (start === undefined || start.event > winner.event) return winner.at;
 
   const wasWaiting = waitingRequests(live.requests, connection.event).some(({ node, isWrite }) => isWrite && node === connection.node);
   const answer = live.requests.stalls.find(({ event, hasResumed }) => event > connection.event && hasResumed);
