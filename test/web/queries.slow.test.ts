@@ -17,6 +17,7 @@ const EXAMPLES: { readonly [Name in QueryName]: QueryArgs<Name> } = {
   timingCaveat: null,
   variedSetting: { event: 1 },
   lineExplanation: null,
+  functionErrorSteps: null,
   savedTest: { event: 100 },
   variedRun: { event: 100 },
   sharedScenario: null,
