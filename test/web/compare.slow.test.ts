@@ -12,6 +12,7 @@ import { frameAt } from '../../web/worker/frame.ts';
 import { restoreSession } from '../../web/worker/restore-branches.ts';
 import { NOTHING, scenarioText, sessionAt } from './moment.ts';
 import { playFaults, randomFaults } from './random-faults.ts';
+import { openLive, playTo } from './live-run.ts';
 
 test("two branches are identical until the user's action, which is their first difference", () => {
   const session = sessionAt('failures/leader-crash', 900);
@@ -180,8 +181,9 @@ test.each([1, 2, 3])('two branches are compared at the same time and with the sa
   moveTo(session, { time: kill.at });
   performClick(session, kill.line, kill.at);
   const before = branchInfo(session);
-  let viewModel = compareWith(session, { branch: 0, since: null })!;
-  while (viewModel.behind !== null) viewModel = compareWith(session, { branch: 0, since: null })!;
+  const target = { branch: 0, since: null, keepsActions: false };
+  let viewModel = compareWith(session, target)!;
+  while (viewModel.behind !== null) viewModel = compareWith(session, target)!;
   expect(branchInfo(session)).toEqual(before);
   const main = session.branches[0]!;
   const planned = clicksOf(main).slice(-plan.faults.length);
@@ -223,4 +225,31 @@ test('saved branches are restored with their names, parents, seeds, and events',
   expect(frameAt(restored, NOTHING).cursor.hash).toBe(frameAt(session, NOTHING).cursor.hash);
   const hashes = ({ branches }: Session): unknown[] => branches.map(({ simulation }) => simulation.ensemble.world.hash);
   expect(hashes(restored)).toEqual(hashes(session));
+});
+
+test('branches with a fault each are compared as they are, by the figures of their own cards', () => {
+  const session = playTo(playTo(playTo(openLive(), 8.5, { kill: 'leader' }), 14, { start: 's3' }), 26);
+  moveTo(session, { jumpTo: 6e6 });
+  performClick(session, '{"partition":[["leader"]]}', 6e6);
+  playTo(session, 26);
+  const [killed, isolated] = session.branches.map(({ eventLog }) => eventLog.live.faults.results.at(-1)!);
+
+  const { headline, laterActions, myStage, costs, followed } = compareWith(session, { branch: 0, since: null })!;
+  expect([headline!.question, laterActions, myStage]).toEqual(['“isolate s3” versus “kill s3”', 'kept', null]);
+  expect([costs!.mine.cards, costs!.theirs.cards]).toEqual([[isolated], [killed]]);
+  const { failed, unknown } = frameAt(session, NOTHING).live.score;
+  expect(costs!.mine).toMatchObject({ writes: { failed, unknown }, leader: isolated!.end.leader });
+  expect(followed.find(({ subject }) => subject === 'alice')!.mine).toMatch(
+    /^\d requests → CONNECTIONLOSS \(outcome unknown\); is disconnected/,
+  );
+});
+
+test("with a fault in only one branch, the other's later actions are copied, and a shared card isn't counted", () => {
+  const session = playTo(playTo(playTo(openLive(), 2, { restart: 's1' }), 14, { alice: 'create /late' }), 15);
+  moveTo(session, { jumpTo: 12e6 });
+  performClick(session, '{"kill":"leader"}', 12e6);
+
+  const { laterActions, costs } = compareWith(session, { branch: 0, since: null })!;
+  expect(laterActions).toBe('copied');
+  expect(costs).toMatchObject({ mine: { cards: [{ faults: [{ verb: 'kill' }] }] }, theirs: { cards: [], writes: null, leader: 's3' } });
 });

@@ -1,5 +1,5 @@
 /** Text of the comparison of two runs. */
-import { formatCount, joinWithAnd } from '../../src/base/english.ts';
+import { formatCount, joinWithAnd, pluralize } from '../../src/base/english.ts';
 import { VERSION } from '../../src/base/version.ts';
 import type { FirstViolation, LogStorage } from '../../src/view/compare/compare.ts';
 import type { DivergenceHeadline } from '../../src/view/compare/headline.ts';
@@ -9,7 +9,19 @@ import { branchTitle } from './branches.ts';
 import { CHANGE_RUN_TEXT } from './run-bar.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 
+/** An action that only one of two branches has. */
+export interface OwnAction {
+  readonly name: string;
+  readonly at: number;
+  readonly isFault: boolean;
+}
+
 const ACTIONS_MAX = 3;
+
+function listActions(names: readonly string[]): string {
+  const more = names.length > ACTIONS_MAX ? [`${names.length - ACTIONS_MAX} more`] : [];
+  return joinWithAnd([...names.slice(0, ACTIONS_MAX), ...more]);
+}
 
 export const COMPARE_TEXT = {
   title: 'Compare',
@@ -40,11 +52,9 @@ export const COMPARE_TEXT = {
     { id: 'logs', label: 'Logs' },
   ],
   behind: (at: number): string => `Playing both runs… They've reached ${shortTimeText(at)}.`,
-  played: (until: number, borrowed: readonly string[]): string => {
-    const more = borrowed.length > ACTIONS_MAX ? [`${borrowed.length - ACTIONS_MAX} more`] : [];
-    const actions = joinWithAnd([...borrowed.slice(0, ACTIONS_MAX), ...more]);
-    return `Both were played to ${shortTimeText(until)}${borrowed.length === 0 ? '' : `, with the same later actions (${actions})`}.`;
-  },
+  played: (until: number, borrowed: readonly string[]): string =>
+    `Both were played to ${shortTimeText(until)}${borrowed.length === 0 ? '' : `, with the same later actions (${listActions(borrowed)})`}.`,
+  timelineLacksCopies: 'The timeline shows your branch without the copied actions.',
   keepActions: 'Compare the branches as they are',
   shareActions: 'Give both the same later actions',
   subject: 'Subject',
@@ -52,6 +62,33 @@ export const COMPARE_TEXT = {
   nothing: 'has no further key events',
   goTo: (event: number): string => (event === 0 ? 'Jump to the start' : `Jump to event ${formatCount(event)}`),
 } as const;
+
+export const COST_TEXT = {
+  outage: 'Outage',
+  failed: 'Failed writes',
+  unknown: 'Unknown writes',
+  leader: 'Final leader',
+  noCard: 'No result card',
+  noFigure: '–',
+  noLeader: 'None',
+  laterCards: (count: number): string => `And ${pluralize(count, 'later result')}.`,
+} as const;
+
+/** The headline of two branches that each have a fault of their own. */
+export function describeAlternatives(
+  mine: readonly OwnAction[],
+  theirs: readonly OwnAction[],
+): Pick<DivergenceHeadline, 'question' | 'mine' | 'theirs'> {
+  const withTime = ({ name, at }: OwnAction): string => `${name} at ${shortTimeText(at)}`;
+  const faults = [...mine, ...theirs].filter(({ isFault }) => isFault);
+  const names = faults[0]?.name === faults[1]?.name ? faults.map(withTime) : faults.map(({ name }) => name);
+
+  return {
+    question: faults.length === 2 ? `“${names[0]}” versus “${names[1]}”` : COMPARE_TEXT.severalActions,
+    mine: listActions(mine.map(withTime)),
+    theirs: listActions(theirs.map(withTime)),
+  };
+}
 
 export const LOG_STORAGE_LABELS: Readonly<Record<LogStorage, string>> = { absent: 'not in this log', cached: 'logged', synced: 'fsynced' };
 

@@ -1,6 +1,6 @@
 /**
- * Prepares two branches for a fair comparison: both are played equally far, and differ in one action at most. That happens on copies, so
- * comparing never changes a branch.
+ * Prepares two branches for a fair comparison: both are played equally far, and may take over each other's later actions. That happens on
+ * copies, so comparing never changes a branch.
  */
 import { actionToScriptLine } from '../../src/actions/line.ts';
 import { lastEventAtOrBefore } from '../../src/ensemble/trace.ts';
@@ -9,12 +9,14 @@ import { checkpointsOf, scheduleInputs } from '../../src/simulation/simulation.t
 import type { FaultAction } from '../../src/view/live/fault-actions.ts';
 import { describeLine } from './branches.ts';
 import { forkBranchAt, inputsOf, type Branch } from './session.ts';
+import type { ComparisonScope } from '../../src/view/compare/compare.ts';
+import type { OwnAction } from '../text/compare.ts';
 
-export interface AlignedBranches {
+export interface AlignedBranches extends Pick<ComparisonScope, 'borrowed' | 'laterActions'> {
   readonly mine: Branch;
   readonly theirs: Branch;
-  /** Names of the later actions that each copy took over from the other branch. */
-  readonly borrowed: { readonly mine: readonly string[]; readonly theirs: readonly string[] };
+  /** The actions that only one of them has, if each keeps a fault of its own. */
+  readonly alternatives?: Readonly<Record<'mine' | 'theirs', readonly OwnAction[]>>;
   /** Whether they differ in later actions too, so that the first difference may not be the one that matters. */
   readonly differsLater?: boolean;
   /** The narration of the fault that only one of them has, if that's their only difference. */
@@ -34,37 +36,54 @@ interface Alignment extends Omit<AlignedBranches, 'until'> {
 
 const cache = new WeakMap<Branch, Alignment>();
 
-/** Unless `sharesActions` is set, each copy keeps exactly the actions of its branch. */
-export function alignBranches(mine: Branch, theirs: Branch, sharesActions: boolean): AlignedBranches {
-  const key = [sharesActions, mine.simulation.log.length, theirs.simulation.log.length].join();
+/** With `keepsActions`, each copy has exactly the actions of its branch. If it's null, that's so when each has a fault of its own. */
+export function alignBranches(mine: Branch, theirs: Branch, keepsActions: boolean | null): AlignedBranches {
+  const key = [keepsActions, mine.simulation.log.length, theirs.simulation.log.length].join();
   const known = cache.get(mine);
-  const aligned = known?.other === theirs && known.key === key ? known : { ...copyBoth(mine, theirs, sharesActions), other: theirs, key };
+  const aligned = known?.other === theirs && known.key === key ? known : { ...copyBoth(mine, theirs, keepsActions), other: theirs, key };
   cache.set(mine, aligned);
   const heads = [mine, theirs].map(({ simulation }) => simulation.ensemble.world.now);
   return { ...aligned, until: Math.max(...heads, aligned.differsAt + CONSEQUENCES_US) };
 }
 
-function copyBoth(mine: Branch, theirs: Branch, sharesActions: boolean): Omit<Alignment, 'other' | 'key'> {
+function copyBoth(mine: Branch, theirs: Branch, keepsActions: boolean | null): Omit<Alignment, 'other' | 'key'> {
   const onlyMine = clicksMissingFrom(theirs, mine);
   const onlyTheirs = clicksMissingFrom(mine, theirs);
   const [first] = [...onlyMine, ...onlyTheirs].sort((a, b) => a.at - b.at);
   // The first differing action stays unshared, unless the runs already differ in their seeds or bugs.
   const differing = hasSameSetup(mine, theirs) ? first : undefined;
-  const later = (clicks: readonly RunInput[]): RunInput[] =>
-    sharesActions ? clicks.filter(({ at, after }) => at !== differing?.at && after !== differing?.after) : [];
-  const describe = (branch: Branch, clicks: readonly RunInput[]): string[] =>
-    later(clicks).flatMap(({ at, after, written }) => (written === undefined ? [] : describeLine(branch, { at, after, line: written })));
+  const isLater = ({ at, after }: RunInput): boolean => at !== differing?.at && after !== differing?.after;
+
+  const own = { mine: describeClicks(mine, onlyMine), theirs: describeClicks(theirs, onlyTheirs) };
+  const firstFaults = [own.mine, own.theirs].flatMap((actions) => actions.find(({ isFault }) => isFault) ?? []);
+  const hasFaultEach = firstFaults.length === 2;
+  const sharesActions = !(keepsActions ?? hasFaultEach);
+  const areAlternatives = hasFaultEach && !sharesActions && differing !== undefined;
+
+  const later = (clicks: readonly RunInput[]): RunInput[] => (sharesActions ? clicks.filter(isLater) : []);
+  const describe = (branch: Branch, clicks: readonly RunInput[]): string[] => describeClicks(branch, later(clicks)).map(({ name }) => name);
+  const treatment = sharesActions ? 'copied' : 'kept';
   const differences = onlyMine.length + onlyTheirs.length;
   const isMine = onlyMine.length > 0;
   const [fault] = differing !== undefined && differences === 1 ? faultsOf(isMine ? mine : theirs, differing) : [];
   return {
     ...(fault && { soleFault: { text: fault.text, isMine } }),
+    ...(areAlternatives && { alternatives: own }),
+    laterActions: [...onlyMine, ...onlyTheirs].some(isLater) ? treatment : null,
     mine: copyWith(mine, later(onlyTheirs)),
     theirs: copyWith(theirs, later(onlyMine)),
     borrowed: { mine: describe(theirs, onlyTheirs), theirs: describe(mine, onlyMine) },
     differsLater: !sharesActions && differing !== undefined && differences > 1,
-    differsAt: differing?.at ?? -Infinity,
+    differsAt: areAlternatives ? Math.max(...firstFaults.map(({ at }) => at)) : (differing?.at ?? -Infinity),
   };
+}
+
+function describeClicks(branch: Branch, clicks: readonly RunInput[]): OwnAction[] {
+  return clicks.flatMap((click) => {
+    const { at, after, written: line } = click;
+    const isFault = faultsOf(branch, click).some(({ isRepair }) => !isRepair);
+    return line === undefined ? [] : { at, isFault, name: describeLine(branch, { at, after, line }) };
+  });
 }
 
 function hasSameSetup({ run: one }: Branch, { run: other }: Branch): boolean {

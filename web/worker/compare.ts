@@ -28,7 +28,7 @@ import {
   type Session,
 } from './session.ts';
 import { eventAt } from './frame.ts';
-import { COMPARE_TEXT } from '../text/compare.ts';
+import { COMPARE_TEXT, describeAlternatives } from '../text/compare.ts';
 
 /** The run to compare with the active branch. */
 export interface ComparisonTarget {
@@ -38,8 +38,8 @@ export interface ComparisonTarget {
    * Null to compare with that branch itself. Otherwise, the event from which the active run is replayed with that branch's bugs and fixes.
    */
   readonly since: number | null;
-  /** Set to compare the branches as they are. Otherwise both get the same later actions. */
-  readonly keepsActions?: boolean;
+  /** Whether to compare the branches as they are, or give both the same later actions. By default, that depends on their faults. */
+  readonly keepsActions?: boolean | null;
   /** The znode that the shown run's cards have, so that the other's have it too. */
   readonly path?: string | null;
 }
@@ -50,7 +50,7 @@ export interface ComparisonTarget {
  */
 export function compareWith(
   session: Session,
-  { branch, since, keepsActions = false, path = null }: ComparisonTarget,
+  { branch, since, keepsActions = null, path = null }: ComparisonTarget,
 ): CompareViewModel | null {
   const shown = activeBranch(session);
   const named = session.branches[branch];
@@ -58,9 +58,15 @@ export function compareWith(
   const withFix = since === null ? null : runWithFixFrom(session, named, since);
   const aligned: AlignedBranches =
     withFix === null
-      ? alignBranches(shown, named, !keepsActions)
-      : { mine: shown, theirs: withFix.branch, borrowed: { mine: [], theirs: [] }, until: shown.simulation.ensemble.world.now };
-  const { mine, theirs, borrowed } = aligned;
+      ? alignBranches(shown, named, keepsActions)
+      : {
+          mine: shown,
+          theirs: withFix.branch,
+          borrowed: { mine: [], theirs: [] },
+          laterActions: null,
+          until: shown.simulation.ensemble.world.now,
+        };
+  const { mine, theirs, borrowed, laterActions } = aligned;
   const until = Math.max(aligned.until, session.time);
   const unfinished = [mine, theirs].filter(
     (each) => each !== shown && runHiddenBranch(session, each, until) > 0 && nextEventTime(each.simulation) <= until,
@@ -81,7 +87,7 @@ export function compareWith(
     );
   });
   const behind = unfinished.length === 0 ? null : Math.min(...unfinished.map(({ simulation }) => simulation.ensemble.world.now));
-  const viewModel = compareViewModel(...sides, divergence, { until, behind, borrowed }, path);
+  const viewModel = compareViewModel(...sides, divergence, { until, behind, borrowed, laterActions }, path);
   return { ...viewModel, headline: viewModel.headline && describeDifferingActions(viewModel.headline, aligned) };
 }
 
@@ -92,7 +98,11 @@ function keepsSecret(one: Branch, other: Branch, side: CompareSide, otherSide: C
 }
 
 /** The first event that differs can mislead: it may not be the one that matters, or another action may have moved up into its place. */
-function describeDifferingActions(headline: DivergenceHeadline, { differsLater, soleFault }: AlignedBranches): DivergenceHeadline {
+function describeDifferingActions(
+  headline: DivergenceHeadline,
+  { alternatives, differsLater, soleFault }: AlignedBranches,
+): DivergenceHeadline {
+  if (alternatives !== undefined) return { ...headline, ...describeAlternatives(alternatives.mine, alternatives.theirs) };
   if (differsLater === true) return { ...headline, question: COMPARE_TEXT.severalActions, mine: '', theirs: '' };
   if (soleFault === undefined) return headline;
   const { done, left, whatIf } = DIVERGENCE_TEXT;

@@ -22,6 +22,7 @@ import { withoutSpareClients } from '../frame.ts';
 import type { FaultResult } from '../live/fault-results.ts';
 import { liveViewModel } from '../live/view-model.ts';
 import { makeExpiryLookup } from '../facts/session-deadline.ts';
+import { compareCosts, type ComparedCosts } from './costs.ts';
 
 /** One of the compared runs: its whole history, and its state at the compared moment. */
 export interface CompareSide {
@@ -101,6 +102,8 @@ export interface ComparisonScope {
   readonly until: number;
   /** Virtual time that both have reached, if that's not far enough yet; otherwise null. */
   readonly behind: number | null;
+  /** Whether each run took over the other's later actions; null if there are none. */
+  readonly laterActions: 'copied' | 'kept' | null;
   /** Names of the later actions that each run took over from the other. */
   readonly borrowed: { readonly mine: readonly string[]; readonly theirs: readonly string[] };
 }
@@ -115,6 +118,8 @@ export interface CompareViewModel extends DivergenceViewModel, ComparisonScope {
   readonly stage: StageViewModel;
   /** This run's diagram, if it borrowed actions and so differs from the shown branch; otherwise null. */
   readonly myStage: StageViewModel | null;
+  /** Null until both runs have been played far enough, or if no result card follows their divergence. */
+  readonly costs: ComparedCosts | null;
   /** Each run's last result card. */
   readonly results: { readonly mine: FaultResult | null; readonly theirs: FaultResult | null };
 }
@@ -175,6 +180,7 @@ export function compareViewModel(
       mine: storageOf(mine.ensemble, pair.mine, columns),
       theirs: storageOf(theirs.ensemble, pair.theirs, columns),
     })),
+    costs: scope.behind === null && difference.first !== null ? compareCosts(mine, theirs, difference.first.event) : null,
     results: { mine: lastResultOf(mine), theirs: lastResultOf(theirs) },
     stage: stageViewModelAt(theirs.eventLog, theirs.ensemble, path),
     myStage: scope.borrowed.mine.length === 0 ? null : stageViewModelAt(mine.eventLog, mine.ensemble, path),

@@ -11,6 +11,10 @@ import { eventRow, isFaultNote, truncateRowText, ROW_TEXT_MAX, type EventRow } f
 import { znodeChangesOf } from '../record/znode-changes.ts';
 import { countEntriesUpTo, type EventLog, type EventLogEntry } from '../record/event-log.ts';
 import { describeNoteAt } from '../../text/narration/event-lines.ts';
+import type { EventNote } from '../../actions/note.ts';
+import { pluralize } from '../../base/english.ts';
+import { describeReturn } from '../../text/narration/client.ts';
+import { groupByKey } from '../logs/collapse.ts';
 
 export interface EventListViewModel {
   readonly mode: 'key' | 'all';
@@ -70,14 +74,24 @@ function narrationRow({ event, at, node, notes }: EventLogEntry, names: NameLook
     at,
     node,
     subject,
-    // The action that clears the faults already says so.
-    text: notes
-      .filter((note) => note === first || note.type !== 'calm')
-      .map((note) => describeNoteAt(note, names.node(node), names))
-      .join('; '),
+    text: describeNotes(notes, names.node(node), names),
     isNoteworthy: true,
     isFault: notes.some(isFaultNote),
   };
+}
+
+/** A lost connection fails all of a client's requests in one event, so those that end alike are counted. */
+function describeNotes(notes: readonly EventNote[], who: string, names: NameLookup): string {
+  // The action that clears the faults already says so.
+  const told = notes.filter((note, i) => i === 0 || note.type !== 'calm');
+  const sentences = groupByKey(told, outcomeOf).map(([note, ...alike]) =>
+    alike.length === 0 ? describeNoteAt(note, who, names) : `${pluralize(1 + alike.length, 'request')} → ${outcomeOf(note)}`,
+  );
+  return sentences.join('; ');
+}
+
+function outcomeOf(note: EventNote): string | null {
+  return note.type === 'client-returned' ? describeReturn(note) : null;
 }
 
 /** The latest narrated event at the cursor, with a sentence for beginners if there is one. */

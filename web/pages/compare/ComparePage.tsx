@@ -70,22 +70,24 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
   const decisive = useStore(currentDecisivePoint);
   // A branch that ends long before the cursor's time catches up over several requests.
   const [reached, setReached] = useState(0);
-  const [keepsActions, setKeepsActions] = useState(useStore(({ replayBranch }) => replayBranch === branches[place]?.id));
+  const isReplay = useStore(({ replayBranch }) => replayBranch === branches[place]?.id);
+  const [keepsActions, setKeepsActions] = useState<boolean | null>(isReplay ? true : null);
   const path = useStore(({ stage }) => stage.subject?.servers[0]?.znode?.path ?? null);
   const viewModel = useQuery('compare', { branch: place, since, keepsActions, path }, { dependsOn: `${head} ${reached}` }) ?? null;
   if (viewModel === null) return null;
   if ((viewModel.behind ?? 0) !== reached) setReached(viewModel.behind ?? 0);
   const [mine, whole] = comparedRunTitles(branches, active, place, run);
   const titles = [mine, since === null ? whole : COMPARE_TEXT.fixedLater] as const;
-  const { headline, until, behind, isSealed = false } = viewModel;
+  const { headline, until, behind, laterActions, isSealed = false } = viewModel;
   const borrowed = [...viewModel.borrowed.mine, ...viewModel.borrowed.theirs];
   return (
     <>
       <Heading title={headline?.question ?? (isSealed ? COMPARE_TEXT.sealed : COMPARE_TEXT.equal)}>
         {headline !== null && COMPARE_TEXT.same(headline, since !== null)} {behind === null && COMPARE_TEXT.played(until, borrowed)}{' '}
-        {(keepsActions || borrowed.length > 0) && (
-          <button type="button" className="link" onClick={() => setKeepsActions(!keepsActions)}>
-            {keepsActions ? COMPARE_TEXT.shareActions : COMPARE_TEXT.keepActions}
+        {viewModel.myStage !== null && COMPARE_TEXT.timelineLacksCopies}{' '}
+        {laterActions !== null && (
+          <button type="button" className="link" onClick={() => setKeepsActions(laterActions === 'copied')}>
+            {laterActions === 'kept' ? COMPARE_TEXT.shareActions : COMPARE_TEXT.keepActions}
           </button>
         )}{' '}
         {decisive !== null && (
@@ -94,7 +96,7 @@ function Comparison({ place, since }: { readonly place: number; readonly since: 
           </button>
         )}
       </Heading>
-      <div className="compare-body">
+      <div className="compare-body" data-costs={viewModel.costs !== null || undefined}>
         <SideBySideScenes viewModel={viewModel} titles={titles} />
         {!isSealed && <RunDifferences viewModel={viewModel} titles={titles} />}
       </div>

@@ -1,4 +1,4 @@
-/** Tables of what differs between two runs: the first consequences, all later events, and the servers' state and logs at the cursor. */
+/** Tables of what differs between two runs: their cost and first consequences, all later events, and the servers' state and logs at the cursor. */
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { CompareViewModel, LogStorage } from '../../../src/view/compare/compare.ts';
 import type { EventRow } from '../../../src/view/timeline/event-row.ts';
@@ -6,6 +6,7 @@ import { shortTimeText } from '../../../src/text/time.ts';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { goTo, goToTime } from '../../run/controller.ts';
 import { COMPARE_TEXT, LOG_STORAGE_LABELS } from '../../text/compare.ts';
+import { listCostRows } from './CostRows.tsx';
 
 interface Props {
   readonly viewModel: CompareViewModel;
@@ -80,14 +81,16 @@ export function RunDifferences({ viewModel, titles }: Props): ReactElement {
 const sentence = (row: EventRow | null): string => (row === null ? '' : `${row.subject} ${row.text}`);
 
 const ROWS_BY_VIEW: Readonly<Record<View, (viewModel: CompareViewModel) => readonly Row[]>> = {
-  first: ({ followed }) =>
-    followed.map(({ subject, event, at, mine, theirs }) => ({
+  first: ({ costs, followed }) => [
+    ...(costs === null ? [] : listCostRows(costs)),
+    ...followed.map(({ subject, event, at, mine, theirs }) => ({
       label: subject,
       event,
       at,
       mine: mine || COMPARE_TEXT.nothing,
       theirs: theirs || COMPARE_TEXT.nothing,
     })),
+  ],
   events: ({ first, narration }) =>
     [...(first === null ? [] : [first]), ...narration].map(({ mine, theirs }, i) => ({
       label: shortTimeText((mine ?? theirs)?.at ?? 0),
