@@ -72,7 +72,7 @@ suite('browser', findChromium(), (chromium) => {
     await button(page, RESULT_TEXT.close).click();
     for (const name of ['Kill the leader', 'More faults']) await button(page, name).waitFor();
     await button(page, /^From 15/).click();
-    await page.locator('.strip').getByText('Kill s3').waitFor();
+    await page.locator('.strip').getByText('Down s3').waitFor();
   });
 
   test('an embedded timeline shows its lanes at any height', async () => {

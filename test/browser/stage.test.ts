@@ -92,7 +92,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.keyboard.press('Escape');
     await button(page, 'Restore: All links 0.1% loss, 30–80 ms').click();
     await page.locator('.ensemble-chaos').click();
-    await button(page, /^Start: Power off/).waitFor();
+    await node(page, /^s\d Off/).waitFor();
     await pauseAndReload(page);
     expect(problems).toEqual([]);
   });

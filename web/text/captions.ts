@@ -148,14 +148,16 @@ export function conditionText(condition: Condition, time: number): string {
 const isOrAre = (names: readonly unknown[]): string => (names.length === 1 ? 'is' : 'are');
 
 function workingText({ leader, servers, absent }: Extract<Condition, { readonly kind: 'working' }>): string {
-  const [first] = absent;
-  if (first === undefined) {
+  if (absent.length === 0) {
     if (servers === 1) return `${leader} is the only server.`;
     return `${leader} leads, and ${servers === 2 ? 'both' : `all ${NUMBERS[servers - 3] ?? servers}`} servers are in sync.`;
   }
-  const names = absent.map(({ name }) => name);
-  const state = absent.every(({ why }) => why === first.why) ? ABSENCES[first.why] : 'missing';
-  return `${leader} leads, but ${listText(names, 'server')} ${isOrAre(names)} ${state}.`;
+
+  const clauses = [...new Set(absent.map(({ why }) => why))].map((reason) => {
+    const names = absent.flatMap(({ name, why }) => (why === reason ? name : []));
+    return `${listText(names, 'server')} ${isOrAre(names)} ${ABSENCES[reason]}`;
+  });
+  return `${leader} leads, but ${clauses.length === 2 ? clauses.join(', and ') : joinWithAnd(clauses)}.`;
 }
 
 function countdownText({ timer, names, peer }: Extract<Condition, { readonly kind: 'countdown' }>, left: string): string {

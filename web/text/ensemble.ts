@@ -233,6 +233,7 @@ export const FAULT_BAR_TEXT = {
   none: (hasLinks: boolean): string => `Click a server${hasLinks ? ' or a link' : ''} to break it.`,
   tryOne: 'None. Try one:',
   more: 'More faults',
+  overflow: (count: number, followsChips: boolean): string => (followsChips ? `+${count} more` : pluralize(count, 'fault')),
   clear: 'Clear all',
 } as const;
 

@@ -103,11 +103,11 @@ export function phaseLabels({ role, epoch }: RoleSpan): readonly string[] {
 }
 
 export function faultLabels(faults: readonly OngoingFault[]): readonly string[] {
-  const titles = [...new Set(faults.map(({ title }) => title))];
+  const titles = new Set(faults.map(({ title }) => title));
   return [
     faults.map(({ title, detail }) => `${title} ${detail}`).join(' · '),
-    titles.join(' · '),
-    ...(titles.length > 1 ? [`${faults.length} faults`] : []),
+    ...(titles.size === faults.length ? [[...titles].join(' · ')] : []),
+    ...(faults.length > 1 ? [`${faults.length} faults`] : []),
   ];
 }
 

@@ -67,11 +67,23 @@ export function pendingWriteText({ zxid, data }: ProposedValue, exists: boolean)
 const quoted = (data: string): string => `“${truncateText(data, 32)}”`;
 
 /** The line under a znode's name. A difference between servers matters most, then a pending write, then the znode's kind. */
-export function znodeCaption({ facts, folded, isOpen, lines, differBelow }: TreeRow, nameOf: (node: number) => string): string {
+export function znodeCaption(
+  { facts, folded, isOpen, lines, differBelow }: TreeRow,
+  nameOf: (node: number) => string,
+  fits: (text: string) => boolean = () => true,
+): string {
   const [first, second] = facts.versions;
   const [write] = facts.pending;
   if (folded > 0) return differBelow === 0 ? '' : `${formatCount(differBelow)} ${differVerb(differBelow)}`;
-  if (first !== undefined && second !== undefined && lines === 1) return difference(first, second, nameOf);
+  if (first !== undefined && second !== undefined && lines === 1) {
+    const names = second.nodes.map(nameOf);
+    const naming = (who: string): string => difference(first, second, who);
+    const whole = naming(namesText(names));
+    if (names.length === 1) return whole;
+
+    // The value matters more than the list of servers, which the badges repeat.
+    return [whole, naming(pluralize(names.length, 'server'))].find(fits) ?? naming(formatCount(names.length));
+  }
   if (write !== undefined) return pendingWriteText(write, first?.state !== null);
   if (differBelow > 0 && !isOpen) return `${formatCount(differBelow)} below ${differVerb(differBelow)}`;
   if (lines > 1) return '';
@@ -79,8 +91,7 @@ export function znodeCaption({ facts, folded, isOpen, lines, differBelow }: Tree
   return first.state.status === 'uncommitted' ? ZNODES_TEXT.uncommitted : znodeKindText(first.state);
 }
 
-function difference({ state: mine }: ZnodeVersion, { state, nodes }: ZnodeVersion, nameOf: (node: number) => string): string {
-  const who = namesText(nodes.map(nameOf));
+function difference({ state: mine }: ZnodeVersion, { state, nodes }: ZnodeVersion, who: string): string {
   if (state === null) return `missing on ${who}`;
   if (mine === null) return `only on ${who}`;
   const has = `${state.status === 'stale' ? 'still ' : ''}${nodes.length === 1 ? 'has' : 'have'}`;

@@ -9,6 +9,7 @@ import { branchHistory } from './causes.ts';
 import { withClientHistory } from './client-history.ts';
 import { activeBranch, cursorEvent, type Session } from './session.ts';
 import { eventAt } from './frame.ts';
+import { findRestingStep } from './live/course.ts';
 
 export interface InspectRequest {
   readonly selection: Exclude<Selection, { readonly kind: 'znode' | 'invariants' }>;
@@ -25,7 +26,9 @@ export function inspectSelection(session: Session, { selection, isFromNarration 
   const { simulation, eventLog } = activeBranch(session);
   const past = checkpointsOf(simulation);
   const here = cursorEvent(session);
-  const id = isFromNarration ? (eventLog.entries[countEntriesUpTo(eventLog, here) - 1]?.event ?? 0) : here;
+  const id = isFromNarration
+    ? (eventLog.entries[countEntriesUpTo(eventLog, here) - 1]?.event ?? 0)
+    : (findRestingStep(session)?.event ?? here);
   if (id === 0) return null;
   const { ensemble, monitor } = session.cursor;
   const isViolation = monitor.checker.violations.some(({ event }) => event === id);

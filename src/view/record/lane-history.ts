@@ -14,9 +14,9 @@ export interface LaneMark {
   readonly kind: 'truncate' | 'drop' | 'retransmit' | 'reset';
 }
 
-/** `node` is the server whose lane shows the fault; -1 for the fault lane. */
 export interface OngoingFault extends Pick<RecordedFault, 'title' | 'detail'> {
-  readonly node: number;
+  /** The server whose lane shows its bar; -1 for the fault lane, and null if the servers' lanes show it as a role or a mark. */
+  readonly node: number | null;
 }
 
 /** A fault that happens at one moment. `node` is -1 if it has no single target. */
@@ -77,13 +77,12 @@ function markOf(note: EventNote, ensemble: Ensemble): Pick<LaneMark, 'node' | 'k
   }
 }
 
-/**
- * Lists the faults drawn as spans. Down servers show as a role instead, and stalls and held packets, which can end without an action, as
- * marks.
- */
+/** Lists the faults drawn as bars. A held packet is only a mark, because it can come and go without a snapshot. */
 export function ongoingFaults({ active }: FaultSnapshot): OngoingFault[] {
-  return active.flatMap(({ kind, server, title, detail }) => {
-    if (kind === 'down' || kind === 'off' || kind === 'stalled' || kind === 'held') return [];
+  return active.flatMap(({ kind, server, title, detail }): OngoingFault[] => {
+    if (kind === 'held') return [];
+    if (kind === 'down' || kind === 'off' || kind === 'stalled') return [{ title, detail, node: null }];
+
     const isLocal = kind === 'paused' || kind === 'disk' || kind === 'clock';
     return [{ title, detail, node: isLocal ? server : -1 }];
   });

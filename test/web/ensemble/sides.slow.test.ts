@@ -49,3 +49,14 @@ test.for(SIZES)('each side holds its own nodes, clear of each other and of the b
   }
   expect(failures).toEqual([]);
 });
+
+test.for([...SIZES.slice(0, 2), { width: 643, height: 467 }, { width: 706, height: 700 }])(
+  'a side of four is a square at $width×$height',
+  (size) => {
+    const servers = [0, 1, 2, 3, 4, 5, 6];
+    const sides = [servers.slice(0, 4), servers.slice(4)].map((own, side) => ({ side, servers: own }));
+    const clients = [100, 101].map((node) => ({ node, home: 0, side: 0, site: -1 }));
+    const { seats } = computeSceneLayout({ servers, clients, sides, sites: [] }, size).sides.find(({ side }) => side === 0)!;
+    expect(new Set([...seats.values()].map(({ y }) => y)).size).toBe(2);
+  },
+);

@@ -13,6 +13,7 @@ import { LiveScene } from './LiveScene.tsx';
 import { EnsembleSettings } from './settings/EnsembleSettings.tsx';
 import { APPLICATION_TEXT } from '../../text/application.ts';
 import { TryBar } from './TryBar.tsx';
+import { useSize } from '../../browser/use-size.ts';
 import './ensemble.css';
 
 const NetworkPopover = lazy(async () => ({ default: (await import('./settings/NetworkPopover.tsx')).NetworkPopover }));
@@ -20,17 +21,19 @@ const NetworkPopover = lazy(async () => ({ default: (await import('./settings/Ne
 export function EnsemblePane(): ReactElement {
   const besideLink = useRef<HTMLSpanElement>(null);
   const besideNetwork = useRef<HTMLSpanElement>(null);
+  const foot = useRef<HTMLDivElement>(null);
+  const { width } = useSize(foot);
   const hasPrograms = useStore(({ stage }) => stage.application?.hasPrograms === true);
   const note = useStore(({ stage }) => (stage.servers.length === 0 || hasPrograms ? '' : quorumNote(stage)));
   const isNetworkOpen = useStore(({ popup }) => popup === 'network');
   const hasSelection = useStore(({ markedNodes }) => markedNodes.length > 0);
   const hasHeader = useStore((state) => !hasSettingsInRunBar(state) || state.isProjecting || state.lessonProgress !== null);
-  const bar = hasPrograms ? <TryBar /> : <FaultBar />;
+  const bar = hasPrograms ? <TryBar /> : <FaultBar width={width} />;
   return (
     <div className="ensemble-pane ensemble-body">
       {hasHeader && (
         <>
-          <PaneNote>{note}</PaneNote>
+          <PaneNote>{note !== '' && <span className="ensemble-quorum">{note}</span>}</PaneNote>
           <PaneControls>
             <SceneToggle isCompact />
             <EnsembleSettings />
@@ -41,13 +44,9 @@ export function EnsemblePane(): ReactElement {
       <span ref={besideLink} className="ensemble-anchor" />
       <span ref={besideNetwork} className="ensemble-anchor is-for-network" />
       <LiveScene beside={besideLink} />
-      <div className="ensemble-foot">
+      <div className="ensemble-foot" ref={foot}>
         {hasSelection ? <SelectionBar /> : bar}
-        {!hasHeader && (
-          <p className="ensemble-quorum" title={note}>
-            {note}
-          </p>
-        )}
+        {!hasHeader && <p className="ensemble-quorum">{note}</p>}
         {!hasHeader && <SceneToggle isCompact={!hasPrograms} />}
       </div>
       <Suspense fallback={null}>{isNetworkOpen && <NetworkPopover triggerRef={besideNetwork} />}</Suspense>

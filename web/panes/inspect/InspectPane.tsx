@@ -1,4 +1,4 @@
-/** The inspector: shows whatever is selected in any pane, or else the event at the cursor. */
+/** The inspector: shows whatever is selected in any pane, or else the step or event at the cursor. */
 import { lazy, type ReactElement } from 'react';
 import type { Selection } from '../../../src/view/inspector/selection.ts';
 import { Disclosure } from '../../browser/ui/Disclosure.tsx';
@@ -14,6 +14,7 @@ import { ZnodeCard } from './ZnodeCard.tsx';
 import { EventView } from './EventView.tsx';
 import { DetailsView } from './DetailsView.tsx';
 import { Invariants } from './Invariants.tsx';
+import { useUnstartedClients } from '../../store/unstarted-clients.ts';
 
 const Protocol = lazy(async () => ({ default: (await import('../protocol/ProtocolPane.tsx')).ProtocolPane }));
 const Election = lazy(async () => ({ default: (await import('../election/ElectionPane.tsx')).ElectionPane }));
@@ -26,7 +27,7 @@ export function InspectPane(): ReactElement {
   return (
     <>
       <div className="inspector">
-        <SubjectPicker selection={selection} />
+        <SubjectPicker selection={selection} shownEvent={null} />
       </div>
       <Invariants />
     </>
@@ -35,10 +36,11 @@ export function InspectPane(): ReactElement {
 
 function Inspection({ selection }: Pick<InspectRequest, 'selection'>): ReactElement {
   const isPlaying = useStore(isRunPlaying);
-  const found = useQuery('inspect', { selection, isFromNarration: isPlaying });
+  const pausedAt = useStore(({ cursor }) => (isPlaying ? '' : String(cursor.time)));
+  const found = useQuery('inspect', { selection, isFromNarration: isPlaying }, { dependsOn: pausedAt });
   return (
     <div className="inspector">
-      <SubjectPicker selection={selection} />
+      <SubjectPicker selection={selection} shownEvent={found?.kind === 'event' ? found.event.event : null} />
       <Topic selection={selection} />
       {found === undefined && <Loading />}
       {found === null && <p className="muted">{selection.kind === 'event' ? INSPECT_TEXT.notBegun : INSPECT_TEXT.gone}</p>}
@@ -80,17 +82,19 @@ function Topic({ selection }: Pick<InspectRequest, 'selection'>): ReactElement |
 const REAL_CLIENTS_MAX = 6;
 
 /** Buttons for the event, for each server and client, and for the invariants. */
-function SubjectPicker({ selection }: { readonly selection: Selection }): ReactElement {
+function SubjectPicker({ selection, shownEvent }: { readonly selection: Selection; readonly shownEvent: number | null }): ReactElement {
   const nodes = useStore((state) => state.run?.nodes ?? null);
   const clients = useStore((state) => state.stage.clients);
   const real = clients.filter(({ isReal }) => isReal).slice(0, REAL_CLIENTS_MAX);
-  const event = useStore((state) => state.cursor.event);
+  const event = useStore((state) => shownEvent ?? state.cursor.event);
+  const unstarted = useUnstartedClients();
+  const started = (nodes ?? []).filter(({ node }) => !unstarted.includes(node));
   return (
     <fieldset className="inspect-chooser" aria-label={INSPECT_TEXT.choose}>
       <button type="button" className="btn" aria-pressed={selection.kind === 'event'} onClick={() => setSelection({ kind: 'event' })}>
         {INSPECT_TEXT.event(event)}
       </button>
-      {[...(nodes ?? []), ...real].map((each) => {
+      {[...started, ...real].map((each) => {
         const { node, name } = each;
         const kind = 'kind' in each && each.kind === 'server' ? 'server' : 'client';
         return (

@@ -13,6 +13,7 @@ import { SpaceTimeDiagram, type DiagramSource } from './Diagram.tsx';
 import type { HoveredObject } from './geometry.ts';
 import { DiagramToolbar } from './Toolbar.tsx';
 import { useRunView } from './use-run-view.ts';
+import { useUnstartedClients } from '../../store/unstarted-clients.ts';
 
 const OPEN_RUN: DiagramSource = {
   async ask(request) {
@@ -28,7 +29,9 @@ const OPEN_RUN: DiagramSource = {
 export function AllMessagesView(): ReactElement {
   const run = useStore((state) => state.run);
   const { event, at, head } = useStore((state) => state.cursor);
-  const hidden = useStore((state) => state.spaceTime.hidden);
+  const unchecked = useStore((state) => state.spaceTime.hidden);
+  const unstarted = useUnstartedClients();
+  const hidden = useMemo(() => [...new Set([...unchecked, ...unstarted])], [unchecked, unstarted]);
   const view = useRunView();
   const [chart, setChart] = useState<SpaceTimeChart | null>(null);
   const [isAway, setAway] = useState(false);

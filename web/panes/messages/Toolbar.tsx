@@ -12,6 +12,7 @@ import { downloadBlob, scenarioFileName } from '../editor/download.ts';
 import type { SpaceTimeChart } from './chart.ts';
 import { exportSpaceTimeSvg } from './export.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
+import { useUnstartedClients } from '../../store/unstarted-clients.ts';
 
 interface Props {
   readonly chart: SpaceTimeChart | null;
@@ -25,6 +26,7 @@ export function updateSpaceTimeView(change: Partial<SpaceTimeView>): void {
 
 export function DiagramToolbar({ chart, isAway, names }: Props): ReactElement {
   const { axis, hidden, showsPings, showsCauses } = useStore((state) => state.spaceTime);
+  const unstarted = useUnstartedClients();
   const toggleLine = (node: number): void =>
     updateSpaceTimeView({ hidden: hidden.includes(node) ? hidden.filter((each) => each !== node) : [...hidden, node] });
   return (
@@ -51,9 +53,12 @@ export function DiagramToolbar({ chart, isAway, names }: Props): ReactElement {
           />
           <MenuSeparator />
           <Submenu label={SPACE_TIME_TEXT.lines}>
-            {names.map((name, node) => (
-              <MenuItem key={name} label={name} isChecked={!hidden.includes(node)} onAction={() => toggleLine(node)} />
-            ))}
+            {names.map(
+              (name, node) =>
+                !unstarted.includes(node) && (
+                  <MenuItem key={name} label={name} isChecked={!hidden.includes(node)} onAction={() => toggleLine(node)} />
+                ),
+            )}
           </Submenu>
           <MenuItem label={SPACE_TIME_TEXT.save} onAction={() => void save()} />
         </Menu>

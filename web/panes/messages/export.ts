@@ -8,6 +8,7 @@ import { visibleChart } from './chart.ts';
 import { drawSpaceTime } from './draw.ts';
 import { placeNodeLines, axisPosition, type DiagramScene } from './geometry.ts';
 import { svgRenderer } from './svg-renderer.ts';
+import { listUnstartedClients } from '../../store/unstarted-clients.ts';
 
 const WIDTH = 1200;
 /** Width in pixels of the column with the names. */
@@ -16,9 +17,10 @@ const LINE_HEIGHT = 62;
 
 /** Returns the SVG text in the page's colors; null without a run. */
 export async function exportSpaceTimeSvg(): Promise<string | null> {
-  const { run, cursor, spaceTime } = getState();
+  const { run, cursor, spaceTime, live } = getState();
   if (run === null) return null;
-  const { axis, hidden, showsPings } = spaceTime;
+  const { axis, showsPings } = spaceTime;
+  const hidden = [...new Set([...spaceTime.hidden, ...listUnstartedClients(live)])];
   const chart = visibleChart();
   const [from, to] =
     chart === null || chart.showing === null

@@ -17,7 +17,7 @@ import { Replays } from './Replays.tsx';
 import { CauseList } from './ResultCauses.tsx';
 import { ResultFigures, ResultHeadline } from './ResultFigures.tsx';
 import { useCauses } from './use-causes.ts';
-import { faultsText, situationText } from '../../text/injected-faults.ts';
+import { faultsText, foldedFaultsText, situationText } from '../../text/injected-faults.ts';
 
 const { RESULT_TEXT } = words;
 
@@ -75,7 +75,7 @@ export function ResultRow({ result, opensStory = false }: { readonly result: Fau
     <li>
       <button type="button" className="result-row" onClick={unfold}>
         <span>
-          <b>{faultsText(result)}</b> {words.impactText(result).join('')}
+          <b title={faultsText(result)}>{foldedFaultsText(result)}</b> {words.impactText(result).join('')}
         </span>
         <Icon name="right" size={12} />
       </button>

@@ -6,6 +6,7 @@ import * as words from '../../text/timeline.ts';
 import { isInView, placeLabel, textWidth, type Interval, type LaneLayout, type PlacedLane } from './lane-layout.ts';
 import { RequestLane } from './RequestLane.tsx';
 import { ApplicationLanes } from './ApplicationLanes.tsx';
+import { placeFaultLabels } from './fault-labels.ts';
 
 interface Props {
   readonly layout: LaneLayout;
@@ -63,23 +64,12 @@ interface LaneProps extends Props {
   readonly hatch: string;
 }
 
-function FaultLane({ layout: { viewModel, width, axis, faults, x }, nameOf, hatch }: LaneProps): ReactElement {
+function FaultLane({ layout, nameOf, hatch }: LaneProps): ReactElement {
+  const { viewModel, axis, faults, x } = layout;
   const bar = faults - 3;
   const middle = axis + bar / 2;
   const places = viewModel.faultEvents.map((group) => x(group[0]?.at ?? 0));
-  const taken = places.map((at): Interval => [at - 6, at + 6]);
-  const labels = [
-    ...viewModel.network.map(({ from, to, faults: active }) => placeLabel(words.faultLabels(active), x(from) + 6, x(to), taken)),
-    ...viewModel.faultEvents.map((group, i) => {
-      const text = words.faultEventsText(group, nameOf);
-      const at = places[i] ?? 0;
-      const length = textWidth(text);
-      return (
-        placeLabel([text], at + 8, Math.min(width, at + 9 + length), taken) ??
-        placeLabel([text], Math.max(0, at - 7 - length), at - 6, taken)
-      );
-    }),
-  ];
+  const { ofBars, ofMarks } = placeFaultLabels(layout, nameOf);
   return (
     <g className="lanes-faults">
       {viewModel.network.map(({ from, to }) => (
@@ -95,7 +85,7 @@ function FaultLane({ layout: { viewModel, width, axis, faults, x }, nameOf, hatc
         />
       ))}
       <path d={places.map((at) => `M${at} ${middle - 5}l5 5l-5 5l-5 -5z`).join('')} />
-      {labels.map(
+      {[...ofBars, ...ofMarks].map(
         (label) =>
           label !== null && (
             <text key={label.at} className="lanes-halo" x={label.at} y={middle + 4}>

@@ -10,6 +10,7 @@ import { showChildren, toggleRow } from './browsing.ts';
 import { ServersWithVersion } from './Holders.tsx';
 import { fitNames, type PlacedZnode } from './layout.ts';
 import { Excerpt, versionStatus } from './Value.tsx';
+import { measureText } from '../ensemble/layout/text-fit.ts';
 
 export interface TreeProps {
   readonly tree: TreeViewModel;
@@ -29,9 +30,9 @@ interface Props extends TreeProps, PlacedZnode {
 /** Room for a fold's count. */
 const COUNT_WIDTH = 70;
 
-export function captionOf(row: TreeRow, { tree, marks }: TreeProps): string {
+export function captionOf(row: TreeRow, { tree, marks }: TreeProps, room = Infinity): string {
   const nameOf = (node: number): string => tree.servers.find((server) => server.node === node)?.name ?? '';
-  return marks.find(({ path }) => path === row.key)?.label ?? words.znodeCaption(row, nameOf);
+  return marks.find(({ path }) => path === row.key)?.label ?? words.znodeCaption(row, nameOf, (text) => measureText(text) <= room);
 }
 
 export function activate(row: TreeRow, { highlight, tree }: TreeProps): void {
@@ -58,7 +59,7 @@ export function ZnodeRow(props: Props): ReactElement {
   const version = facts.versions.find(({ state }) => state !== null);
   const mark = marks.find(({ path }) => path === key);
   const shown = facts.versions.find(({ nodes }) => mark?.nodes.some((node) => nodes.includes(node)))?.state ?? version?.state;
-  const caption = captionOf(row, props);
+  const caption = captionOf(row, props, props.captionRoom);
   const hasData = !isInner && lines === 1 && !!shown && words.excerptText(shown) !== '';
   const holders = facts.versions.length > 1 && lines === 1 && version !== undefined && (
     <ServersWithVersion servers={tree.servers} versions={facts.versions} version={version} />
@@ -69,7 +70,7 @@ export function ZnodeRow(props: Props): ReactElement {
       role="treeitem"
       className="znode"
       tabIndex={isStop ? 0 : -1}
-      title={folded > 0 ? words.toggleTitle(words.znodeCountText(folded), false) : `${key}\n${caption}`.trim()}
+      title={folded > 0 ? words.toggleTitle(words.znodeCountText(folded), false) : `${key}\n${captionOf(row, props)}`.trim()}
       aria-level={depth + 1}
       aria-selected={highlight.path === key}
       aria-expanded={children + folded > 0 ? isOpen : undefined}

@@ -9,6 +9,7 @@ export interface PlacedZnode {
   readonly y: number;
   /** Width of an open znode's label in the tree. For any other row, the width that's left after its name. */
   readonly room: number;
+  readonly captionRoom: number;
   /** The name, shortened to fit. */
   readonly name: string;
   /** Whether the caption is on a second line. */
@@ -27,6 +28,7 @@ export interface ZnodePlacement {
 
 const LEFT = 20;
 const MARGIN = 8;
+const ROW_PADDING = 30;
 /** Width of a character in a znode's name. */
 const CHARACTER_WIDTH = 7.4;
 /** Height of a line, and what a caption below it adds. */
@@ -54,13 +56,26 @@ export function fitNames(names: readonly string[], width: number): readonly stri
   return count === -1 ? names : names.slice(0, Math.max(1, count));
 }
 
-/** The width of what follows a name: the start of the data, a count of children, watchers, and the servers' badges. */
-function extrasWidth({ facts: { versions, watchers }, children, isOpen, lines, skipped }: TreeRow): number {
-  const inline = lines > 1 ? [] : versions;
-  const data = inline.some(({ state }) => state?.excerpt?.some(({ text }) => text !== '')) ? 60 : 0;
-  const servers = inline.length > 1 ? Math.min(6, inline.flatMap(({ nodes }) => nodes).length) : 0;
-  return (skipped === null ? 30 : 58) + data + (children > 0 && !isOpen ? 38 : 0) + (watchers.length > 0 ? 56 : 0) + 16 * servers;
+function badgesWidth({ facts: { versions }, lines }: TreeRow): number {
+  return lines === 1 && versions.length > 1 ? 16 * Math.min(6, versions.flatMap(({ nodes }) => nodes).length) : 0;
 }
+
+/** The width of what follows a name: the start of the data, a count of children, watchers, and the servers' badges. */
+function extrasWidth(row: TreeRow): number {
+  const { facts, children, isOpen, lines, skipped } = row;
+  const inline = lines > 1 ? [] : facts.versions;
+  const data = inline.some(({ state }) => state?.excerpt?.some(({ text }) => text !== '')) ? 60 : 0;
+  return (
+    ROW_PADDING +
+    (skipped === null ? 0 : 28) +
+    data +
+    (children > 0 && !isOpen ? 38 : 0) +
+    (facts.watchers.length > 0 ? 56 : 0) +
+    badgesWidth(row)
+  );
+}
+
+const secondLineWidth = (row: TreeRow, rowWidth: number): number => rowWidth - ROW_PADDING - badgesWidth(row);
 
 function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf: (row: TreeRow) => string): ZnodePlacement {
   const indent = Math.min(16, (0.25 * width) / Math.max(1, ...rows.map(({ depth }) => depth)));
@@ -79,7 +94,8 @@ function placeAsList({ rows, isSmall }: TreeViewModel, width: number, captionOf:
     ys.set(row.key, y);
     top += LINE.single * row.lines + (isWrapped ? LINE.caption : 0);
     const link = parent === undefined ? '' : `M${x - indent} ${parent}V${y - 5}q0 5 5 5H${x}`;
-    return { row, x, y, room, name, isWrapped, isInner: false, link };
+    const captionRoom = isWrapped ? secondLineWidth(row, width - x) : room;
+    return { row, x, y, room, captionRoom, name, isWrapped, isInner: false, link };
   });
   return { layout: 'list', placed, height: top };
 }
@@ -116,7 +132,8 @@ function placeAsTree({ rows, isSmall }: TreeViewModel, { width, height }: Size):
     const middle = (fromX + x) / 2;
     const link = fromY === undefined ? '' : `M${fromX} ${fromY}C${middle} ${fromY} ${middle} ${y} ${x} ${y}`;
     const room = row.isOpen ? (rooms[row.depth] ?? 0) + stretch : width - x - extrasWidth(row) - row.name.length * CHARACTER_WIDTH;
-    return { row, x, y, name: row.name, isWrapped: isSmall, isInner: row.isOpen, room, link };
+    const captionRoom = isSmall ? secondLineWidth(row, width - x) : room;
+    return { row, x, y, captionRoom, name: row.name, isWrapped: isSmall, isInner: row.isOpen, room, link };
   });
   return { layout: 'tree', placed, height: Math.max(height, needed) };
 }

@@ -13,7 +13,7 @@ import { messageViews } from '../../../src/view/stage/network.ts';
 import { RING_SERVERS_MAX } from '../../../src/view/stage/sizes.ts';
 import { activeBranch, cursorEvent, eventCount, extendBranch, forkBranchAt, goTo, type Session } from '../session.ts';
 import { findEndFrom } from './ending.ts';
-import { findStep } from './steps.ts';
+import { findLatestStep, findStep } from './steps.ts';
 
 /** A step's messages leave within this time, or it has none. A reconfig writes a file first. */
 const SEND_MAX_US = 10_000;
@@ -55,6 +55,15 @@ export function findRest(ahead: Session, step: Step): Position {
   const sent = listFlights(ahead, step.event, last).filter(({ cause, from }) => cause >= step.event && from <= step.at + SEND_MAX_US);
   const time = Math.min(limit, ...sent.map(({ from, to }) => Math.floor((from + to) / 2)));
   return sent.some(({ from }) => from <= time) && time > step.at ? { event: lastEventAtOrBefore(trace, time), time } : own;
+}
+
+/** Returns the step after which the cursor rests. Moving by events never ends at a rest, which lies between two of them. */
+export function findRestingStep(session: Session): Step | undefined {
+  const step = findLatestStep(activeBranch(session).eventLog, cursorEvent(session));
+  const isBetweenEvents = session.time > session.cursor.ensemble.world.now;
+  if (step === undefined || !isBetweenEvents || !drawsMessages(session) || session.time > step.at + REST_MAX_US) return undefined;
+
+  return findRest(lookAhead(session), step).time === session.time ? step : undefined;
 }
 
 /** The way from an earlier position to the rest of a step that `ahead` has recorded. */

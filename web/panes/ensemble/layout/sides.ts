@@ -46,6 +46,8 @@ const CLIENT_ROOMS = [
   { width: 58, height: 32 },
 ];
 const BAND_COUNTS = [1, 2, 3, 4];
+/** Which sides must be about square, in order of preference. In a column of four, most links are hidden and have no room for a sign. */
+const SQUARE_SIDES = ['all', 'of-four', 'none'] as const;
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 const cellHeight = ({ head, height }: CardSize): number => head + height;
@@ -57,11 +59,13 @@ const bandHeight = (bands: number, stage: Size): number => (stage.height - 2 * M
 export function placeSides(sides: readonly SceneSide[], clients: readonly SceneClient[], stage: Size): SidePlacement {
   const count = sum(sides.map(({ servers }) => servers.length));
   for (const card of SIDE_CARD_SIZES.filter(({ serversMax }) => count <= serversMax)) {
+    const isWide = card.width > 110;
     // A client gives up its status only to keep the servers' roles and epochs in view.
-    for (const room of CLIENT_ROOMS.slice(0, card.width > 110 ? 1 : undefined))
+    for (const room of CLIENT_ROOMS.slice(0, isWide ? 1 : undefined))
       for (const bandCount of BAND_COUNTS.slice(0, sides.length))
-        for (const isSquare of [true, false]) {
+        for (const squares of SQUARE_SIDES.filter((each) => each !== 'none' || !isWide)) {
           const shapes = sides.flatMap((side) => {
+            const isSquare = squares === 'all' || (squares === 'of-four' && side.servers.length === 4);
             const own = clients.filter((client) => client.side === side.side);
             const fitting = listShapes(side, own, card, room, isSquare).filter(({ height }) => height <= bandHeight(bandCount, stage));
             return fitting.toSorted((a, b) => a.width - b.width).slice(0, 1);

@@ -1,6 +1,7 @@
-/** Fits a znode's path and value into a card. */
+/** Fits a znode's path and value into a card or a client's bubble. */
 import { escapeControlChars, shortenMiddle, truncateText } from '../../../../src/base/text.ts';
 import { measureText, shortenToFit } from '../layout/text-fit.ts';
+import { sequenceOf } from '../../../../src/view/application/picture/sequence.ts';
 
 export interface FittedValue {
   readonly text: string;
@@ -20,6 +21,11 @@ export function fitValue(value: string, others: readonly string[], room: number,
   const differences = others.filter((other) => other !== value).map((other) => commonLength(text, escapeControlChars(other)));
   const shorten = differences.length === 0 ? shortenMiddle : excerptAround(Math.min(...differences));
   return { text: shortenToFit(text, room, SMALLEST_TYPE, shorten), fontSize: SMALLEST_TYPE };
+}
+
+/** Sequential znodes differ only at the end, so text that ends in one loses its middle. Other text is left as it is. */
+export function keepSequenceNumber(text: string, room: number, fontSize: number): string {
+  return sequenceOf(text) === null ? text : shortenToFit(text, room, fontSize);
 }
 
 function commonLength(one: string, other: string): number {

@@ -1,0 +1,78 @@
+// Several faults at once, and two faults compared, on a laptop and a phone.
+
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { suite } from '../support/suites.ts';
+import { scenarioText } from '../web/moment.ts';
+import { findChromium } from './chromium.ts';
+import { dropText, openPanel, region, runCommand, server, workbench } from './workbench.ts';
+
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 720 };
+
+async function actAt(page: Page, second: number, ...lines: readonly string[]): Promise<void> {
+  await runCommand(page, `${second}s`);
+  await page.locator('.timeline-time', { hasText: new RegExp(`^${second}\\.`) }).waitFor();
+  for (const line of lines) await runCommand(page, line);
+}
+
+const listCut = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));
+
+suite('browser', findChromium(), (chromium) => {
+  const { openAt, problems } = workbench(chromium);
+  const openLive = (): Promise<Page> => openAt(700, 'basics/live-ensemble', { viewport: LAPTOP, reducedMotion: 'reduce' });
+
+  test('four faults cut no chip, value, or result, and the menu repairs those that have no chip', async () => {
+    const page = await openLive();
+    await dropText(page, scenarioText('basics/live-ensemble').replace('servers: 3', 'servers: 7'));
+    await server(page, 's7').waitFor();
+    await actAt(page, 10, 'partition: [[s1, s3, s7]]');
+    await actAt(page, 26, 'kill: s2');
+    await actAt(page, 29, 'link: { from: s4, to: s5, loss: 30% }', 'pause: s3');
+    await actAt(page, 40);
+    await page.locator('.strip').getByText('4 faults').waitFor();
+    await region(page, 'Znodes')
+      .getByText(/still have “/)
+      .first()
+      .waitFor();
+    expect(await listCut(page, '.fault-chips, .result-row > span, .znode small > span')).toEqual([]);
+
+    await page.setViewportSize(PHONE);
+    await page.getByRole('button', { name: /^Heal: Partition/ }).waitFor();
+    await expect.poll(() => listCut(page, '.fault-chips')).toEqual([]);
+    await page.getByRole('button', { name: /^\+\d more$/ }).click();
+    await page.getByRole('menuitem', { name: 'Resume: Paused s3' }).click();
+    await server(page, 's3', 'Looking').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('spare clients are listed once they start', async () => {
+    const page = await openLive();
+    await openPanel(page, 'Inspect');
+    await openPanel(page, 'Messages');
+    await page.getByRole('radio', { name: 'Whole run' }).click();
+    const count = (name: string): Promise<number> => page.locator('.line-names, .inspect-chooser').getByRole('button', { name }).count();
+    await expect.poll(() => count('bob')).toBe(2);
+    expect(await count('carol')).toBe(0);
+
+    await runCommand(page, 'start: carol');
+    await expect.poll(() => count('carol')).toBe(2);
+  });
+
+  test('a kill and an isolation are compared by their outages, and a link copies the kill', async () => {
+    const page = await openLive();
+    await actAt(page, 8, 'kill: s3');
+    await actAt(page, 12);
+    await actAt(page, 6, 'partition: [[s3]]');
+    await actAt(page, 25);
+    await page.getByRole('button', { name: 'Branch isolate s3' }).click();
+    await page.getByRole('menuitem', { name: 'Compare runs' }).click();
+    const firstRow = page.locator('.compare-differences tbody tr').first();
+    await firstRow.filter({ hasText: /^Outage.*for [\d.]+ s.*for \d+ ms/ }).waitFor();
+
+    await page.getByRole('button', { name: 'Give both the same later actions' }).click();
+    await page.getByText(/with the same later actions \(kill s3\)/).waitFor();
+    expect(problems).toEqual([]);
+  });
+});
