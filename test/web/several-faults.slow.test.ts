@@ -42,18 +42,18 @@ test('the caption gives each absent server its own reason, and the folded card c
   expect(frameAt(playTo(session, 19), NOTHING).live.results.map(foldedFaultsText)).toEqual(['2 faults.']);
 });
 
-test("Inspect shows a step's own event at its rest, but the cursor's after a move by events", () => {
+test("Inspect shows a step's own event at its rest, but the cursor's on the way there", () => {
   const session = playTo(openLive(5), 3, { kill: 'leader' });
-  const rests: number[] = [];
+  const passed: number[] = [];
   for (let i = 0; i < 6; i++) {
     moveTo(session, { nextStep: 1 });
     const step = findLatestStep(activeBranch(session).eventLog, cursorEvent(session))!;
     expect(eventOf(session).event.event).toBe(step.event);
-    if (cursorEvent(session) > step.event) rests.push(cursorEvent(session));
+    if (cursorEvent(session) > step.event) passed.push(cursorEvent(session) - 1);
   }
 
-  expect(rests).not.toEqual([]);
-  for (const event of rests) {
+  expect(passed).not.toEqual([]);
+  for (const event of passed) {
     moveTo(session, { event });
     expect(eventOf(session).event.event).toBe(event);
   }

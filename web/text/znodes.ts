@@ -82,7 +82,7 @@ export function znodeCaption(
     if (names.length === 1) return whole;
 
     // The value matters more than the list of servers, which the badges repeat.
-    return [whole, naming(pluralize(names.length, 'server'))].find(fits) ?? naming(formatCount(names.length));
+    return [whole, naming(pluralize(names.length, 'server'))].find(fits) ?? naming('others');
   }
   if (write !== undefined) return pendingWriteText(write, first?.state !== null);
   if (differBelow > 0 && !isOpen) return `${formatCount(differBelow)} below ${differVerb(differBelow)}`;

@@ -57,13 +57,14 @@ export function findRest(ahead: Session, step: Step): Position {
   return sent.some(({ from }) => from <= time) && time > step.at ? { event: lastEventAtOrBefore(trace, time), time } : own;
 }
 
-/** Returns the step after which the cursor rests. Moving by events never ends at a rest, which lies between two of them. */
+/** Returns the step at whose rest the cursor is. */
 export function findRestingStep(session: Session): Step | undefined {
-  const step = findLatestStep(activeBranch(session).eventLog, cursorEvent(session));
-  const isBetweenEvents = session.time > session.cursor.ensemble.world.now;
-  if (step === undefined || !isBetweenEvents || !drawsMessages(session) || session.time > step.at + REST_MAX_US) return undefined;
+  const { event, time } = positionOf(session);
+  const step = findLatestStep(activeBranch(session).eventLog, event);
+  if (step === undefined || !drawsMessages(session) || time > step.at + REST_MAX_US) return undefined;
 
-  return findRest(lookAhead(session), step).time === session.time ? step : undefined;
+  const rest = findRest(lookAhead(session), step);
+  return rest.event === event && rest.time === time ? step : undefined;
 }
 
 /** The way from an earlier position to the rest of a step that `ahead` has recorded. */
