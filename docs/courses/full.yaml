@@ -10,13 +10,13 @@ parts:
       - lessons/01-the-machine-in-both-pairs # Why two out of three is enough
       - lessons/02-one-two-done # How a write is committed
       - lessons/03-did-it-happen # Did my write go through?
-      - labs/happen # Lab 0: Make it happen
+      - labs/happen # Lab 0: Partitions and stale reads
       - lessons/04-who-gets-the-crown # Who becomes the leader?
-      - labs/vote # Lab 1: Who should lead
+      - labs/vote # Lab 1: Leader election and quorums
       - lessons/05-two-crowns # Two leaders at once
       - lessons/06-a-fourth-for-free # Three servers, four, or five?
       - lessons/07-lightning # When the power goes out
-      - labs/order # Lab 2: In which order
+      - labs/order # Lab 2: Crash recovery and fsync
   - title: Building on it
     stops:
       - lessons/who-brings-the-soup # What is ZooKeeper for?
@@ -27,19 +27,19 @@ parts:
       - lessons/half-a-menu # Half a menu
       - lessons/11-the-table-by-the-window # Locks and fencing
       - lessons/your-own-recipe # Write your own recipe
-      - labs/lock # Lab 4: A lock worth its name
+      - labs/lock # Lab 4: A distributed lock
       - lessons/three-more-recipes # Readers, barriers, and queues
-      - labs/repair # Lab 5: Fix a work queue
+      - labs/repair # Lab 5: An exactly-once work queue
   - title: Inside Zab
     stops:
       - lessons/an-epoch-nobody-led # A promise to ignore the past
       - lessons/on-two-disks # On two disks, and still not committed
-      - labs/sync # Lab 3: Bring it up to date
+      - labs/sync # Lab 3: Log synchronization
       - lessons/12-the-day-they-forgot # A real bug that lost data
       - lessons/a-moment-that-never-was # A picture of a moment that never was
       - lessons/why-not-paxos # Why not Paxos?
       - zab # Zab on one page
       - lessons/a-cafe-in-every-city # A cafe in every city
       - lessons/13-now-you # Your turn
-      - labs/find # Lab 6: Find it, explain it
-      - labs/log # Lab 7: A log of your own
+      - labs/find # Lab 6: Finding consensus bugs
+      - labs/log # Lab 7: Build Raft, Zab, or Paxos

@@ -19,4 +19,4 @@ parts:
       - lessons/09-a-flag-that-flies-once # Watching for changes
       - lessons/10-bobs-chair # Sessions and ephemeral znodes
       - lessons/11-the-table-by-the-window # Locks and fencing
-      - labs/happen # Lab 0: Make it happen
+      - labs/happen # Lab 0: Partitions and stale reads

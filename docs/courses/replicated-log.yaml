@@ -16,4 +16,4 @@ parts:
   - title: The project
     stops:
       - lessons/why-not-paxos # Why not Paxos?
-      - labs/log # Lab 7: A log of your own
+      - labs/log # Lab 7: Build Raft, Zab, or Paxos

@@ -9,18 +9,20 @@ import { readYaml, type ParsedYaml } from '../scenario/yaml-text.ts';
 import { customMutationName } from '../mutations/custom-mutations.ts';
 import { failsRun } from '../simulation/outcome.ts';
 import type { RunResult } from '../simulation/result.ts';
-import { openRun, runToEnd } from '../simulation/run-scenario.ts';
+import { openRun } from '../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import type { SandboxedCode } from './sandboxed-code.ts';
 import type { GradeTask, GradedItemTimer, GradedItem, WrittenAnswer } from './grade.ts';
 import type { BugFindingLab } from './lab.ts';
 import { loadSealedBug, unsealBug } from './sealed-bug.ts';
 import { invariantLabel } from '../properties/names.ts';
+import { runAndLocateFailure } from './failure-event.ts';
+import { NEAR_MISS_SUFFIX, SETUP_KEYS } from './run-edits.ts';
 
 export const BUG_FINDING_LAB: BugFindingLab = {
   id: 'find',
   number: 6,
-  title: 'Find it, explain it',
+  title: 'Finding consensus bugs',
   folder: '06-find-it-explain-it',
   hiddenBugs: ['bug-1', 'bug-2', 'bug-3', 'bug-4'],
 };
@@ -47,6 +49,8 @@ interface BugAnswer {
 }
 
 interface SeedResult {
+  /** The event at which to show the run. */
+  readonly event: number;
   readonly violated: readonly string[];
   /** The first script line that failed or had no effect, counting from 1; null for none. */
   readonly failure: { readonly line: number; readonly problem: string } | null;
@@ -98,9 +102,8 @@ export function* gradeFindLab(
       }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
-      marks.push(
-        lap(makeGradedItem(name, 'violates an invariant', 0, POINTS.breaks + POINTS.short + POINTS.nearMiss, error.message, null)),
-      );
+      const item = makeGradedItem(name, 'violates an invariant', 0, POINTS.breaks + POINTS.short + POINTS.nearMiss, error.message, null);
+      marks.push(lap({ ...item, heading: LAB_TEXT.invalidAnswer(name) }));
     }
   }
   return marks;
@@ -131,20 +134,28 @@ function* gradeBugAnswer(name: string, found: BugAnswer, before: number): Genera
   const { lines } = unsealBug(found.sealed, name);
   const own = found.script.length;
   const short = isRight ? Math.max(0, POINTS.short - Math.max(0, own - lines)) : 0;
-  const missed = isRight ? yield* checkNearMiss(name, found, mutation, before + 2 * SEEDS) : { why: LAB_TEXT.firstTheScript, text: null };
+  const missed: NearMissResult = isRight
+    ? yield* checkNearMiss(name, found, mutation, before + 2 * SEEDS)
+    : { why: LAB_TEXT.firstTheScript, text: null };
   const scenario = formatScenario(name, found, firstViolation(broken));
   const main = makeGradedItem(name, 'violates an invariant', isRight ? POINTS.breaks : 0, POINTS.breaks, flaw, scenario);
+  const why = seldom === null ? main.why : [...main.why, ...describeFailedLine(broken)];
+  const heading = LAB_TEXT.notTriggered(name, times > 0 && withoutIt === undefined);
+
+  const tooLong = isRight && short < POINTS.short ? LAB_TEXT.longer(own, lines) : null;
+  const length = makeGradedItem(name, 'has a short script', short, POINTS.short, tooLong, null);
+  const nearMiss = makeGradedItem(
+    name,
+    'has a near miss',
+    missed.why === null ? POINTS.nearMiss : 0,
+    POINTS.nearMiss,
+    missed.why,
+    missed.text,
+  );
   return [
-    seldom === null ? main : { ...main, why: [...main.why, ...describeFailedLine(broken)] },
-    makeGradedItem(
-      name,
-      'has a short script',
-      short,
-      POINTS.short,
-      isRight && short < POINTS.short ? LAB_TEXT.longer(own, lines) : null,
-      null,
-    ),
-    makeGradedItem(name, 'has a near miss', missed.why === null ? POINTS.nearMiss : 0, POINTS.nearMiss, missed.why, missed.text),
+    isRight ? main : { ...main, why, heading, event: broken[0]?.event },
+    { ...length, heading: LAB_TEXT.needsShorterScript(name) },
+    { ...nearMiss, heading: LAB_TEXT.needsNearMiss(name), event: missed.event },
   ];
 }
 
@@ -152,6 +163,7 @@ interface NearMissResult {
   /** Why the near miss (the script with one line changed) earns no points; null if it's correct. */
   readonly why: string | null;
   readonly text: string | null;
+  readonly event?: number | undefined;
 }
 
 function* checkNearMiss(name: string, found: BugAnswer, mutation: string, before: number): Generator<number, NearMissResult> {
@@ -160,11 +172,13 @@ function* checkNearMiss(name: string, found: BugAnswer, mutation: string, before
   const line = found.script[at];
   if (changed === undefined || more.length > 0 || line === undefined || JSON.stringify(line) === JSON.stringify(changed[1]))
     return { why: LAB_TEXT.noNearMiss(found.script.length), text: null };
-  const title = `${name}, near miss`;
+  const title = name + NEAR_MISS_SUFFIX;
   const text = formatScenario(title, { ...found, script: found.script.with(at, changed[1]) });
   try {
-    const property = firstViolation(yield* runEachSeed(title, text, [mutation], before));
-    return { why: property === undefined ? null : LAB_TEXT.brokenToo(invariantLabel(property)), text };
+    const results = yield* runEachSeed(title, text, [mutation], before);
+    const property = firstViolation(results);
+    if (property === undefined) return { why: null, text };
+    return { why: LAB_TEXT.brokenToo(invariantLabel(property)), text, event: results[0]?.event };
   } catch (error) {
     if (error instanceof InputError) return { why: error.message, text: null };
     throw error;
@@ -176,9 +190,9 @@ function* runEachSeed(name: string, text: string, mutations: readonly string[], 
   const results: SeedResult[] = [];
   for (let seed = 1; seed <= SEEDS; seed++) {
     yield before + seed;
-    const result = runToEnd(openRun(scenario, { seed: String(seed), mutations }));
+    const { result, event } = runAndLocateFailure(openRun(scenario, { seed: String(seed), mutations }));
     const violated = result.properties.flatMap(({ id, status }) => (status === 'violated' ? [id] : []));
-    results.push({ violated, failure: findFailedLine(scenario, result) });
+    results.push({ event, violated, failure: findFailedLine(scenario, result) });
   }
   return results;
 }
@@ -210,7 +224,6 @@ function describeFailedLine(results: readonly SeedResult[]): string[] {
   return [LAB_TEXT.failedLine(first.line, first.problem, times, SEEDS)];
 }
 
-const SETUP_KEYS = ['ensemble', 'network', 'clients'] as const;
 const ANSWER_KEYS = [...SETUP_KEYS, 'script', 'near-miss', 'why'];
 
 function parseBugAnswer(name: string, source: string, file: string): BugAnswer {

@@ -1,19 +1,22 @@
-/** Lab 0, "Make it happen". Instead of code, students write script lines that provoke a given situation. */
+/** Lab 0. Instead of code, students write script lines that provoke a given situation. */
 import { InputError } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
 import { readYaml } from '../scenario/yaml-text.ts';
-import { openRun, runToEnd } from '../simulation/run-scenario.ts';
+import { openRun } from '../simulation/run-scenario.ts';
 import { LAB_TEXT } from '../text/labs.ts';
 import { describeUnmetExpectation } from '../text/unmet-expectation.ts';
 import type { GradeTask, GradedItemTimer, GradedItem } from './grade.ts';
 import type { ScriptLab } from './lab.ts';
 import { invariantLabel } from '../properties/names.ts';
+import type { RunResult } from '../simulation/result.ts';
+import { runAndLocateFailure } from './failure-event.ts';
+import { STUDENT_LINES } from './run-edits.ts';
 
 export const SCRIPTING_LAB: ScriptLab = {
   id: 'happen',
   number: 0,
-  title: 'Make it happen',
+  title: 'Partitions and stale reads',
   folder: '00-make-it-happen',
   goals: [
     { scenario: 'public-2-two-leaders', lines: 1 },
@@ -35,8 +38,9 @@ function gradeGoal({ scenario, lines }: ScriptLab['goals'][number], { source, fi
   try {
     const own = readStudentLines(scenario, source, file);
     const whole = insertStudentLines(text, own);
-    const why = describeUnmetGoals(whole, `${scenario}.yaml`);
-    if (why.length > 0) return { ...mark, points: 0, why, summary: why.slice(0, 1), scenario: whole };
+    const { result, event } = runAndLocateFailure(openRun(parseScenario(whole, `${scenario}.yaml`)));
+    const why = describeUnmetGoals(result);
+    if (why.length > 0) return { ...mark, points: 0, why, summary: why.slice(0, 1), scenario: whole, event };
     if (own.length > lines) return { ...mark, points: POINTS.reached, why: [LAB_TEXT.longer(own.length, lines)] };
     return { ...mark, points: mark.of, why: [] };
   } catch (error) {
@@ -71,14 +75,10 @@ const STUDENT_LINES_MARKER = '# Your lines begin here.';
 /** Inserts the lines into the scenario, between the two comments that mark their place. */
 export function insertStudentLines(text: string, lines: readonly unknown[]): string {
   const [, own = ''] = formatScenarioYaml({ script: lines }).split(/^script:\n?/m);
-  return text.replace(
-    /(# Your lines begin here\.\n)[\s\S]*?( *# Your lines end here\.)/,
-    (_, begin: string, end: string) => `${begin}${own}${end}`,
-  );
+  return text.replace(STUDENT_LINES, () => own);
 }
 
-function describeUnmetGoals(text: string, file: string): string[] {
-  const { ok, expectations, unexpected } = runToEnd(openRun(parseScenario(text, file)));
+function describeUnmetGoals({ ok, expectations, unexpected }: RunResult): string[] {
   if (ok) return [];
   return [
     ...unexpected.map(({ id }) => LAB_TEXT.broken(invariantLabel(id))),

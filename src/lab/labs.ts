@@ -12,7 +12,7 @@ import { VOTE_LAB } from './vote-lab.ts';
 const REPAIR_LAB: ApplicationLab = {
   id: 'repair',
   number: 5,
-  title: 'Fix a work queue',
+  title: 'An exactly-once work queue',
   folder: '05-fix-a-work-queue',
   hunted: [],
   sources: {},

@@ -10,7 +10,7 @@ import { traceLockFunction } from './lock/trace.ts';
 export const LOCK_LAB: CodeLab = {
   id: 'lock',
   number: 4,
-  title: 'A lock worth its name',
+  title: 'A distributed lock',
   folder: '04-a-lock-worth-its-name',
   exports: ['acquire', 'release', 'guardedSet'],
   editsOf: (code) => [

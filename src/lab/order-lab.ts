@@ -42,7 +42,7 @@ const HIDDEN_SCENARIOS: readonly ((seed: number) => string)[] = [
 export const STEP_ORDER_LAB: CodeLab = {
   id: 'order',
   number: 2,
-  title: 'In which order',
+  title: 'Crash recovery and fsync',
   folder: '02-in-which-order',
   exports: ['newLeaderPlan', 'pairs'],
   editsOf: (code) => [{ layer: 'zab', set: 'newLeaderPlan', to: readStudentSteps(code) }],

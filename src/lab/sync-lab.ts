@@ -19,7 +19,7 @@ const COST_POINTS = 20;
 export const SYNC_LAB: CodeLab = {
   id: 'sync',
   number: 3,
-  title: 'Bring it up to date',
+  title: 'Log synchronization',
   folder: '03-bring-it-up-to-date',
   exports: ['planSync'],
   editsOf: syncEdits,

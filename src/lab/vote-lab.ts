@@ -12,7 +12,7 @@ import { TENTH_EPOCH, VOTE_SITUATIONS } from './situations/vote.ts';
 export const VOTE_LAB: CodeLab = {
   id: 'vote',
   number: 1,
-  title: 'Who should lead',
+  title: 'Leader election and quorums',
   folder: '01-who-should-lead',
   exports: ['voteBeats', 'containsQuorum'],
   editsOf: (code) => [

@@ -73,6 +73,10 @@ export const LAB_TEXT = {
     `your \`${formatCallInline({ name, args })}\` returned ${JSON.stringify(answer)}, but ZooKeeper's returns ${JSON.stringify(right)}`,
   likeStarter: (points: number, of: number): string =>
     `The starter earns this much too. You'll get ${points} of ${of} here once your code does better than the starter on any item.`,
+  notTriggered: (bug: string, isSometimes: boolean): string => `${bug} isn't triggered ${isSometimes ? 'reliably ' : ''}yet`,
+  invalidAnswer: (bug: string): string => `${bug}'s answer can't run`,
+  needsShorterScript: (bug: string): string => `${bug} needs a shorter script`,
+  needsNearMiss: (bug: string): string => `${bug} needs a near miss`,
   otherBugs: "the bugs in this file aren't the ones assigned to this student",
   brokenWithout: (property: string): string => `${property} is violated even without the bug`,
   breaksSeldom: (times: number, seeds: number, least: number): string =>

@@ -52,7 +52,7 @@ suite('browser', findChromium(), (chromium) => {
     await link(page, 'Continue to lesson 4').click();
 
     await playLesson(page, 4);
-    await page.getByText('Lab 1: Who should lead').waitFor();
+    await page.getByText('Lab 1: Leader election and quorums').waitFor();
     expect(await link(page, 'Skip the lab').getAttribute('href')).toBe('#s=lessons/05-two-crowns');
     await link(page, 'Start lab 1').click();
     expect(await link(page, 'Who becomes the leader?').getAttribute('href')).toBe('#s=lessons/04-who-gets-the-crown');
@@ -61,8 +61,9 @@ suite('browser', findChromium(), (chromium) => {
     await link(page, 'Continue to lesson 5').waitFor();
     await write(page, '// worse');
     await page.getByText('100 of 100 points before your latest changes').waitFor();
-    await page.getByRole('button', { name: 'Who should lead ✓' }).waitFor();
-    await press(page, 'Fix a work queue');
+    await link(page, 'All labs').click();
+    await page.getByRole('link', { name: /Leader election.*✓ 100 of 100/ }).waitFor();
+    await page.getByRole('link', { name: 'An exactly-once work queue' }).click();
 
     await comeBack(page);
     await link(page, 'Start lesson 5').waitFor();
@@ -86,7 +87,8 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.cm-activeLine', { hasText: 'const x = 1;' }).waitFor();
     await page.locator('.cm-mistake').waitFor({ state: 'detached' });
 
-    await press(page, 'Make it happen');
+    await link(page, 'All labs').click();
+    await page.getByRole('link', { name: 'Partitions and stale reads' }).click();
     await write(page, 'a: [');
     await page.locator('.cm-mistake').waitFor();
     expect(bench.problems).toEqual([]);
@@ -101,7 +103,8 @@ suite('browser', findChromium(), (chromium) => {
       .getByText('Your lines begin here')
       .waitFor();
 
-    await press(page, 'public-2-two-leaders');
+    await press(page, /^Run$/);
+    await page.getByRole('menuitem', { name: 'Two leaders at once' }).click();
     await link(page, 'Back to the lab').click();
     await region(page, 'Handout').waitFor();
 

@@ -54,7 +54,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await bench.blank({});
     await page.goto(`${bench.address}#labs`);
     await page.locator('.labs-page > header h1').waitFor();
-    expect(await page.locator('.labs-page > header a').count()).toBe(0);
+    expect(await page.locator('.labs-page > header a').allTextContents()).toEqual(['Course plan and grading']);
   });
 
   test("the Hunt page's radio buttons don't take the browser's color", async () => {

@@ -100,7 +100,10 @@ suite('browser', findChromium(), (chromium) => {
 
     await link(page, 'Start lab 1').click();
     await link(page, 'Skip to lesson 4').waitFor();
-    expect(await page.locator('.labs-list button').allTextContents()).toEqual(['1 Who should lead']);
+    await link(page, 'Labs').click();
+    await page.waitForURL(/#labs$/);
+    await page.getByRole('heading', { name: 'Lab 1: Leader election and quorums' }).waitFor();
+    expect(await link(page, 'All labs').count()).toBe(0);
     expect(await link(page, 'glossary').getAttribute('href')).toBe('#docs=glossary');
     await saveScreenshot(page, 'own-course-lab');
 
@@ -126,8 +129,11 @@ suite('browser', findChromium(), (chromium) => {
     await saveScreenshot(page, 'one-week');
 
     await link(page, 'Labs').click();
+    await page.locator('.labs-list').waitFor();
+    expect(await page.locator('.labs-list b').allTextContents()).toEqual(['0 Partitions and stale reads', '1 Count the ballots']);
+    expect(await page.locator('.labs-list small').last().textContent()).toBe('TypeScript');
+    await page.locator('.labs-list a').first().click();
     await link(page, 'Skip to the recap').waitFor();
-    expect(await page.locator('.labs-list button').allTextContents()).toEqual(['0 Make it happen', '1 Count the ballots']);
 
     await link(page, 'Learn').click();
     await link(page, 'How ZooKeeper works').click();

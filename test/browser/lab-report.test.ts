@@ -5,7 +5,7 @@ import { solutionOf } from '../lab/solutions.ts';
 import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
-import { region, workbench } from './workbench.ts';
+import { glimpse, region, workbench } from './workbench.ts';
 
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
@@ -20,9 +20,14 @@ suite('browser', findChromium(), (chromium) => {
       await program.press('ControlOrMeta+Enter');
     };
 
-    await page.getByRole('button', { name: 'Grade' }).click();
+    await Promise.all([glimpse(page, '.first-mistake', 'Still grading'), page.getByRole('button', { name: 'Grade' }).click()]);
     const run = (await results.getByRole('button', { name: 'Open the failing run' }).boundingBox())!;
     expect(run.y + run.height).toBeLessThan(650);
+    const picture = (await results.getByRole('figure').boundingBox())!;
+    expect(picture.y + picture.height).toBeLessThan(650);
+    await results.locator('.scene').waitFor();
+    await results.getByText('0 of 100 points').waitFor();
+    expect(await results.getByRole('figure').boundingBox()).toEqual(picture);
     expect(await results.innerText()).toMatch(/needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/);
     expect(await results.innerText()).not.toMatch(/digest|public-3/);
 
@@ -36,6 +41,59 @@ suite('browser', findChromium(), (chromium) => {
       .locator('.first-mistake')
       .getByRole('button', { name: /^sync\.ts:34/ })
       .waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('the syllabus leads to lab 0, whose editor keeps its place and gets an edit from the workbench', async () => {
+    const page = await open('#labs', { viewport: { width: 1366, height: 650 } });
+    const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).click();
+    const last = (await page.getByRole('link', { name: /Raft.*20 to 30 hours · 5 languages · after lesson 21/ }).boundingBox())!;
+    expect(last.y + last.height).toBeLessThan(650);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await page.getByRole('link', { name: /^0 Partitions/ }).click();
+
+    const program = page.getByRole('textbox', { name: 'Your program' });
+    const scrollTop = (): Promise<number> => page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollTop);
+    await program.press('ControlOrMeta+a');
+    await page.keyboard.insertText(`${'#\n'.repeat(60)}${solutionOf('happen', [['PROPOSAL', 'COMMIT']])}# my place`);
+    await press('Grade');
+    await page
+      .getByRole('figure')
+      .getByText(/COMMIT.*held/)
+      .waitFor();
+    const scrolled = await scrollTop();
+
+    await press('Open the failing run');
+    await page.getByText('This is where the run goes wrong').waitFor();
+    await press('Edit scenario');
+    await page.locator('.cm-line', { hasText: 'COMMIT, to' }).click({ position: { x: 10, y: 8 } });
+    for (const key of ['End', 'Shift+Home']) await page.keyboard.press(key);
+    await page.keyboard.insertText('- hold: { type: PROPOSAL, ');
+    await page.keyboard.insertText('to: s1 }');
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await page.getByText('This is where the run goes wrong').waitFor({ state: 'detached' });
+    await page.getByRole('link', { name: 'Back to the lab' }).click();
+
+    await program.getByText('PROPOSAL').waitFor();
+    expect(await page.locator('.cm-activeLine').textContent()).toBe('# my place');
+    await expect.poll(scrollTop).toBe(scrolled);
+    await program.press('ControlOrMeta+z');
+    await program.getByText('PROPOSAL').waitFor({ state: 'detached' });
+    await program.press('ControlOrMeta+z');
+    await program.getByText('Solved for you').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test('a wrapped line continues to the right of its start', async () => {
+    const page = await open('#labs=happen');
+    await page.getByRole('textbox', { name: 'Your program' }).press('ControlOrMeta+a');
+    await page.keyboard.insertText(`      # ${'long '.repeat(30)}`);
+    const comment = page.locator('.cm-line > span', { hasText: 'long' });
+    const [first, second] = await comment.evaluate((span) =>
+      [...new Set(Array.from(span.getClientRects(), ({ x }) => x))].sort((a, b) => a - b),
+    );
+    expect(Math.round(second! - first!)).toBeLessThan(20);
+    expect(await comment.evaluate((span) => span.getClientRects()[0]!.x)).toBe(first);
     expect(problems).toEqual([]);
   });
 });

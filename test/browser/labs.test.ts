@@ -32,6 +32,11 @@ async function clickMessage(page: Page): Promise<void> {
   await expect.poll(tryNext).toBe(1);
 }
 
+async function run(page: Page, scenario: string): Promise<void> {
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await page.getByRole('menuitem').filter({ hasText: scenario }).click();
+}
+
 suite('browser', findChromium(), (chromium) => {
   const { open, problems } = workbench(chromium);
 
@@ -40,10 +45,10 @@ suite('browser', findChromium(), (chromium) => {
     const verdict = page.getByRole('region', { name: 'Results' });
     await page.getByRole('button', { name: 'Grade' }).click();
     await verdict
-      .getByText(/your voteBeats preferred s3/)
+      .getByText(/Your voteBeats preferred s3/)
       .first()
       .waitFor();
-    await page.getByRole('heading', { name: 'Your task', level: 3 }).waitFor();
+    await page.getByRole('heading', { name: 'Your task', level: 2 }).waitFor();
     await saveScreenshot(page, 'labs');
     expect(await accessibilityViolations(page)).toEqual([]);
     await verdict.getByRole('button', { name: 'Open the failing run' }).first().click();
@@ -142,7 +147,7 @@ suite('browser', findChromium(), (chromium) => {
 
   test("lab 5: an edit in the workbench reaches the lab, and the page warns if it can't be stored", async () => {
     const page = await open('#labs=repair', { reducedMotion: 'reduce' });
-    await page.getByRole('button', { name: 'public-1-a-worker-dies' }).click();
+    await run(page, 'public-1');
     await page.waitForURL(/[#&]s=/);
     await openPanel(page, 'Code');
     await page.evaluate(() => Object.defineProperty(window, 'localStorage', { value: null }) && undefined);
@@ -193,7 +198,6 @@ suite('browser', findChromium(), (chromium) => {
       JSON.stringify({ mine: files, broken: {}, exam: { 'lab.yaml': 'extends: vote' } }),
     );
     await page.getByText('Count servers. <script>x</script>').waitFor();
-    await page.getByRole('button', { name: 'Who should lead (exam)' }).waitFor();
     await page.getByText(/broken\/lab.yaml: this file is missing/).waitFor();
     await page.getByRole('button', { name: 'Grade' }).click();
     await page.getByText(/^All tests/).click();
@@ -202,22 +206,26 @@ suite('browser', findChromium(), (chromium) => {
       .getByText(/Your code printed:\s+counting/)
       .first()
       .waitFor();
+    await page.getByRole('link', { name: 'All labs' }).click();
+    await page.getByRole('link', { name: 'Leader election and quorums (exam)' }).waitFor();
     await page.reload();
     expect(problems).toEqual([]);
   });
 
   test('lab 6: a bug runs, and an invalid script is reported', async () => {
     const page = await open('#labs=find');
-    await page.getByRole('button', { name: 'bug-2', exact: true }).click();
+    await run(page, 'bug-2');
     await returnFromRun(page);
     const program = page.getByRole('textbox', { name: 'Your program' });
     await program.click();
     await program.press('ControlOrMeta+a');
     await page.keyboard.insertText('bug-2: nothing');
-    await page.getByRole('button', { name: 'bug-2', exact: true }).click();
+    await run(page, 'bug-2');
     const problem = page.locator('.lab-marks .error');
     await problem.waitFor();
-    await page.getByRole('navigation', { name: 'Choose a lab' }).getByRole('button', { name: /^1 / }).click();
+    await page.getByRole('link', { name: 'All labs' }).click();
+    await page.getByRole('link', { name: /^1 / }).click();
+    await program.waitFor();
     await problem.waitFor({ state: 'detached', timeout: 5_000 });
     expect(problems).toEqual([]);
   });

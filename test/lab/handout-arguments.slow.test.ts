@@ -43,10 +43,11 @@ function recordLab(id: string, seeds: number): <Args extends unknown[]>(name: st
   const runsOnly = { ...lab, questions: [], followUp: () => null, countsMessages: false };
   Array.from(gradeSubmission(runsOnly, task, open, makeRunCache(), () => 0));
 
+  const said = `${lab.files['handout.md']}${lab.files['starter.ts']!.replaceAll(/\n +\* /g, ' ')}`;
   return <Args extends unknown[]>(name: string, claims: readonly Claim<Args>[]) => {
     const made = calls.filter((call) => call.name === name).map(({ args }) => args as Args);
     for (const [quote, scope, holds] of claims) {
-      expect.soft(`${lab.files['handout.md']}${lab.files['starter.ts']}`.includes(quote), `the lab says "${quote}"`).toBe(true);
+      expect.soft(said.includes(quote), `the lab says "${quote}"`).toBe(true);
       expect
         .soft(
           made.some((args) => holds(...args)),

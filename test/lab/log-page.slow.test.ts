@@ -39,8 +39,8 @@ test('the sandbox grades correct, incorrect, and invalid programs', async () => 
 });
 
 test.for([
-  ['refuse(request);', 'console.log(request);', /log.ts:31:1: console.log\(\) prints.* Use log\(\)/],
-  ['class Server {', 'console.info(1); class Server {', /log.ts:20:1: .*console.info\(\) prints/],
+  ['refuse(request);', 'console.log(request);', /log.ts:41:1: console.log\(\) prints.* Use log\(\)/],
+  ['class Server {', 'console.info(1); class Server {', /log.ts:23:1: .*console.info\(\) prints/],
   ['class Server {', 'const buffer = []; class Server {', /syntax error/],
   [/^import .*/m, '', /the main loop needs this line/],
 ] as const)('an edit that breaks the saved file fails in the sandbox too: %s to %s', async ([before, after, message]) => {

@@ -1,11 +1,17 @@
 /** Text of the Labs page. */
 export const LABS_TEXT = {
   title: 'Labs',
-  lede: 'Write part of the system yourself. Zablab tests your code with injected faults and shows you the smallest run in which it fails.',
+  lede: 'Write part of the system. Zablab tests it under faults and shows you where it fails.',
+  plan: 'Course plan and grading',
+  all: 'All labs',
+  heading: (number: number, title: string): string => `Lab ${number}: ${title}`,
+  hours: (hours: string): string => `${hours} ${hours === '1' ? 'hour' : 'hours'}`,
+  languages: (count: number): string => `${count} languages`,
+  afterLesson: (number: number): string => `after lesson ${number}`,
   none: 'This course has no labs.',
   which: 'Choose a lab',
   handout: 'Handout',
-  scenarios: 'Run in the workbench:',
+  scenarios: 'Run in the workbench',
   givenFiles: 'Read the lab’s files:',
   givenScenarios: 'Scenarios',
   editor: 'Your program',
@@ -25,10 +31,25 @@ export const LABS_TEXT = {
   outdated: 'before your latest changes',
   verdict: 'Results',
   show: 'Open the failing run',
+  opening: 'Opening the run…',
+  stillGrading: 'Still grading…',
+  stopped: 'Grading stopped',
+  practiceRun: 'a practice run',
+  practiceFails: 'A practice run fails',
+  picture: 'The moment of the failure',
+  drawing: 'Drawing the run…',
+  noPicture: (why: string): string => `Zablab couldn’t draw this run: ${why}`,
+  whatHappened: 'What happened',
 } as const;
 
 export const nextHintText = (next: number, of: number): string => `Show hint ${next} of ${of}`;
 export const stepText = (step: number): string => (step === 0 ? 'All steps' : `Step ${step}`);
+
+/** The grader's reasons are clauses. One may also start with the name of a server, a client, or a file, which keeps its case. */
+export function reasonSentence(reason: string): string {
+  const capitalized = reason.replace(/^(your|the|it|a|with|expected|neither) /, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  return /[.?!:…]$/.test(reason) ? capitalized : `${capitalized}.`;
+}
 
 type Points = Readonly<Record<'points' | 'of', number>>;
 
@@ -58,14 +79,14 @@ export const LAB_PROGRESS_TEXT = {
 export const practiceRunsText = (runs: number, of: number): string => `${runs} of ${of} runs`;
 
 const TASKS: Readonly<Record<string, string>> = {
-  happen: 'Write scripts that cause two leaders at once, a stale read, and a discarded write.',
-  vote: 'Implement the two election rules: which vote wins, and how many servers form a quorum.',
-  order: "Order the steps of joining a new epoch so that a power loss between them can't lose a write.",
-  sync: 'Decide whether the leader sends a returning follower a DIFF, a TRUNC, or a SNAP.',
-  lock: 'Build a lock from sequential znodes and watches that survives lost replies, leader crashes, and client pauses.',
-  repair: 'Find and fix three mistakes in a work queue, so that it books every order exactly once.',
-  log: 'Implement a replicated log, including leader election, replication, and commit.',
-  find: 'Find the hidden bug in each of four servers, and write a script that triggers it.',
+  happen: 'Script the faults that cause two leaders, a stale read, and a discarded write.',
+  vote: 'Decide which vote wins, and how many servers form a quorum.',
+  order: 'Order a follower’s disk writes so that a power loss can’t lose data.',
+  sync: 'Decide whether a returning follower gets a DIFF, a TRUNC, or a SNAP.',
+  lock: 'Build a fenced lock that survives lost replies, crashes, and pauses.',
+  repair: 'Fix three mistakes, so that every order is booked exactly once.',
+  find: 'Trigger four hidden bugs with scripts, and explain each one.',
+  log: 'Write a replicated log, from elections to snapshots.',
 };
 
 export const labTaskText = (id: string): string => TASKS[id] ?? '';

@@ -1,6 +1,6 @@
 id: repair
 number: 5
-title: Fix a work queue
+title: An exactly-once work queue
 exports: [frontend, worker]
 hints:
   - >

@@ -2,7 +2,8 @@
 import type { Client } from 'zablab';
 import { eachSession, ignore, untilChange } from './session.ts';
 
-/** Accepts orders. The shop repeats each one until a call succeeds. */
+/** Accepts orders.
+    The shop repeats each one until a call succeeds. */
 export async function frontend(zk: Client) {
   zk.onCall(async (order: string) => {
     await zk.create('/queue/job-', order, { sequential: true });
@@ -19,7 +20,8 @@ export async function worker(zk: Client) {
         if (!(await claim(zk, job))) continue;
         zk.report({ role: 'booking' });
         // After these errors, the job is gone or will be tried again.
-        await book(zk, job).catch(ignore('NONODE', 'BADVERSION', 'TIMEOUT'));
+        await book(zk, job)
+          .catch(ignore('NONODE', 'BADVERSION', 'TIMEOUT'));
         await zk.delete(`/claims/${job}`).catch(ignore('NONODE'));
       }
       await zk.sleep(500);
@@ -38,7 +40,8 @@ async function waitForJobs(zk: Client) {
   return [...jobs].sort();
 }
 
-/** Pricing is slow, so a claim keeps other workers from repeating it. */
+/** Pricing is slow,
+    so a claim keeps other workers from repeating it. */
 async function claim(zk: Client, job: string) {
   const path = `/claims/${job}`;
   await zk.create(path, zk.session).catch(ignore('NODEEXISTS'));

@@ -1,4 +1,4 @@
-# Lab 6, Find it, explain it. Each of these scripts runs, but doesn't trigger its bug yet.
+# Lab 6. Each of these scripts runs, but doesn't trigger its bug yet.
 
 bug-1:
   clients: [alice]
@@ -8,7 +8,8 @@ bug-1:
   near-miss:
     2: { alice: create /b }
   why: >
-    Which invariant is violated? Which step happens too early, too late, or never? Why is the near miss safe?
+    Which invariant is violated? Which step happens too early,
+    too late, or never? Why is the near miss safe?
 
 bug-2:
   clients: [alice]
@@ -37,7 +38,8 @@ bug-4:
     2: { alice: create /b }
   why: >
 
-# These are your encoded bugs. Don't edit them. Your teacher may give you a file with four different ones.
+# These are your encoded bugs. Don't edit them.
+# Your teacher may give you a file with four different ones.
 bugs:
   - 5b22f7e4kXkdeRvM6a3L1QBBBm5/TL5Bhu0qf3tlf8IIjXQdeKXgGg4VBgye4bXayKtf8OGaqw5MZnnZQi/RMGW6W2EGKXpxawF18c69aNqa7ujSk06SheRuhpNhq3lLZQvF5m8=
   - 602667a3Xujj70P/TmKN5uXQd4dk7II2SoKjdk5+afh+d2caHMlsAZvMlDHpxg3TIb39Qlm6o+OPCW8c5SoavY0bwSDA9eIH

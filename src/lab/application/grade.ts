@@ -1,4 +1,5 @@
 /** Grades an application: each public scenario as it's written, and then hunts that continue every scenario with random faults. */
+import { assert } from '../../base/assert.ts';
 import { makeNameLookup } from '../../ensemble/names.ts';
 import { collectFiles } from '../../programs/files.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
@@ -52,16 +53,24 @@ function listExports(lab: ApplicationLab, file: string, source: string): readonl
 export function* gradeApplication(lab: ApplicationLab, task: GradeTask, lap: GradedItemTimer): Generator<number, UnexplainedItem[]> {
   const { source, scenarios, seed, seeds, isPractice = false } = task;
   const embedded = lab.hunted.map((scenario) => ({ file: scenario.file, text: embedApplication(lab, scenario, source) }));
-  const failures = embedded.slice(0, scenarios.length).map((scenario) => findFailure(lab, scenario));
-  const marks = scenarios.map(({ file }, i): UnexplainedItem => {
-    const of = publicPoints(lab, i, scenarios.length);
-    return lap({ title: file, points: failures[i] === null ? of : 0, of, ...(failures[i] ?? PASSED) });
-  });
+  const marks = Array.from(gradeApplicationScenarios(lab, task), lap);
   const failure = marks.some(({ why }) => why.length > 0)
     ? { why: [LAB_TEXT.scenariosFirst], scenario: null }
     : (findFirstFailure(lab, embedded.slice(scenarios.length)) ?? (yield* hunt(lab, embedded, seed, seeds)));
   const of = lab.points.hidden;
   return [...marks, lap({ title: LAB_TEXT.hunt(seeds, isPractice), points: failure === null ? of : 0, of, ...(failure ?? PASSED) })];
+}
+
+/** Grades the public scenarios, one at a time. */
+export function* gradeApplicationScenarios(lab: ApplicationLab, { source, scenarios }: GradeTask): Generator<UnexplainedItem> {
+  for (const [i, { file }] of scenarios.entries()) {
+    const scenario = lab.hunted[i];
+    assert(scenario !== undefined, 'every public scenario is hunted');
+
+    const failure = findFailure(lab, { file: scenario.file, text: embedApplication(lab, scenario, source) });
+    const of = publicPoints(lab, i, scenarios.length);
+    yield { title: file, points: failure === null ? of : 0, of, ...(failure ?? PASSED) };
+  }
 }
 
 function findFirstFailure(lab: ApplicationLab, scenarios: readonly PublicScenario[]): Failure | null {

@@ -14,7 +14,7 @@ import type { ProgramFiles } from '../../programs/program.ts';
 export const LOG_LAB: ProgramLab = {
   id: 'log',
   number: 7,
-  title: 'A log of your own',
+  title: 'Build Raft, Zab, or Paxos',
   folder: '07-a-log-of-your-own',
   languages: ['.py', '.ts', '.js', '.java', '.go'],
   steps: LOG_LAB_STEPS.map(({ points }, i) => ({ step: i + 1, points })),

@@ -1,9 +1,9 @@
 /** Grades a submission in the sandbox. The task is plain data, so that it can be sent to a worker thread. */
 import { assert } from '../../base/assert.ts';
-import { gradeSubmission, type Grade, type GradeTask } from '../grade.ts';
+import { findPublicFailure, gradeSubmission, type Grade, type GradedItem, type GradeTask } from '../grade.ts';
 import { makeRunCache, type RunCache } from '../run-cache.ts';
 import { defineLab, type LabFiles } from '../directory/define.ts';
-import { isApplicationLab, isProgramLab, type Lab, type ProgramLab } from '../lab.ts';
+import { isApplicationLab, isProgramLab, isSandboxedLab, type Lab, type ProgramLab } from '../lab.ts';
 import { findLab } from '../labs.ts';
 import { checkProgram, type RerunFilter } from '../replicated-log/check-program.ts';
 import { totalLogLabGrade, gradeLogSteps, unrunnableGrade } from '../replicated-log/log-lab.ts';
@@ -44,11 +44,10 @@ export async function gradeInSandbox(
   onCall?: SandboxCallListener,
 ): Promise<Grade> {
   const lab = labOfTask(task);
-  if (isApplicationLab(lab)) for (const { text } of lab.hunted) await loadPrograms(text);
   const key = JSON.stringify(task.definition ?? {});
   const known = caches.get(key) ?? makeRunCache();
   caches.set(key, known);
-  const sandbox = await loadSandbox(onCall);
+  const sandbox = await loadInterpreters(lab, onCall);
   const grading = isProgramLab(lab)
     ? gradeLog(sandbox, lab, task)
     : gradeSubmission(lab, task, sandbox.open, known, () => performance.now());
@@ -58,6 +57,17 @@ export async function gradeInSandbox(
     const answer = goesOn(step.value);
     if (!(typeof answer === 'boolean' ? answer : await answer)) return new Promise(() => {});
   }
+}
+
+/** Returns the item that the grade will start with, if that's a public scenario of the student's code. */
+export async function previewGrade(task: LabTask): Promise<GradedItem | null> {
+  const lab = labOfTask(task);
+  return isSandboxedLab(lab) ? findPublicFailure(lab, task, (await loadInterpreters(lab)).open) : null;
+}
+
+export async function loadInterpreters(lab: Lab, onCall?: SandboxCallListener): Promise<Sandbox> {
+  if (isApplicationLab(lab)) for (const { text } of lab.hunted) await loadPrograms(text);
+  return loadSandbox(onCall);
 }
 
 /** Grades lab 7 without separate processes, for programs in TypeScript or JavaScript. */

@@ -5,7 +5,7 @@ import { createElement } from '../../browser/translation/jsx-runtime.ts';
 import { Button } from '../../browser/ui/Button.tsx';
 import { LABS_TEXT, nextHintText } from '../../text/labs.ts';
 
-/** The page has its own title and the lab's, so the handout's headings start at the third level. */
+/** The page has the lab's title, so the handout's headings start at the second level. */
 const overrides = { h1: Heading, h2: Heading, h3: Subheading, a: Link, img: Image };
 const OPTIONS = { disableParsingRawHTML: true, forceBlock: true, wrapper: null, overrides, createElement };
 
@@ -16,7 +16,7 @@ export function Handout({ text, hints }: { readonly text: string; readonly hints
       <Markdown options={OPTIONS}>{text}</Markdown>
       {hints.length > 0 && (
         <>
-          <h3>{LABS_TEXT.hints}</h3>
+          <h2>{LABS_TEXT.hints}</h2>
           <ol aria-live="polite">
             {hints.slice(0, shown).map((hint) => (
               <li key={hint}>
@@ -32,11 +32,11 @@ export function Handout({ text, hints }: { readonly text: string; readonly hints
 }
 
 function Heading({ children }: { readonly children: ReactNode }): ReactElement {
-  return <h3>{children}</h3>;
+  return <h2>{children}</h2>;
 }
 
 function Subheading({ children }: { readonly children: ReactNode }): ReactElement {
-  return <h4>{children}</h4>;
+  return <h3>{children}</h3>;
 }
 
 /** The site doesn't include a lab's other files, so only links to scenarios, the manual, and the web work. */

@@ -1,17 +1,16 @@
 /** A lab's best score, and the way on through the course. */
-import { useEffect, type ReactElement } from 'react';
+import type { ReactElement } from 'react';
 import { isLesson, lessonNumber, tasksFrom } from '../../../src/lab/course.ts';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { openVersion } from '../../panes/editor/stored-program.ts';
-import { saveLabVisit, skipLab } from '../../store/course.ts';
+import { skipLab } from '../../store/course.ts';
 import { isBestScoreUnstored, isLabFinished, readBestScore } from '../../store/lab-scores.ts';
 import { lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { isSameText, loadProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { currentCourse } from '../../store/site-course.ts';
-import { getState } from '../../store/store.ts';
 import { LAB_PROGRESS_TEXT as TEXT } from '../../text/labs.ts';
 import { stopGrading } from './grading.ts';
 import { programOf } from './program.ts';
@@ -22,9 +21,6 @@ export function LabProgress({ lab }: { readonly lab: LoadedLab }): ReactElement 
   const best = readBestScore(name);
   const isFinished = isLabFinished(name);
   const { address, target } = linkAfter(name);
-
-  // Following a link to a lab moves the reader's place, but leafing through this page's labs doesn't.
-  useEffect(() => saveLabVisit(getState().route.id), []);
 
   const leave = (): void => {
     stopGrading();

@@ -8,6 +8,7 @@ import {
   isApplicationLab,
   isCodeLab,
   isProgramLab,
+  isSandboxedLab,
   isScriptLab,
   PRACTICE_HUNT_RUNS,
   PRACTICE_RUNS,
@@ -20,11 +21,11 @@ import { indexOfFirstMistake, mainReasons } from '../../../src/lab/first-mistake
 import { LAB_TEXT } from '../../../src/text/labs.ts';
 import { announce } from '../../browser/announce.ts';
 import { createStore } from '../../browser/create-store.ts';
-import { jobFailureMessage, startJobClient, type JobClient } from '../../worker/jobs/job-client.ts';
+import { jobFailureMessage, type JobClient } from '../../worker/jobs/job-client.ts';
 import { replaceOpenRun, type OpenRunOutcome } from '../../run/open-run.ts';
-import { labRunStore } from '../../run/lab-run.ts';
+import { beginLabRun } from '../../run/lab-run.ts';
 import { notify } from '../../run/notify.ts';
-import { gradeText, LABS_TEXT, sumMarks } from '../../text/labs.ts';
+import { gradeText, LABS_TEXT, reasonSentence, sumMarks } from '../../text/labs.ts';
 import { saveLabVisit } from '../../store/course.ts';
 import { saveScore } from '../../store/lab-scores.ts';
 import { loadProgram } from '../../store/saved-program.ts';
@@ -33,6 +34,8 @@ import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import { prefersReducedMotion } from '../../run/clock.ts';
 import { showPage, showPane } from '../../run/navigate.ts';
 import { embedApplication } from '../../../src/lab/application/files.ts';
+import type { RunOrigin } from '../../../src/lab/run-edits.ts';
+import { keepGraderReady, prepareNextGrader, takeGrader } from './spare-grader.ts';
 
 /** Where one failing run costs all of an item's points, the page makes as many as `npm test`. */
 function practiceRunCount(lab: Lab): number {
@@ -40,12 +43,21 @@ function practiceRunCount(lab: Lab): number {
   return isProgramLab(lab) ? PRACTICE_SEEDS : PRACTICE_RUNS;
 }
 
+/** Results, with the lab's name and the program that they're for. */
+export interface ShownGrade {
+  readonly name: string;
+  readonly source: string;
+  /** Empty until the points are final. Lab 7's arrive one step at a time. */
+  readonly marks: readonly GradedItem[];
+  /** The first failing public test, which is known long before the points. */
+  readonly preview: GradedItem | null;
+}
+
 interface Grading {
   /** Number of practice runs so far; null while nothing is being graded. */
   readonly runs: number | null;
   readonly runsMax: number;
-  /** The latest results, with the lab's name and the program that they're for. Lab 7's arrive one step at a time. */
-  readonly grade: { readonly name: string; readonly source: string; readonly marks: readonly GradedItem[] } | null;
+  readonly grade: ShownGrade | null;
   /** The step of lab 7 to grade. If the lab doesn't have it, all are graded. */
   readonly step: number;
   readonly problem: string;
@@ -55,27 +67,38 @@ const grading = createStore<Grading>({ runs: null, runsMax: 0, grade: null, step
 export const chooseStep = (step: number): void => grading.set({ step });
 export const useGrading = grading.use;
 
+let lastLab: LoadedLab | null = null;
 let worker: JobClient | null = null;
 /** The seed with which each step of lab 7 last failed, by the lab's name and the step. */
 const failedSeeds = new Map<string, number>();
 
+/** Grading continues while the user is elsewhere, but not in another lab. Returns a function to call when the lab closes. */
+export function enterLab(lab: LoadedLab): (() => void) | undefined {
+  if (lab !== lastLab) stopGrading();
+  lastLab = lab;
+  return isSandboxedLab(lab) ? keepGraderReady(makePracticeTask(lab)) : undefined;
+}
+
+function makePracticeTask(lab: LoadedLab): LabTask {
+  const source = loadProgram(programOf(lab));
+  return { ...taskForLab(lab), source, file: submissionFileName(lab), isPractice: true, seed: 0, seeds: practiceRunCount(lab) };
+}
+
 export async function gradeProgram(lab: LoadedLab): Promise<void> {
   stopGrading();
   saveLabVisit(lab.name);
-  const mine = startJobClient();
+  const { client: mine, loaded } = takeGrader();
   worker = mine;
   grading.set({ runs: 0, runsMax: maxGradingRuns(lab, practiceRunCount(lab)), grade: null });
   announce(LABS_TEXT.grading);
-  const task = {
-    ...taskForLab(lab),
-    source: loadProgram(programOf(lab)),
-    file: submissionFileName(lab),
-    isPractice: true,
-    seed: 0,
-    seeds: practiceRunCount(lab),
-  };
+  const task = makePracticeTask(lab);
+
   try {
-    const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { name: lab.name, source: task.source, marks } });
+    await loaded;
+    const preview = await mine.run('previewGrade', task);
+    const show = (marks: readonly GradedItem[]): void => grading.set({ grade: { name: lab.name, source: task.source, marks, preview } });
+    if (preview !== null) show([]);
+
     if (isProgramLab(lab)) await gradeSteps(mine, lab, task, show);
     else show((await mine.run('grade', task, ({ runs }) => grading.set({ runs }))).marks);
     keepScore(lab);
@@ -86,6 +109,7 @@ export async function gradeProgram(lab: LoadedLab): Promise<void> {
     announce(jobFailureMessage(error));
   }
   mine.end();
+  prepareNextGrader();
 }
 
 function announceGrade(): void {
@@ -140,24 +164,26 @@ export function stopGrading(): void {
 }
 
 /** Opens a run paused at an event, or else plays it from its beginning. */
-async function showRun(lab: LoadedLab, text: string, event: number | null = null): Promise<OpenRunOutcome> {
-  labRunStore.set({ lab: lab.name, text });
-  const outcome = await replaceOpenRun({ id: null, text, seed: null, event, clicks: [], plays: event === null });
+async function showRun(lab: LoadedLab, origin: RunOrigin, event: number | null = null): Promise<OpenRunOutcome> {
+  beginLabRun(lab.name, submissionFileName(lab), origin);
+  const outcome = await replaceOpenRun({ id: null, text: origin.scenario, seed: null, event, clicks: [], plays: event === null });
   if (outcome === 'open' && isApplicationLab(lab) && event === null) showPane('code');
   return outcome;
 }
 
-/** Opens a failing run, paused where it goes wrong. */
-export async function showFailure(lab: LoadedLab, text: string, { event, why }: GradedItem): Promise<void> {
-  const opened = await showRun(lab, text, event);
-  const reason = (why[0] ?? '').replaceAll('`', '').replace(/\.?$/, '.');
+/** Opens the run of a graded item, paused where it goes wrong. `source` is the program that was graded. */
+export async function showFailure(lab: LoadedLab, { title, scenario, plan, event, why }: GradedItem, source: string): Promise<void> {
+  if (plan !== undefined) return runLive(lab, plan, source);
+  if (scenario === null) return;
+
+  const opened = await showRun(lab, { source, scenario, goal: isScriptLab(lab) ? title : null }, event);
   if (opened === 'open' && event !== undefined)
     notify({
       id: 'lab',
       of: 'run',
       kind: 'info',
       title: LABS_TEXT.failure,
-      text: reason.charAt(0).toUpperCase() + reason.slice(1),
+      text: reasonSentence(why[0] ?? '').replaceAll('`', ''),
       offers: [],
     });
 }
@@ -177,23 +203,23 @@ export async function runLive(lab: LoadedLab, plan: LogRunPlan, source = loadPro
 
 /** Plays a public scenario of the lab with the student's program. */
 export function runPublicScenario(lab: LoadedLab, { file, text }: PublicScenario): void {
-  play(lab, () => {
-    if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, loadProgram(programOf(lab)));
-    if (isCodeLab(lab)) return embedStudentCode(text, file, lab, loadProgram(programOf(lab)));
-    return isScriptLab(lab)
-      ? insertStudentLines(text, readStudentLines(file.replace(/\.yaml$/, ''), loadProgram(programOf(lab)), submissionFileName(lab)))
-      : text;
+  const goal = isScriptLab(lab) ? file.replace(/\.yaml$/, '') : null;
+  play(lab, goal, (source) => {
+    if (isApplicationLab(lab)) return embedApplication(lab, { file, text }, source);
+    if (isCodeLab(lab)) return embedStudentCode(text, file, lab, source);
+    return goal === null ? text : insertStudentLines(text, readStudentLines(goal, source, submissionFileName(lab)));
   });
 }
 
 /** Plays the student's script for a bug, with that bug applied. */
 export function runBugScript(lab: LoadedLab, bug: string): void {
-  play(lab, () => scenarioForBugAnswer(bug, loadProgram(programOf(lab)), submissionFileName(lab)));
+  play(lab, null, (source) => scenarioForBugAnswer(bug, source, submissionFileName(lab)));
 }
 
-function play(lab: LoadedLab, textNow: () => string): void {
+function play(lab: LoadedLab, goal: string | null, makeScenario: (source: string) => string): void {
   try {
-    void showRun(lab, textNow());
+    const source = loadProgram(programOf(lab));
+    void showRun(lab, { source, scenario: makeScenario(source), goal });
     grading.set({ problem: '' });
   } catch (error) {
     grading.set({ problem: jobFailureMessage(error) });

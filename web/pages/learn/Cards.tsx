@@ -14,8 +14,6 @@ import {
 } from '../../../src/lab/course.ts';
 import { Icon } from '../../browser/icons.tsx';
 import { DEFAULT_NOTE } from '../../protocol/home.ts';
-import type { ThumbnailData } from '../../robots/thumbnail-data.ts';
-import { Thumbnail } from '../../robots/Thumbnail.tsx';
 import { solvedChallenges, type CourseProgress } from '../../store/course.ts';
 import { isLabFinished, readBestScore } from '../../store/lab-scores.ts';
 import { lessonAddress } from '../../store/lesson-address.ts';
@@ -24,20 +22,10 @@ import { readSetting } from '../../store/saved-settings.ts';
 import { LEARN_TEXT, LESSON_SUMMARIES } from '../../text/learn.ts';
 import { OPENING_STATES } from '../home/precomputed.ts';
 import { homeThumbnailData } from '../home/thumbnail.ts';
+import { Card, PLAIN_SKETCH, SKETCHES } from './Card.tsx';
 import cards from './cards.generated.json';
 import { describeLab } from './lab-summary.ts';
 import { smartQuotes } from './lesson/step.ts';
-
-/** A test generates these from each built-in lesson's run, so that the page doesn't have to run a simulation for every lesson. */
-const SKETCHES: Readonly<Record<string, ThumbnailData>> = cards;
-
-/** For any other lesson or scenario: three servers and a client. */
-const PLAIN_SKETCH: ThumbnailData = {
-  robots: [false, false, true].map((isLeader) => ({ power: 'on', isLeader, text: '', look: 'committed', says: '' })),
-  people: [{ says: '?', timeLeft: null }],
-  outlines: [],
-  caption: '',
-};
 
 interface StopProps<Stop> {
   readonly stop: Stop;
@@ -183,23 +171,5 @@ function CourseItem({ mark, status, state, children }: CourseItemProps): ReactEl
       </p>
       {children}
     </li>
-  );
-}
-
-interface CardProps {
-  readonly href: string;
-  readonly title: string;
-  readonly summary: string;
-  readonly sketch: ThumbnailData;
-}
-
-function Card({ href, title, summary, sketch }: CardProps): ReactElement {
-  return (
-    <a className="course-card" href={href}>
-      <div>
-        <Thumbnail sketch={sketch} />
-      </div>
-      <b>{title}</b> <span>{summary}</span>
-    </a>
   );
 }

@@ -23,8 +23,10 @@ import { COMPLETION_EXTENSION } from './completion.ts';
 import { baseExtensions, replaceEditorState } from './editor-base.ts';
 import { downloadScenario } from './download.ts';
 import { rerunScenario } from './rerun.ts';
-import { hasPrograms, readProgramFiles } from '../../../src/scenario/programs/embed.ts';
-import { carryEditToLab } from '../../store/saved-program.ts';
+import { hasPrograms } from '../../../src/scenario/programs/embed.ts';
+import { followLabRun } from '../../run/lab-run.ts';
+import { carryScenarioEdit } from './lab-edits.ts';
+import { findTextChange } from './text-change.ts';
 
 interface Draft {
   readonly text: string;
@@ -191,6 +193,14 @@ function edit(spec: TransactionSpec): void {
   draft.set({ text: state.doc.toString() });
 }
 
+/** Applies a change that the user asked for without typing it. */
+function editForUser(spec: TransactionSpec): void {
+  const { text } = draft.get();
+  edit(spec);
+  keepEdit();
+  carryEditsToLab(text);
+}
+
 function replaceAll(insert: string): void {
   edit({ changes: { from: 0, to: state.doc.length, insert } });
 }
@@ -199,13 +209,10 @@ function replaceAll(insert: string): void {
 function change(text: string, isRun = true): void {
   const old = draft.get().text;
   if (text === old) return;
-  let from = 0;
-  while (from < old.length && from < text.length && old[from] === text[from]) from += 1;
-  let end = 0;
-  while (end < old.length - from && end < text.length - from && old.at(-1 - end) === text.at(-1 - end)) end += 1;
-  const last = Math.max(0, text.length - end - 1);
+  const changes = findTextChange(old, text);
+  const last = Math.max(0, changes.from + changes.insert.length - 1);
   const effects = [runEffect.of(null), markChangedLine.of(last), EditorView.scrollIntoView(last, { y: 'nearest', yMargin: 40 })];
-  edit({ changes: { from, to: old.length - end, insert: text.slice(from, text.length - end) }, effects: isRun ? effects : [] });
+  edit({ changes, effects: isRun ? effects : [] });
 }
 
 /** Changes the text from outside the scenario editor. */
@@ -217,8 +224,7 @@ export function editDraft(rewrite: (text: string) => string): void {
 }
 
 function carryEditsToLab(before: string): void {
-  const files = readProgramFiles(draft.get().text);
-  for (const [file, source] of Object.entries(readProgramFiles(before))) carryEditToLab(file, source, files[file] ?? source);
+  carryScenarioEdit(before, draft.get().text);
 }
 
 /** Opens a run that was made from the draft when it was `text`. Whatever was typed in the meantime stays. */
@@ -236,6 +242,7 @@ function markAsRun(ran: string, said: string): void {
   const { scenario, clicks } = getState();
   const key = saved.scenarioKey(scenario);
   const { text } = draft.get();
+  if (known !== null && !isRejected) followLabRun(known.text, scenario.text);
   saved.moveDraft(known?.key ?? key, key, { isEdited: text !== ran });
   known = { text: scenario.text, clicks, key };
   isRejected = false;
@@ -272,15 +279,13 @@ async function pasteExample(index: number): Promise<void> {
   const example = (await checkNow())?.errors[index]?.example ?? null;
   if (example === null) return;
   const { from, to, insert } = example;
-  edit({ changes: { from, to, insert }, selection: { anchor: from + insert.length } });
-  keepEdit();
+  editForUser({ changes: { from, to, insert }, selection: { anchor: from + insert.length } });
   view?.focus();
 }
 
 export function insertLine(line: string): void {
   const changes = insertLineEdit(draft.get().text, state.selection.main.head, line);
-  edit({ changes, selection: { anchor: changes.from + changes.insert.length }, scrollIntoView: true });
-  keepEdit();
+  editForUser({ changes, selection: { anchor: changes.from + changes.insert.length }, scrollIntoView: true });
   // The menu returns the focus to its button when it closes.
   setTimeout(() => view?.focus(), 50);
 }
@@ -299,8 +304,7 @@ async function toggleAtCursor(): Promise<void> {
 
 async function applyToggle(step: ScriptStep | undefined): Promise<void> {
   if (step === undefined || step.toggle === null) return;
-  edit({ changes: step.toggle, effects: runEffect.of(null) });
-  keepEdit();
+  editForUser({ changes: step.toggle, effects: runEffect.of(null) });
   view?.focus();
   await runDraft(true);
 }

@@ -6,6 +6,7 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { drawSelection, EditorView, highlightActiveLine, highlightActiveLineGutter, keymap, lineNumbers, tooltips } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { EDITOR_TEXT } from '../../text/editor.ts';
+import { WRAPPED_LINES } from './wrapped-lines.ts';
 
 /** Highlighting uses weight instead of color, because yellow and red have fixed meanings on the page. */
 const HIGHLIGHTS = HighlightStyle.define([
@@ -48,7 +49,7 @@ export function baseExtensions(label: string, onRun: () => void): Extension[] {
       indentWithTab,
     ]),
     WAY_OUT,
-    EditorView.lineWrapping,
+    WRAPPED_LINES,
     EditorView.contentAttributes.of({ 'aria-label': label, 'aria-description': EDITOR_TEXT.wayOut, spellcheck: 'false', tabindex: '0' }),
     EditorView.editorAttributes.of({ 'data-way-out': EDITOR_TEXT.shortWayOut }),
     EditorView.scrollMargins.of(() => ({ bottom: WAY_OUT_HEIGHT })),

@@ -3,18 +3,11 @@ import { autocompletion, type Completion, type CompletionSource } from '@codemir
 import { isolateHistory } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import {
-  findReplacedText,
-  isSameText,
-  loadProgram,
-  openProgram,
-  saveProgram,
-  switchProgram,
-  type StoredProgram,
-} from '../../store/saved-program.ts';
+import { findReplacedText, isSameText, loadProgram, saveProgram, switchProgram, type StoredProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { baseExtensions, createDomElement, replaceEditorState } from './editor-base.ts';
 import { errorOffset } from './error-box.ts';
+import { resumeEditor } from './resumed-editor.ts';
 
 interface ProgramEditorOptions {
   readonly label: string;
@@ -77,16 +70,16 @@ export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, opt
       if (docChanged) saveProgram(program.name, state.doc.toString());
     }),
   ];
-  const view = new EditorView({ state: EditorState.create({ doc: openProgram(program), extensions }), root, parent: root });
+  const { view, close } = resumeEditor(program, root, extensions);
   editor = { view, extensions };
-  return () => view.destroy();
+  return close;
 }
 
 /** Completes the declarations in `source`, each with its comment. */
 export function completeDeclarations(source: string): CompletionSource {
   const declared = /(?:\/\*\* (.*?) \*\/\s*)?(?:readonly(?= \w+\??:)|export (?:const|function|interface|type)) (\w+)\??(.*)/g;
   const known = new Map<string, Completion>();
-  for (const [, info = '', label = '', type = ''] of source.matchAll(declared))
+  for (const [, info = '', label = '', type = ''] of joinWrappedLines(source).matchAll(declared))
     if (!known.has(label))
       known.set(label, {
         label,
@@ -98,4 +91,11 @@ export function completeDeclarations(source: string): CompletionSource {
     const word = context.matchBefore(/[\w$]+/);
     return word === null && !context.explicit ? null : { from: word?.from ?? context.pos, options, validFor: /^[\w$]*$/ };
   };
+}
+
+/** Puts each comment and each list of parameters on one line. */
+function joinWrappedLines(source: string): string {
+  return source
+    .replaceAll(/\/\*\*[^]*?\*\//g, (comment) => comment.replaceAll(/\s*\n\s*(?:\* )?/g, ' '))
+    .replaceAll(/\(\n([^()]*)\)/g, (_, parameters: string) => `(${parameters.trim().replaceAll(/\s+/g, ' ')})`);
 }

@@ -3,7 +3,7 @@ import type { ReactElement } from 'react';
 import { MenuItem, MenuSeparator } from '../../browser/ui/Menu.tsx';
 import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import { huntRequestStore } from '../../run/hunt-request.ts';
-import { useLabOfRun } from '../../run/lab-run.ts';
+import { findLabRun, useLabOfRun } from '../../run/lab-run.ts';
 import { showPage } from '../../run/navigate.ts';
 import { hasBugsEnabled, setBugsEnabled } from '../../run/bug-toggle.ts';
 import { addressOf } from '../../store/route.ts';
@@ -27,7 +27,7 @@ export function describeBugSwitch(state: Pick<State, 'run' | 'scenario'>) {
   const lab = carriedLab(state);
   const { withBug, withFix } = lab === undefined || lab === 'find' ? RUN_BAR_TEXT : LAB_RUN_TEXT;
   if (lab === undefined) return { withBug, withFix, about: RUN_BAR_TEXT.aboutBug, page: 'bug', id: firstScenarioBug(state) } as const;
-  return { withBug, withFix, about: LAB_RUN_TEXT.back, page: 'labs', id: lab } as const;
+  return { withBug, withFix, about: LAB_RUN_TEXT.back, page: 'labs', id: findLabRun(state.scenario.text)?.lab ?? lab } as const;
 }
 
 export function showAboutBug(): void {
@@ -74,7 +74,7 @@ export function BugSwitch(): ReactElement | null {
         value={hasBug ? 'bug' : 'fix'}
         onChange={(id) => setBugsEnabled(id === 'bug')}
       />
-      <a className="link" href={addressOf(page, bug)} onClick={offerChange}>
+      <a className="link" href={addressOf(page, bug)} onClick={page === 'labs' ? () => returnToLab(bug) : offerChange}>
         {about}
       </a>
     </>

@@ -78,6 +78,12 @@ const JOB_HANDLERS: JobHandlers = {
   onset,
   faultSearch,
   grade,
+  prepareGrade: async (task) => {
+    const { labOfTask, loadInterpreters } = await import('../../../src/lab/sandbox/grade-task.ts');
+    await loadInterpreters(labOfTask(task));
+  },
+  previewGrade: async (task) => (await import('../../../src/lab/sandbox/grade-task.ts')).previewGrade(task),
+  picture: async ({ text, event }, sign) => (await import('./picture-moment.ts')).pictureMoment(text, event, sign),
   liveLog: async (setup) => (await import('./live-log.ts')).playLiveLog(setup),
   explain: async ({ text }) => (await import('./explain-file.ts')).explainFile(text),
   compare: async ({ text }) => (await import('./compare-file.ts')).compareFile(text),

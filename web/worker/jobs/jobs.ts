@@ -14,7 +14,7 @@ import type { SweepSummary } from '../../../src/search/sweep/summary.ts';
 import type { ChangeInput, CheckedChange } from './check-change.ts';
 import type { ComparisonSummary } from './compare-file.ts';
 import type { ExplainedRun } from './explain-file.ts';
-import type { Grade } from '../../../src/lab/grade.ts';
+import type { Grade, GradedItem } from '../../../src/lab/grade.ts';
 import type { LabTask } from '../../../src/lab/sandbox/grade-task.ts';
 import type { ManualAction } from '../../../src/scenario/click.ts';
 import type { RunOutcome } from '../../protocol/run-grid.ts';
@@ -23,6 +23,7 @@ import type { DroppedFile, LogExcerpt, DroppedFilesResult } from './read-files.t
 import type { LiveLogResult, LiveLogSetup } from './live-log.ts';
 import type { BugEffect, OwnChange } from '../../../src/search/effect/effect.ts';
 import type { ChangedRun } from '../../../src/explain/changed-run/changed-run.ts';
+import type { PicturedMoment } from './picture-moment.ts';
 
 interface Job<Requested, Sign, Result> {
   readonly requested: Requested;
@@ -101,6 +102,11 @@ export interface Jobs {
   readonly onset: Job<RunJobInput, OnsetAnalysisProgress, OnsetSummary | null>;
   /** Grades a student's program for a lab. */
   readonly grade: Job<LabTask, { readonly runs: number }, Grade>;
+  /** Loads what grading needs, without running the program. */
+  readonly prepareGrade: Job<LabTask, never, void>;
+  /** The first public test that the program fails, if any. */
+  readonly previewGrade: Job<LabTask, never, GradedItem | null>;
+  readonly picture: Job<{ readonly text: string; readonly event: number }, PicturedMoment, PicturedMoment>;
   readonly liveLog: Job<LiveLogSetup, never, LiveLogResult>;
   /** Event of the decision that the violation depends on; null if no single one exists. */
   readonly decisive: Job<RunJobInput, never, number | null>;

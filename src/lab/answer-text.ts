@@ -1,0 +1,82 @@
+/** Changes one answer in a student's YAML file, and keeps their comments and layout where it can. */
+import { isMap, isSeq, parseDocument } from 'yaml';
+import { readPlainOrNull, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
+
+/** An item of a list, with the comments above it. */
+const ITEM = /(?:^(?:#.*)?\n)*^-.*\n(?:^ .*\n)*|[^]+/gm;
+const COMMENT = /(?<=^|\s)#.*\n/g;
+
+export const isSameValue = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+/** Returns a list as it's written, or '' if there's none at that path. */
+export function readListText(text: string, path: YamlPath): string {
+  const list = locateList(text, path);
+  return list === null ? '' : list.indent + text.slice(list.from, list.to);
+}
+
+/** `before` is a reformatted copy of the list at `path`, and `after` is that copy with an edit. Returns null if it's no longer a list. */
+export function withEditedList(source: string, path: YamlPath, before: string, after: string): string | null {
+  if (before === after) return source;
+  const isEmpty = after.replaceAll(COMMENT, '').trim() === '';
+  const wanted = isEmpty ? [] : readPlainOrNull(after);
+  if (!Array.isArray(wanted)) return null;
+
+  const list = locateList(source, path);
+  if (list === null) return withValue(source, path, wanted);
+
+  const items = mergeItems(splitItems(readListText(source, path)), splitItems(before), splitItems(after));
+  const lines = items
+    .join('')
+    .trimEnd()
+    .replaceAll(/\n(?=.)/g, `\n${list.indent}`);
+  const spliced = source.slice(0, list.from) + lines + source.slice(list.to);
+
+  // A list in brackets, for example, can't be changed line by line.
+  return isSameValue(valueAt(readPlainOrNull(spliced), path), wanted) ? spliced : withValue(source, path, wanted);
+}
+
+/** Sets or removes a value, which reformats the file. Returns null if an alias shares the value with another answer. */
+export function withValue(source: string, path: YamlPath, value: unknown): string | null {
+  if (isSameValue(valueAt(readPlainOrNull(source), path), value)) return source;
+
+  const document = parseDocument(source, { schema: 'failsafe' });
+  if (!isMap(document.getIn(path.slice(0, -1)))) return null;
+  if (value === undefined) document.deleteIn(path);
+  else document.setIn(path, value);
+
+  try {
+    return document.toString({ lineWidth: 0, flowCollectionPadding: false });
+  } catch {
+    return null; // The old value had the alias's anchor.
+  }
+}
+
+/** An untouched item stays as the student wrote it, and a changed one keeps its comments. */
+function mergeItems(own: readonly string[], before: readonly string[], after: readonly string[]): string[] {
+  const unused: (string | null)[] = [...before];
+  const kept = after.map((item) => {
+    const index = unused.indexOf(item);
+    if (index !== -1) unused[index] = null;
+    return own[index];
+  });
+
+  return after.map((item, i) => {
+    const comments = unused[i] === null ? [] : (own[i]?.match(COMMENT) ?? []);
+    return kept[i] ?? comments.join('') + item;
+  });
+}
+
+function splitItems(list: string): string[] {
+  const depth = /^ *(?=-)/m.exec(list)?.[0].length ?? 0;
+  const unindented = list.trimEnd().replaceAll(new RegExp(`^ {0,${depth}}`, 'gm'), '');
+  return `${unindented}\n`.match(ITEM) ?? [];
+}
+
+function locateList(text: string, path: YamlPath): { readonly from: number; readonly to: number; readonly indent: string } | null {
+  const node = parseDocument(text, { schema: 'failsafe' }).getIn(path);
+  if (!isSeq(node) || !node.range) return null;
+
+  const [from, end] = node.range;
+  const column = from - text.lastIndexOf('\n', from) - 1;
+  return { from, to: text.slice(0, end).trimEnd().length, indent: ' '.repeat(column) };
+}

@@ -1,0 +1,33 @@
+/** What the page calls a lab's tests. Their titles are for exports, which mustn't change. */
+import { scenarioFiles } from '../../../src/lab/directory/define.ts';
+import type { LoadedLab } from '../../../src/lab/directory/load.ts';
+import type { GradedItem, PublicScenario } from '../../../src/lab/grade.ts';
+import { isSandboxedLab } from '../../../src/lab/lab.ts';
+import { readHeaderField } from '../../../src/scenario/header.ts';
+import { LABS_TEXT } from '../../text/labs.ts';
+
+export interface TestName {
+  readonly name: string;
+  /** Says which test it is, such as public-3. */
+  readonly label?: string;
+}
+
+export function nameScenario({ file, text }: PublicScenario): TestName {
+  const stem = file.replace(/\.yaml$/, '');
+  const name = readHeaderField(text, 'name');
+  return name === '' ? { name: stem } : { name, label: /^public-\d+\b/.exec(stem)?.[0] ?? stem };
+}
+
+export function nameTest(lab: LoadedLab, { title }: GradedItem): TestName {
+  const scenario = scenarioFiles(lab.files, 'public').find(({ file }) => file === title || file === `${title}.yaml`);
+  return scenario === undefined ? { name: title } : nameScenario(scenario);
+}
+
+/** Names a failed item by what fails. `index` is its place in the grade, where the practice runs follow the public scenarios. */
+export function nameMistake(lab: LoadedLab, mark: GradedItem, index: number): TestName {
+  if (mark.heading !== undefined) return { name: mark.heading };
+  if (!isSandboxedLab(lab) || index !== scenarioFiles(lab.files, 'public').length) return nameTest(lab, mark);
+
+  const name = readHeaderField(mark.scenario ?? '', 'name');
+  return name === '' ? { name: LABS_TEXT.practiceFails } : { name, label: LABS_TEXT.practiceRun };
+}
