@@ -75,7 +75,7 @@ const STUDENT_LINES_MARKER = '# Your lines begin here.';
 /** Inserts the lines into the scenario, between the two comments that mark their place. */
 export function insertStudentLines(text: string, lines: readonly unknown[]): string {
   const [, own = ''] = formatScenarioYaml({ script: lines }).split(/^script:\n?/m);
-  return text.replace(STUDENT_LINES, () => own);
+  return text.replace(STUDENT_LINES, () => (lines.length === 0 ? '' : own));
 }
 
 function describeUnmetGoals({ ok, expectations, unexpected }: RunResult): string[] {

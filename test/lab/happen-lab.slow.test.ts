@@ -33,3 +33,8 @@ test('the grader explains an extra line, a missed goal, an invalid line, and a m
     [0, expect.stringContaining('public-5-cut-it-off')],
   ]);
 });
+
+test('an empty answer runs, and reaches no goal', async () => {
+  const { marks } = await gradeOf('happen', solutionOf('happen').replaceAll(/:\n(?: .*\n)+/g, ': []\n'), 1);
+  expect(marks.filter(({ points, event }) => points > 0 || event === undefined)).toEqual([]);
+});

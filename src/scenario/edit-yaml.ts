@@ -1,6 +1,6 @@
-/** Changes one answer in a student's YAML file, and keeps their comments and layout where it can. */
+/** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
 import { isMap, isSeq, parseDocument } from 'yaml';
-import { readPlainOrNull, valueAt, type YamlPath } from '../scenario/yaml-text.ts';
+import { readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
 
 /** An item of a list, with the comments above it. */
 const ITEM = /(?:^(?:#.*)?\n)*^-.*\n(?:^ .*\n)*|[^]+/gm;
@@ -35,7 +35,7 @@ export function withEditedList(source: string, path: YamlPath, before: string, a
   return isSameValue(valueAt(readPlainOrNull(spliced), path), wanted) ? spliced : withValue(source, path, wanted);
 }
 
-/** Sets or removes a value, which reformats the file. Returns null if an alias shares the value with another answer. */
+/** Sets or removes a value, which reformats the file. Returns null if an alias shares the value with another key. */
 export function withValue(source: string, path: YamlPath, value: unknown): string | null {
   if (isSameValue(valueAt(readPlainOrNull(source), path), value)) return source;
 
@@ -51,7 +51,7 @@ export function withValue(source: string, path: YamlPath, value: unknown): strin
   }
 }
 
-/** An untouched item stays as the student wrote it, and a changed one keeps its comments. */
+/** An untouched item stays as the user wrote it, and a changed one keeps its comments. */
 function mergeItems(own: readonly string[], before: readonly string[], after: readonly string[]): string[] {
   const unused: (string | null)[] = [...before];
   const kept = after.map((item) => {
