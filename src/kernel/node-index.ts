@@ -1,4 +1,5 @@
 /** Lookup of nodes, their guests, and their threads by number. */
+import type { Clock } from './clock.ts';
 import { InternalError } from '../base/assert.ts';
 import { highLane } from '../base/mix.ts';
 import { peek, type Ref } from '../base/parts.ts';
@@ -60,4 +61,8 @@ function lookUpThread(world: World, node: number, id: ThreadId, at: number): Ref
   if (slot === undefined) return null;
   hints[at] = slot;
   return slot;
+}
+
+export function clockOf(world: World, node: number): Clock | null {
+  return peek(world.parts, nodeOf(world, node).part).clock;
 }

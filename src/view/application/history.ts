@@ -9,7 +9,7 @@ import { clientRefAt, isSimulatedClient } from '../../ensemble/memory.ts';
 import { isRejection, NO_WORKLOAD } from '../../measurements/requests.ts';
 import { reportedValue } from '../../programs/state.ts';
 import type { RequestRecord } from '../live/requests.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { listChosenNames } from '../record/lock-lanes.ts';
 import { recipeRoleAfter, reportedRole, type Role } from './roles.ts';
@@ -84,7 +84,7 @@ export function makeApplicationHistory(): ApplicationHistory {
 
 export function applicationHistoryUpTo(history: ApplicationHistory, id: number): ApplicationHistory {
   const cut = <Key, T extends Moment>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
-    new Map([...lists].map(([key, list]) => [key, list.slice(0, countUpToEvent(list, id))] as const).filter(([, list]) => list.length > 0));
+    new Map([...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0));
   return {
     processes: cut(history.processes),
     gains: cut(history.gains),
@@ -93,7 +93,7 @@ export function applicationHistoryUpTo(history: ApplicationHistory, id: number):
     watchEvents: cut(history.watchEvents),
     failures: cut(history.failures),
     chosenNames: cut(history.chosenNames),
-    health: history.health.slice(0, countUpToEvent(history.health, id)),
+    health: entriesUpTo(history.health, id),
   };
 }
 

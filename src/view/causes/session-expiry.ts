@@ -18,7 +18,7 @@ import { SESSION_EXPIRY_TEXT as WORDS } from '../../text/session-expiry.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { isAbout, lastHeard, type SessionContact } from '../record/session-contacts.ts';
 import { findWorkingQuorum } from '../../ensemble/health.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import { isSlightFaultAt, obstaclesBegunAt } from '../record/fault-spans.ts';
 import { causalStep, faultSteps, isRestart, lastNoteAt, type CausalStep, type CauseEvidence, type EvidenceEntry } from './evidence.ts';
 import { endpointOfApp } from '../../ensemble/applications.ts';
@@ -60,7 +60,7 @@ export function explainExpiry(
   memory: CauseEvidence,
   names: NameLookup,
 ): ExpiryExplanation {
-  const past = memory.entries.slice(0, countUpToEvent(memory.entries, event - 1));
+  const past = entriesUpTo(memory.entries, event - 1);
   const word = lastWord(memory.hearings, event, session);
   const lastHeardFrom = lastHeard(memory.hearings, event, leader, session);
   const client = past.findLast(({ notes }) => notes.some((note) => note.type === 'client-session' && note.session === session))?.node ?? -1;
@@ -133,7 +133,7 @@ export function expiryInEvent(before: Ensemble, { id, at, node, notes }: TraceEv
     const session = sessionReportedEnded(before, note);
     if (session === null) continue;
     const isIt = (each: EventNote): boolean => each.type === 'session-expired' && each.session === session;
-    const found = entries.slice(0, countUpToEvent(entries, id)).findLast((entry) => entry.notes.some(isIt));
+    const found = entriesUpTo(entries, id).findLast((entry) => entry.notes.some(isIt));
     if (found !== undefined) return { event: found.event, at: found.at, node: found.node, session };
   }
   return null;
@@ -168,7 +168,7 @@ function routeBlockingFaults(
 
 /** Returns the last packet that the client itself sent to any server; null for none. */
 function lastWord(hearings: readonly SessionContact[], event: number, session: string): SessionContact | null {
-  return hearings.slice(0, countUpToEvent(hearings, event)).findLast((each) => each.learner === -1 && isAbout(each, session)) ?? null;
+  return entriesUpTo(hearings, event).findLast((each) => each.learner === -1 && isAbout(each, session)) ?? null;
 }
 
 function obstacleSteps(before: Ensemble, entry: EvidenceEntry, way: SessionRoute, names: NameLookup): CausalStep[] {

@@ -5,7 +5,7 @@ import { findSession } from '../../actions/session-record.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
 import { SESSION_EXPIRY_TEXT } from '../../text/session-expiry.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { entriesUpTo } from '../record/binary-search.ts';
 import { lastHeard, type SessionContact } from '../record/session-contacts.ts';
 import { negotiatedTimeoutMs } from '../stage/real-client.ts';
 import type { CausalStep, CauseEvidence, EvidenceEntry } from './evidence.ts';
@@ -36,7 +36,7 @@ export function findSessionTimeout(
   event = ensemble.world.events,
   tracker?: number,
 ): SessionTimeout {
-  const past = entries.slice(0, countUpToEvent(entries, event));
+  const past = entriesUpTo(entries, event);
   const latest = findTakeover(past, tracker);
   const heard = lastHeard(hearings, event, tracker ?? latest?.node ?? -1, session);
   const contact = heard !== null && heard.event > (latest?.event ?? 0) ? heard : null;

@@ -11,7 +11,7 @@ import type { NameLookup } from '../../ensemble/names.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { blockingFaults } from './obstacles.ts';
 import { affectsRoute } from './session-expiry.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { isSlightFaultAt } from '../record/fault-spans.ts';
 import { findMissedWrite } from '../record/missed-write.ts';
@@ -24,7 +24,7 @@ export function explainStaleRead(before: Ensemble, { id, node, notes }: TraceEve
   const read = notes.find(isReturned);
   if (read === undefined || read.server === null) return [];
   const { entries, faultSnapshots } = eventLog;
-  const past = entries.slice(0, countUpToEvent(entries, id - 1));
+  const past = entriesUpTo(entries, id - 1);
   const isCall = (note: EventNote): boolean => note.type === 'client-invoked' && note.call === read.call;
   const requested = past.findLast((entry) => entry.node === node && entry.notes.some(isCall));
   if (requested === undefined) return [];
@@ -35,7 +35,7 @@ export function explainStaleRead(before: Ensemble, { id, node, notes }: TraceEve
   const isCommit = (note: EventNote): boolean => note.type === 'committed' && note.zxid === missed.zxid;
   // A new leader commits its history all at once.
   const isTakeover = (note: EventNote): boolean => note.type === 'established' && note.epoch > epochOf(missed.zxid);
-  const earlier = past.slice(0, countUpToEvent(past, requested.event));
+  const earlier = entriesUpTo(past, requested.event);
   const isWritten = [isReply, isCommit].find((test) => earlier.some(({ notes: own }) => own.some(test))) ?? isTakeover;
   const write = earlier.find((entry) => entry.notes.some(isWritten));
   if (write === undefined) return [];

@@ -1,5 +1,5 @@
 /** What requests were like while nothing was wrong, for a result card to compare with. */
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import { faultActionAt, type FaultSnapshot } from '../record/fault-spans.ts';
 import type { RequestRecord } from './requests.ts';
@@ -8,7 +8,7 @@ const REQUESTS = { least: 5, most: 50 } as const;
 
 /** Returns the last requests before event `id` that no fault had harmed; null if earlier faults have left too few. */
 export function healthyRequestsBefore(eventLog: EventLog, id: number): RequestRecord[] | null {
-  const snapshots = eventLog.faultSnapshots.slice(0, countUpToEvent(eventLog.faultSnapshots, id - 1));
+  const snapshots = entriesUpTo(eventLog.faultSnapshots, id - 1);
   const isCalm = ({ active, obstacles }: FaultSnapshot): boolean => active.length + obstacles.length === 0;
   const firstFault = snapshots.find((each) => !isCalm(each) || faultActionAt(snapshots, each.event) !== null)?.event ?? id;
 

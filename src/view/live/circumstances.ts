@@ -2,7 +2,7 @@
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { isRunning } from '../../ensemble/health.ts';
 import { currentServers } from '../../ensemble/views.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog } from '../record/event-log.ts';
 import type { RecordedFault } from '../record/fault-spans.ts';
 import { ensembleConfigs, membershipIn } from '../stage/membership.ts';
@@ -19,7 +19,7 @@ export interface EarlierFault {
 /** The faults that were active at event `id`, except for those that it replaced. */
 export function listEarlierFaults({ faultSnapshots, live }: EventLog, id: number): EarlierFault[] {
   const [before, after] = [id - 1, id].map((event) => faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]);
-  const actions = live.faults.actions.slice(0, countUpToEvent(live.faults.actions, id - 1));
+  const actions = entriesUpTo(live.faults.actions, id - 1);
   // A partition that grows is recorded as a new fault, but its cuts keep their events.
   const remaining = new Set([...(after?.active ?? []), ...(after?.obstacles ?? [])].map(({ event }) => event));
   const active = (before?.active ?? []).filter(({ event, isSlight }) => !isSlight && remaining.has(event));

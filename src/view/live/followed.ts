@@ -16,7 +16,7 @@ import { isQuorumPacket } from '../../zookeeper/zab/packet.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
 import { hasPrograms } from '../application/history.ts';
 import { identifyMessage } from '../application/story/remote-acts.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import { messageCategory } from '../stage/messages.ts';
 import type { MessageView } from '../stage/network.ts';
 import type { StepHistory, StepSequence } from './steps.ts';
@@ -79,9 +79,14 @@ export function makeFollowedHistory(): FollowedHistory {
 }
 
 export function followedHistoryUpTo({ calls, writes, acks, sends, leaders }: FollowedHistory, id: number): FollowedHistory {
-  const upTo = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
-  const past = { ...makeFollowedHistory(), writes: upTo(writes), acks: upTo(acks), sends: upTo(sends), leaders: upTo(leaders) };
-  for (const call of upTo(calls)) addCall(past, call);
+  const past = {
+    ...makeFollowedHistory(),
+    writes: entriesUpTo(writes, id),
+    acks: entriesUpTo(acks, id),
+    sends: entriesUpTo(sends, id),
+    leaders: entriesUpTo(leaders, id),
+  };
+  for (const call of entriesUpTo(calls, id)) addCall(past, call);
   return past;
 }
 

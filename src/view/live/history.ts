@@ -1,6 +1,6 @@
 /** The part of the event log behind the scoreboard, the captions, and the result cards. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { entriesUpTo } from '../record/binary-search.ts';
 import type { EventLog, RunChecks } from '../record/event-log.ts';
 import type { Position } from './course.ts';
 import { faultHistoryUpTo, makeFaultHistory, recordFaults, type FaultHistory } from './fault-results.ts';
@@ -66,22 +66,22 @@ export function liveHistoryUpTo(live: LiveHistory, id: number): LiveHistory {
   return {
     requests: requestHistoryUpTo(requests, id),
     ...makeStepHistory({
-      steps: steps.slice(0, countUpToEvent(steps, id)),
+      steps: entriesUpTo(steps, id),
       followed: followedHistoryUpTo(followed, id),
-      reports: reports.slice(0, countUpToEvent(reports, id)),
+      reports: entriesUpTo(reports, id),
       syncs: syncsUpTo(syncs, id),
       begin: begin <= id ? begin : Infinity,
     }),
     faults: faultHistoryUpTo(faults, id),
     application: applicationHistoryUpTo(application, id),
     story: storyRecordUpTo(live.story, id),
-    departures: new Map([...departures].map(([node, own]) => [node, own.slice(0, countUpToEvent(own, id))])),
+    departures: new Map([...departures].map(([node, own]) => [node, entriesUpTo(own, id)])),
     isUserActing: false,
     isDemonstration,
     takenOver: takenOver <= id ? takenOver : Infinity,
     scriptEnd: live.scriptEnd <= id ? live.scriptEnd : Infinity,
-    failedLines: live.failedLines.slice(0, countUpToEvent(live.failedLines, id)),
-    endings: live.endings.slice(0, countUpToEvent(live.endings, id)),
+    failedLines: entriesUpTo(live.failedLines, id),
+    endings: entriesUpTo(live.endings, id),
   };
 }
 

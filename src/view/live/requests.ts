@@ -8,7 +8,7 @@ import type { RequestSample } from '../../measurements/samples.ts';
 import type { OutcomeCounts } from '../../text/measurements.ts';
 import { isWorkloadCall } from '../../zookeeper/client/workload.ts';
 import { groupByKey } from '../logs/collapse.ts';
-import { countUpToEvent } from '../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../record/binary-search.ts';
 import type { MeasurementState } from '../../measurements/state.ts';
 
 interface Moment {
@@ -89,14 +89,14 @@ export function makeRequestHistory(): RequestHistory {
 }
 
 export function requestHistoryUpTo({ requests, waits, tallies, stalls, trafficSince }: RequestHistory, id: number): RequestHistory {
-  const kept = requests.slice(0, countUpToEvent(requests, id)).map((request) => requestAt(request, id));
+  const kept = entriesUpTo(requests, id).map((request) => requestAt(request, id));
   return {
     requests: kept,
     open: new Map(kept.filter(({ end }) => end === null).map((request) => [requestKey(request.node, request.call), request])),
-    waits: waits.slice(0, countUpToEvent(waits, id)),
-    tallies: tallies.slice(0, countUpToEvent(tallies, id)),
+    waits: entriesUpTo(waits, id),
+    tallies: entriesUpTo(tallies, id),
     writingWorkloads: new Set(kept.flatMap(({ isWrite, workload }) => (isWrite ? workload : []))),
-    stalls: stalls.slice(0, countUpToEvent(stalls, id)),
+    stalls: entriesUpTo(stalls, id),
     trafficSince: trafficSince > id ? 0 : trafficSince,
   };
 }
@@ -169,7 +169,7 @@ export function findLatencyExtremes(requests: readonly RequestRecord[]): readonl
 
 /** The stalls up to event `id` that reach past `since`. The last one may still be going on at `time`. */
 export function stallsSince(history: RequestHistory, since: number, id: number, time: number): Stall[] {
-  const ended = history.stalls.slice(0, countUpToEvent(history.stalls, id));
+  const ended = entriesUpTo(history.stalls, id);
   return [...ended, ...(latestStall(tallyAt(history, id), time) ?? [])].filter(({ from, to }) => to > since && to - from >= STALL_MIN_US);
 }
 

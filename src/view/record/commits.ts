@@ -4,7 +4,7 @@ import { counterOf, epochOf, makeZxid, type Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { logView, serverView } from '../../ensemble/views.ts';
 import type { Txn } from '../../zookeeper/zab/txn.ts';
-import { countUpToEvent } from './binary-search.ts';
+import { countUpToEvent, entriesUpTo } from './binary-search.ts';
 
 /** Something that a leader did. */
 interface LeaderEvent {
@@ -57,12 +57,11 @@ export function makeCommitRecord(): CommitRecord {
 }
 
 export function commitRecordUpTo({ proposals, txns, rollbacks, counters }: CommitRecord, id: number): CommitRecord {
-  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
   return {
-    proposals: cut(proposals),
-    txns: cut(txns),
-    rollbacks: cut(rollbacks),
-    counters: new Map([...counters].map(([epoch, known]) => [epoch, cut(known)])),
+    proposals: entriesUpTo(proposals, id),
+    txns: entriesUpTo(txns, id),
+    rollbacks: entriesUpTo(rollbacks, id),
+    counters: new Map([...counters].map(([epoch, known]) => [epoch, entriesUpTo(known, id)])),
   };
 }
 

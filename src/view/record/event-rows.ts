@@ -7,7 +7,7 @@ import { isBackgroundNote, isBackgroundZxid, type BackgroundTraffic } from '../.
 import { narrateBriefly } from '../../text/narration/event-lines.ts';
 import { NO_WORKLOAD } from '../../measurements/requests.ts';
 import { isMeasured, type RequestRecord } from '../live/requests.ts';
-import { countUpToEvent } from './binary-search.ts';
+import { entriesUpTo } from './binary-search.ts';
 import type { KeyEvent } from './event-log.ts';
 
 /** The first event of a row. The row ends before the next one. */
@@ -51,7 +51,7 @@ export interface EventRows {
 const TOGETHER_US = 1_000_000;
 
 export function eventRowsUpTo({ starts, traffic }: EventRows, id: number): EventRows {
-  return { starts: starts.slice(0, countUpToEvent(starts, id)), traffic: traffic.slice(0, countUpToEvent(traffic, id)) };
+  return { starts: entriesUpTo(starts, id), traffic: entriesUpTo(traffic, id) };
 }
 
 /** Whether a note belongs to a workload's request, or to random packet loss that doesn't concern one of the user's own writes. */

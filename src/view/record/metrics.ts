@@ -12,7 +12,7 @@ import { servingChain, viewServer } from '../../zookeeper/server/admin/server-vi
 import { watchesSummary } from '../../zookeeper/server/watch-manager.ts';
 import { buildActivityLanes, type ActivityLanes } from './lanes.ts';
 import type { EventLog } from './event-log.ts';
-import { countUpToEvent } from './binary-search.ts';
+import { countUpToEvent, entriesUpTo } from './binary-search.ts';
 
 /** Metrics of one server at one moment. Its counters restart with each process and each role. */
 interface ServerSample {
@@ -74,7 +74,7 @@ function recordFsync(fsyncs: Fsync[], { world }: Ensemble): void {
 }
 
 export function metricsUpTo({ samples, fsyncs, everyUs }: MetricSeries, event: number): MetricSeries {
-  return { samples: samples.slice(0, countUpToEvent(samples, event)), fsyncs: fsyncs.slice(0, countUpToEvent(fsyncs, event)), everyUs };
+  return { samples: entriesUpTo(samples, event), fsyncs: entriesUpTo(fsyncs, event), everyUs };
 }
 
 function sampleOf(ensemble: Ensemble): Sample {

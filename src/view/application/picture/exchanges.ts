@@ -3,7 +3,7 @@ import { notesOf, type EventNote } from '../../../actions/note.ts';
 import { truncateText } from '../../../base/text.ts';
 import type { Ensemble } from '../../../ensemble/ensemble.ts';
 import type { ErrorCode, Operation, Result, WatchEventType } from '../../../zookeeper/server/protocol.ts';
-import { countUpToEvent } from '../../record/binary-search.ts';
+import { countUpToEvent, entriesUpTo } from '../../record/binary-search.ts';
 import { znodeDataText } from '../../record/znode-changes.ts';
 import type { Act } from '../story/acts.ts';
 
@@ -55,8 +55,8 @@ export const isWrite = ({ verb }: Pick<Exchange, 'verb'>): boolean => WRITES.inc
 
 export function exchangesUpTo(history: ExchangeHistory, id: number): ExchangeHistory {
   const cut = ({ finished, invoked, firstUse }: ProcessExchanges): ProcessExchanges => ({
-    finished: finished.slice(0, countUpToEvent(finished, id)),
-    invoked: invoked.slice(0, countUpToEvent(invoked, id)),
+    finished: entriesUpTo(finished, id),
+    invoked: entriesUpTo(invoked, id),
     firstUse: firstUse <= id ? firstUse : Infinity,
   });
   return new Map([...history].map(([node, own]) => [node, cut(own)]));

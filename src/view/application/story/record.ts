@@ -1,7 +1,7 @@
 /** What Story remembers about programs besides its steps: their requests, their prints, and the repeats that it left out. */
 import type { Zxid } from '../../../base/zxid.ts';
 import type { SourceLine } from '../../../programs/program.ts';
-import { countUpToEvent, firstIndexBeyond } from '../../record/binary-search.ts';
+import { entriesUpTo, firstIndexBeyond } from '../../record/binary-search.ts';
 
 /** A request to ZooKeeper, or a call to another process. */
 export interface ProgramRequest {
@@ -46,17 +46,16 @@ export function storyRecordUpTo(
   { requests, watches, stimuli, repeats, prints, milestones, applied }: StoryRecord,
   id: number,
 ): StoryRecord {
-  const cut = <T extends { readonly event: number }>(list: readonly T[]): T[] => list.slice(0, countUpToEvent(list, id));
   const cutEach = <Key, T extends { readonly event: number }>(lists: ReadonlyMap<Key, T[]>): Map<Key, T[]> =>
-    new Map([...lists].map(([key, list]) => [key, cut(list)] as const).filter(([, list]) => list.length > 0));
+    new Map([...lists].map(([key, list]) => [key, entriesUpTo(list, id)] as const).filter(([, list]) => list.length > 0));
   return {
     requests: cutEach(requests),
     watches: cutEach(watches),
-    stimuli: cut(stimuli),
+    stimuli: entriesUpTo(stimuli, id),
     repeats: cutEach(repeats),
-    prints: cut(prints),
+    prints: entriesUpTo(prints, id),
     milestones: cutEach(milestones),
-    applied: cut(applied),
+    applied: entriesUpTo(applied, id),
   };
 }
 
