@@ -54,9 +54,7 @@ export function Output({ mark: { story, output = [] } }: { readonly mark: Graded
       {story !== undefined && (
         <details>
           <summary>{LABS_TEXT.narration}</summary>
-          <pre>
-            <LinkedPlaces text={story} />
-          </pre>
+          <pre>{renderInlineCode(story)}</pre>
         </details>
       )}
     </>
