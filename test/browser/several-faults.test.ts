@@ -47,6 +47,13 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test("a sequential name keeps its number in a client's bubble and in Logs", async () => {
+    const page = await openAt(740, 'services/recipes', { viewport: LAPTOP });
+    await page.locator('.subject-request').getByText(/…0+1$/).waitFor();
+    await page.locator('.log-latest').getByText('create /queue/alice-696-…1').waitFor();
+    expect(await listCut(page, '.subject-request b')).toEqual([]);
+  });
+
   test('spare clients are listed once they start', async () => {
     const page = await openLive();
     await openPanel(page, 'Inspect');

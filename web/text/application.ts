@@ -39,7 +39,7 @@ export type Emphasized = readonly [before: string, figure: string, after: string
 export const quote = (text: string): string => `“${truncateText(text, 48)}”`;
 export const workloadTitle = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
-const withoutZeros = (path: string): string => path.replace(/\d{10}$/, (number) => `…${Number(number)}`);
+export const withoutZeros = (path: string): string => path.replace(/\d{10}$/, (number) => `…${Number(number)}`);
 
 /** Drops the prefix and the padding of a sequential znode's name. */
 export const shortPath = (path: string): string =>

@@ -10,6 +10,7 @@ import { columnTitle, describeColumn, isPlainFork, lagText, LOGS_TEXT, progressT
 import { LogRowStatus } from './LogLine.tsx';
 import { neededAcks } from './needed-acks.ts';
 import { hasLongRemark, type LogGridRow } from './rows.ts';
+import { withoutZeros } from '../../text/application.ts';
 
 const LATEST_MAX = 12;
 
@@ -83,7 +84,7 @@ export function LatestRecords({ logs, selection }: { readonly logs: LogViewModel
               >
                 <b>{zxid}</b>{' '}
                 <span>
-                  {verb} {object}
+                  {verb} {object.replace(/^\/\S+/, withoutZeros)}
                 </span>{' '}
                 <small>{progressText(column, cells, needed)}</small>
               </button>
