@@ -1,11 +1,14 @@
-/** The steps of a failure in a client's code. It takes one replay, and needs no violation, so grades and failed lines can use it too. */
+/** The steps of a failure in a client's code. It usually takes one replay, and needs no violation, so grades and failed lines use it. */
 import { escapeControlChars } from '../base/text.ts';
 import type { Violation } from '../properties/catalog.ts';
 import { InputError } from '../scenario/input-error.ts';
 import type { Scenario } from '../scenario/parse-scenario.ts';
 import { openRun, type Run, type RunOptions } from '../simulation/run-scenario.ts';
 import { openSimulation } from '../simulation/simulation.ts';
+import { explainWithReplays } from './explain-violation.ts';
 import { replayToEvent } from './run-in-slices.ts';
+import { needsReplays } from './steps/application-steps.ts';
+import { gatherEvidence } from './steps/evidence.ts';
 import type { ExplanationStep } from './steps/explanation.ts';
 import { makeRunHistory, recordLatestEvent } from './steps/history.ts';
 import { buildExplanation } from './steps/select-steps.ts';
@@ -43,7 +46,12 @@ export function* explainProgramFailure(
 
   const violation = 'property' in failure ? failure : asBrokenRule(run, { ...failure, client: thrower ?? failure.client });
   const { ghost } = run.monitor.checker.state;
-  const { steps } = buildExplanation({ violation, history, ensemble, ghost, needed: [], unneeded: [], scriptLines: new Map() }, null);
+  const replayed = { violation, history, ensemble, ghost, needed: [], unneeded: [], scriptLines: new Map() };
+  if ('property' in failure && history.functions === null && needsReplays(gatherEvidence(replayed))) {
+    return (yield* explainWithReplays(scenario, options, failure)).steps;
+  }
+
+  const { steps } = buildExplanation(replayed, null);
   if ('property' in failure) return steps;
   return steps.map((step) => (step.kind === 'violation' ? { ...step, title: escapeControlChars(failure.title), callouts: [] } : step));
 }

@@ -4,7 +4,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
-import { explainViolation } from '../../src/explain/explain-violation.ts';
+import { explainViolation, explainWithReplays } from '../../src/explain/explain-violation.ts';
+import { explainProgramFailure } from '../../src/explain/program-failure.ts';
 import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
 import type { ExplanationStep } from '../../src/explain/steps/explanation.ts';
 import { embedApplication } from '../../src/lab/application/files.ts';
@@ -124,6 +125,34 @@ test("the workbench tells the grade's steps for an error in a lock", () => {
   const session = openSession({ text: scenario, file: 'scenario' });
   while (moveTo(session, { event: steps.at(-1)!.event }) !== undefined);
   expect(listFunctionErrorSteps(session)).toEqual(steps);
+});
+
+test.for([
+  'a mailer sends before it removes the letter',
+  'two allocators hand out the same number',
+  'a leader ignores the end of its session',
+])("the replays don't change a grade's steps: %s", (name) => {
+  const { source, scenario } = APPLICATION_MISTAKES[name]!;
+  const { run, result } = runProgram(source, scenario);
+  const failure = [run.scenario, {}, earliestViolation(result)!] as const;
+  expect(titlesOf(runToCompletion(explainProgramFailure(...failure)))).toEqual(
+    titlesOf(runToCompletion(explainWithReplays(...failure)).steps),
+  );
+});
+
+test('a failure that needs ten faults still has ten steps', () => {
+  const source = `export async function app(zk) { zk.assert((await zk.set('/', '')).version < 11, 'worn out'); }`;
+  const script = [{ wait: '2s' }, ...Array.from({ length: 11 }, () => [{ kill: 'app' }, { start: 'app' }, { wait: '1s' }]).flat()];
+  const { run, result } = runProgram(source, { ensemble: { servers: 1 }, script, until: '20s' });
+  expect(runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!)).steps).toHaveLength(10);
+});
+
+test("a call that passes nothing on isn't a step, even right before a fault", () => {
+  const source = `export async function app(zk) { await zk.create('/me', '', { ephemeral: true });
+    for (;;) { await zk.exists('/unused'); await zk.sleep(500); } }`;
+  const { steps } = failApplication(source, { script: [{ wait: '3s' }, { kill: 'app' }, { wait: '15s' }], always: ['/me exists on all'] });
+  expect(titlesOf(steps).join()).toContain('app is killed');
+  expect(titlesOf(steps).join()).not.toContain('/unused');
 });
 
 test('only the mistake to fix first has steps, so a grade tells of no further hidden run', async () => {

@@ -40,10 +40,10 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
   const fallback = lateUs === null ? null : causeOf('too-early', {});
   const cause = describeCause(account.cause, outlook) ?? describeCause(fallback, outlook);
 
-  // A fault that the answer mentions is always in its history.
+  // A fault that the answer mentions is in its history, unless that's a program's steps, which a grade shares.
   const mentioned = [...needed, ...chainOf(account.cause).flatMap(({ blames }) => blames)];
   const faults = faultSteps.filter((step) => mentioned.includes(step.event)).map(decisive);
-  const history = findings.calls.length > 0 ? listCalls(findings.calls, faults) : shortenHistory([...account.steps, ...faults]);
+  const history = findings.calls.length > 0 ? listCalls(findings.calls) : shortenHistory([...account.steps, ...faults]);
 
   const remarks = [
     ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
@@ -69,10 +69,9 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
 }
 
 /** The last of a program's steps is the failed line itself. */
-function listCalls(calls: readonly ExplanationStep[], faults: readonly CausalStep[]): Pick<LineHistory, 'steps' | 'omitted'> {
+function listCalls(calls: readonly ExplanationStep[]): Pick<LineHistory, 'steps' | 'omitted'> {
   const told = calls
     .slice(0, -1)
     .map(({ event, at, title, text }) => ({ event, at, subject: '', text: text === '' ? title : `${title}. ${text}` }));
-  const { steps, omitted } = shortenHistory(faults.filter((fault) => !calls.some(({ kind, at }) => kind === 'fault' && at === fault.at)));
-  return { steps: [...told, ...steps].sort((a, b) => a.event - b.event), omitted };
+  return { steps: told, omitted: 0 };
 }

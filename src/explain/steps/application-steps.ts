@@ -12,18 +12,18 @@ import { isCleared, isCounted } from './cleared-faults.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
-import { dataSteps } from './data-steps.ts';
+import { dataSteps, traceCheck } from './data-steps.ts';
 import { culpritSteps, hasCommit, noteStep, replyStep, wasCommitted } from './program-steps.ts';
-import { PROGRAM_STEPS_MAX, programCallStep } from './call-steps.ts';
+import { PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
 import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
-import { errorThrownBy, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
+import { errorThrownBy, isAction, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
-import type { Write } from './data-flow.ts';
+import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
 
 interface Findings {
   readonly check: FailedCheck;
@@ -36,21 +36,34 @@ const FAULTS_MAX = 4;
 const PERSISTENT_ERRORS_MAX = 2;
 
 /** Returns the steps in order, ending with `last`, and the marks on the harmed item's znodes. */
-export function explainApplication(evidence: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
+export function explainApplication(replayed: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
+  const unreplayed = { ...replayed, needed: [], unneeded: [] };
+  const { item, race } = findLead(unreplayed);
+  const evidence = item === null && race === undefined ? replayed : unreplayed;
+
   const check = describeFailedCheck(evidence);
   const faults = describeFaults(evidence).filter((fault) => !isCleared(evidence, fault));
   const findings = { check, faults, hits: listFaultHits(evidence) };
-  const item = findHarmedItem(evidence, check, listItems(evidence), findings.hits);
-
   const counted = faults.filter((fault) => fault.role !== 'repair' && isCounted(evidence, fault));
   const candidates = [
-    ...(item === null ? followCheck(evidence, findings) : followItem(evidence, findings, item)),
+    ...(item === null ? followCheck(evidence, findings, race) : followItem(evidence, findings, item)),
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
   const failed = withFailedLine(evidence, last);
   const failure = { ...failed, sentences: [...(item === null ? [] : missingSentences(item)), ...failed.sentences] };
   return { steps: [...selectSteps(evidence, candidates, counted), failure], marks: item === null ? [] : itemMarks(evidence, item) };
+}
+
+/** If the run itself shows what was harmed, its steps don't depend on which faults were needed, so a grade can skip those replays. */
+export function needsReplays(evidence: ViolationEvidence): boolean {
+  const { item, race } = findLead(evidence);
+  return item === null && race === undefined;
+}
+
+function findLead(evidence: ViolationEvidence): { readonly item: HarmedItem | null; readonly race: LostUpdate | undefined } {
+  const check = describeFailedCheck(evidence);
+  return { item: findHarmedItem(evidence, check, listItems(evidence), listFaultHits(evidence)), race: traceCheck(evidence, check).lost };
 }
 
 /** The item's calls, the faults that hit them, and what its processes missed. */
@@ -78,7 +91,9 @@ function followItem(evidence: ViolationEvidence, { check, faults, hits }: Findin
 }
 
 /** Without an item: the latest faults, the calls that they hit, and where the check's inputs came from. */
-function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandidate[] {
+function followCheck(evidence: ViolationEvidence, findings: Findings, race: LostUpdate | undefined): StepCandidate[] {
+  if (race !== undefined) return followRace(evidence, findings, race);
+
   const { check, faults, hits } = findings;
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
@@ -95,10 +110,44 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
     ...hitSteps(
       evidence,
       hits.filter(({ fault }) => recent.some(({ event }) => event === fault.event)),
-    ),
+    ).filter((step) => !isInert(evidence, check, step)),
     ...(check.isLate ? persistentErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence, data.length > 0),
   ];
+}
+
+/** A lost update, the faults that held up its writer, and the expiry that may have let a second writer in. */
+function followRace(evidence: ViolationEvidence, { check, hits }: Findings, { read, overwrite }: LostUpdate): StepCandidate[] {
+  const end = overwrite.proposal.event;
+  const delays = hits.filter(({ call }) => call.node === read.node && call.sent.event < end && (call.end?.event ?? end) >= read.event);
+  const expiries = expirySteps(evidence).filter(({ event, paths = [] }) => event < end && paths.length > 0);
+
+  return [
+    ...dataSteps(evidence, check, () => true),
+    ...delays.slice(-2).map(({ fault }) => faultStep(evidence, fault)),
+    ...expiries.slice(-1).flatMap((expiry) => [expiry, ...creationSteps(evidence, expiry)]),
+    ...reportSteps(evidence, check),
+    ...culpritSteps(evidence, true),
+  ];
+}
+
+/** Whether a call went well and passed nothing on: it read what nobody writes, or set what nobody reads. */
+function isInert(evidence: ViolationEvidence, { reads }: FailedCheck, step: StepCandidate): boolean {
+  const requests = listProgramCalls(evidence).filter((each) => each.kind === 'request');
+  const call = requests.find(({ id }) => id === step.call);
+  if (
+    call === undefined ||
+    call.end === null ||
+    call.error !== null ||
+    call.end.at - call.sent.at >= SLOW_US ||
+    call.operation.op === 'sync'
+  )
+    return false;
+
+  const { write, operation } = call;
+  if (write === undefined) return !traceData(evidence).writes.some((each) => affects(each, operation));
+  const allReads = [...reads, ...requests.filter((each) => !isAction(each)).map((each) => each.operation)];
+  return operation.op === 'setData' && !allReads.some((read) => affects(write, read));
 }
 
 /** Whether a write is one of many from its line, long after the fault. Then nothing singles it out, except that it came last. */
@@ -119,7 +168,7 @@ function inputSteps(evidence: ViolationEvidence, { inputs }: FailedCheck): StepC
   return inputs.map((call) => programCallStep(evidence, call, call === inputs.at(-1) ? STEP_WEIGHTS.direct + 4 : STEP_WEIGHTS.cause + 1));
 }
 
-/** Keeps the weightiest candidates and every fault that was needed. Candidates for the same step pool their sentences. */
+/** Keeps the weightiest candidates and the latest faults that were needed. Candidates for the same step pool their sentences. */
 function selectSteps(
   { violation }: ViolationEvidence,
   candidates: readonly StepCandidate[],
@@ -133,9 +182,10 @@ function selectSteps(
     return { ...first, sentences: unique([first, ...same].flatMap(({ sentences }) => sentences)) };
   });
 
-  const required = distinct.filter((step) => needed.some(({ event }) => event === step.event));
-  const room = PROGRAM_STEPS_MAX - Math.min(required.length, FAULTS_MAX);
-  return [...required, ...distinct.filter((step) => !required.includes(step)).slice(0, room)].sort((a, b) => a.event - b.event);
+  const isNeeded = (step: StepCandidate): boolean => needed.some(({ event }) => event === step.event);
+  const faults = distinct.filter(isNeeded);
+  const kept = [...faults.slice(0, FAULTS_MAX), ...distinct.filter((step) => !isNeeded(step)), ...faults.slice(FAULTS_MAX)];
+  return kept.slice(0, PROGRAM_STEPS_MAX).sort((a, b) => a.event - b.event);
 }
 
 /** Adds the line that failed to the violation's own step. */

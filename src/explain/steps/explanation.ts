@@ -86,7 +86,7 @@ export interface Explanation {
   readonly invariant: { readonly id: PropertyId; readonly statement: string };
   /** Event of the violation. The marks apply from this event on. */
   readonly event: number;
-  /** Three to six steps in the order in which they happened, or up to ten for a client's own code, plus any other fault that it needed, a reconfiguration, a recovery that lost acked writes, and other requests. A very short run may have fewer. */
+  /** Three to six steps in the order in which they happened, plus any other fault that it needed, a reconfiguration, a recovery that lost acked writes, and other requests. A very short run may have fewer. A client's own code gets at most ten in all. */
   readonly steps: readonly ExplanationStep[];
   readonly marks: readonly ViolationMark[];
 }
