@@ -33,6 +33,17 @@ export function applyRunEdit(origin: RunOrigin, edited: string): string | null {
   return typeof source === 'string' ? source : null;
 }
 
+/** In lab 6, lists the edited keys that an answer has no place for. */
+export function listUnreturnedKeys({ scenario }: RunOrigin, edited: string): string[] {
+  const before = readPlainOrNull(scenario);
+  const after = readPlainOrNull(edited);
+  if (valueAt(before, ['code', 'find']) === undefined || !isRecord(after)) return [];
+
+  // The grader chooses the mutations and seeds itself.
+  const handled = new Set([...SETUP_KEYS, 'script', 'mutations', 'seed']);
+  return Object.keys(after).filter((key) => !handled.has(key) && !isSameValue(valueAt(before, [key]), after[key]));
+}
+
 function applyGoalEdit({ source, scenario }: RunOrigin, goal: string, edited: string): string | null {
   const [before] = STUDENT_LINES.exec(scenario) ?? [];
   const [after] = STUDENT_LINES.exec(edited) ?? [];

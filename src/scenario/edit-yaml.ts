@@ -1,6 +1,12 @@
 /** Changes one value in a user's YAML file, and keeps their comments and layout where it can. */
-import { isMap, isSeq, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
 import { readPlainOrNull, valueAt, type YamlPath } from './yaml-text.ts';
+
+interface Span {
+  readonly from: number;
+  readonly to: number;
+  readonly indent: string;
+}
 
 /** An item of a list, with the comments above it. */
 const ITEM = /(?:^(?:#.*)?\n)*^-.*\n(?:^ .*\n)*|[^]+/gm;
@@ -35,10 +41,43 @@ export function withEditedList(source: string, path: YamlPath, before: string, a
   return isSameValue(valueAt(readPlainOrNull(spliced), path), wanted) ? spliced : withValue(source, path, wanted);
 }
 
-/** Sets or removes a value, which reformats the file. Returns null if an alias shares the value with another key. */
+/** Sets or removes a value. Returns null if an alias shares the value with another key. */
 export function withValue(source: string, path: YamlPath, value: unknown): string | null {
   if (isSameValue(valueAt(readPlainOrNull(source), path), value)) return source;
 
+  const reformatted = reformatWithValue(source, path, value);
+  if (reformatted === null) return null;
+
+  // A map in braces, for example, can't be changed line by line.
+  const spliced = copyEntry(reformatted, source, path);
+  return spliced !== null && isSameValue(readPlainOrNull(spliced), readPlainOrNull(reformatted)) ? spliced : reformatted;
+}
+
+/** Gives `target` the lines that `origin` has for one key. */
+function copyEntry(origin: string, target: string, path: YamlPath): string | null {
+  const text = target.endsWith('\n') ? target : `${target}\n`;
+  const [copied, replaced] = [locateEntry(origin, path), locateEntry(text, path)];
+  if (copied === null || replaced === null) return null;
+
+  const lines = origin.slice(copied.from, copied.to).replaceAll(new RegExp(`^${copied.indent}(?=.)`, 'gm'), replaced.indent);
+  return text.slice(0, replaced.from) + lines + text.slice(replaced.to);
+}
+
+/** Finds the whole lines of a key and its value. A missing key gets an empty span at the end of its map. */
+function locateEntry(text: string, path: YamlPath): Span | null {
+  const map = parseDocument(text, { schema: 'failsafe' }).getIn(path.slice(0, -1));
+  if (!isMap(map)) return null;
+
+  const entry = map.items.find(({ key }) => isScalar(key) && key.value === path.at(-1));
+  const { key, value } = entry ?? map.items.at(-1) ?? {};
+  if (!isNode(key) || !isNode(value) || !key.range || !value.range) return null;
+
+  const from = text.lastIndexOf('\n', key.range[0]) + 1;
+  const to = text.indexOf('\n', text.slice(0, value.range[1]).trimEnd().length) + 1;
+  return { from: entry === undefined ? to : from, to, indent: ' '.repeat(key.range[0] - from) };
+}
+
+function reformatWithValue(source: string, path: YamlPath, value: unknown): string | null {
   const document = parseDocument(source, { schema: 'failsafe' });
   if (!isMap(document.getIn(path.slice(0, -1)))) return null;
   if (value === undefined) document.deleteIn(path);
@@ -72,7 +111,7 @@ function splitItems(list: string): string[] {
   return `${unindented}\n`.match(ITEM) ?? [];
 }
 
-function locateList(text: string, path: YamlPath): { readonly from: number; readonly to: number; readonly indent: string } | null {
+function locateList(text: string, path: YamlPath): Span | null {
   const node = parseDocument(text, { schema: 'failsafe' }).getIn(path);
   if (!isSeq(node) || !node.range) return null;
 

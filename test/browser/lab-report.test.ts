@@ -26,6 +26,7 @@ suite('browser', findChromium(), (chromium) => {
     const picture = (await results.getByRole('figure').boundingBox())!;
     expect(picture.y + picture.height).toBeLessThan(650);
     await results.locator('.scene').waitFor();
+    expect((await program.locator('.cm-line', { hasText: 'function planSync' }).boundingBox())!.y).toBeLessThan(600);
     await results.getByText('0 of 100 points').waitFor();
     expect(await results.getByRole('figure').boundingBox()).toEqual(picture);
     expect(await results.innerText()).toMatch(/needed TRUNC to 1\.2[^]*"fish"[^]*lastProcessedZxid: 2\.0\s+committedLog: \[1\.1, 1\.2\]/);
@@ -63,7 +64,7 @@ suite('browser', findChromium(), (chromium) => {
       .waitFor();
     const scrolled = await scrollTop();
 
-    await press('Open the failing run');
+    await Promise.all([glimpse(page, '.first-mistake', 'Opening the run…'), press('Open the failing run')]);
     await page.getByText('This is where the run goes wrong').waitFor();
     await press('Edit scenario');
     await page.locator('.cm-line', { hasText: 'COMMIT, to' }).click({ position: { x: 10, y: 8 } });
@@ -81,6 +82,32 @@ suite('browser', findChromium(), (chromium) => {
     await program.getByText('PROPOSAL').waitFor({ state: 'detached' });
     await program.press('ControlOrMeta+z');
     await program.getByText('Solved for you').waitFor();
+    expect(problems).toEqual([]);
+  });
+
+  test("after a reload, lab 6 still gets an edit, and a notice names what it can't get", async () => {
+    const page = await open('#labs=find');
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'bug-1' }).click();
+    await page.waitForFunction(() => !location.hash.startsWith('#labs'));
+    await page.reload();
+
+    await page.getByRole('button', { name: 'Edit scenario', exact: true }).click();
+    await page.locator('.cm-line', { hasText: 'create /a' }).click({ position: { x: 10, y: 8 } });
+    await page.keyboard.press('End');
+    await page.keyboard.insertText('pple');
+    const notice = page.getByText('This edit won’t return to the lab').first();
+    expect(await notice.count()).toBe(0);
+
+    await page.keyboard.press('ControlOrMeta+Home');
+    await page.keyboard.insertText('about: Mine\n');
+    await page.getByText('can’t set “about”').first().waitFor();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText('name: Another');
+    await page.getByText('doesn’t fit your answer in find.yaml').first().waitFor();
+
+    await page.getByRole('link', { name: 'Back to the lab' }).click();
+    await page.getByRole('textbox', { name: 'Your program' }).getByText('create /apple').waitFor();
     expect(problems).toEqual([]);
   });
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { embedStudentCode } from '../../src/lab/embed-code.ts';
 import { scenarioForBugAnswer } from '../../src/lab/find-lab.ts';
 import { insertStudentLines, readStudentLines } from '../../src/lab/happen-lab.ts';
-import { applyRunEdit } from '../../src/lab/run-edits.ts';
+import { applyRunEdit, listUnreturnedKeys } from '../../src/lab/run-edits.ts';
 import { readPlainOrNull, valueAt } from '../../src/scenario/yaml-text.ts';
 
 const GOAL = readFileSync('docs/labs/00-make-it-happen/public-2-two-leaders.yaml', 'utf8');
@@ -50,6 +50,21 @@ test("lab 6's script, setup, and near miss return to their bug", () => {
   const nearMiss = scenario.replace('bug-1', 'bug-1, near miss');
   const source = applyRunEdit({ ...origin, scenario: nearMiss }, nearMiss.replace('create /a', 'create /c'));
   expect(valueAt(readPlainOrNull(source!), ['bug-1', 'near-miss'])).toEqual({ 2: { alice: 'create /c' } });
+});
+
+test.for(['  ', '    '])("an edit of lab 6's setup leaves every other line alone, with the indent %j", (indent) => {
+  const source = BUGS.replaceAll('  ', indent);
+  const scenario = scenarioForBugAnswer('bug-1', source, 'find.yaml');
+  const origin = { source, scenario, goal: null };
+  const clients = `${indent}clients: [alice]\n`;
+  const without = scenario.replace(/^clients:.*\n(?: .*\n)*/m, '');
+
+  expect(applyRunEdit(origin, without)).toBe(source.replace(clients, ''));
+  expect(applyRunEdit(origin, `clients: [bob]\n${without}`)).toBe(source.replace(clients, `${indent}clients:\n${indent}  - bob\n`));
+  expect(applyRunEdit(origin, `ensemble: { servers: 5 }\n${scenario}`)).toBe(
+    source.replace('\nbug-2:', `${indent}ensemble:\n${indent}  servers: 5\n\nbug-2:`),
+  );
+  expect(listUnreturnedKeys(origin, `about: Mine\nclients: [bob]\n${without}`)).toEqual(['about']);
 });
 
 test("an edit of a scenario's code returns", () => {

@@ -109,7 +109,11 @@ export function rememberOpenLab(lab: OpenLab): void {
 
 /** Applies an edit in the workbench to the lab's program, if that's the very text that was edited. An older run mustn't replace newer work. */
 export function carryEditToLab(file: string, before: string, after: string): void {
-  if (openLab?.file === file && normalizeSource(loadProgram(openLab)) === normalizeSource(before)) saveProgram(openLab.name, after);
+  if (openLab !== null && isLabText(file, before)) saveProgram(openLab.name, after);
+}
+
+export function isLabText(file: string, text: string): boolean {
+  return openLab?.file === file && normalizeSource(loadProgram(openLab)) === normalizeSource(text);
 }
 
 /** An editor has only `\n`, but an instructor's starter may come from Windows. */

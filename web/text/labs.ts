@@ -42,6 +42,13 @@ export const LABS_TEXT = {
   whatHappened: 'What happened',
 } as const;
 
+export const LAB_EDIT_TEXT = {
+  title: 'This edit won’t return to the lab',
+  noPlace: (file: string): string => `It doesn’t fit your answer in ${file}. Undo it, or make the change in the lab.`,
+  outdated: (file: string): string => `This run has another version of ${file}. Open a new run from the lab.`,
+  unknownKey: (file: string, key: string): string => `An answer in ${file} can’t set “${key}”. Your script still returns.`,
+} as const;
+
 export const nextHintText = (next: number, of: number): string => `Show hint ${next} of ${of}`;
 export const stepText = (step: number): string => (step === 0 ? 'All steps' : `Step ${step}`);
 

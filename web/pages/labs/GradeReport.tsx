@@ -1,5 +1,5 @@
 /** The grade of a lab's program: the points, the one thing to fix, and every test behind a fold. */
-import { useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { LoadedLab } from '../../../src/lab/directory/load.ts';
 import { indexOfFirstMistake, isFileRejected, isPassed, mainReasons } from '../../../src/lab/first-mistake.ts';
 import { withoutRepeatedErrors, type GradedItem } from '../../../src/lab/grade.ts';
@@ -7,6 +7,7 @@ import { isScriptLab } from '../../../src/lab/lab.ts';
 import { readHeaderField } from '../../../src/scenario/header.ts';
 import { LAB_TEXT } from '../../../src/text/labs.ts';
 import { Button } from '../../browser/ui/Button.tsx';
+import { scrollToFunction } from '../../panes/editor/stored-program.ts';
 import { isSameText, loadProgram } from '../../store/saved-program.ts';
 import { workStore } from '../../store/saved-work.ts';
 import { gradeText, LABS_TEXT } from '../../text/labs.ts';
@@ -51,6 +52,13 @@ function Verdict({ lab, grade }: Props): ReactElement {
   const index = indexOfFirstMistake(marks);
   const final = marks[index];
   const mark = preview !== null && (marks.length === 0 || final?.title === preview.title) ? preview : final;
+
+  // A starter begins with its types, which would hide the function that failed.
+  const called = mark?.call?.split(' ')[0];
+  useEffect(() => {
+    if (called !== undefined) scrollToFunction(called);
+  }, [called]);
+
   if (mark === undefined)
     return (
       <div ref={reveal}>

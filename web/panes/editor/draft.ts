@@ -25,7 +25,7 @@ import { downloadScenario } from './download.ts';
 import { rerunScenario } from './rerun.ts';
 import { hasPrograms } from '../../../src/scenario/programs/embed.ts';
 import { followLabRun } from '../../run/lab-run.ts';
-import { carryScenarioEdit } from './lab-edits.ts';
+import { carryScenarioEdit, reportUnreturnedEdit } from './lab-edits.ts';
 import { findTextChange } from './text-change.ts';
 
 interface Draft {
@@ -225,6 +225,7 @@ export function editDraft(rewrite: (text: string) => string): void {
 
 function carryEditsToLab(before: string): void {
   carryScenarioEdit(before, draft.get().text);
+  reportUnreturnedEdit(draft.get().text);
 }
 
 /** Opens a run that was made from the draft when it was `text`. Whatever was typed in the meantime stays. */
@@ -247,6 +248,7 @@ function markAsRun(ran: string, said: string): void {
   known = { text: scenario.text, clicks, key };
   isRejected = false;
   draft.set({ said, ran });
+  reportUnreturnedEdit(text);
 }
 
 /** Checks the text; null if it was edited in the meantime. */

@@ -61,6 +61,17 @@ export function revealInProgram(place: { readonly line: number; readonly column:
   view.focus();
 }
 
+/** Scrolls to an exported function, unless the user has already chosen a place. The page and the focus stay. */
+export function scrollToFunction(name: string): void {
+  if (editor === null) return;
+  const { view } = editor;
+  if (view.state.selection.main.head > 0 || view.scrollDOM.scrollTop > 0) return;
+
+  const declarations = [...view.state.doc.toString().matchAll(/^export (?:async )?function\*? (\w+)/gm)];
+  const found = declarations.find((each) => each[1] === name);
+  if (found !== undefined) view.scrollDOM.scrollTop = view.lineBlockAt(found.index).top - view.scrollDOM.clientHeight / 3;
+}
+
 export function mountStoredProgram(program: StoredProgram, root: ShadowRoot, options: ProgramEditorOptions): () => void {
   const extensions = [
     baseExtensions(options.label, options.onRun),
