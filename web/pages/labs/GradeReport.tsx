@@ -25,7 +25,9 @@ interface Props {
 }
 
 /** In a short window, the results would otherwise appear off screen. */
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
 
 export function GradeReport({ lab }: Pick<Props, 'lab'>): ReactElement {
   const { grade, problem } = useGrading();

@@ -12,7 +12,9 @@ import { listLabs, SITE_LABS } from './site-labs.ts';
 import { Syllabus } from './Syllabus.tsx';
 
 /** The syllabus and the labs share one scrolling area. */
-const scrollToTop = (page: HTMLElement | null): void => void page?.closest('main')?.scrollTo(0, 0);
+function scrollToTop(page: HTMLElement | null): void {
+  page?.closest('main')?.scrollTo(0, 0);
+}
 
 export function LabsPage(): ReactElement {
   const lab = useLab();
