@@ -19,6 +19,16 @@ async function actAt(page: Page, second: number, ...lines: readonly string[]): P
 const listCut = (page: Page, selector: string): Promise<string[]> =>
   page.locator(selector).evaluateAll((all) => all.flatMap((each) => (each.scrollWidth > each.clientWidth ? each.textContent : [])));
 
+/** How much of an element's text lies inside its box. */
+function measureShownText(element: Element): 'whole' | 'absent' | 'cut' {
+  const range = document.createRange();
+  range.selectNodeContents(element);
+  const [text, box] = [range.getBoundingClientRect(), element.getBoundingClientRect()];
+
+  if (box.width === 0 || text.top >= box.bottom) return 'absent';
+  return text.right <= box.right + 0.5 && text.bottom <= box.bottom ? 'whole' : 'cut';
+}
+
 suite('browser', findChromium(), (chromium) => {
   const { openAt, problems } = workbench(chromium);
   const openLive = (): Promise<Page> => openAt(700, 'basics/live-ensemble', { viewport: LAPTOP, reducedMotion: 'reduce' });
@@ -54,6 +64,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(await listCut(page, '.subject-request b')).toEqual([]);
   });
 
+  test('the quorum note is whole or absent, however little room the chips leave', async () => {
+    const page = await openLive();
+    await actAt(page, 3, 'kill: s1');
+    await server(page, 's1', 'Down').waitFor();
+
+    const seen = new Set<string>();
+    for (let width = 640; width >= 340; width -= 30) {
+      await page.locator('.ensemble-foot').evaluate((foot, pixels) => (foot.style.width = `${pixels}px`), width);
+      seen.add(await page.locator('.ensemble-quorum').evaluate(measureShownText));
+    }
+    expect([...seen]).toEqual(['whole', 'absent']);
+  });
+
   test('spare clients are listed once they start', async () => {
     const page = await openLive();
     await openPanel(page, 'Inspect');
@@ -76,7 +99,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('button', { name: 'Branch isolate s3' }).click();
     await page.getByRole('menuitem', { name: 'Compare runs' }).click();
     const firstRow = page.locator('.compare-differences tbody tr').first();
-    await firstRow.filter({ hasText: /^Outage.*for [\d.]+ s.*for \d+ ms/ }).waitFor();
+    await firstRow.filter({ hasText: /^Result.*for [\d.]+ s.*for \d+ ms/ }).waitFor();
 
     await page.getByRole('button', { name: 'Give both the same later actions' }).click();
     await page.getByText(/with the same later actions \(kill s3\)/).waitFor();

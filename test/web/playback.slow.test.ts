@@ -82,7 +82,7 @@ test('isolating the leader tells the whole sequence, and ends with a card', () =
   const result = stateOf(session).live.results[0]!;
   expect(result.parts.map((part) => partLabel(part, result))).toEqual([
     'The followers waited out syncLimit',
-    'They elected s2 and synchronized',
+    'The servers elected s2 and synchronized',
     'The first client reconnected',
   ]);
   expect(waitRows(result).at(-1)?.[0]).toBe('Longest outage for one client (bob)');

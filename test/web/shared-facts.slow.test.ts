@@ -14,6 +14,7 @@ import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { buildActivityLanes } from '../../src/view/record/lanes.ts';
 import { headlineText, sessionRows, waitRows } from '../../web/text/fault-result.ts';
 import { lostSessionText } from '../../web/text/metrics.ts';
+import { stallLabels } from '../../web/text/timeline.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -44,9 +45,10 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 
-test('what the clients measured is a row with another name', () => {
+test('what the clients measured is a row with the timeline’s name for it', () => {
   const card = cardOf(playTo(playTo(openLive(), 5.85, { kill: 'leader' }), 11));
-  expect(waitRows(card)[0]).toEqual(['Outage that the clients’ writes measured', '147 ms']);
+  expect(waitRows(card)[0]).toEqual(['Clients waited for the first answer', '147 ms']);
+  expect(stallLabels(147_000, true)[0]).toBe('Clients waited 0.1 s');
 });
 
 test.for(['services/group-membership', 'services/lock'])("in %s, a dead client's countdown ends when its session does", (id) => {

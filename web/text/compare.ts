@@ -64,7 +64,7 @@ export const COMPARE_TEXT = {
 } as const;
 
 export const COST_TEXT = {
-  outage: 'Outage',
+  result: 'Result',
   failed: 'Failed writes',
   unknown: 'Unknown writes',
   leader: 'Final leader',

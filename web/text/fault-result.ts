@@ -12,6 +12,7 @@ import type { Repair, Discard } from '../../src/view/live/repairs.ts';
 import { groupByKey } from '../../src/view/logs/collapse.ts';
 import { listText } from './lists.ts';
 import { zxidsText } from './sync.ts';
+import { STALL_NAME } from './timeline.ts';
 import { invariantLabel } from '../../src/properties/names.ts';
 import type { Downtime } from '../../src/view/live/downtime.ts';
 
@@ -212,7 +213,7 @@ export function partLabel({ phase }: OutagePart, { elected }: FaultResult): stri
     backoff: "TCP hadn't retransmitted yet",
     unnoticed: 'No server had reacted yet',
     'no-quorum': 'Too few servers were left for a quorum',
-    election: elected === null ? 'The servers looked for a leader' : `They elected ${elected.name} and synchronized`,
+    election: elected === null ? 'The servers looked for a leader' : `The servers elected ${elected.name} and synchronized`,
     reconnect: 'The first client reconnected',
   }[phase];
 }
@@ -224,11 +225,11 @@ export function waitRows(result: FaultResult): FigureRow[] {
   return [measuredStopRow(result), longestWaitRow(result)].filter((row) => row !== null);
 }
 
-function measuredStopRow({ downtime, impact, traffic }: FaultResult): FigureRow | null {
+function measuredStopRow({ downtime, impact }: FaultResult): FigureRow | null {
   if (downtime === null || impact.kind !== 'stopped') return null;
 
   const figure = `${impact.hasResumed ? '' : 'at least '}${timeSpanText(impact.durationUs)}`;
-  return figure === downtimeText(downtime) ? null : [`Outage that the clients’ ${traffic} measured`, figure];
+  return figure === downtimeText(downtime) ? null : [`${STALL_NAME} for the first answer`, figure];
 }
 
 function longestWaitRow(result: FaultResult): FigureRow | null {

@@ -78,7 +78,7 @@ export const REQUEST_METRICS_TEXT = {
   wholeRun: 'Whole run',
   period: (from: number, to: number): string => `${[from, to].map((us) => Number((us / 1e6).toFixed(to < 10e6 ? 2 : 1))).join('–')} s`,
   method: (kind: RequestKind): string =>
-    `An outage is the longest that one client waited for an answer, even if others were served meanwhile. The timeline and the result card measure how long no client could write. Percentiles count successful ${kind}s only, after a client first connects.`,
+    `An outage is the longest that one client waited for an answer, even if others were served meanwhile. The timeline shows how long clients waited until any of them got an answer. Percentiles count successful ${kind}s only, after a client first connects.`,
   earlier: (faults: number): string => `The table leaves out ${pluralize(faults, 'earlier fault')}.`,
   columns: ['client', 'request', 'made at (ms)', 'latency (ms)', 'outcome', 'error', 'event'],
   fileNote: (seed: string, client: string | null): string =>

@@ -69,9 +69,12 @@ export function paceText({ factor, step }: Pace): string {
 }
 
 export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
+
+/** A stall begins with a request, so it differs from a card's time in which no write was possible. */
+export const STALL_NAME = 'Clients waited';
 export function stallLabels(us: number, hasResumed: boolean): readonly string[] {
   const length = `${hasResumed ? '' : 'at least '}${tenthsText(us)}`;
-  return [`No writes for ${length}`, length];
+  return [`${STALL_NAME} ${length}`, length];
 }
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
 

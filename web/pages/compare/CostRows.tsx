@@ -18,7 +18,7 @@ export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
   const outcomes = mine.writes === null && theirs.writes === null ? [] : (['failed', 'unknown'] as const);
 
   return [
-    row(COST_TEXT.outage, ({ cards }) => <Outages cards={cards} />),
+    row(COST_TEXT.result, ({ cards }) => <Impacts cards={cards} />),
     ...outcomes.map((outcome) =>
       row(COST_TEXT[outcome], ({ writes }) => (writes === null ? COST_TEXT.noFigure : <b>{formatCount(writes[outcome])}</b>)),
     ),
@@ -26,7 +26,7 @@ export function listCostRows({ mine, theirs }: ComparedCosts): CostRow[] {
   ];
 }
 
-function Outages({ cards }: Pick<RunCost, 'cards'>): ReactElement {
+function Impacts({ cards }: Pick<RunCost, 'cards'>): ReactElement {
   if (cards.length === 0) return <p className="muted">{COST_TEXT.noCard}</p>;
 
   return (
