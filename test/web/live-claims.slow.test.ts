@@ -300,7 +300,11 @@ describe('in random runs', () => {
           );
           // Each client writes at least once a second, so a stall begins within a second of the last success.
           claim(impact.durationUs <= total && impact.durationUs >= longest - 1.01e6, [impact, longest]);
-          claim(parts.length === 0 || parts.reduce((sum, part) => sum + part.durationUs, 0) === impact.durationUs, [parts, impact]);
+
+          // The parts add up to the headline, except for the moment in which news of a crash travels.
+          const { from, to } = result.downtime ?? impact.longest;
+          const restUs = parts.reduce((rest, part) => rest - part.durationUs, to - from);
+          claim(parts.length === 0 || (restUs >= 0 && restUs < 2000), [parts, from, to]);
         } else if (impact.kind === 'still-stopped') claim(gaps.at(-1)! >= 1e6, impact);
         else
           claim(Math.max(...gaps) < 2.01e6 && (impact.kind !== 'unnoticed' || during(writes).length === during(confirmed).length), impact);
