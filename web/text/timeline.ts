@@ -74,7 +74,7 @@ export const LATENCY_LABELS = { low: '2 ms', high: '10 s' } as const;
 export const STALL_NAME = 'Clients waited';
 export function stallLabels(us: number, hasResumed: boolean): readonly string[] {
   const length = `${hasResumed ? '' : 'at least '}${tenthsText(us)}`;
-  return [`${STALL_NAME} ${length}`, length];
+  return [`${STALL_NAME} ${length}`, `Waited ${length}`, length];
 }
 export const AHEAD_LABELS: Partial<Record<CountdownKind, string>> = { follower: 'starts an election', leader: 'steps down' };
 
