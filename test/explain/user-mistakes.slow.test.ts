@@ -59,19 +59,20 @@ function failApplication(source: string, scenario: object) {
 
 const titlesOf = (steps: readonly ExplanationStep[]): string[] => steps.slice(0, -1).map(({ title }) => title);
 
-function expectTold(steps: readonly ExplanationStep[], tells: readonly RegExp[]): void {
+function expectTold(steps: readonly ExplanationStep[], tells: readonly RegExp[], innocent?: RegExp): void {
   const story = steps.map(({ title, text }) => `${title} ${text}`).join('\n');
   expect(story).toMatch(new RegExp(tells.map(({ source }) => source).join('.*\\n[^]*')));
   expect(steps.length).toBeLessThanOrEqual(10);
+  expect(titlesOf(steps).filter((title) => innocent?.test(title))).toEqual([]);
 }
 
-test.for(Object.entries(LOCK_MISTAKES))('a lock that %s', ([name, { tells }]) => {
-  expectTold(failLock(name).steps, tells);
+test.for(Object.entries(LOCK_MISTAKES))('a lock that %s', ([name, { tells, innocent }]) => {
+  expectTold(failLock(name).steps, tells, innocent);
 });
 
-test.for(Object.entries(QUEUE_MISTAKES))('a work queue that %s', ([name, { tells, order }]) => {
+test.for(Object.entries(QUEUE_MISTAKES))('a work queue that %s', ([name, { tells, order, innocent }]) => {
   const { steps } = failQueue(name);
-  expectTold(steps, tells);
+  expectTold(steps, tells, innocent);
   const others = titlesOf(steps)
     .join()
     .match(/order-\d+|reports role/g)
@@ -81,8 +82,7 @@ test.for(Object.entries(QUEUE_MISTAKES))('a work queue that %s', ([name, { tells
 
 test.for(Object.entries(APPLICATION_MISTAKES))('%s', ([, { source, scenario, tells, innocent }]) => {
   const { steps } = failApplication(source, scenario);
-  expectTold(steps, tells);
-  expect(titlesOf(steps).filter((title) => innocent?.test(title))).toEqual([]);
+  expectTold(steps, tells, innocent);
 });
 
 test.for([0, 1, 2, 3])('whichever letter the fault hits is the one that is followed and marked: %i', (skip) => {

@@ -22,6 +22,7 @@ import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
 import { errorThrownBy, isAction, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
+import { resetSteps } from './reset-steps.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
 
@@ -47,6 +48,7 @@ export function explainApplication(replayed: ViolationEvidence, last: StepCandid
   const counted = faults.filter((fault) => fault.role !== 'repair' && isCounted(evidence, fault));
   const candidates = [
     ...(item === null ? followCheck(evidence, findings, race) : followItem(evidence, findings, item)),
+    ...followResets(evidence, findings),
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
@@ -129,6 +131,15 @@ function followRace(evidence: ViolationEvidence, { check, hits }: Findings, { re
     ...reportSteps(evidence, check),
     ...culpritSteps(evidence, true),
   ];
+}
+
+/** The resets of what the check depended on, and the crashes that made their processes start over. */
+function followResets(evidence: ViolationEvidence, { faults }: Findings): StepCandidate[] {
+  return resetSteps(evidence).flatMap((step) => {
+    const down = latestNote(evidence.history, 'node-down', step.node, step.event);
+    const crash = down && faults.find(({ events }) => events.includes(down.event));
+    return crash === undefined ? step : [faultStep(evidence, crash), step];
+  });
 }
 
 /** Whether a call went well and passed nothing on: it read what nobody writes, or set what nobody reads. */
@@ -327,12 +338,14 @@ function persistentErrorSteps(evidence: ViolationEvidence, since: number): StepC
     if (errorThrownBy(reply.note.operation, reply.note) === null) onsets.delete(key);
     else if (!onsets.has(key)) onsets.set(key, reply);
   }
-  // The error didn't recur, and the process went on to a line that it had never reached before.
+  // The error didn't recur, and the process went on: to a line that it had never reached, or anywhere after losing a race.
   const isOvercome = (onset: RecordedNoteOf<'client-returned'>): boolean => {
     const own = replies.filter(({ node }) => node === onset.node);
     const known = new Set(own.filter(({ event }) => event <= onset.event).map(lineOf));
     const later = own.filter(({ event }) => event > onset.event).map(lineOf);
-    return onset.note.zxid >= 0 && !later.includes(lineOf(onset)) && later.some((line) => !known.has(line));
+    const { operation, error } = onset.note;
+    const isLostRace = error === 'NODEEXISTS' && 'mode' in operation && operation.mode === 'EPHEMERAL';
+    return onset.note.zxid >= 0 && !later.includes(lineOf(onset)) && later.some((line) => isLostRace || !known.has(line));
   };
   return [...onsets.values()]
     .filter((onset) => onset.event >= since && !isOvercome(onset))

@@ -24,8 +24,8 @@ export function functionSteps(evidence: ViolationEvidence): StepCandidate[] {
   if (failing === undefined) return [];
 
   const related = findRelatedCalls(evidence, failing);
-  const own = callSteps(evidence, failing, STEP_WEIGHTS.cause);
-  const others = related.map((call) => callSteps(evidence, call, STEP_WEIGHTS.related));
+  const own = callSteps(evidence, failing, 'cause');
+  const others = related.map((call) => callSteps(evidence, call, 'related'));
   // Of a function that has done its job, only the writes and the last call matter.
   const background = others.flatMap((steps) => steps.filter(({ weight }) => weight > STEP_WEIGHTS.related));
   const calls = [...background, ...own];
@@ -84,11 +84,12 @@ function listAwaited({ state: { waits, answers, command } }: RecordedSequence): 
   return (lists.at(-1) ?? []).map((name) => `${command.path}/${name}`);
 }
 
-/** Steps that change or reveal something weigh more than `weight`, and so does the last. */
-function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, weight: number): StepCandidate[] {
+/** Steps that change or reveal something weigh more than the others, and so does the last. */
+function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, role: 'cause' | 'related'): StepCandidate[] {
   const trace = evidence.history.functions?.trace(sequence.state) ?? null;
   if (trace === null) return [];
   const call = { ...sequence, ...trace };
+  const weight = STEP_WEIGHTS[role];
 
   const steps: StepCandidate[] = [];
   let prints: { text: string; place: SourceLine | null }[] = [];
@@ -105,7 +106,11 @@ function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, weig
     prints = [];
     steps.push(act.kind === 'request' ? requestStep(evidence, call, act, weight) : waitStep(evidence, call, act, weight));
   }
-  append([...printSentences(prints), ...endingSentences(call)], STEP_WEIGHTS.background);
+
+  // Another function's read can't have had a part in the failure before its reply.
+  const last = call.acts.findLast(({ kind }) => kind !== 'print');
+  const isBystander = role === 'related' && call.end === null && last?.kind === 'request' && last.end === null && !isWrite(last.operation);
+  append([...printSentences(prints), ...endingSentences(call)], isBystander ? 0 : STEP_WEIGHTS.background);
   return foldRepeats(steps);
 }
 

@@ -28,18 +28,26 @@ export function listItems(evidence: ViolationEvidence): Item[] {
   const calls = listProgramCalls(evidence).slice(-CALLS_MAX);
   const names = findItemNames(evidence, calls);
   const current = new Map<string, { readonly name: string; readonly sites: Set<string> }>();
+  const started = new Set<string>();
+  // What a process does before its first item leads up to an item, so the next time, it doesn't belong to the last one.
+  const preparations = new Set<string>();
 
   const sorted = calls.flatMap((call) => {
     const process = `${call.node} ${latestNote(evidence.history, 'node-down', call.node, call.sent.event)?.event}`;
     const [name, other] = unique(mentionsOf(call).flatMap((word) => names.get(word) ?? []));
     if (name !== undefined && other === undefined) {
+      started.add(process);
       current.set(process, { name, sites: new Set() });
       return { call, name, isImplied: false };
     }
 
+    const shape = `${process} ${siteOf(call)} ${call.kind === 'peer' ? call.peer : pathsOf(call.operation).join()}`;
+    if (!started.has(process)) preparations.add(shape);
+    const seeksWork = preparations.has(shape) || (call.kind === 'request' && isListing(call.operation));
+
     // A process has moved on once it looks for work, or repeats a write that had succeeded.
     const work = current.get(process);
-    if (work === undefined || work.sites.has(siteOf(call)) || (call.kind === 'request' && isListing(call.operation))) {
+    if (work === undefined || work.sites.has(siteOf(call)) || seeksWork) {
       current.delete(process);
       return [];
     }

@@ -40,7 +40,7 @@ export function describeMessageRule(
 ): string {
   const isEvery = lastsUs !== undefined && times === EVERY_PACKET;
   const which = isEvery ? 'every' : 'the next';
-  if (action !== 'reset') return `${action} ${which} ${describeMessageMatch(match, w)}`;
+  if (action !== 'reset') return `${action} ${which} ${describeMessageMatch(match, w).replace(/^OP\b/, 'request')}`;
   const packet = describeMessageMatch(match, w).replace(/^\w+/, match.packet === 'OP' ? 'request' : 'reply');
   const counts = [...(skip === 0 ? [] : [`after letting ${skip} through`]), ...(times === 1 || isEvery ? [] : [`${times} times`])];
   return `lose ${which} ${packet} and reset its connection${counts.length === 0 ? '' : ` (${counts.join(', ')})`}`;

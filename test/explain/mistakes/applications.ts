@@ -119,6 +119,25 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { ...twice('minter', 'ledger'), ...after('1s') },
     tells: [/get \/next → "40"/, /set \/next "41" at any version/, /set \/next "41" at any version/],
   },
+  'a biller resets its counter whenever it starts': {
+    source: `export async function biller(zk) { await zk.create('/next', '0').catch(() => zk.set('/next', '0'));
+        for (;;) { await zk.sleep(900); const { text, stat } = await zk.get('/next');
+          await zk.set('/next', String(+text + 1), stat.version);
+          await zk.call('archive', 'inv-' + text); } }
+      export function archive(zk) { const seen = new Set();
+        zk.onCall((id) => { zk.assert(!seen.has(id), id + ' was rejected'); seen.add(id); }); }`,
+    scenario: after('5s', { kill: 'biller' }, { start: 'biller' }),
+    tells: [/biller is killed/, /create \/next.*NODEEXISTS/, /set \/next "0" at any version.*was "4"/, /inv-0.*second time/],
+    innocent: /get \/next → "1"|set \/next "2"/,
+  },
+  'a latecomer creates a shared tally anew': {
+    source: `export async function voter(zk) { await zk.sleep(zk.name === 'voter1' ? 0 : 4000);
+        await zk.delete('/tally').catch(() => {}); await zk.create('/tally', '0');
+        for (let n = 0; n < 3; n++) await zk.set('/tally', String(+(await zk.get('/tally')).text + 1)); }
+      export async function clerk(zk) { await zk.sleep(8000); zk.assert((await zk.get('/tally')).text === '6', 'votes are missing'); }`,
+    scenario: { ...twice('voter', 'clerk'), ...after('1s') },
+    tells: [/voter2: delete \/tally/, /voter2: create \/tally "0".*was "3"/],
+  },
   'a consumer saves its offset before it delivers': {
     source: `export async function consumer(zk) { await zk.sleep(2000); for (;;) try { await zk.sleep(400);
         const n = +(await zk.get('/offset')).text; if (n === 8) return;

@@ -6,6 +6,8 @@ interface LockMistake {
   readonly run: string;
   readonly source: string;
   readonly tells: readonly RegExp[];
+  /** Calls with no part in the failure, which no step's title may name. */
+  readonly innocent?: RegExp;
 }
 
 /** Unlike the reference solution, it looks for its znode first, and uses `exists`. */
@@ -48,7 +50,8 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
     run: 'expires just before request 4',
     source: TERSE,
     tells: [
-      /prints "place 1" at lock.ts:9/, /session expires, which deletes/,
+      /prints "place 1" at lock.ts:9/,
+      /session expires, which deletes/,
       /exists .*SESSIONEXPIRED \(lock.ts:11/,
       /exists at line 11 failed with SESSIONEXPIRED(?!.*watch)/,
     ],
@@ -67,6 +70,21 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
     run: 'take turns',
     source: TERSE.replace('await zk.get(own)', "(await zk.exists(own + '0')).version"),
     tells: [/guardedSet: exists .*→ null/, /threw an error/],
+  },
+  'takes the newest znode for its own': {
+    run: 'opens a new session and asks again',
+    source: `const retry = (f) => f().catch((e) => { if (e.code != 'CONNECTIONLOSS') throw e; return retry(f); });
+      export async function acquire(zk, root) {
+        const list = async () => (await retry(() => zk.children(root))).map((k) => root + '/' + k).sort((a, b) => a.slice(-10) - b.slice(-10));
+        let own;
+        while (!own) own = await zk.create(root + '/' + zk.name + '-', '', { ephemeral: true, sequential: true })
+          .catch(async () => { await retry(() => zk.sync(root)); return (await list()).at(-1); });
+        for (;;) { const line = await list(); if (line[0] == own) return own;
+          await new Promise((wake, fail) => retry(() => zk.exists(line[line.indexOf(own) - 1], wake)).then((s) => s || wake(), fail)); } }
+      export async function release(zk, own) { await retry(() => zk.delete(own)).catch(() => {}); }
+      export async function guardedSet(zk, own, path, data) { await zk.multi([{ check: own }, { set: path, data }]); }`,
+    tells: [/carol's acquire: create .*CONNECTIONLOSS/, /but returned "\/lock\/bob/],
+    innocent: /no reply yet/,
   },
   ...variant('sorts by name', /children .*, .*Then acquire returns/),
   ...variant('takes the lock when it is woken', /session ends, which deletes/, /fires with NodeDeleted.*Then acquire returns/),

@@ -7,6 +7,8 @@ interface QueueMistake {
   readonly run: string;
   readonly source: string;
   readonly tells: readonly RegExp[];
+  /** Calls with no part in the failure, which no step's title may name. */
+  readonly innocent?: RegExp;
   /** The only order that a step's title may name. */
   readonly order?: string;
 }
@@ -109,6 +111,12 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     run: 'hidden-4',
     source: changed([`await ${CLAIM}.catch(ignore('NODEEXISTS'));`, `return ${CLAIM}.then(() => true, ignore('NODEEXISTS'));`]),
     tells: [/worker1: create \/claims.*CONNECTIONLOSS/, /worker1: create \/claims.*NODEEXISTS/],
+  },
+  'rejects a repeated order': {
+    run: 'public-3',
+    source: changed([ACCEPT, NAMED.replace(".catch(ignore('NODEEXISTS'))", '')]),
+    tells: [/CONNECTIONLOSS.*commits the write anyway/, /answers shop with NODEEXISTS/],
+    innocent: /claims.*NODEEXISTS/,
   },
   'lets a conflict escape': {
     run: 'hidden-1',
