@@ -15,7 +15,7 @@ parts:
       - labs/vote # Lab 1: Leader election and quorums
       - lessons/05-two-crowns # Two leaders at once
       - lessons/06-a-fourth-for-free # Three servers, four, or five?
-      - lessons/07-lightning # When the power goes out
+      - lessons/07-lightning # Power loss and fsync
       - labs/order # Lab 2: Crash recovery and fsync
   - title: Building on it
     stops:
@@ -23,8 +23,8 @@ parts:
       - lessons/08-bob-in-the-rain # Stale reads and sync
       - lessons/09-a-flag-that-flies-once # Watching for changes
       - lessons/10-bobs-chair # Sessions and ephemeral znodes
-      - lessons/counting-guests # Did I count that twice?
-      - lessons/half-a-menu # Half a menu
+      - lessons/counting-guests # Versions and safe retries
+      - lessons/half-a-menu # Changing several znodes safely
       - lessons/11-the-table-by-the-window # Locks and fencing
       - lessons/your-own-recipe # Write your own recipe
       - labs/lock # Lab 4: A distributed lock
@@ -32,14 +32,14 @@ parts:
       - labs/repair # Lab 5: An exactly-once work queue
   - title: Inside Zab
     stops:
-      - lessons/an-epoch-nobody-led # A promise to ignore the past
-      - lessons/on-two-disks # On two disks, and still not committed
+      - lessons/an-epoch-nobody-led # Discovery and new epochs
+      - lessons/on-two-disks # Synchronizing the followers
       - labs/sync # Lab 3: Log synchronization
       - lessons/12-the-day-they-forgot # A real bug that lost data
-      - lessons/a-moment-that-never-was # A picture of a moment that never was
+      - lessons/a-moment-that-never-was # Fuzzy snapshots
       - lessons/why-not-paxos # Why not Paxos?
       - zab # Zab on one page
-      - lessons/a-cafe-in-every-city # A cafe in every city
-      - lessons/13-now-you # Your turn
+      - lessons/a-cafe-in-every-city # Scaling, observers, and ACLs
+      - lessons/13-now-you # Break the ensemble yourself
       - labs/find # Lab 6: Finding consensus bugs
       - labs/log # Lab 7: Build Raft, Zab, or Paxos

@@ -12,7 +12,7 @@ parts:
     stops:
       - lessons/04-who-gets-the-crown # Who becomes the leader?
       - lessons/05-two-crowns # Two leaders at once
-      - lessons/07-lightning # When the power goes out
+      - lessons/07-lightning # Power loss and fsync
   - title: The project
     stops:
       - lessons/why-not-paxos # Why not Paxos?

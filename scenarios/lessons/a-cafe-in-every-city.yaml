@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A cafe in every city
+name: Scaling, observers, and ACLs
 about: >
   More servers add read capacity, but they slow down writes. See what batching, distance, and observers do to latency, and
   choose voters that survive the loss of a site.
@@ -153,6 +153,7 @@ beats:
       - bakery: create /bakery "" auth::cdrwa
       - bakery: create /bakery/secret butter
       - until: /bakery/secret exists on boston, tokyo, paris4, paris5
+    panes: [znodes]
     figure: clients
     do: [{ bob: ls /bakery }, { bob: get /bakery/secret }]
     ask: Can Bob read it?

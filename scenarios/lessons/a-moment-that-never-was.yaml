@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A picture of a moment that never was
+name: Fuzzy snapshots
 about: >
   A server takes snapshots while writes continue, so a snapshot can mix old and new values. Replaying the log corrects that, because
   transactions are idempotent, even though requests aren't.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: A promise to ignore the past
+name: Discovery and new epochs
 about: >
   Winning the election doesn't make a leader. Step through discovery, Zab's first phase, in which a quorum promises to ignore every earlier
   epoch. Introduces acceptedEpoch and currentEpoch.

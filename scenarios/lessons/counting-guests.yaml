@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Did I count that twice?
+name: Versions and safe retries
 about: >
   Two clients update one counter. Versions stop them from overwriting each other, but a lost reply can still make a client count twice. A
   multi that leaves a receipt makes the retry safe.
@@ -21,7 +21,7 @@ beats:
       write the result.
     show: [alice, bob]
     draw: []
-    panes: [znodes, console]
+    panes: [znodes]
     figure: clients
     do:
       - alice: get /guests
@@ -44,9 +44,10 @@ beats:
       A read also returns the znode's version, which is 0. This time both will write with "set -v 0", which means: only if the version is
       still 0. Alice is slightly faster.
     show: [alice, bob]
+    draw: [versions]
     rewind: 1
     setup: [{ alice: get -s /guests }, { bob: get -s /guests }, { until: alice got 2 from get && bob got 2 from get }]
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ alice: set -v 0 /guests 3 }, { until: alice got ok from set }, { bob: set -v 0 /guests 3 }, { wait: 10ms }]
     ask: What will happen to Bob's write?
     answers:
@@ -74,7 +75,7 @@ beats:
       She has found a fifth guest, so she sends "set -v 2 /guests 5". The write will commit, but her connection will drop before she hears
       about it.
     show: [alice, s1]
-    panes: [znodes, console]
+    panes: [znodes]
     button: Write 5 and lose the reply
     do: [{ cut: s1 > alice }, { alice: set -v 2 /guests 5 }, { until: /guests = 5 on all }, { disconnect: alice }, { heal: all }]
     until: alice got CONNECTIONLOSS && alice is connected
@@ -82,7 +83,8 @@ beats:
       She only saw CONNECTIONLOSS.
       Alice can't tell whether her write happened, so she's about to send exactly the same request again. Nobody else has touched the count.
     show: alice
-    panes: [znodes, console]
+    withhold: [versions]
+    panes: [znodes]
     do: [{ alice: set -v 2 /guests 5 }, { wait: 10ms }]
     ask: What will she get?
     answers:
@@ -98,7 +100,7 @@ beats:
       After BADVERSION, read again and retry. She'll read the count, add her guest, and write it with the new version. Five people are
       coming, including that guest.
     show: alice
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ alice: get -s /guests }, { until: alice got 5 from get }, { alice: set -v 3 /guests 6 }, { wait: 10ms }]
     ask: What will the count be?
     answers:
@@ -114,7 +116,7 @@ beats:
       The count is back at 5. To add Erin, Alice will send a multi with two operations: create /receipts/erin, and set the count to 6. By
       mistake, she'll use an old version for the set.
     show: alice
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ alice: set /guests 5 }, { until: /guests = 5 on all && alice is idle }]
     do: [{ alice: 'multi { create /receipts/erin; set -v 3 /guests 6 }' }, { wait: 10ms }]
     ask: What will the multi leave behind?
@@ -131,7 +133,7 @@ beats:
       Alice sent the multi with the right version. It committed, but the reply got lost again. She has read the count, 6, and is about to
       retry: create /receipts/erin, and set 7 with the current version.
     show: alice
-    panes: [znodes, console]
+    panes: [znodes]
     setup:
       - cut: s1 > alice
       - alice: multi { create /receipts/erin; set -v 5 /guests 6 }

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: Half a menu
+name: Changing several znodes safely
 about: >
   Carol changes several znodes while Bob reads them. A lock doesn't keep him from seeing half of the change, but a ready znode does, thanks to
   two guarantees: a client's requests stay in order, and a watch event arrives before the new data.
@@ -21,7 +21,7 @@ beats:
       Then Carol will publish: tomato soup, no allergens.
     show: [bob, carol]
     draw: []
-    panes: [znodes, console]
+    panes: [znodes]
     figure: clients
     do:
       - bob: stat -w /menu/ready
@@ -47,7 +47,7 @@ beats:
       Carol wants peanut soup, with nuts as an allergen. She'll take a lock and change the soup, but then her app will crash. Bob will wait
       for the same lock before he reads.
     show: [bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - carol: lock /lock
       - until: carol got ok from lock
@@ -76,7 +76,7 @@ beats:
       only reads the menu if /menu/ready exists.
     show: [bob, carol]
     rewind: 2
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - carol: delete /menu/ready
       - carol: set /menu/soup peanut
@@ -99,7 +99,7 @@ beats:
       She'll send the soup, the allergens, and the create for /menu/ready all at once, without waiting for replies. That's called
       pipelining. Bob will read as soon as his watch fires.
     show: [bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ start: carol }, { until: carol is connected }]
     do:
       - carol: set /menu/soup peanut
@@ -125,7 +125,7 @@ beats:
       He'll check that /menu/ready exists, without a watch, and read the soup. While he dawdles, Carol will switch back to tomato, following
       every rule. Then Bob will read the allergens.
     show: [bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - bob: stat /menu/ready
       - bob: get /menu/soup
@@ -154,7 +154,6 @@ beats:
       the new value.
     show: [bob, s1]
     rewind: 5
-    panes: [znodes, console]
     figure: servers
     do:
       - bob: stat -w /menu/ready
@@ -181,7 +180,7 @@ beats:
       Bob has read the soup with a watch, and uses that copy until he gets an event. Now his app will freeze, and Carol will change the soup
       to onion.
     show: [bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ until: bob is idle && carol is idle }, { link: { from: s1, to: bob } }, { bob: get -w /menu/soup }, { until: bob got ok from get -w }]
     figure: clients
     do: [{ pause: bob }, { carol: set /menu/soup onion }]
@@ -203,7 +202,7 @@ beats:
       Since ZooKeeper 3.6, addWatch sets a persistent watch, which can cover a whole subtree. Bob will put one on /menu, and Carol will
       publish the peanut soup again with her four writes.
     show: [bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ resume: bob }, { until: bob got event }]
     do:
       - bob: addWatch /menu

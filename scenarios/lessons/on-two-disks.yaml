@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-name: On two disks, and still not committed
+name: Synchronizing the followers
 about: >
   Step through synchronization, Zab's second phase, which ends when a quorum has acked NEWLEADER. Then put a write on a majority of the disks,
   and lose it anyway, without breaking any guarantee.

@@ -28,8 +28,9 @@ beats:
       Carol is writing in the guest book, and holds write-0. Alice and Bob wait with read-1 and read-2. A writer waits for every lower
       znode, but a reader only watches the nearest writer ahead. Carol is about to finish.
     show: [alice, bob, carol]
+    withhold: [watches]
     draw: []
-    panes: [znodes, console]
+    panes: [znodes]
     setup:
       - alice: ls /book
       - alice: stat -w /book/write-0000000000
@@ -51,7 +52,7 @@ beats:
       After an event, its read lock checks the same list again, and watches the nearest writer in it. Her list still has write-0. Bob will
       fetch a new list instead. We'll let Alice loop three times.
     show: [alice, bob]
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - bob: ls /book
       - alice: stat -w /book/write-0000000000
@@ -77,7 +78,7 @@ beats:
       In a barrier, each client creates an ephemeral child of /dinner and counts the children. The one that completes the group creates a
       "ready" znode, which the others watch. Alice and Bob are about to sit down.
     show: [alice, bob]
-    panes: [znodes, console]
+    panes: [znodes]
     setup:
       - alice: delete /book/read-0000000001
       - bob: delete /book/read-0000000002
@@ -100,7 +101,7 @@ beats:
       too. Alice and Bob will finish, but Carol's app will crash.
     show: [alice, bob, carol]
     draw: [sessions]
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ carol: enter /dinner 3 }, { until: alice is idle && bob is idle && carol got ok from enter }]
     do: [{ alice: leave /dinner }, { bob: leave /dinner }, { wait: 500ms }, { kill: carol }]
     ask: When will Alice and Bob get to leave?
@@ -121,7 +122,7 @@ beats:
       lowest, and deletes it. Alice and Bob are about to do that at the same moment.
     show: [alice, bob]
     draw: []
-    panes: [znodes, console]
+    panes: [znodes]
     rewind: 3
     setup:
       - carol: create /orders
@@ -155,7 +156,7 @@ beats:
       He'll read the next order and delete it, which makes it his. Then his app will crash before he starts baking. Once his session has
       expired, Alice will look for work.
     show: [bob, alice]
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - bob: get /orders/o-0000000001
       - bob: delete /orders/o-0000000001

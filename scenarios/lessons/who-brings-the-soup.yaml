@@ -32,7 +32,7 @@ beats:
       Paths work like file names, except that a znode can have both a value and children. Carol is about to create /party/dishes/soup. So
       far, the tree only has /party.
     show: carol
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ carol: create /party/dishes/soup "for 4" }, { wait: 10ms }]
     ask: What will ZooKeeper do?
     answers:
@@ -47,7 +47,7 @@ beats:
       Carol has second thoughts.
       She has now created /party/dishes, and the soup below it. But what if nobody comes? She's about to delete /party.
     show: carol
-    panes: [znodes, console]
+    panes: [znodes]
     setup: [{ carol: create /party/dishes }, { carol: create /party/dishes/soup "for 4" }, { until: /party/dishes/soup exists on all && carol is idle }]
     do: [{ carol: delete /party }, { wait: 10ms }]
     ask: What will be left?
@@ -65,6 +65,7 @@ beats:
       to "for 8", and then ask for its metadata with stat.
     show: carol
     panes: [znodes, console]
+    stress: [versions]
     button: Run set and stat
     do: [{ carol: set /party/dishes/soup "for 8" }, { carol: stat /party/dishes/soup }]
     until: carol got version = 1 from stat && /party/dishes/soup = for 8 on all
@@ -77,7 +78,7 @@ beats:
       The helpers agree on a rule: to claim a dish, create its "cook" znode. Alice and Bob are about to claim the soup at the same
       moment, through different servers.
     show: [alice, bob]
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ alice: create /party/dishes/soup/cook alice }, { bob: create /party/dishes/soup/cook bob }, { wait: 50ms }]
     ask: How many will succeed?
     answers:
@@ -95,7 +96,8 @@ beats:
       Bob's app freezes.
       His claim works like a lock on the soup, and now he isn't responding. Alice is about to try the same create again.
     show: [alice, bob]
-    panes: [znodes, console]
+    panes: [znodes]
+    stress: [latency]
     do: [{ pause: bob }, { alice: create /party/dishes/soup/cook alice }]
     ask: When will she get a reply?
     answers:

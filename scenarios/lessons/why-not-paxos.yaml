@@ -172,7 +172,7 @@ beats:
   - say: >
       Let only the table survive.
       We've started over. As Alice, create /table and then /table/order, and get both into s3's log. Then make a new leader serve the table
-      without the order. Click a link to cut it.
+      without the order. Cut links with the scissors.
     show: [alice, s3]
     rewind: 1
     draw: [zxid, epoch]

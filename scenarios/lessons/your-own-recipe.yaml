@@ -28,7 +28,7 @@ beats:
       then Bob's app will crash.
     show: [carol, bob]
     draw: [sessions]
-    panes: [znodes, console]
+    panes: [znodes]
     figure: clients
     do: [{ carol: ls -w /here }, { until: carol got ok from ls }, { kill: bob }]
     ask: What will Carol be told?
@@ -44,7 +44,7 @@ beats:
       Alice has brought a friend.
       She's about to add him below her own znode, as /here/alice/dave.
     show: alice
-    panes: [znodes, console]
+    panes: [znodes]
     do: { alice: create -e /here/alice/dave }
     ask: Will that work?
     answers:
@@ -60,7 +60,7 @@ beats:
       Bob is back. Everyone tried to create the ephemeral /mic, and Carol succeeded. Alice and Bob got NODEEXISTS, so they watch it, and will
       try again when it's gone. Carol is about to delete it.
     show: [alice, bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     setup:
       - start: bob
       - carol: create -e /mic
@@ -94,7 +94,7 @@ beats:
       This time, everyone creates an ephemeral, sequential znode under /host, and the lowest number wins. To avoid a herd, the others each
       watch the znode just ahead of theirs. What could go wrong?
     show: [alice, bob, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     rewind: 2
     setup: [{ start: bob }, { carol: create /host }, { until: bob is connected && /host exists on all }]
     button: Hold the election
@@ -111,7 +111,7 @@ beats:
       Bob leaves the line.
       Alice has number 0, Bob has 1, and Carol has 2. Bob is about to delete his znode, which will fire Carol's watch.
     show: [carol, bob]
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ bob: delete /host/n-0000000001 }, { until: carol got NodeDeleted }, { carol: ls /host }]
     ask: Is Carol the host now?
     answers:
@@ -130,7 +130,7 @@ beats:
       Carol's list shows Alice ahead of her. But Alice will delete her znode just before Carol calls "stat -w" on it. Carol will ignore the
       reply, and wait for the event.
     show: [carol, alice]
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ alice: delete /host/n-0000000000 }, { until: /host/n-0000000000 missing on all }, { carol: stat -w /host/n-0000000000 }]
     ask: When will her watch fire?
     answers:
@@ -149,7 +149,7 @@ beats:
       Carol is hosting, and Alice wants back in. She'll get CONNECTIONLOSS while slow disks are still logging her create.
       She'll list /host on another server, and retry if she isn't there. Then Carol will resign.
     show: [alice, carol]
-    panes: [znodes, console]
+    panes: [znodes]
     do:
       - disk: { server: all, slow: 500 }
       - alice: create -e -s /host/n-
@@ -166,10 +166,10 @@ beats:
     answers:
       Yes, she's the only one left:
         when: alice got /host/n-0000000003 from create
-        why: Her list came before her first create committed. She's in line twice, as 3 and 4, but she only knows about 4. She waits for 3, which lasts as long as her own session.
+        why: Her list came before her first create committed. She's in line twice, as 3 and 4, but she only knows about 4. Number 3 is ahead of it, and lasts as long as her own session.
       No, she'll keep waiting:
         when: alice got /host/n-0000000004 from create && /host/n-0000000003 exists on leader
-        why: Her list came before her first create committed. Her retry made number 4, so she's waiting behind her own number 3. It won't go away while her session lives.
+        why: Her list came before her first create committed. Her retry made number 4, so she's stuck behind her own number 3. It won't go away while her session lives.
     until: /host/n-0000000002 missing on all && carol is idle
     after: >
       Rule 3: sync, then look for your znode.
@@ -204,7 +204,7 @@ beats:
       Alice's connection comes back.
       Her client will reach a server, which will tell it that the session has expired. Her app will then open a new session, and list /host.
     show: [alice, bob]
-    panes: [znodes, console]
+    panes: [znodes]
     do: [{ heal: all }, { until: alice is closed }, { open: alice }, { until: alice is connected }, { alice: ls /host }]
     ask: Where will she be in the line?
     answers:

@@ -1,9 +1,10 @@
 /** What a course's file can name: the built-in scenarios and labs, and an instructor's own. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { lessonsOf } from '../lab/course.ts';
 import type { Lab } from '../lab/lab.ts';
 import { LABS } from '../lab/labs.ts';
-import type { AvailableLab, CourseMaterial } from '../lab/read-course.ts';
+import { readCourse, type AvailableLab, type CourseMaterial } from '../lab/read-course.ts';
 import { listBuiltInScenarios } from './io/scenario-input.ts';
 import { packageFolder } from './package-root.ts';
 
@@ -24,4 +25,11 @@ export function listCourseMaterial(scenarios: ReadonlyMap<string, string>, labs:
       ...[...labs].map(([name, lab]) => [name, summarize(lab, false)] as const),
     ]),
   };
+}
+
+/** Returns the built-in lessons' IDs, in the order of the full course. */
+export function listCourseLessons(): string[] {
+  const file = join(packageFolder, 'docs', 'courses', 'full.yaml');
+  const { course } = readCourse(readFileSync(file, 'utf8'), file, listCourseMaterial(new Map(), new Map()));
+  return lessonsOf(course).map(({ id }) => id);
 }

@@ -6,7 +6,7 @@ import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { toStoredStep } from '../../web/store/released-steps.ts';
 import { GUIDE_TEXT } from '../../web/text/guide.ts';
 import { CLIENT_ACTIONS, SERVER_ACTIONS, SUBMENUS } from '../../web/text/menus.ts';
-import { LINK_SETTINGS_TEXT } from '../../web/text/network.ts';
+import { LINK_MENU_TEXT } from '../../web/text/network.ts';
 import { clicksOf } from '../../web/worker/branches.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch } from '../../web/worker/session.ts';
@@ -39,7 +39,8 @@ function listSolution({ file, text, beats }: (typeof CHALLENGES)[number]) {
   return clicks.map(({ at, line }, i) => ({ line: JSON.parse(line), seconds: Math.ceil((at - (clicks[i - 1]?.at ?? at)) / 1e6 - 0.1) }));
 }
 
-const figure = (page: Page, name: RegExp) => page.locator('.diagram-frame, .step-figure').getByRole('button', { name }).first();
+const figure = (page: Page, name: RegExp) =>
+  page.locator('.diagram-frame, .step-figure, .clients-figure').getByRole('button', { name }).first();
 
 /** Does something, and waits until the run has taken it in. */
 async function act(page: Page, action: () => Promise<unknown>): Promise<void> {
@@ -63,11 +64,8 @@ async function choose(page: Page, names: string, ...path: { label: string }[]): 
 
 async function cut(page: Page, from: string, to: string): Promise<void> {
   await figure(page, new RegExp(`^Link between (${from} and ${to}|${to} and ${from})`)).press('Enter');
-  const same = page.getByRole('switch', { name: LINK_SETTINGS_TEXT.same });
-  if (await same.isChecked()) await same.press('Space');
-  await act(page, () => page.getByRole('switch', { name: `Cut, ${from} → ${to}` }).press('Space'));
-  await page.keyboard.press('Escape');
-  await same.waitFor({ state: 'detached' });
+  await act(page, () => page.getByRole('menuitem', { name: LINK_MENU_TEXT.cut(from, to) }).press('Enter'));
+  await page.getByRole('menu').waitFor({ state: 'detached' });
 }
 
 async function perform(page: Page, { line }: ReturnType<typeof listSolution>[number]): Promise<void> {

@@ -125,6 +125,7 @@ suite('browser', findChromium(), (chromium) => {
     expect(loaded.join()).not.toContain('emscripten');
     await page.goto(`${bench.address}?home`);
     await page.getByRole('link', { name: 'See what ZooKeeper is for' }).click();
+    await page.locator('.course-opening').getByRole('link', { name: 'Open in the workbench' }).click();
     await titled(page, 'Master failover').waitFor();
     expect(loaded.join()).toContain('emscripten');
   });

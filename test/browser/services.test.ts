@@ -17,7 +17,11 @@ suite('browser', findChromium(), (chromium) => {
     const links = page.getByRole('navigation', { name: SERVICES_TEXT.page }).getByRole('link');
     const demo = page.frameLocator('.course-opening iframe');
     const kill = demo.getByRole('button', { name: 'Kill the active master' });
-    for (const box of [await kill.boundingBox(), await links.nth(SERVICES.length - 1).boundingBox()]) {
+    for (const box of [
+      await kill.boundingBox(),
+      await page.getByText(SERVICES_TEXT.terms).boundingBox(),
+      await links.nth(SERVICES.length - 1).boundingBox(),
+    ]) {
       expect(box!.y + box!.height).toBeLessThanOrEqual(LAPTOP.viewport.height);
     }
     expect(await demo.locator('.try-bar .btn').count()).toBe(1);

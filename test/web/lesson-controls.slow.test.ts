@@ -7,7 +7,7 @@ import { serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { advancePlayback, shouldHoldPlayback } from '../../web/run/playback/pace.ts';
 import { LESSON_SPEED } from '../../web/store/speeds.ts';
 import { describeStepLimits } from '../../web/text/lesson-objections.ts';
-import { CLIENT_TEXT } from '../../web/text/robots.ts';
+import { describeReply, shortenNames } from '../../web/text/replies.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { bindingsAt, moveInBeat } from '../../web/worker/lesson.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
@@ -76,5 +76,7 @@ test('a refusal says what each client may do', () => {
 });
 
 test('a list of children marks the names that it shortens', () => {
-  expect(CLIENT_TEXT.children('x-0000000000, x-0000000120, x-007')).toBe('[x-…0, x-…120, x-007]');
+  expect(
+    shortenNames(describeReply({ event: 1, kind: 'listed', request: 'ls /', text: 'x-0000000000, x-0000000120, x-007' }, [])).answer,
+  ).toBe('[x-…0, x-…120, x-007]');
 });

@@ -1,7 +1,8 @@
 /** A lesson's client: its connection and sessions, what it's waiting for, and the replies it has received. */
 import type { ComponentProps, ReactElement } from 'react';
-import type { ClientUpdate, ClientSession, LessonClient } from '../../src/view/lesson/client-activity.ts';
-import { CLIENT_TEXT, CLIENT_STATE_CAPTIONS, personName, SERVER_TEXT } from '../text/robots.ts';
+import type { ClientSession, LessonClient } from '../../src/view/lesson/client-activity.ts';
+import { describeReply, shortenNames, type Reply } from '../text/replies.ts';
+import { CLIENT_TEXT, CLIENT_STATE_CAPTIONS, personName } from '../text/robots.ts';
 import { PersonFigure } from './Person.tsx';
 import { ClientBubble } from './Signs.tsx';
 import { CLIENT_ROWS, visibleClientUpdates, type StepFocus } from './visible-details.ts';
@@ -47,7 +48,7 @@ export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIEN
         );
       })}
       {visibleClientUpdates(client, focus, rowsMax).map((news) => (
-        <ClientUpdateView key={news.event + news.kind + news.request} news={news} hasLatency={focus.draw.includes('latency')} />
+        <ReplyBubble key={news.event + news.kind + news.request} {...shortenNames(describeReply(news, focus.draw))} />
       ))}
       {client.waiting.slice(0, rowsMax).map((request, i) => (
         <ClientBubble key={i} kind="waiting" heading={request}>
@@ -58,25 +59,10 @@ export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIEN
   );
 }
 
-function ClientUpdateView({
-  news: { kind, request, text, latencyUs },
-  hasLatency,
-}: {
-  readonly news: ClientUpdate;
-  readonly hasLatency: boolean;
-}): ReactElement {
-  const [small = '', large] = {
-    ok: [request, CLIENT_TEXT.ok],
-    read: [request, text || SERVER_TEXT.noData],
-    listed: [request, CLIENT_TEXT.children(text)],
-    error: [request, CLIENT_TEXT.error(text)],
-    notified: [CLIENT_TEXT.notified(request), text],
-    rewatch: [CLIENT_TEXT.rewatch, CLIENT_TEXT.lastZxid(text)],
-  }[kind];
+function ReplyBubble({ kind, heading, answer }: Reply): ReactElement {
   return (
-    <ClientBubble kind={kind} heading={small}>
-      {large}
-      {hasLatency && latencyUs !== undefined && CLIENT_TEXT.took(latencyUs)}
+    <ClientBubble kind={kind} heading={heading}>
+      {answer}
     </ClientBubble>
   );
 }

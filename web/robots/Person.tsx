@@ -22,8 +22,7 @@ export function PersonFigure({ name, at, width, caption = '', className = '', ti
         <svg viewBox="0 0 64 64" aria-hidden="true">
           <circle className={timeLeft === null ? 'no-ring' : 'ring-track'} cx="32" cy="32" r="29" />
           {timeLeft !== null && <circle className="ring-left" cx="32" cy="32" r="29" pathLength={1} strokeDasharray={`${timeLeft} 1`} />}
-          <path d="M16 50c0-9 7-14 16-14s16 5 16 14z" />
-          <circle cx="32" cy="23" r="9" />
+          <Bust />
         </svg>
         {button !== undefined && <button type="button" {...button} className="figure-button" />}
       </div>
@@ -32,5 +31,15 @@ export function PersonFigure({ name, at, width, caption = '', className = '', ti
       </p>
       {children}
     </div>
+  );
+}
+
+/** A head and shoulders, in the middle of a 64 by 64 drawing. */
+export function Bust(): ReactElement {
+  return (
+    <>
+      <path d="M16 50c0-9 7-14 16-14s16 5 16 14z" />
+      <circle cx="32" cy="23" r="9" />
+    </>
   );
 }

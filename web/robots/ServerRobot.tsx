@@ -6,7 +6,7 @@ import type { LogEntry, ZnodeCopy } from '../../src/view/lesson/server-data.ts';
 import { LOG_ENTRY_STATE_LABELS, personName, ROLE_CAPTIONS, SERVER_TEXT, VOTE_FIELD_LABELS } from '../text/robots.ts';
 import { visibleAcks, visibleLogEntries, visibleRefusal, visibleSync, type StepFocus } from './visible-details.ts';
 import { RobotFigure } from './Robot.tsx';
-import { AckSign, WatchFlag, ZnodeCard } from './Signs.tsx';
+import { AckSign, WatchSign, ZnodeCard } from './Signs.tsx';
 import { ValueCard } from './ValueCard.tsx';
 
 interface Props extends Pick<ComponentProps<typeof RobotFigure>, 'at' | 'width' | 'looksAt' | 'className' | 'button'> {
@@ -106,7 +106,7 @@ function Queue({ queue }: { readonly queue: readonly ZnodeCopy[] }): ReactElemen
             <b>{Number(path.slice(-10))}</b> {owner === null ? value : personName(owner.client)}
           </small>
           <small>
-            <WatchFlag watchers={watchers.map(personName)} />
+            <WatchSign watchers={watchers.map(personName)} />
           </small>
         </div>
       ))}

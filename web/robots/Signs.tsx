@@ -21,7 +21,7 @@ export function ZnodeCard({ znode, isRunning, nameOf }: ZnodeProps): ReactElemen
     <ValueCard look={isUncommitted ? 'uncommitted' : look} text={value === null ? SERVER_TEXT.missing : value || SERVER_TEXT.noData}>
       <b>{path}</b>
       {remark !== null && <span>{remark}</span>}
-      <WatchFlag watchers={watchers.map(nameOf)} />
+      <WatchSign watchers={watchers.map(nameOf)} />
     </ValueCard>
   );
 }
@@ -37,11 +37,11 @@ interface WatchProps {
   readonly watchers: readonly string[];
 }
 
-export function WatchFlag({ watchers }: WatchProps): ReactElement | null {
+export function WatchSign({ watchers }: WatchProps): ReactElement | null {
   if (watchers.length === 0) return null;
   return (
     <span className="robot-watch">
-      <Icon name="flag" />
+      <Icon name="eye" />
       <span className="hidden">{SERVER_TEXT.watch} </span>
       {watchers.join(', ')}
     </span>

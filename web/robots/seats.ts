@@ -25,6 +25,8 @@ const NARROW_BELOW = 680;
 const CLIENT_ROW = 11;
 const SPARE_ROW = 10.5;
 const CAPTIONS_HEIGHT = 3.4;
+/** How far a count of acks extends from its robot's middle, in em. */
+const SIGN_REACH = 13.4;
 
 const range = (length: number): number[] => Array.from({ length }, (_, i) => i);
 
@@ -45,7 +47,7 @@ function layOutInRing(size: Size, servers: number, clients: number, hasLogs: boo
   const slack = Math.min(10 * em, ringHeight - ringRows * em);
   const top = (ringHeight - ringRows * em - slack) / 2 + 1.6 * em;
   const drop = (ringRows - (hasLogs ? 28.5 : clients > 2 ? 26 : 23.5)) * em + slack;
-  const reach = Math.min(width / 2 - (servers <= 3 ? 11.6 : 9.5) * em, columns * 0.4 * em);
+  const reach = Math.min(width / 2 - (servers <= 5 ? SIGN_REACH : 9.5) * em, columns * 0.4 * em);
   const angles = range(servers).map((i) => (2 * Math.PI * i) / servers + (servers === 2 ? -Math.PI / 2 : 0));
   const widest = Math.max(0.5, ...angles.map(Math.sin));
   const lowest = Math.max(1.5, ...angles.map((angle) => 1 - Math.cos(angle)));

@@ -57,7 +57,8 @@ export async function leaveLesson(turn: Turn): Promise<void> {
   await halt(turn);
   await writeAddressNow(false);
   pushHistoryEntry();
-  update((draft) => void (draft.lessonProgress = null));
+  const showsServers = getState().stage.application !== null && currentStep(getState())?.figure !== 'clients';
+  update((draft) => void Object.assign(draft, { lessonProgress: null, showsServers }));
   showPage('workbench');
 }
 

@@ -44,13 +44,20 @@ export function mayChangeLinks(state: LessonState): boolean {
 }
 
 /** The workbench pane that's the step's main figure; null for none. */
-export function mainPaneOf({ figure, panes }: BeatInfo): PaneName | null {
-  if (figure === 'clients') return panes.includes('znodes') ? 'znodes' : null;
+export function mainPaneOf({ figure }: BeatInfo): PaneName | null {
   return figure === 'logs' || figure === 'ensemble' ? figure : null;
+}
+
+/** The panes beside or below the step's figure. The clients' picture draws the znodes itself. */
+export function sidePanesOf(step: BeatInfo): BeatInfo['panes'] {
+  const drawn = step.figure === 'clients' ? 'znodes' : mainPaneOf(step);
+  return step.panes.filter((pane) => pane !== drawn);
 }
 
 /** The event after which the console lists commands. In a lesson that shows it only later, the script's commands would pass for a step's. */
 export function consoleStart({ lessonProgress, run }: LessonState): number {
+  if (currentStep({ lessonProgress, run })?.figure === 'clients') return lessonProgress?.begun.at(-1)?.event ?? 0;
+
   const [start] = lessonProgress?.begun ?? [];
   return start === undefined || run?.beats[0]?.panes.includes('console') === true ? 0 : start.event;
 }

@@ -93,7 +93,7 @@ export function copyRemarks({ value, isStale, isUncommitted, owner }: ZnodeCopy,
   return value === null || isRunning ? [] : [SERVER_TEXT.onDisk];
 }
 
-/** The words beside a watch's flag. The last wording leaves the flag alone. */
+/** The words beside a watch's eye. The last wording leaves the eye alone. */
 export const watchWordings = (watchers: readonly string[]): string[] => [
   `${SERVER_TEXT.watch} ${watchers.join(', ')}`,
   watchers.join(', '),

@@ -65,3 +65,11 @@ export const CHAOS_KIND_NAMES: Readonly<Record<ChaosKind, string>> = {
   pause: 'Pauses',
   disk: 'Slow disks',
 };
+
+export const LINK_MENU_TEXT = {
+  cut: (from: string, to: string) => `Cut ${from} → ${to}`,
+  mend: (from: string, to: string) => `Repair ${from} → ${to}`,
+  cutBoth: 'Cut both',
+  mendBoth: 'Repair both',
+  more: { label: 'More…', hint: 'loss, delay, and reset' },
+} as const;

@@ -98,7 +98,6 @@ export const SNAPSHOT_TEXT = {
 
 export const CLIENT_TEXT = {
   took: (us: number) => ` in ${(us / 1000).toFixed(us < 10_000 ? 1 : 0)} ms`,
-  children: (names: string) => `[${names.replaceAll(/0+(\d+)(?<=\d{10})\b/g, '…$1')}]`,
   connectedTo: (server: string) => `is on ${server}`,
   reportsDisconnected: 'reports Disconnected',
   waiting: 'waiting…',

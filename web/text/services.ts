@@ -92,7 +92,7 @@ export const SERVICES: readonly [Service, ...Service[]] = [
     id: 'redundancy',
     title: 'Redundancy',
     question: 'What if a ZooKeeper server fails?',
-    answer: 'Every server has a copy of the znodes. The sessions move to the survivors, so master1 keeps /active.',
+    answer: 'Every server has the znodes and sessions. After an election, master1 reconnects and keeps /active.',
     task: 'Kill ZooKeeper’s leader.',
     scenario: 'apps/master-failover',
     fault: "Kill ZooKeeper's leader",

@@ -60,6 +60,7 @@ function frameInputAtCursor(session: Session): FrameInput {
     known: knownRun(session),
     ending: findEnding(session, previewBranch(session)),
     isLesson: run.scenario.document.beats !== undefined,
+    drawsClients: run.scenario.document.beats?.some(({ figure }) => figure === 'clients') === true,
     harmedPaths: harmedPathsAt(knownExplanation(activeBranch(session)), world.events),
   };
 }
@@ -182,6 +183,7 @@ function beatInfo(beat: LessonBeat, draw: readonly StageDetail[], figure: StepFi
     show,
     draw,
     stress: beat.stress ?? [],
+    withhold: beat.withhold ?? [],
     rewind: beat.rewind ?? null,
     fields: stage ?? null,
     time: time ?? null,

@@ -1,4 +1,5 @@
 /** Groups the built-in scenarios for `zablab list`, with the everyday ones first. */
+import { listCourseLessons } from '../course-material.ts';
 import type { ListJson } from './list-json.ts';
 
 type Scenarios = NonNullable<ListJson['scenarios']>;
@@ -22,11 +23,20 @@ const GROUPS = Object.entries({
 /** Returns each section's title and rows. */
 export function groupScenarios(scenarios: Scenarios, isShort: boolean): [string, string[][]][] {
   const groups = GROUPS.map(([folder, about]) => ({ folder, about, members: scenarios.filter(({ id }) => id.startsWith(`${folder}/`)) }));
-  const sections = groups.map(({ about, members }): [string, string[][]] => [
+  const sections = groups.map(({ folder, about, members }): [string, string[][]] => [
     `${about} (${members.length})`,
-    members.map(({ id, name }) => [id, name]),
+    folder === 'lessons' ? lessonRows(members) : members.map(({ id, name }) => [id, name]),
   ]);
   if (!isShort) return sections;
   const counts = groups.slice(NAMED_GROUPS).map(({ folder, about, members }) => [`${folder}/`, String(members.length).padStart(3), about]);
   return [...sections.slice(0, NAMED_GROUPS), ['More scenarios (to list them, add --level detail or --search WORDS)', counts]];
+}
+
+/** The number in a lesson's ID isn't its place in the course. A lesson that the course doesn't have yet comes last. */
+function lessonRows(lessons: Scenarios): string[][] {
+  const course = listCourseLessons();
+  const numbered = course.flatMap((stop, i) =>
+    lessons.filter(({ id }) => id === stop).map(({ id, name }) => [id, `${String(i + 1).padStart(2)}. ${name}`]),
+  );
+  return [...numbered, ...lessons.filter(({ id }) => !course.includes(id)).map(({ id, name }) => [id, name])];
 }

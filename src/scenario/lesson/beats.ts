@@ -17,6 +17,8 @@ export const STEP_WAIT_MAX_US = 60_000_000;
 
 export type StageDetail = (typeof STAGE_DETAILS)[number];
 
+export type WithheldDetail = NonNullable<LessonBeat['withhold']>[number];
+
 export type StepExperiment = NonNullable<LessonBeat['experiment']>;
 
 export type StepFigure = NonNullable<LessonBeat['figure']>;

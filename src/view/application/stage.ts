@@ -35,9 +35,11 @@ export function applicationStage(
   step: PictureStep | null,
   harmed: readonly string[] = [],
 ): ApplicationStage | null {
-  if (!hasApplication(ensemble, eventLog.live.application)) return null;
-  const moment = makeMoment(ensemble, eventLog, time);
+  return hasApplication(ensemble, eventLog.live.application) ? drawApplication(makeMoment(ensemble, eventLog, time), step, harmed) : null;
+}
 
+/** Returns the picture of any run's clients, even if they follow no program or recipe. */
+export function drawApplication(moment: PictureMoment, step: PictureStep | null, harmed: readonly string[] = []): ApplicationStage {
   const processes = listProcesses(moment);
   const near = processes.filter(({ isNear }) => isNear);
   const far = processes.filter(({ isNear }) => !isNear);
@@ -57,7 +59,7 @@ export function applicationStage(
   const lastWriters = harmed.length > 0 ? [] : writeTies(moment, znodes, written);
   const ties = [...ofStep, ...near.flatMap((process) => standingTies(moment, process)), ...lastWriters];
   return {
-    hasPrograms: hasPrograms(ensemble),
+    hasPrograms: hasPrograms(moment.ensemble),
     service: findServiceState(moment),
     cards,
     znodes,
@@ -67,14 +69,14 @@ export function applicationStage(
   };
 }
 
-function makeMoment(ensemble: Ensemble, eventLog: EventLog, time: number): PictureMoment {
+export function makeMoment(ensemble: Ensemble, eventLog: EventLog, time: number): PictureMoment {
   const quorum = findWorkingQuorum(ensemble);
   const up = ensemble.servers.filter(({ node }) => processStatus(ensemble.world, node) === 'up');
   const server = quorum?.leader ?? bestInformedServer(ensemble, up) ?? null;
   return { ensemble, eventLog, time, quorum, server, index: indexZnodes(eventLog.commits) };
 }
 
-function findServiceState({ ensemble, quorum, server }: PictureMoment): ServiceState {
+export function findServiceState({ ensemble, quorum, server }: PictureMoment): ServiceState {
   if (quorum !== null) return 'working';
   if (server === null) return 'down';
   return isQuorumPossible(ensemble) ? 'no-leader' : 'no-quorum';

@@ -4,6 +4,7 @@ import { chooseVerdict, type DataLossAttempt } from '../../../src/view/home/verd
 import { hasBegunCourse, lessonAddress } from '../../store/lesson-address.ts';
 import { addressOf } from '../../store/route.ts';
 import { BUG_FILMSTRIP_TEXT, describeAttempt, ATTEMPT_RESULT_LABELS, HOME_TEXT, MAIN_BUTTON_TEXT, VERDICT_TEXTS } from '../../text/home.ts';
+import { SERVICES } from '../../text/services.ts';
 import { NOTE_FORM_ID } from './Alice.tsx';
 import { BugFilmstrip } from './BugFilmstrip.tsx';
 import { nextAction } from './next-action.ts';
@@ -50,7 +51,7 @@ function KillLeaderButton(): ReactElement {
 function IntroText({ friend }: { readonly friend: readonly DataLossAttempt[] }): ReactElement {
   const [address, label] = hasBegunCourse()
     ? [addressOf('learn'), HOME_TEXT.toCourse]
-    : ['#s=apps/master-failover', HOME_TEXT.toApplication];
+    : [addressOf('learn', SERVICES[0].id), HOME_TEXT.toServices];
   return (
     <>
       <p className="front-dare front-kind">{HOME_TEXT.kind}</p>

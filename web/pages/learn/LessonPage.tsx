@@ -6,10 +6,11 @@ import { enqueue } from '../../run/queue.ts';
 import { Lesson } from './lesson/Lesson.tsx';
 import { substituteNames } from './lesson/step.ts';
 import { replayableRange, startReplay } from '../../run/replay.ts';
-import { mainPaneOf } from '../../store/current-step.ts';
+import { sidePanesOf } from '../../store/current-step.ts';
 import { useStore } from '../../store/store.ts';
 import { TimelineLanes } from '../../panes/timeline/Lanes.tsx';
 import { GUIDE_TEXT } from '../../text/guide.ts';
+import { StepBar } from './clients/StepBar.tsx';
 import { LessonPanes, type PaneView } from './LessonPanes.tsx';
 import { LessonStage } from './LessonStage.tsx';
 import './lesson-page.css';
@@ -24,7 +25,10 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   // A command typed into one of the steps on the way would change the run.
   if (progress.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
   const beat = substituteNames(written, progress, run);
-  const besides = beat.panes.filter((pane) => pane !== mainPaneOf(beat));
+  const besides = sidePanesOf(beat);
+  const isAboutClients = beat.figure === 'clients';
+  const hasConsoleBelow = isAboutClients && !isNarrow && besides.join() === 'console';
+  const hasManyLanes = !isAboutClients && run.nodes.filter(({ kind }) => kind === 'server').length > 3;
   // On a phone, a console that the step asks the reader to type in goes right below the task.
   const isPromptInText = isNarrow && beat.ask === null && besides.includes('console');
   const names = besides.filter((pane) => !isPromptInText || pane !== 'console');
@@ -35,7 +39,8 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   ) : null;
   return (
     <div
-      className={besides.length > 0 ? 'lesson-page has-panes' : 'lesson-page'}
+      className={besides.length > 0 && !hasConsoleBelow ? 'lesson-page has-panes' : 'lesson-page'}
+      data-console-below={hasConsoleBelow || undefined}
       data-figure={beat.figure}
       data-answered={beat.ask !== null && progress.phase !== 'told'}
     >
@@ -44,11 +49,11 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
         <LessonStage Pane={Pane} progress={progress} run={run} beat={beat} />
       </div>
       {names.length > 0 && <LessonPanes names={names} Pane={Pane} beat={beat} run={run} />}
-      <div className={run.nodes.filter(({ kind }) => kind === 'server').length > 3 ? 'lesson-foot is-taller' : 'lesson-foot'}>
+      <div className={hasManyLanes ? 'lesson-foot is-taller' : 'lesson-foot'}>
         <button type="button" className="btn plain" disabled={!canReplay} onClick={startReplay}>
           <Icon name="again" /> {GUIDE_TEXT.watchAgain}
         </button>
-        <div className="lesson-lanes">{!isNarrow && <TimelineLanes />}</div>
+        <div className="lesson-lanes">{!isNarrow && (isAboutClients ? <StepBar progress={progress} /> : <TimelineLanes />)}</div>
         <button type="button" className="btn lesson-exit" onClick={() => void enqueue(leaveLesson)}>
           {GUIDE_TEXT.toWorkbench} <Icon name="out" />
         </button>

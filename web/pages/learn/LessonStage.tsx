@@ -2,6 +2,9 @@
 import { useRef, useState, type ComponentProps, type ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import { EnsembleContextMenu } from '../../panes/ensemble/SubjectMenu.tsx';
+import { elementId } from '../../panes/ensemble/scene/context.tsx';
+import { ClientsFigure } from './clients/ClientsFigure.tsx';
+import { stepScope } from './clients/scope.ts';
 import { chooseAnswer } from '../../run/lesson.ts';
 import type { LessonStepProps } from './lesson/step.ts';
 import type { PaneView } from './LessonPanes.tsx';
@@ -13,12 +16,12 @@ import { isInChallenge, mayChangeLinks } from '../../store/current-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
 
-export function LessonStage({
-  progress,
-  beat,
-  run,
-  Pane,
-}: LessonStepProps & { readonly run: RunInfo; readonly Pane: PaneView }): ReactElement | null {
+interface Props extends LessonStepProps {
+  readonly run: RunInfo;
+  readonly Pane: PaneView;
+}
+
+export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement | null {
   const viewModel = useStore((state) => state.lesson);
   const time = useStore((state) => state.cursor.time);
   const [menu, setMenu] = useState<MenuTarget | null>(null);
@@ -39,11 +42,21 @@ export function LessonStage({
     const answer = clickable.findIndex((names) => names.includes(name));
     return answer === -1 ? menuButton({ node: nodeOf(name) }) : { onClick: () => chooseAnswer(answer) };
   };
+  const onPress = (subject: MenuTarget): void => {
+    const answer = clickable.findIndex((names) => 'node' in subject && names.map(nodeOf).includes(subject.node));
+    if (answer !== -1) return chooseAnswer(answer);
+    trigger.current = document.querySelector(`#${elementId(subject)}`);
+    setMenu(subject);
+  };
   const begun = progress.begun.map(({ event }) => event);
   const focus = { ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) };
+  const scope = stepScope(beat, begun, viewModel.event, progress.phase !== 'setup' && progress.phase !== 'told');
   return (
     <>
-      {beat.figure === 'servers' ? (
+      {beat.figure === 'clients' && viewModel.picture !== null && (
+        <ClientsFigure beat={beat} picture={viewModel.picture} clients={viewModel.clients} scope={scope} onPress={onPress} />
+      )}
+      {beat.figure === 'servers' && (
         <LessonDiagram
           viewModel={viewModel}
           focus={focus}
@@ -59,7 +72,8 @@ export function LessonStage({
               : undefined
           }
         />
-      ) : (
+      )}
+      {beat.figure !== 'servers' && beat.figure !== 'clients' && (
         <StepFigure beat={beat} Pane={Pane} viewModel={viewModel} focus={focus} time={time} buttonOf={buttonOf} />
       )}
       {menu !== null && (

@@ -25,6 +25,7 @@ export function CourseOpening({ isNewReader }: { readonly isNewReader: boolean }
             </li>
           ))}
         </ul>
+        {shown !== null && <p className="opening-terms">{SERVICES_TEXT.terms}</p>}
       </nav>
       {shown !== null && <Demonstration service={shown} onClose={() => setOpensFirst(false)} />}
     </section>
@@ -54,7 +55,6 @@ function Demonstration({ service, onClose }: { readonly service: Service; readon
         <iframe key={`${id} ${theme}`} title={title} src={embedAddress(run, ['ensemble', 'caption', 'next'], fault)} />
       </div>
       <p className="opening-foot">
-        <span>{SERVICES_TEXT.terms}</span>
         <a className="link" href={`#s=${scenario}`}>
           {SERVICES_TEXT.open}
         </a>

@@ -1,4 +1,4 @@
-/** The stage of a step that's about something other than the servers: one pane or figure, and the clients. */
+/** The stage of a step that's about logs, a snapshot, or sites: one pane or figure, and the clients that it points at. */
 import type { ComponentProps, ReactElement } from 'react';
 import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import type { BeatInfo } from '../../protocol/protocol.ts';
@@ -27,7 +27,7 @@ export function StepFigure({ beat, viewModel: { servers, clients }, Pane, ...row
           <Pane name={pane} />
         </div>
       )}
-      <ClientRow {...row} clients={beat.figure === 'clients' ? clients : clients.filter(isPointedAt)} />
+      <ClientRow {...row} clients={clients.filter(isPointedAt)} />
     </section>
   );
 }

@@ -124,6 +124,9 @@ function Entries({ entries, name }: { readonly entries: readonly ConsoleEntry[];
   );
 }
 
+/** A low, wide console sets a longer answer in columns. */
+const SHORT_LINES_MAX = 6;
+
 interface EntryProps {
   readonly entry: ConsoleEntry;
   readonly name: string;
@@ -133,7 +136,7 @@ interface EntryProps {
 
 function Entry({ entry: { event, at, kind, lines, stat }, name, isStop }: EntryProps): ReactElement {
   return (
-    <li className={`is-${kind}`}>
+    <li className={`is-${kind}`} data-tall={lines.length > SHORT_LINES_MAX || undefined}>
       <button
         type="button"
         tabIndex={isStop ? 0 : -1}

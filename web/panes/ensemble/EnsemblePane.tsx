@@ -55,7 +55,7 @@ export function EnsemblePane(): ReactElement {
 }
 
 function SceneToggle({ isCompact }: { readonly isCompact: boolean }): ReactElement | null {
-  const hasApplication = useStore(({ stage }) => stage.application !== null);
+  const hasApplication = useStore(({ stage, lessonProgress }) => stage.application !== null && lessonProgress === null);
   const showsServers = useStore((state) => state.showsServers);
   if (!hasApplication) return null;
 

@@ -88,7 +88,7 @@ function CurrentScene(): ReactElement {
     [chosen, group, focus],
   );
   const showsIdleLinks = useStore(({ popup, menu }) => popup === 'network' || (menu !== null && 'a' in menu));
-  const showsServers = useStore((state) => state.showsServers);
+  const showsServers = useStore((state) => state.showsServers || state.lessonProgress !== null);
   const shared = { stage, time: clock, marks: useStore(visibleMarks), hasPulses: pace?.step === null && !isStill, onPress };
   if (stage.application !== null && !showsServers) {
     const selected = chosen.kind === 'client' || chosen.kind === 'server' ? [...group, chosen.node] : group;

@@ -5,10 +5,11 @@ import { Menu, MenuItem, MenuSection, MenuSeparator, Submenu } from '../../brows
 import { useStillAnchor } from '../../browser/ui/use-still-anchor.ts';
 import { stepNarration } from '../../run/next-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
-import { mayChangeLinks, mayPerform } from '../../store/current-step.ts';
+import { isInChallenge, mayChangeLinks, mayPerform } from '../../store/current-step.ts';
 import { isPaneVisible } from '../../store/visible-panes.ts';
 import { getState } from '../../store/store.ts';
 import { clientGroupName } from '../../text/client-groups.ts';
+import { linkTitle } from '../../text/network.ts';
 import { siteHeading } from '../../text/sites.ts';
 import { siteMenu } from './site-menu.ts';
 import { arrivalText, clientStatus, messageTitle } from '../../text/ensemble.ts';
@@ -17,6 +18,7 @@ import { clientHeading } from '../../text/traffic.ts';
 import { performEnsembleActions, type EnsembleAction } from './actions.ts';
 import {
   clientMenu,
+  linkMenu,
   messageMenu,
   narrowSubmenu,
   packetsMenu,
@@ -54,7 +56,7 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
     document.addEventListener('keydown', onKeyDown, true);
     return () => document.removeEventListener('keydown', onKeyDown, true);
   }, [content, first, onClose]);
-  if ('a' in subject) {
+  if ('a' in subject && (content === null || subject !== first)) {
     return (
       <Suspense fallback={null}>
         <LinkPopover a={subject.a} b={subject.b} triggerRef={triggerRef} onClose={onClose} />
@@ -77,7 +79,7 @@ export function EnsembleContextMenu({ subject: first, triggerRef, onClose, onOpe
       onOpenChange={() => setClosing(subject)}
     >
       {groups.map((items, i) => {
-        const list = <ActionMenuItems items={items} onOpen={onOpen ?? setSubject} onDone={onClose} />;
+        const list = <ActionMenuItems items={items} onOpen={'a' in first ? setSubject : (onOpen ?? setSubject)} onDone={onClose} />;
         const name = items[0]?.group ?? (i === 0 ? heading : null);
         return (
           <Fragment key={items[0]?.label}>
@@ -162,7 +164,10 @@ interface MenuContent {
 const GROUP_TITLE_LENGTH = 32;
 
 function buildMenuContent(stage: StageViewModel, subject: MenuTarget): MenuContent | null {
-  if ('a' in subject) return null;
+  if ('a' in subject) {
+    const title = linkTitle(nodeName(stage, subject.a), nodeName(stage, subject.b));
+    return isInChallenge(getState()) ? { title, subtitle: '', heading: title, sections: linkMenu(stage, subject.a, subject.b) } : null;
+  }
   if ('message' in subject) {
     const message = stage.messages.find(({ key }) => key === subject.message);
     if (message === undefined) return null;

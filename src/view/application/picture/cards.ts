@@ -67,6 +67,7 @@ function mergeProcesses(members: readonly Process[], key: string, actor: number 
     status: shared('status'),
     server: shared('server'),
     role: shared('role'),
+    hasLostZnode: shared('hasLostZnode') ?? false,
     report: shared('report') ?? [],
     isExpired: shared('isExpired') ?? false,
     countdown: shared('countdown'),

@@ -75,6 +75,11 @@ export function recordExchanges(history: ExchangeHistory, { world: { record } }:
   }
 }
 
+/** Whether the process has sent ZooKeeper a request by event `id`. Until then, nothing depends on its session. */
+export function hasSentRequest(history: ExchangeHistory, node: number, id: number): boolean {
+  return (history.get(node)?.invoked[0]?.event ?? Infinity) <= id;
+}
+
 /** Returns a process's last `count` exchanges up to event `id`, oldest first. */
 export function latestExchanges(history: ExchangeHistory, node: number, id: number, count: number): Exchange[] {
   const finished = history.get(node)?.finished ?? [];
@@ -105,7 +110,7 @@ export function describeRequest(operation: Operation, result: Result | null): Zn
   return { verb, paths: [isUnnamed ? path.slice(0, Math.max(1, path.lastIndexOf('/'))) : path] };
 }
 
-function describeExchange(note: EventNote, event: number, at: number): Exchange | null {
+export function describeExchange(note: EventNote, event: number, at: number): Exchange | null {
   if (note.type === 'client-event') {
     const change = WATCH_EVENTS.find((each) => each === note.event);
     return change === undefined ? null : { event, at, verb: 'notify', paths: [note.path], change };

@@ -48,9 +48,11 @@ export interface WantedPaths {
   readonly harmed: readonly string[];
   readonly urgent: readonly string[];
   readonly watched: readonly string[];
+  /** Marks each znode's last change however old it is, for a caller that ends the marks itself. */
+  readonly keepsChanges?: boolean;
 }
 
-interface TreeMoment extends PictureMoment, Pick<WantedPaths, 'harmed'> {
+interface TreeMoment extends PictureMoment, Pick<WantedPaths, 'harmed' | 'keepsChanges'> {
   /** Wanted paths that don't exist. */
   readonly absent: readonly string[];
 }
@@ -66,11 +68,11 @@ const FRESH_US = { step: 10_000, write: 600_000, expiry: 3_000_000 } as const;
 const OTHERS_KEY = 'others';
 const moreKey = (parent: string): string => `more ${parent}`;
 
-export function seatZnodes(picture: PictureMoment, { ofStep, harmed, urgent, watched }: WantedPaths): ZnodeSeats {
+export function seatZnodes(picture: PictureMoment, { ofStep, harmed, urgent, watched, keepsChanges = false }: WantedPaths): ZnodeSeats {
   if (picture.server === null) return [];
   const wanted = [...new Set([...ofStep, ...harmed, ...urgent, ...watched])].filter(isValidPath);
   const absent = wanted.filter((path) => znodeAt(picture, path) === null).slice(0, SEATS_MAX);
-  const moment = { ...picture, absent, harmed };
+  const moment = { ...picture, absent, harmed, keepsChanges };
 
   const spare = countDemand(moment, '/', 0) > SEATS_MAX ? SPARE_SEATS : 0;
   const seats = seatChildren(moment, '/', 0, SEATS_MAX - spare);
@@ -200,8 +202,8 @@ function latestVersions({ ensemble }: PictureMoment, versions: readonly ZnodeVer
   return versions.slice(Math.max(0, end - 2 * SEATS_MAX), end);
 }
 
-function isFresh({ time, harmed }: TreeMoment, { at, endsSession, path, text }: ZnodeVersion): boolean {
-  if (harmed.includes(path) && text === null) return true;
+function isFresh({ time, harmed, keepsChanges }: TreeMoment, { at, endsSession, path, text }: ZnodeVersion): boolean {
+  if (keepsChanges === true || (harmed.includes(path) && text === null)) return true;
   if (harmed.length > 0 && !harmed.includes(path)) return time - at < FRESH_US.step;
   return time - at < (endsSession ? FRESH_US.expiry : FRESH_US.write);
 }

@@ -11,6 +11,7 @@ import type { NextStep, Step } from '../../live/steps.ts';
 import { countUpToEvent } from '../../record/binary-search.ts';
 import type { EventLog } from '../../record/event-log.ts';
 import { append } from '../history.ts';
+import { hasSentRequest } from '../picture/exchanges.ts';
 import type { Act, Activity, PlacedAct, ProcessFacts } from './acts.ts';
 import { likenessOf, patternOf } from './patterns.ts';
 import { isDelivery, listProcessActs, recordProcess } from './process-acts.ts';
@@ -29,7 +30,7 @@ const RETRY_US = 2_000_000;
 /** Records the latest event of a run with programs, and returns its step. */
 export function recordProcessStep(eventLog: EventLog, ensemble: Ensemble): NextStep | null {
   const activity = recordActivity(eventLog, ensemble);
-  if (activity === null) return null;
+  if (activity === null || isAboutUnusedSession(eventLog, ensemble, activity)) return null;
 
   const { live } = eventLog;
   const { id, at } = ensemble.world.record;
@@ -83,6 +84,11 @@ function recordActivity(eventLog: EventLog, ensemble: Ensemble): Activity | null
   recordProcess(eventLog.live.story, ensemble);
   const [first, ...rest] = listProcessActs(eventLog, ensemble);
   return first === undefined ? strike : { node, acts: [first, ...rest] };
+}
+
+function isAboutUnusedSession({ exchanges }: EventLog, { world }: Ensemble, { node, acts }: Activity): boolean {
+  const isAboutSession = acts.every(({ kind }) => kind === 'expiry' || (kind !== 'unfrozen' && CONNECTION_ACTS.includes(kind)));
+  return isAboutSession && !hasSentRequest(exchanges, node, world.events);
 }
 
 /** Failing calls and struck messages last as long as their fault, so only another fault or a repair makes them new. */

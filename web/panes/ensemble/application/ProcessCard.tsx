@@ -5,12 +5,19 @@ import type { ApplicationCard } from '../../../../src/view/application/picture/c
 import type { Tie } from '../../../../src/view/application/picture/ties.ts';
 import { boxStyle, type Box } from '../../../robots/geometry.ts';
 import { cardReport, cardState, cardTitle, countdownLabel, describeTie, PICTURE_TEXT } from '../../../text/application-picture.ts';
-import { measureText } from '../layout/text-fit.ts';
+import { firstToFit, measureText } from '../layout/text-fit.ts';
 import { classNames, Pressable } from '../scene/context.tsx';
 import type { AnimationClock } from '../scene/Traffic.tsx';
 import { TimeLeft } from './TimeLeft.tsx';
 
-interface Props {
+/** What a lesson adds to a card. */
+export interface CardExtras {
+  readonly title?: string;
+  readonly portrait?: ReactElement | null;
+  readonly notes?: readonly string[];
+}
+
+interface Props extends CardExtras {
   readonly card: ApplicationCard;
   readonly ties: readonly Tie[];
   readonly box: Box;
@@ -23,10 +30,12 @@ interface Props {
 const TWO_LINES_HEIGHT = 56;
 const PADDING = 22;
 const BADGE_PADDING = 18;
+const PORTRAIT_WIDTH = 24;
+const TIME_LEFT_WIDTH = 44;
 
-export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props): ReactElement {
+export function ProcessCard({ card, ties, box, time, marks, isSelected, ...extras }: Props): ReactElement {
   const { nodes, role, status, countdown, server } = card;
-  const title = cardTitle(card);
+  const { title = cardTitle(card), portrait = null, notes = [] } = extras;
   const mark = marks.find((each) => each.on === 'node' && nodes.includes(each.node));
   const wrong = card.failure ?? mark?.label ?? '';
   const facts = [wrong, ...cardState(card), ...cardReport(card)].filter((text) => text !== '');
@@ -35,8 +44,12 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props)
   const room = box.width - PADDING;
   const lineCount = (box.height >= TWO_LINES_HEIGHT ? 2 : 1) - Number(countdown !== null);
   const hasLongFailure = lineCount === 2 && measureText(wrong, 12) > room;
-  const lines = hasLongFailure ? [wrong] : wrapFacts(facts, connection, room, lineCount);
-  const hasBadgeOnEdge = role !== null && measureText(title, 15) + measureText(role.name) + BADGE_PADDING > room;
+  const hasNotes = notes.length > 0 && lineCount === 2;
+  const lines = hasLongFailure
+    ? [wrong]
+    : wrapFacts(hasNotes ? [...facts, ...connection, ...notes] : facts, hasNotes ? [] : connection, room, lineCount);
+  const nameWidth = measureText(title, 15) + (portrait === null ? 0 : PORTRAIT_WIDTH);
+  const hasBadgeOnEdge = role !== null && nameWidth + measureText(role.name) + BADGE_PADDING > room;
   const className = classNames(
     'app-card',
     hasBadgeOnEdge && 'has-badge-on-edge',
@@ -48,19 +61,23 @@ export function ProcessCard({ card, ties, box, time, marks, isSelected }: Props)
   );
 
   const [node = -1] = nodes;
-  const label = [title, ...(role === null ? [] : [role.name]), ...facts, ...ties.map(describeTie), ...connection].join(', ');
-  const badge = classNames('app-role', role?.isHolder === true && 'is-holder', card.isExpired && 'is-stale');
+  const label = [title, ...(role === null ? [] : [role.name]), ...facts, ...ties.map(describeTie), ...connection, ...notes].join(', ');
+  const badge = classNames('app-role', role?.isHolder === true && 'is-holder', (card.isExpired || card.hasLostZnode) && 'is-stale');
   return (
     <Pressable subject={nodes.length === 1 ? { node } : { clients: [...nodes] }} label={label} className={className} style={boxStyle(box)}>
       <span className="app-name">
-        <b>{title}</b> {role !== null && <span className={badge}>{role.name}</span>}
+        {portrait}
+        <b translate="no">{title}</b> {role !== null && <span className={badge}>{role.name}</span>}
       </span>{' '}
       {lines.map((line, i) => (
         <small key={i}>{line} </small>
       ))}
       {countdown !== null && (
         <small className="app-card-countdown" aria-hidden="true">
-          <span>{lineCount === 0 ? facts[0] : countdownLabel(countdown)}</span> <TimeLeft {...countdown} time={time} />
+          <span>
+            {lineCount === 0 ? facts[0] : firstToFit([countdownLabel(countdown), PICTURE_TEXT.expiresIn, ''], room - TIME_LEFT_WIDTH)}
+          </span>{' '}
+          <TimeLeft {...countdown} time={time} />
         </small>
       )}
     </Pressable>

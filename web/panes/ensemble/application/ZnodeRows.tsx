@@ -9,7 +9,17 @@ import { classNames } from '../scene/context.tsx';
 import { leftOf } from './layout.ts';
 import { boxAt, type Places } from './routes.ts';
 
+interface RowLabel {
+  readonly name: string;
+  readonly note: string;
+}
+
+export type RowLabeler = (row: ZnodeRow) => RowLabel;
+
+const usualLabel: RowLabeler = (row) => ({ name: rowName(row), note: rowNote(row) });
+
 interface Props {
+  readonly labelRow: RowLabeler | undefined;
   readonly znodes: ZnodeSeats;
   readonly places: Places;
   readonly marks: readonly ViolationMark[];
@@ -19,7 +29,7 @@ interface Props {
 
 const NAME = { padding: 34, character: 7.9, slimPadding: 24, slimCharacter: 6.7, share: 0.6 } as const;
 
-export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Props): ReactElement {
+export function ZnodeRows({ znodes, places, marks, selectedPath, onPress, labelRow = usualLabel }: Props): ReactElement {
   const { layout } = places;
   const rows = znodes.flatMap((row) => (row === null ? [] : { row, box: boxAt(places.rows, row.key) }));
   const branches = rows.map(({ row, box }, i) => {
@@ -34,11 +44,14 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
       </svg>
       {rows.map(({ row, box }) => {
         const wrong = marks.find((mark) => mark.on === 'znode' && mark.path === row.key)?.label;
+        const label = labelRow(row);
         const look = {
           className: classNames('app-znode', `is-${row.kind}`, wrong !== undefined && 'is-wrong', row.key === selectedPath && 'is-chosen'),
           style: boxStyle(box),
           title: wrong === undefined ? describeRow(row) : `${describeRow(row)}, ${wrong}`,
-          children: <RowContent row={row} wrong={wrong} nameLength={countNameCharacters(row, box.width, layout.isSlim)} />,
+          children: (
+            <RowContent row={row} {...label} wrong={wrong} nameLength={countNameCharacters(row, label, box.width, layout.isSlim)} />
+          ),
         };
         if (onPress === undefined || row.kind === 'others') return <div key={row.key} {...look} />;
         return <button key={row.key} type="button" aria-label={look.title} onClick={() => onPress(row.path)} {...look} />;
@@ -48,29 +61,28 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress }: Prop
 }
 
 /** Siblings often differ only at the end, so a long name loses its middle. It shares its line with the value, except on a phone. */
-function countNameCharacters(row: ZnodeRow, width: number, isSlim: boolean): number {
+function countNameCharacters(row: ZnodeRow, { note }: RowLabel, width: number, isSlim: boolean): number {
   if (isSlim) return Math.floor((width - NAME.slimPadding) / NAME.slimCharacter);
 
   const total = Math.floor((width - NAME.padding) / NAME.character);
-  const beside = rowNote(row).length + (row.kind === 'znode' ? row.value.length : 0);
+  const beside = note.length + (row.kind === 'znode' ? row.value.length : 0);
   return Math.max(total - beside - 2, Math.floor(total * NAME.share));
 }
 
-interface ContentProps {
+interface ContentProps extends RowLabel {
   readonly row: ZnodeRow;
   readonly wrong: string | undefined;
   readonly nameLength: number;
 }
 
-function RowContent({ row, wrong, nameLength }: ContentProps): ReactElement {
-  const note = rowNote(row);
+function RowContent({ row, name, note, wrong, nameLength }: ContentProps): ReactElement {
   if ('count' in row) return <small>{note}</small>;
   const znode = row.kind === 'znode' ? row : null;
   return (
     <>
       <span className="app-znode-name">
         <i className={znode?.isEphemeral === true ? 'is-ephemeral' : undefined} />
-        <span translate="no">{shortenMiddle(rowName(row), nameLength)}</span>
+        <span translate="no">{shortenMiddle(name, nameLength)}</span>
       </span>{' '}
       <span className="app-znode-value">
         {note !== '' && <small>{note}</small>} {znode !== null && znode.oldValue !== null && <s translate="no">{znode.oldValue}</s>}{' '}

@@ -51,7 +51,7 @@ export function layOutApplication(counts: SeatCounts, frame: Size): ApplicationL
   return { ...size, scale, isSlim: size.width < WIDTH.slim, ...zooKeeper, ...placeCards(counts, size, leftOf(zooKeeper.panel)) };
 }
 
-function neededHeight(counts: SeatCounts, width: number): number {
+export function neededHeight(counts: SeatCounts, width: number): number {
   const { far, near, znodes } = counts;
   const cards = width >= WIDTH.twoColumns ? Math.max(far, near) : far + near;
   const rowPitch = width < WIDTH.slim ? ROW.slimPitchMin : ROW.pitchMin;
@@ -69,7 +69,7 @@ function measurePanel({ servers }: SeatCounts, stageWidth: number) {
   return { width, inner, isBeside, perLine, serversTop, headHeight, margin: isSlim ? 4 : 16 };
 }
 
-function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLayout, 'panel' | 'heading' | 'servers' | 'znodes'> {
+export function placePanel(counts: SeatCounts, stage: Size): Pick<ApplicationLayout, 'panel' | 'heading' | 'servers' | 'znodes'> {
   const { width, inner, isBeside, perLine, serversTop, headHeight, margin } = measurePanel(counts, stage.width);
   const x = stage.width - margin - width / 2;
   const panel = { x, y: stage.height / 2 + 2, width, height: stage.height - 2 * MARGIN + 4 };

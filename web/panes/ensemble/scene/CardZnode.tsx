@@ -22,7 +22,7 @@ interface Props {
 
 const PADDING = 12;
 const GAP = 6;
-const FLAG_WIDTH = 14;
+const EYE_WIDTH = 14;
 const LARGE_TYPE = 18;
 const MEDIUM_TYPE = 13;
 
@@ -46,10 +46,10 @@ function lookOf({ znode: { value, isStale, isUncommitted }, isRunning }: Props):
 
 function OneLine(props: Props): ReactElement {
   const { value, watchers } = props.znode;
-  const room = props.room - (watchers.length > 0 ? FLAG_WIDTH : 0);
+  const room = props.room - (watchers.length > 0 ? EYE_WIDTH : 0);
   return (
     <span>
-      {watchers.length > 0 && <Icon name="flag" size={11} />}
+      {watchers.length > 0 && <Icon name="eye" size={11} />}
       {value === '' ? SERVER_CARD_TEXT.exists : <Value {...props} room={room} fontSizes={[MEDIUM_TYPE]} />}
     </span>
   );
@@ -60,8 +60,8 @@ function TwoLines(props: Props): ReactElement {
   const { znode, isRunning, gap, room } = props;
   const { path, value, watchers } = znode;
   const remarks = copyRemarks(znode, isRunning, gap);
-  const flagWidth = watchers.length > 0 ? FLAG_WIDTH + GAP : 0;
-  const remarksWidth = measureText(remarks.at(-1) ?? '') + flagWidth;
+  const eyeWidth = watchers.length > 0 ? EYE_WIDTH + GAP : 0;
+  const remarksWidth = measureText(remarks.at(-1) ?? '') + eyeWidth;
 
   const beside = value === null || value.length > room ? 0 : room - measureText(value, LARGE_TYPE) - GAP;
   if (value === '' || beside >= Math.max(measureText(path), remarksWidth)) {
@@ -108,14 +108,14 @@ interface RemarksProps extends Pick<ZnodeCopy, 'watchers'>, Pick<Props, 'room'> 
 
 function Remarks({ remarks, watchers, room }: RemarksProps): ReactElement | null {
   if (remarks.length + watchers.length === 0) return null;
-  const textRoom = room - (watchers.length > 0 ? FLAG_WIDTH + GAP : 0);
+  const textRoom = room - (watchers.length > 0 ? EYE_WIDTH + GAP : 0);
   const remark = firstToFit(remarks, textRoom);
   return (
     <small>
       {remark !== '' && <span>{remark}</span>}
       {watchers.length > 0 && (
         <b className="subject-watch">
-          <Icon name="flag" size={11} />
+          <Icon name="eye" size={11} />
           {firstToFit(watchWordings(watchers), textRoom - measureText(remark))}
         </b>
       )}

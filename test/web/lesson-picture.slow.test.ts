@@ -1,0 +1,89 @@
+// The picture of a step about clients shows what that step did, and keeps its answer back.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { stepPicture, stepReplies } from '../../src/view/lesson/step-picture.ts';
+import { stepScope } from '../../web/pages/learn/clients/scope.ts';
+import { describeRow, describeTie } from '../../web/text/application-picture.ts';
+import { describeReply } from '../../web/text/replies.ts';
+import { frameAt, runInfo } from '../../web/worker/frame.ts';
+import { openSession } from '../../web/worker/perform-action.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { COURSE_LESSONS } from '../support/course.ts';
+import { playStep } from './lesson-player.ts';
+import { NOTHING } from './moment.ts';
+import { appText, pictureOf, play } from './play-application.ts';
+
+function look(session: Session, begun: readonly number[], isAnswered: boolean) {
+  const beat = runInfo(session).beats[begun.length - 1]!;
+  const { picture, clients, event } = frameAt(session, NOTHING).lesson!;
+  const scope = stepScope(beat, begun, event, isAnswered);
+  const { cards, ties, znodes } = stepPicture(picture!, clients, scope);
+  return {
+    beat,
+    cards,
+    ties,
+    rows: znodes.filter((row) => row !== null),
+    lines: ties.map((tie) => `${cards.find(({ key }) => key === tie.card)!.names[0]} ${describeTie(tie)}`).join('; '),
+    replies: clients.flatMap((client) => stepReplies(client, scope).map((update) => describeReply(update, beat.draw))),
+  };
+}
+
+function playLesson(number: number) {
+  const session = openSession({ text: readFileSync(`scenarios/${COURSE_LESSONS[number - 1]}.yaml`, 'utf8'), file: 'lesson.yaml' });
+  const begun: number[] = [];
+  return activeBranch(session).run.scenario.document.beats!.map((beat) => {
+    const starts: ReturnType<typeof look>[] = [];
+    playStep(session, beat, begun, () => void starts.push(look(session, begun, false)));
+    return { before: starts[0]!, after: look(session, begun, true) };
+  });
+}
+
+const LESSONS = new Map([8, 10, 11, 12, 13, 14, 15, 16].map((number) => [number, playLesson(number)]));
+const STEPS = [...LESSONS.values()].flat();
+const step = (lesson: number, number: number) => LESSONS.get(lesson)![number - 1]!;
+
+test('no step begins with the marks of an earlier step or of its setup', () => {
+  const marks = STEPS.flatMap(({ before: { rows, ties } }) => [
+    ...rows.filter((row) => row.kind === 'deleted' || (row.kind === 'znode' && row.isFresh)),
+    ...ties.filter(({ kind }) => ['step', 'wrote', 'refused'].includes(kind)),
+  ]);
+  expect(marks).toEqual([]);
+  expect(step(14, 3).after.rows.filter(({ kind }) => kind === 'deleted')).toHaveLength(1);
+  expect(step(16, 3).after.lines).not.toContain('/book');
+});
+
+test('a holder without its znode is marked, also under a new session, until it gets in line again', () => {
+  const bobs = [2, 3, 5, 8].map((number) => step(14, number).after.cards[1]!);
+  expect(bobs.map(({ role }) => role?.name)).toEqual(['holder', 'holder', 'holder', undefined]);
+  expect(bobs.map(({ hasLostZnode }) => hasLostZnode)).toEqual([false, true, true, false]);
+});
+
+test('a watch on a missing znode has a row and a line, and its reply is no failure', () => {
+  const { rows, lines, replies } = step(15, 6).after;
+  expect(rows.map(describeRow)).toContain('/host/n-0000000000, doesn’t exist');
+  expect(lines).toContain('carol watches /host/');
+  expect(replies.at(-1)).toMatchObject({ kind: 'watching', answer: 'NONODE, and the watch is set' });
+  expect(step(16, 3).after.lines).toContain('bob watches /dinner/ready');
+});
+
+test('what would answer a question is held back', () => {
+  expect([step(11, 5).after.ties, step(11, 6).before.ties]).toEqual([[], []]);
+  expect(step(14, 2).before.lines).not.toContain('watches');
+  expect(step(14, 2).after.lines).toContain('carol watches');
+  expect(step(15, 10).before).toMatchObject({ rows: [], ties: [] });
+});
+
+test('only a silent session counts down, and not during a question', () => {
+  const scenes = [step(11, 1).after, step(11, 3).after, step(11, 4).before];
+  expect(scenes.map(({ ties }) => ties.some((tie) => tie.kind === 'owns' && tie.countdown !== null))).toEqual([false, true, false]);
+});
+
+test('no question comes with a console', () => {
+  expect(STEPS.map(({ before }) => before.beat).filter(({ ask, panes }) => ask !== null && panes.includes('console'))).toEqual([]);
+});
+
+test('a process that has never sent a request has no countdown', () => {
+  const { cards } = pictureOf(play(appText('master-failover'), 5, { pause: 'user' }, { pause: 'master2' }, 6));
+  expect(cards.flatMap(({ names, countdown }) => (countdown === null ? [] : names))).toEqual(['master2']);
+});

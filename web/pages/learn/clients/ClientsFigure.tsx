@@ -1,0 +1,105 @@
+/** The stage of a step about clients: the applications' picture, with portraits and each client's replies. */
+import { useMemo, useRef, type ReactElement } from 'react';
+import type { StageDetail } from '../../../../src/scenario/lesson/beats.ts';
+import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
+import type { ZnodeRow } from '../../../../src/view/application/picture/tree.ts';
+import type { LessonClient } from '../../../../src/view/lesson/client-activity.ts';
+import type { LessonPicture } from '../../../../src/view/lesson/picture.ts';
+import { stepPicture, stepReplies, type StepScope } from '../../../../src/view/lesson/step-picture.ts';
+import { useMediaQuery } from '../../../browser/use-media.ts';
+import { useSize } from '../../../browser/use-size.ts';
+import { ApplicationPicture } from '../../../panes/ensemble/application/ApplicationScene.tsx';
+import type { CardExtras } from '../../../panes/ensemble/application/ProcessCard.tsx';
+import type { PressHandler } from '../../../panes/ensemble/scene/context.tsx';
+import type { BeatInfo } from '../../../protocol/protocol.ts';
+import { boxStyle } from '../../../robots/geometry.ts';
+import { Bust } from '../../../robots/Person.tsx';
+import { onTick, shownTime } from '../../../run/clock.ts';
+import { useStore } from '../../../store/store.ts';
+import { rowName, rowNote } from '../../../text/application-picture.ts';
+import { CLIENTS_TEXT, describePending, describeReply, shortenNames } from '../../../text/replies.ts';
+import { DIAGRAM_TEXT, personName } from '../../../text/robots.ts';
+import { layOutClients, leastHeight } from './layout.ts';
+import { Replies } from './Replies.tsx';
+import './clients.css';
+
+interface Props {
+  readonly beat: BeatInfo;
+  readonly picture: LessonPicture;
+  readonly clients: readonly LessonClient[];
+  readonly scope: StepScope;
+  readonly onPress: PressHandler;
+}
+
+const PORTRAIT = (
+  <svg className="card-portrait" viewBox="12 12 40 40" aria-hidden="true">
+    <Bust />
+  </svg>
+);
+
+export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props): ReactElement {
+  const root = useRef<HTMLElement>(null);
+  const frame = useSize(root);
+  const stage = useStore((state) => state.stage);
+  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const clock = useMemo(() => ({ subscribe: onTick, now: shownTime, isStill }), [isStill]);
+
+  const application = stepPicture(picture, clients, scope);
+  const counts = { far: 0, near: application.cards.length, znodes: application.znodes.length, servers: stage.servers.length };
+  const layout = frame.width > 0 && frame.height > 0 ? layOutClients(counts, frame) : null;
+  const details = beat.draw.filter((detail) => !scope.withheld.some((each) => each === detail));
+  // The reader has to type them.
+  const hasFullNames = beat.panes.includes('console');
+  const clientOf = (card: ApplicationCard | undefined): LessonClient | undefined =>
+    clients.find(({ node }) => card?.nodes.length === 1 && card.nodes[0] === node);
+
+  const noteOf = (row: ZnodeRow): string => {
+    const { version = null, endsSession = false } = picture.changes.find(({ path }) => path === row.path) ?? {};
+    if (row.kind === 'deleted' && endsSession && !hasFullNames) return CLIENTS_TEXT.goneWithSession;
+    if (row.kind !== 'znode' || row.folded > 0) return rowNote(row);
+    if (details.includes('versions') && version !== null && row.value !== '') return CLIENTS_TEXT.version(version);
+    return row.isEphemeral && !hasFullNames ? CLIENTS_TEXT.ephemeral : '';
+  };
+
+  return (
+    <section ref={root} className="clients-figure" aria-label={DIAGRAM_TEXT.title} style={{ minHeight: leastHeight(counts, frame.width) }}>
+      {layout !== null && (
+        <ApplicationPicture
+          {...{ stage, application, layout, onPress }}
+          time={clock}
+          marks={[]}
+          extrasOf={(card) => describePerson(card, clientOf(card), details, beat.stress)}
+          labelRow={(row) => ({ name: rowName(row, hasFullNames), note: noteOf(row) })}
+        >
+          {layout.replies.map((box, i) => {
+            const client = clientOf(application.cards[i]);
+            if (client === undefined) return null;
+            const all = [...stepReplies(client, scope).map((update) => describeReply(update, details)), ...describePending(client)];
+            const replies = hasFullNames ? all : all.map(shortenNames);
+            return <Replies key={client.name} name={personName(client.name)} replies={replies} box={box} isSlim={layout.isSlim} />;
+          })}
+          {!scope.hasTree && (
+            <p className="hidden-tree" style={boxStyle(layout.panel)}>
+              {CLIENTS_TEXT.hiddenTree}
+            </p>
+          )}
+        </ApplicationPicture>
+      )}
+    </section>
+  );
+}
+
+function describePerson(
+  { status, isExpired }: ApplicationCard,
+  client: LessonClient | undefined,
+  details: readonly StageDetail[],
+  stress: readonly StageDetail[],
+): CardExtras {
+  if (client === undefined) return {};
+
+  const session = status === 'connected' && !isExpired ? client.sessions.at(-1) : undefined;
+  const notes = [];
+  if (session !== undefined && details.includes('sessions')) notes.push(CLIENTS_TEXT.session(session.number));
+  if (session !== undefined && stress.includes('sessions')) notes.push(CLIENTS_TEXT.heartbeats);
+  return { title: personName(client.name), portrait: PORTRAIT, notes };
+}

@@ -1,0 +1,58 @@
+/** What a lesson's client has asked and heard. */
+import type { ClientUpdate, LessonClient } from '../../src/view/lesson/client-activity.ts';
+import { sequentialName } from './application-picture.ts';
+import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
+
+export interface Reply {
+  readonly kind: ClientUpdate['kind'] | 'watching' | 'waiting' | 'state';
+  readonly heading: string;
+  readonly answer: string;
+}
+
+export const CLIENTS_TEXT = {
+  replies: (name: string) => `${name}’s replies`,
+  earlier: (count: number) => `+${count} earlier`,
+  session: (number: number) => `session ${number}`,
+  heartbeats: 'sends heartbeats',
+  version: (version: number) => `version ${version}`,
+  ephemeral: 'ephemeral',
+  goneWithSession: 'its session ended',
+  fault: (title: string, detail: string, isOver: boolean) => `${title}: ${detail}${isOver ? ' (now over)' : ''}`,
+  hiddenTree: 'The znodes are hidden in this step.',
+} as const;
+
+/** `details` are those that the step draws. A reply that leaves a watch is no failure, even if it's NONODE. */
+export function describeReply(update: ClientUpdate, details: readonly string[]): Reply {
+  const { kind, request, text, watched, created, version, latencyUs } = update;
+  if (kind === 'notified') return { kind, heading: CLIENT_TEXT.notified(request), answer: text };
+  if (kind === 'rewatch') return { kind, heading: CLIENT_TEXT.rewatch, answer: CLIENT_TEXT.lastZxid(text) };
+
+  const success = version === undefined ? CLIENT_TEXT.ok : 'exists';
+  const outcome = {
+    ok: created === undefined ? success : `✓ created ${created}`,
+    read: text || SERVER_TEXT.noData,
+    listed: `[${text}]`,
+    error: watched === undefined ? CLIENT_TEXT.error(text) : text,
+  }[kind];
+  const parts = [
+    outcome,
+    details.includes('versions') && version !== undefined ? ` (${CLIENTS_TEXT.version(version)})` : '',
+    details.includes('latency') && latencyUs !== undefined ? CLIENT_TEXT.took(latencyUs) : '',
+    watched === undefined ? '' : ', and the watch is set',
+  ];
+  return { kind: watched === undefined ? kind : 'watching', heading: request, answer: parts.join('') };
+}
+
+/** Returns its unanswered requests, and what its library says about a broken connection. */
+export function describePending({ waiting, state }: LessonClient): Reply[] {
+  const requests = waiting.map((heading): Reply => ({ kind: 'waiting', heading, answer: CLIENT_TEXT.waiting }));
+  if (state !== 'disconnected' && state !== 'expired') return requests;
+  return [...requests, { kind: 'state', heading: 'The client library reports', answer: state === 'expired' ? 'Expired' : 'Disconnected' }];
+}
+
+/** Writes sequential znodes as the picture's rows do. */
+export function shortenNames({ kind, heading, answer }: Reply): Reply {
+  const shorten = (text: string): string =>
+    text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) => sequentialName(prefix, Number(digits)));
+  return { kind, heading: shorten(heading), answer: kind === 'read' ? answer : shorten(answer) };
+}
