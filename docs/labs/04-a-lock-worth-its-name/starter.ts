@@ -41,8 +41,8 @@ export type Watch = (event: {
 }) => void;
 
 /** Your session. Any call can fail with an error whose `code` is a
- * ZooKeeper error: `CONNECTIONLOSS`, `NONODE`, `SESSIONEXPIRED`,
- * ... */
+ * ZooKeeper error, such as `CONNECTIONLOSS`, `NONODE`, or
+ * `SESSIONEXPIRED`. */
 export interface Client {
   /** Unique to this call of `acquire`, such as alice-3. Your znode's
    * name must start with it. */

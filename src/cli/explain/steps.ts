@@ -26,7 +26,7 @@ export const violationStepsJson = z.strictObject({
       conditions: z.array(z.strictObject({ text: z.string(), holds: z.boolean(), values: z.string() })).readonly(),
     })
     .nullable(),
-  /** Up to six steps in order, or ten for a client's own code. The last one is the violation. */
+  /** The steps in order. The last one is the violation. */
   steps: z.array(
     z.strictObject({
       kind: z.enum(['request', 'fault', 'bug', 'election', 'sync', 'recovery', 'violation']),
