@@ -61,3 +61,12 @@ test("a trace whose violation doesn't match its events still has a story", () =>
     }
   }
 });
+
+test('a run that was stopped for its elections blames no request or follower that was still on its way', () => {
+  const trace = traceOf('deleted-entry');
+  for (let last = 1; last <= trace.events.length; last += 7) {
+    const violation = { rule: 'liveness', text: 'No leader lasts: 4 more were elected.', steps: [last] };
+    const { verdict } = tellStory({ ...trace, events: trace.events.slice(0, last), violation });
+    expect(verdict?.headline).toBe('The servers have no lasting leader');
+  }
+});

@@ -58,7 +58,7 @@ export function explainFailure(history: History, violation: Violation): Failure 
 
 /** Of the trace's own steps, only the last is used, so a trace that an older version saved is told like a new one. */
 function analyze(history: History, { rule, text, steps }: Violation): Findings {
-  if (rule === 'liveness' || rule === 'message limit') return explainNoProgress(history, rule === 'message limit');
+  if (rule === 'liveness' || rule === 'message limit') return explainNoProgress(history, rule === 'message limit', text);
   const end = momentAt(history, steps.at(-1) ?? history.moments.length);
   return ANALYSES.get(rule)?.(history, end) ?? explainOneServer(history, end, rule, text);
 }

@@ -16,15 +16,19 @@ const REPEATS_MIN = 3;
 const PATTERNS_MAX = 8;
 const SILENCE_US = 1_000_000;
 
-export function explainNoProgress(history: History, isFlood: boolean): Findings {
+/** With these verdicts, the grader didn't wait for replies or for followers, so a late one proves nothing. */
+const NO_LEADER = /^(?:No leader lasts|There is no leader)/;
+
+export function explainNoProgress(history: History, isFlood: boolean, verdictText: string): Findings {
   const { moments } = history;
   const last = momentAt(history, moments.length);
   const running = serversAt(history, last).filter(({ event }) => event.type !== 'crash');
+  const lacksLeader = NO_LEADER.test(verdictText);
   const [waiting] = traceRequests(history)
-    .filter(({ reply }) => reply === null)
+    .filter(({ reply }) => !lacksLeader && reply === null)
     .sort((a, b) => a.client - b.client);
   const newest = [...history.firstApplied.keys()].reduce((a, b) => Math.max(a, b), 0);
-  const behind = running.find(({ applied }) => applied < newest);
+  const behind = running.find(({ applied }) => !lacksLeader && applied < newest);
 
   const calm = moments.findLast((moment) => isFault(moment) || moment.arrival?.action.do === 'reply')?.number ?? 0;
   const tail = moments.slice(isFlood ? Math.floor(moments.length / 2) : calm).filter(({ node }) => history.byServer.has(node));
@@ -45,17 +49,16 @@ export function explainNoProgress(history: History, isFlood: boolean): Findings 
       .map(({ moment }) => moment)
       .sort((a, b) => a.number - b.number)
       .at(-1) ?? last;
-  const stall =
-    waiting === undefined
-      ? behind === undefined
-        ? 'The servers have no lasting leader'
-        : `${behind.node} never catches up`
-      : 'A request never gets a reply';
   return {
     steps: [...found, ...stepAt(end, ...finalNotes(running))],
     end,
-    verdict: { headline: isFlood ? 'The servers handle too many events' : stall },
+    verdict: { headline: isFlood ? 'The servers handle too many events' : stallHeadline(waiting, behind) },
   };
+}
+
+function stallHeadline(waiting: TracedRequest | undefined, behind: Moment | undefined): string {
+  if (waiting !== undefined) return 'A request never gets a reply';
+  return behind === undefined ? 'The servers have no lasting leader' : `${behind.node} never catches up`;
 }
 
 /** Shows one round of the events that recur, each with its count. */
