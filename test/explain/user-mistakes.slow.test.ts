@@ -1,6 +1,6 @@
 // When a user's code fails, the steps contain the event that decided it, and the grade, `explain`, and the workbench agree on them.
 
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
@@ -34,8 +34,9 @@ function failLock(name: string) {
   const { run, source } = LOCK_MISTAKES[name]!;
   const submission = openSubmission(LOCK_LAB, source, sandbox.open(source, 'lock.ts'));
   const grounds = [...FIXED_SCENARIOS, ...sweepRequests(submission)].filter((ground) => typeof ground === 'function');
+  const published = readFileSync('docs/labs/04-a-lock-worth-its-name/public-3-the-answer-is-lost.yaml', 'utf8');
   for (const seed of [0, 1, 2, 3]) {
-    for (const text of grounds.map((ground) => ground(seed)).filter((each) => each.includes(run))) {
+    for (const text of [...grounds.map((ground) => ground(seed)), published].filter((each) => each.includes(run))) {
       const failure = findLockFailure(submission, text, 'hidden.yaml');
       if (failure !== null) return { scenario: failure.scenario, steps: runToCompletion(failure.explain!()) };
     }

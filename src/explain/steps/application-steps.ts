@@ -2,7 +2,6 @@
 import { joinWithAnd } from '../../base/english.ts';
 import { truncateText } from '../../base/text.ts';
 import type { SourceLine } from '../../programs/program.ts';
-import { methodName } from '../../text/narration/client-calls.ts';
 import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
@@ -13,7 +12,7 @@ import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { dataSteps, traceCheck } from './data-steps.ts';
-import { culpritSteps, hasCommit, noteStep, replyStep, wasCommitted } from './program-steps.ts';
+import { culpritSteps, hasCommit, noteStep } from './program-steps.ts';
 import { PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
@@ -21,7 +20,8 @@ import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
 import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
-import { errorThrownBy, isAction, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
+import { conflictSteps, lastingErrorSteps, listLastingErrors } from './lasting-errors.ts';
+import { isAction, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
 import { resetSteps } from './reset-steps.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
@@ -34,7 +34,6 @@ interface Findings {
 }
 
 const FAULTS_MAX = 4;
-const PERSISTENT_ERRORS_MAX = 2;
 
 /** Returns the steps in order, ending with `last`, and the marks on the harmed item's znodes. */
 export function explainApplication(replayed: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
@@ -78,9 +77,11 @@ function followItem(evidence: ViolationEvidence, { check, faults, hits }: Findin
     causes.some(({ call }) => call.node === node && call.sent.event < event);
   const expiries = expirySteps(evidence);
   const written = new Set(item.calls.flatMap((call) => writeOf(call)?.changes ?? []).map(({ path }) => path));
+  const blocked = check.isLate ? listLastingErrors(evidence).filter(({ first }) => item.calls.includes(first)) : [];
 
   return [
     ...itemSteps(evidence, check, item),
+    ...blocked.slice(-1).flatMap(({ first }) => conflictSteps(evidence, first, STEP_WEIGHTS.direct + 2)),
     ...own.map((fault) => faultStep(evidence, fault)),
     ...expiries.filter(isConsequence).slice(0, 1),
     ...expiries
@@ -100,7 +101,7 @@ function followCheck(evidence: ViolationEvidence, findings: Findings, race: Lost
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
   const recent = hasFaults ? faults.filter((fault) => fault.event >= since || isCounted(evidence, fault)) : [];
-  const expiries = expirySteps(evidence).filter(({ event }) => event >= since);
+  const expiries = expirySteps(evidence).filter((expiry) => expiry.event >= since && !isUnseen(evidence, check, expiry));
   const data = dataSteps(evidence, check, (write) => !isRoutine(evidence, findings, write));
 
   return [
@@ -113,7 +114,7 @@ function followCheck(evidence: ViolationEvidence, findings: Findings, race: Lost
       evidence,
       hits.filter(({ fault }) => recent.some(({ event }) => event === fault.event)),
     ).filter((step) => !isInert(evidence, check, step)),
-    ...(check.isLate ? persistentErrorSteps(evidence, since) : []),
+    ...(check.isLate ? lastingErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence, data.length > 0),
   ];
 }
@@ -159,6 +160,15 @@ function isInert(evidence: ViolationEvidence, { reads }: FailedCheck, step: Step
   if (write === undefined) return !traceData(evidence).writes.some((each) => affects(each, operation));
   const allReads = [...reads, ...requests.filter((each) => !isAction(each)).map((each) => each.operation)];
   return operation.op === 'setData' && !allReads.some((read) => affects(write, read));
+}
+
+/** Whether an expiry only cleaned up after a process that had stopped, and deleted nothing that the check read. */
+function isUnseen(evidence: ViolationEvidence, { isLate, reads }: FailedCheck, { node, event, paths = [] }: StepCandidate): boolean {
+  if (isLate || reads.length === 0) return false;
+
+  const changes = traceData(evidence).writes.flatMap((write) => write.changes.filter(({ path }) => paths.includes(path)));
+  const isActive = listProgramCalls(evidence).some((call) => call.node === node && call.sent.event > event);
+  return !isActive && !reads.some((read) => affects({ changes }, read));
 }
 
 /** Whether a write is one of many from its line, long after the fault. Then nothing singles it out, except that it came last. */
@@ -276,7 +286,7 @@ function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
         ? []
         : [
             `ZooKeeper deletes ${truncateText(joinWithAnd(paths), 160)}.`,
-            ...(isOld ? [] : awarenessSentences(evidence, node, expiry.event)),
+            ...(isOld ? [] : awarenessSentences(evidence, node, expiry.event, paths)),
           ];
     const weight = paths.length > 0 ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
     return [{ ...stepPosition(expiry), node, kind: 'fault', weight, title, sentences, clients: [node], paths }];
@@ -284,7 +294,7 @@ function expirySteps(evidence: ViolationEvidence): StepCandidate[] {
 }
 
 /** What a running process could know of its session's end, and whether it did anything in the next one. */
-function awarenessSentences(evidence: ViolationEvidence, node: number, event: number): string[] {
+function awarenessSentences(evidence: ViolationEvidence, node: number, event: number, paths: readonly string[]): string[] {
   const { history, names } = evidence;
   const state = latestNote(history, 'client-state', node, event);
   if (state === undefined || (latestNote(history, 'node-down', node)?.event ?? 0) > state.event) return [];
@@ -296,8 +306,11 @@ function awarenessSentences(evidence: ViolationEvidence, node: number, event: nu
   );
   if (renewal === undefined) return sentences;
 
+  // Once another process has taken the znode over, its first owner may have nothing left to create.
   const hasCreated = listProgramCalls(evidence).some(
-    (call) => call.node === node && call.sent.event > event && writeOf(call)?.changes.some(({ kind }) => kind === 'create'),
+    (call) =>
+      call.sent.event > event &&
+      writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && (call.node === node || paths.includes(path))),
   );
   return [...sentences, `${who} gets a new session at ${shortTimeText(renewal.at)}${hasCreated ? '' : ', and creates no znode in it'}.`];
 }
@@ -325,39 +338,4 @@ function reportSteps(evidence: ViolationEvidence, { isLate }: FailedCheck): Step
     ...shown.map((each) => noteStep(evidence, each, each.note.place, STEP_WEIGHTS.direct)),
     ...reasons.map((call) => programCallStep(evidence, call, isLate ? STEP_WEIGHTS.related : STEP_WEIGHTS.cause + 2)),
   ];
-}
-
-/** The latest errors after which a process never got past their line again, each with the write that led to it. */
-function persistentErrorSteps(evidence: ViolationEvidence, since: number): StepCandidate[] {
-  const lines = new Map(notesOfType(evidence.history, 'program-requested').map(({ note }) => [note.call, atLine(note.place)]));
-  const replies = notesOfType(evidence.history, 'client-returned').filter(({ note }) => lines.has(note.call));
-  const lineOf = ({ note }: RecordedNoteOf<'client-returned'>): string => `${note.operation.op}${lines.get(note.call)}`;
-  const onsets = new Map<string, RecordedNoteOf<'client-returned'>>();
-  for (const reply of replies) {
-    const key = `${reply.node} ${lineOf(reply)}`;
-    if (errorThrownBy(reply.note.operation, reply.note) === null) onsets.delete(key);
-    else if (!onsets.has(key)) onsets.set(key, reply);
-  }
-  // The error didn't recur, and the process went on: to a line that it had never reached, or anywhere after losing a race.
-  const isOvercome = (onset: RecordedNoteOf<'client-returned'>): boolean => {
-    const own = replies.filter(({ node }) => node === onset.node);
-    const known = new Set(own.filter(({ event }) => event <= onset.event).map(lineOf));
-    const later = own.filter(({ event }) => event > onset.event).map(lineOf);
-    const { operation, error } = onset.note;
-    const isLostRace = error === 'NODEEXISTS' && 'mode' in operation && operation.mode === 'EPHEMERAL';
-    return onset.note.zxid >= 0 && !later.includes(lineOf(onset)) && later.some((line) => isLostRace || !known.has(line));
-  };
-  return [...onsets.values()]
-    .filter((onset) => onset.event >= since && !isOvercome(onset))
-    .filter((onset, i, all) => all.findIndex((each) => lineOf(each) === lineOf(onset)) === i)
-    .slice(-PERSISTENT_ERRORS_MAX)
-    .flatMap((onset) => {
-      const step = replyStep(evidence, onset, STEP_WEIGHTS.cause - 1);
-      const before = replies.findLast(({ node, event }) => node === onset.node && event < onset.event);
-      const lasts = `No later ${methodName(onset.note.operation.op)} by ${evidence.names.node(onset.node)} at this line succeeds.`;
-      return [
-        ...(before !== undefined && wasCommitted(evidence, before) ? [replyStep(evidence, before, STEP_WEIGHTS.related)] : []),
-        { ...step, sentences: [...step.sentences, lasts] },
-      ];
-    });
 }

@@ -57,11 +57,16 @@ function findFailingCall({ history, clients: [client] }: ViolationEvidence): Rec
   if (client !== undefined) return all.findLast(({ node }) => node === client);
 
   const lastWrite = all.findLast(({ state }) => state.command.op === 'guarded-set');
-  return all.find(({ end }) => end === null) ?? lastWrite ?? all.at(-1);
+  const last = all.find(({ end }) => end === null) ?? lastWrite ?? all.at(-1);
+  if (last === undefined || last.state.held !== null) return last;
+
+  // Without the lock, a write or a release never reaches the user's code, so it's the acquire that failed.
+  return all.findLast(({ node, state }) => node === last.node && state.command.op === 'lock') ?? last;
 }
 
 /** How the client got the lock, how a rival did, and what the owner of the znode that it waits for has done. */
-function findRelatedCalls({ history, clients }: ViolationEvidence, failing: RecordedSequence): RecordedSequence[] {
+function findRelatedCalls(evidence: ViolationEvidence, failing: RecordedSequence): RecordedSequence[] {
+  const { history, clients } = evidence;
   const all = history.functions?.sequences ?? [];
   const acquires = all.filter(({ state }) => state.command.op === 'lock');
   const creatorOf = (path: string | null): RecordedSequence | undefined =>
@@ -71,8 +76,22 @@ function findRelatedCalls({ history, clients }: ViolationEvidence, failing: Reco
     failing.end === null && failing.state.command.op === 'lock' ? listAwaited(failing).flatMap((path) => creatorOf(path) ?? []) : [];
   const releases = all.filter(({ state }) => state.command.op === 'unlock' && blockers.some((each) => each === creatorOf(state.held)));
   const rivals = clients.slice(1).map((rival) => acquires.findLast(({ node }) => node === rival));
-  const related = unique([creatorOf(failing.state.held), ...rivals, ...blockers, ...releases]);
+  const related = unique([creatorOf(failing.state.held), ...rivals, ...blockers, ...releases, findRootRemover(evidence, failing)]);
   return related.flatMap((call) => (call === undefined || call === failing ? [] : call));
+}
+
+/** If a call failed with NONODE, the one that had deleted the lock's root. */
+function findRootRemover(evidence: ViolationEvidence, { end, state }: RecordedSequence): RecordedSequence | undefined {
+  if (end?.error !== 'NONODE') return undefined;
+  const { history } = evidence;
+  const removal = traceData(evidence).writes.findLast(
+    ({ proposal, changes }) =>
+      proposal.event < end.event && changes.some(({ kind, path }) => kind === 'delete' && path === state.command.path),
+  )?.proposal;
+  if (removal === undefined) return undefined;
+
+  const remover = clientOfSession(history, removal.note.txn.session);
+  return history.functions?.sequences.findLast(({ node, turns }) => node === remover && turns[0].event < removal.event);
 }
 
 /** The znode that it watches or, if it polls or watches the parent, those that it last listed. */

@@ -1,6 +1,5 @@
 /** Steps for a program's replies and calls, and the ones on which the failing process acted. */
 import { truncateText } from '../../base/text.ts';
-import { classifyTxn } from '../../ensemble/txn-view.ts';
 import type { SourceLine } from '../../programs/program.ts';
 import { describeNote } from '../../text/narration/narrate.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
@@ -17,12 +16,6 @@ export function findProposal(
   { note: { session, xid } }: RecordedNoteOf<'client-returned'>,
 ): RecordedNoteOf<'broadcast'> | undefined {
   return notesOfType(history, 'broadcast').find(({ note }) => note.txn.session === session && note.txn.cxid === xid);
-}
-
-export function wasCommitted(evidence: ViolationEvidence, reply: RecordedNoteOf<'client-returned'>): boolean {
-  const { history } = evidence;
-  const txn = findProposal(evidence, reply)?.note.txn;
-  return txn !== undefined && classifyTxn(txn) === 'changes-nodes' && hasCommit(history, txn.zxid);
 }
 
 export function hasCommit(history: ViolationEvidence['history'], zxid: number): boolean {

@@ -9,7 +9,8 @@ import { affects, traceData } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { listLastRound, type FailedCheck } from './failed-check.ts';
 import { latestNote } from './history.ts';
-import { callsUpTo, isAction, siteOf, type ProgramCall } from './program-calls.ts';
+import { listLastingErrors } from './lasting-errors.ts';
+import { callsUpTo, isAction, pathsOf, siteOf, type ProgramCall } from './program-calls.ts';
 
 const SILENCE_US = 2_000_000;
 const PROCESSES_MAX = 2;
@@ -21,6 +22,7 @@ export function waitingSteps(evidence: ViolationEvidence): StepCandidate[] {
     .filter(({ node }) => processStatus(ensemble.world, node) === 'up')
     .flatMap(({ node }) => callsUpTo(evidence, node, violation.event).slice(-1))
     .filter((call) => violation.at - call.sent.at >= SILENCE_US && (!isAction(call) || call.error !== null))
+    .filter((call) => !isStarved(evidence, call))
     .sort((a, b) => a.sent.event - b.sent.event);
 
   return [...new Map(lastCalls.map((call) => [siteOf(call), call])).values()].slice(-PROCESSES_MAX).flatMap((last) => {
@@ -58,6 +60,20 @@ export function pollingSteps(evidence: ViolationEvidence, check: FailedCheck): S
     return withSentences(step, `Since ${shortTimeText(first.sent.at)}, ${names.node(node)} has only read, with the same results.`);
   });
   return steps.slice(0, PROCESSES_MAX);
+}
+
+/** Whether a process rightly waits for a znode's first child, which another process keeps failing to write. */
+function isStarved(evidence: ViolationEvidence, call: ProgramCall): boolean {
+  if (call.kind === 'peer' || call.reply === undefined) return false;
+  const { operation, node } = call;
+  const { result, zxid } = call.reply.note;
+  const isEmpty = result !== null && 'children' in result && result.children.length === 0;
+  if (!isEmpty || !('watch' in operation) || !operation.watch) return false;
+  if (traceData(evidence).writes.some((write) => write.zxid > zxid && affects(write, operation))) return false;
+
+  return listLastingErrors(evidence).some(
+    ({ first }) => first.node !== node && isAction(first) && pathsOf(first.operation).some((path) => path.startsWith(`${operation.path}/`)),
+  );
 }
 
 function watchSentences(evidence: ViolationEvidence, call: ProgramCall): string[] {

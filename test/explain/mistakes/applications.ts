@@ -158,4 +158,19 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { ...twice('job'), ...after('2s', { pause: 'job1', for: '8s' }) },
     tells: [/job1's session expires/, /job2: create \/mutex.*→ ok/, /job1: delete \/mutex → ok/],
   },
+  'two jobs take two locks in opposite orders': {
+    source: `import { ignore } from 'zablab';
+      async function take(zk, path) {
+       while (!(await zk.create(path, zk.name, {ephemeral:true}).catch(ignore('NODEEXISTS')))) await zk.sleep(400);
+      }
+      export async function job(zk) {
+       await zk.sleep(3000 - zk.now);
+       const paths = zk.name === 'job1' ? ['/disk','/tape'] : ['/tape','/disk'];
+       for (const p of paths) { await take(zk, p); await zk.sleep(200); }
+       for (const p of paths) await zk.delete(p);
+       zk.report({done:true});
+      }`,
+    scenario: { ...twice('job'), ...after('1s'), eventually: ['2 of job report done true'] },
+    tells: [/create.*→ ok/, /create.*→ ok/, /NODEEXISTS.*fails \d+ more times/, /NODEEXISTS.*fails \d+ more times/],
+  },
 };

@@ -1,4 +1,4 @@
-// Mistakes in lab 4. Each names a hidden run that shows it, and the decisive events that its steps must contain, in order.
+// Mistakes in lab 4. Each names a run that shows it, and the decisive events that its steps must contain, in order.
 
 import { STUCK, UNSAFE } from '../../lab/lock/variants.ts';
 
@@ -94,4 +94,9 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
   ...variant('creates a persistent znode', /as persistent sequential/, /deletes no znode/),
   ...variant('ignores a failed delete', /delete .*CONNECTIONLOSS.*hasn't taken effect.*returns normally/),
   ...variant('ignores Expired', /fires with Expired/),
+  "deletes the lock's root": {
+    run: 'The reply is lost',
+    source: TERSE.replace('zk.delete(own));', "zk.delete(own)); await zk.delete('/lock');"),
+    tells: [/alice's release: delete \/lock → ok/, /bob's acquire: .*NONODE/],
+  },
 };

@@ -141,4 +141,21 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     source: changed(['Number(text) + price', 'text + price']),
     tells: [/set \/balance "0\d{6}"/],
   },
+  'reads the balance only once': {
+    run: 'public-1',
+    source: changed(["await zk.get('/balance')", "(cached ??= await zk.get('/balance'))"], ['/** Accepts', 'let cached;\n/** Accepts']),
+    tells: [/get \/balance.*doesn't read \/balance again/, /set \/balance.*→ ok/, /BADVERSION/],
+  },
+  "doesn't renew the frontend's session": {
+    run: 'hidden-2',
+    source: changed(["await eachSession(zk, async () => zk.report({ role: 'accepting' }))", "zk.report({ role: 'accepting' })"]),
+    tells: [/frontend: multi.*SESSIONEXPIRED.*fails \d+ more times/],
+    innocent: /worker\d: /,
+  },
+  'replaces the balance with the price': {
+    run: 'public-1',
+    source: changed(['Number(text) + price', 'price']),
+    tells: [/get \/balance → "431"/, /set \/balance "654"/],
+    innocent: /claims|expires/,
+  },
 };
