@@ -44,7 +44,8 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
 
   expect(card.parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
   expect(Math.abs(card.parts[0]!.durationUs - (established.at - second * 1e6))).toBeLessThan(2000);
-  expect(Math.abs(card.parts[0]!.durationUs - inMessages)).toBeLessThan(2000);
+  // Messages counts from the winner's first vote, which can follow another server's by a thread's wake-up.
+  expect(Math.abs(card.parts[0]!.durationUs - inMessages)).toBeLessThan(5000);
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 
