@@ -112,7 +112,7 @@ test('a move between two reads is shown between them', () => {
     export async function scanner(zk) { await zk.sleep(3000); const found = await zk.exists('/new'); await zk.sleep(4000); zk.assert(found ?? (await zk.exists('/old')), 'gone'); }`,
     { until: '10s' },
   );
-  expect(text).toMatch(/exists \/new.*too early.*\nmover: multi \[delete \/old, create \/new.*\n.*exists \/old/);
+  expect(text).toMatch(/exists \/new.*comes before.*\nmover: multi \[delete \/old, create \/new.*\n.*exists \/old/);
 });
 
 test('a write whose reply was lost is shown with its retry', () => {

@@ -54,7 +54,7 @@ test('a wrong report leads to its read, and not to an error that the program got
 }`;
   const head = 'clients: [{ name: worker, count: 2, run: worker }]\neventually: [2 of worker report met true]';
   const out = await explain(`name: t\n${head}\nscript: [wait: 10s]\n${program(source)}`);
-  expect(out).toMatch(/worker1: exists \/room\/worker2 → null.*\n.*too early/);
+  expect(out).toMatch(/worker1: exists \/room\/worker2 → null.*\n.*comes before/);
   expect(out).not.toContain('NODEEXISTS');
 });
 

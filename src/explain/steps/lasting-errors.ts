@@ -48,8 +48,18 @@ export function lastingErrorSteps(evidence: ViolationEvidence, since: number): S
       return [
         ...conflictSteps(evidence, first, STEP_WEIGHTS.cause - 2),
         withSentences(programCallStep(evidence, first, STEP_WEIGHTS.cause - 1), ...sentences),
+        ...reactionSteps(evidence, { first, repeats }),
       ];
     });
+}
+
+/** The next call on the same znode before the first retry. A program may expect the error, and go wrong only in what it makes of this result. */
+function reactionSteps(evidence: ViolationEvidence, { first, repeats: [retry] }: LastingError): StepCandidate[] {
+  const [next] = callsAfter(evidence, first);
+  if (retry === undefined || next?.kind !== 'request' || next.sent.event >= retry.sent.event) return [];
+
+  const isSameZnode = pathsOf(next.operation).some((path) => pathsOf(first.operation).includes(path));
+  return isSameZnode ? [programCallStep(evidence, next, STEP_WEIGHTS.cause - 2)] : [];
 }
 
 /** The write that left a znode in the state that an error reports and, for a wrong version, the caller's last read of that znode. */

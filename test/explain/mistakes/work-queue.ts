@@ -152,6 +152,11 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     tells: [/frontend: multi.*SESSIONEXPIRED.*fails \d+ more times/],
     innocent: /worker\d: /,
   },
+  'stores its name in a claim, but looks for its session there': {
+    run: 'public-1',
+    source: changed(['zk.create(path, zk.session', 'zk.create(path, zk.name']),
+    tells: [/create \/claims\S+ "worker1".*NODEEXISTS/, /get \/claims\S+ → "worker1"/],
+  },
   'replaces the balance with the price': {
     run: 'public-1',
     source: changed(['Number(text) + price', 'price']),
