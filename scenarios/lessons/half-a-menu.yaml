@@ -48,6 +48,7 @@ beats:
       for the same lock before he reads.
     show: [bob, carol]
     panes: [znodes]
+    withhold: [replies]
     do:
       - carol: lock /lock
       - until: carol got ok from lock
@@ -77,6 +78,7 @@ beats:
     show: [bob, carol]
     rewind: 2
     panes: [znodes]
+    withhold: [replies]
     do:
       - carol: delete /menu/ready
       - carol: set /menu/soup peanut
@@ -126,6 +128,7 @@ beats:
       every rule. Then Bob will read the allergens.
     show: [bob, carol]
     panes: [znodes]
+    withhold: [replies]
     do:
       - bob: stat /menu/ready
       - bob: get /menu/soup
@@ -203,6 +206,7 @@ beats:
       publish the peanut soup again with her four writes.
     show: [bob, carol]
     panes: [znodes]
+    withhold: [replies]
     setup: [{ resume: bob }, { until: bob got event }]
     do:
       - bob: addWatch /menu

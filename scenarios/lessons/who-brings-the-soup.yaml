@@ -97,6 +97,7 @@ beats:
       His claim works like a lock on the soup, and now he isn't responding. Alice is about to try the same create again.
     show: [alice, bob]
     panes: [znodes]
+    withhold: [replies]
     stress: [latency]
     do: [{ pause: bob }, { alice: create /party/dishes/soup/cook alice }]
     ask: When will she get a reply?

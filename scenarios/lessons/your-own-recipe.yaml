@@ -150,6 +150,7 @@ beats:
       She'll list /host on another server, and retry if she isn't there. Then Carol will resign.
     show: [alice, carol]
     panes: [znodes]
+    withhold: [replies]
     do:
       - disk: { server: all, slow: 500 }
       - alice: create -e -s /host/n-

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { stepPicture, stepReplies } from '../../src/view/lesson/step-picture.ts';
 import { stepScope } from '../../web/pages/learn/clients/scope.ts';
 import { describeRow, describeTie } from '../../web/text/application-picture.ts';
-import { describeReply } from '../../web/text/replies.ts';
+import { describeFaults, describeReply } from '../../web/text/replies.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
@@ -23,6 +23,7 @@ function look(session: Session, begun: readonly number[], isAnswered: boolean) {
     beat,
     cards,
     ties,
+    faults: picture!.faults.map(({ active }) => active),
     rows: znodes.filter((row) => row !== null),
     lines: ties.map((tie) => `${cards.find(({ key }) => key === tie.card)!.names[0]} ${describeTie(tie)}`).join('; '),
     replies: clients.flatMap((client) => stepReplies(client, scope).map((update) => describeReply(update, beat.draw))),
@@ -72,6 +73,24 @@ test('what would answer a question is held back', () => {
   expect(step(14, 2).before.lines).not.toContain('watches');
   expect(step(14, 2).after.lines).toContain('carol watches');
   expect(step(15, 10).before).toMatchObject({ rows: [], ties: [] });
+});
+
+test('no question opens with an old copy of the reply that answers it', () => {
+  const repeated = STEPS.filter(({ before }) => before.beat.ask !== null).flatMap(({ before, after }) => {
+    const last = after.replies.at(-1);
+    const outcome = (answer: string): string => answer.replace(/ in .* ms/, '');
+    return before.replies.filter(({ heading, answer }) => heading === last?.heading && outcome(answer) === outcome(last.answer));
+  });
+  expect(repeated).toEqual([]);
+});
+
+test('an old watch on a sequential znode is left out, even if it has no row of its own', () => {
+  expect(step(16, 5).before.lines).toBe('');
+});
+
+test('servers with the same fault share a label', () => {
+  const { faults } = step(15, 7).after;
+  expect(describeFaults(faults.flat(), faults.at(-1)!)).toContain('Disk: s1, s2, s3, 500× slower (now over)');
 });
 
 test('only a silent session counts down, and not during a question', () => {

@@ -1,5 +1,6 @@
 /** What a lesson's client has asked and heard. */
 import type { ClientUpdate, LessonClient } from '../../src/view/lesson/client-activity.ts';
+import type { OngoingFault } from '../../src/view/record/lane-history.ts';
 import { sequentialName } from './application-picture.ts';
 import { CLIENT_TEXT, SERVER_TEXT } from './robots.ts';
 
@@ -17,7 +18,6 @@ export const CLIENTS_TEXT = {
   version: (version: number) => `version ${version}`,
   ephemeral: 'ephemeral',
   goneWithSession: 'its session ended',
-  fault: (title: string, detail: string, isOver: boolean) => `${title}: ${detail}${isOver ? ' (now over)' : ''}`,
   hiddenTree: 'The znodes are hidden in this step.',
 } as const;
 
@@ -55,4 +55,21 @@ export function shortenNames({ kind, heading, answer }: Reply): Reply {
   const shorten = (text: string): string =>
     text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) => sequentialName(prefix, Number(digits)));
   return { kind, heading: shorten(heading), answer: kind === 'read' ? answer : shorten(answer) };
+}
+
+/** Names a step's faults on one line. Servers that have the same fault share an entry. */
+export function describeFaults(faults: readonly OngoingFault[], ongoing: readonly OngoingFault[]): string {
+  const entries = new Map<string, { title: string; subjects: Set<string>; ending: string }>();
+  for (const { title, detail, node } of faults) {
+    const isOnServer = node !== null && node >= 0;
+    const subject = isOnServer ? detail.replace(/,.*/, '') : detail;
+    const isOngoing = ongoing.some((each) => each.title === title && each.detail === detail);
+    const ending = detail.slice(subject.length) + (isOngoing ? '' : ' (now over)');
+
+    const key = `${title} ${isOnServer ? ending : detail}`;
+    const entry = entries.get(key) ?? { title, subjects: new Set<string>(), ending };
+    entry.subjects.add(subject);
+    entries.set(key, entry);
+  }
+  return [...entries.values()].map(({ title, subjects, ending }) => `${title}: ${[...subjects].join(', ')}${ending}`).join(' · ');
 }

@@ -17,7 +17,7 @@ import { ongoingFaults, type OngoingFault } from '../record/lane-history.ts';
 
 export interface LessonPicture {
   readonly application: ApplicationStage;
-  /** Each row's last change. The version is null for a znode that doesn't exist. */
+  /** The last change of each row and watched path. The version is null for a znode that doesn't exist. */
   readonly changes: readonly {
     readonly path: string;
     readonly event: number;
@@ -39,11 +39,12 @@ export function lessonPicture(moment: PictureMoment): LessonPicture {
   const highlights = recentHighlights(eventLog.highlights, events);
   const arrows = processes.flatMap(({ client }) => latestArrow(highlights, client.node));
   const ties = [...arrows, ...processes.flatMap((process) => standingTies(moment, process))];
+  const watched = processes.flatMap((process) => process.watched);
   const znodes = seatZnodes(moment, {
     ofStep: arrows.flatMap(({ paths }) => paths),
     harmed: [],
     urgent: [],
-    watched: processes.flatMap(({ watched }) => watched),
+    watched,
     keepsChanges: true,
   }).filter((row) => row !== null);
 
@@ -57,7 +58,7 @@ export function lessonPicture(moment: PictureMoment): LessonPicture {
       pulses: [],
       calls: listCalls(moment, cards),
     },
-    changes: znodes.map(({ path }) => ({
+    changes: [...new Set([...znodes.map(({ path }) => path), ...watched])].map((path) => ({
       path,
       event: latestAt(index.versions.get(path), events)?.event ?? 0,
       endsSession: latestAt(index.versions.get(path), events)?.endsSession === true,

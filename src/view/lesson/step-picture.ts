@@ -14,7 +14,7 @@ export interface StepScope {
   readonly recallsFrom: number;
   readonly pointed: readonly string[];
   readonly hasTree: boolean;
-  readonly withheld: readonly ('watches' | 'sessions' | 'versions' | 'countdowns')[];
+  readonly withheld: readonly ('watches' | 'sessions' | 'versions' | 'replies' | 'countdowns')[];
 }
 
 const RECALLED_MAX = 2;
@@ -44,7 +44,7 @@ export function stepPicture(picture: LessonPicture, clients: readonly LessonClie
 export function stepReplies({ name, news }: LessonClient, { start, recallsFrom, pointed, withheld }: StepScope): ClientUpdate[] {
   const allowed = news.filter(({ watched }) => watched === undefined || !withheld.includes('watches'));
   const own = allowed.filter(({ event }) => event > start);
-  if (own.length > RECALLED_MAX || !pointed.includes(name)) return own;
+  if (own.length > RECALLED_MAX || !pointed.includes(name) || withheld.includes('replies')) return own;
 
   const earlier = allowed.filter(({ event, kind }) => event <= start && kind !== 'rewatch');
   const findings = earlier.slice(earlier.findLastIndex(({ kind, watched }) => kind === 'ok' && watched === undefined) + 1);
@@ -76,7 +76,8 @@ function narrowTie(tie: Tie, bygone: readonly string[], { start, withheld }: Ste
     case 'watches': {
       const isCurrent = (path: string): boolean => !bygone.includes(path);
       const rows = tie.rows.filter(isCurrent);
-      return rows.length === 0 || withheld.includes('watches') ? null : { ...tie, rows, paths: tie.paths.filter(isCurrent) };
+      const paths = tie.paths.filter(isCurrent);
+      return rows.length === 0 || paths.length === 0 || withheld.includes('watches') ? null : { ...tie, rows, paths };
     }
     case 'step': {
       const { exchange } = tie;

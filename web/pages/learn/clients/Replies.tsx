@@ -12,7 +12,7 @@ interface Props {
   readonly isSlim: boolean;
 }
 
-const REPLIES_MAX = 3;
+const REPLIES_MAX = 4;
 const SIZES = { wide: { line: 14, frame: 10 }, slim: { line: 13, frame: 4 } } as const;
 const PADDING = 14;
 

@@ -1,13 +1,12 @@
 /** One bar for a step about clients: how far it has played, and its faults. It counts events, because most steps take almost no time. */
 import type { ReactElement } from 'react';
 import { tenthsText } from '../../../../src/text/time.ts';
-import type { OngoingFault } from '../../../../src/view/record/lane-history.ts';
 import { moveCursor } from '../../../run/controller.ts';
 import { replayableRange } from '../../../run/replay.ts';
 import type { LessonProgress } from '../../../store/state.ts';
 import { useStore } from '../../../store/store.ts';
 import { EVENT_LABEL } from '../../../text/time.ts';
-import { CLIENTS_TEXT } from '../../../text/replies.ts';
+import { describeFaults } from '../../../text/replies.ts';
 import { stepStart } from './scope.ts';
 import './step-bar.css';
 
@@ -23,10 +22,7 @@ export function StepBar({ progress }: { readonly progress: LessonProgress }): Re
     .map((change, i) => ({ ...change, end: changes[i + 1]?.event ?? Infinity }))
     .filter(({ active, end }) => active.length > 0 && end > start);
   const ongoing = changes.at(-1)?.active ?? [];
-  const isOver = ({ title, detail }: OngoingFault): boolean => !ongoing.some((each) => each.title === title && each.detail === detail);
-  const labels = new Set(
-    spans.flatMap(({ active }) => active.map((fault) => CLIENTS_TEXT.fault(fault.title, fault.detail, isOver(fault)))),
-  );
+  const faults = spans.flatMap(({ active }) => active);
   const first = Math.max(from, spans[0]?.event ?? from);
   const last = Math.min(event, spans.at(-1)?.end ?? event);
   return (
@@ -41,10 +37,10 @@ export function StepBar({ progress }: { readonly progress: LessonProgress }): Re
           aria-valuetext={tenthsText(time)}
           onChange={({ target }) => moveCursor({ event: Number(target.value) }, 'drag')}
         />
-        {labels.size > 0 && (
+        {faults.length > 0 && (
           <p>
             <i style={{ flexGrow: first - from }} />
-            <span style={{ flexGrow: last - first }}>{[...labels].join(' · ')}</span>
+            <span style={{ flexGrow: last - first }}>{describeFaults(faults, ongoing)}</span>
             <i style={{ flexGrow: to - last }} />
           </p>
         )}
