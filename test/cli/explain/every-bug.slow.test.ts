@@ -20,7 +20,9 @@ test.for(MUTATIONS.filter((bug) => SHIPPED.includes(bugScenarioId(bug))).map(({ 
     expect(lines.filter((line) => line.length > COLUMNS)).toEqual([]);
     expect(lines.length, text).toBeLessThanOrEqual(SCREEN_LINES);
     expect(text).toMatch(/\n( +Fix: |The rule that differs is )[^]*\nOutcome:\n/);
-    expect(text).not.toMatch(/ · |todo|logged -1|effects atomically|among other faults|Earlier,/);
+    expect(text).not.toMatch(/ · |todo|logged -1|effects atomically|among other faults/);
+    // Only clients' plain setup is folded into an aside. A fault gets a step.
+    expect(text).not.toMatch(/Earlier, (s\d|the |\S+ (is|was) )/);
   },
 );
 
