@@ -87,7 +87,5 @@ test("a recipe's bug shows the stale reply that it acted on", async () => {
     'lose-reply: { client: alice, op: create }',
     'alice: lock /lock',
   ]);
-  expect(steps).toMatch(
-    /hits the bug alice calls getChildren \/lock\. s2 replies at zxid 1\.2: \[\]\. .*s2 hadn't applied 1\.3, alice's create/,
-  );
+  expect(steps).toMatch(/alice's acquire: children \/lock → \[\].*stale read.*creates \/lock\/alice/);
 });
