@@ -80,3 +80,7 @@ test('a list of children marks the names that it shortens', () => {
     shortenNames(describeReply({ event: 1, kind: 'listed', request: 'ls /', text: 'x-0000000000, x-0000000120, x-007' }, [])).answer,
   ).toBe('[x-…0, x-…120, x-007]');
 });
+
+test("a request's path is shortened, but not its value", () => {
+  expect(shortenNames({ kind: 'ok', heading: 'set /q/x-0000000002 1700000000', answer: '' }).heading).toBe('set /q/x-…2 1700000000');
+});

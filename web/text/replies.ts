@@ -54,7 +54,8 @@ export function describePending({ waiting, state }: LessonClient): Reply[] {
 export function shortenNames({ kind, heading, answer }: Reply): Reply {
   const shorten = (text: string): string =>
     text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) => sequentialName(prefix, Number(digits)));
-  return { kind, heading: shorten(heading), answer: kind === 'read' ? answer : shorten(answer) };
+  // A request's value may have ten digits too.
+  return { kind, heading: heading.replaceAll(/\/\S+/g, shorten), answer: kind === 'read' ? answer : shorten(answer) };
 }
 
 /** Names a step's faults on one line. Servers that have the same fault share an entry. */
