@@ -32,7 +32,8 @@ test.for([
   const line = source.split('\n').findIndex((text) => text.includes(wrong)) + 1;
   writeFileSync(join(folder, file), source);
   const { out } = await zablab(['lab', 'grade', folder, '--step', '1', '--runs', '1', '--out', join(folder, 'runs')]);
-  expect(out).toContain(`sends 1 to s1 (${file}:${line})`);
+  expect(out).toMatch(new RegExp(`s1 tells .* \\(${file}:${line}\\)`));
+  expect(out).toContain('sends `1` to s1');
   const { events, sources } = readTrace(readFileSync(join(folder, 'runs/ann-log-1-rerun.trace.json'), 'utf8'), 'trace');
   const actions = events.flatMap((event) => (event.type === 'call' ? [] : event.actions));
   expect(actions.map(({ lines }) => lines)).toEqual(actions.map(() => [{ file, line }]));
