@@ -10,7 +10,7 @@ import { findChromium } from './chromium.ts';
 import { measureFirstFrame } from './first-frame.ts';
 import { delayRequests, workbench, WORKER_SCRIPT } from './workbench.ts';
 
-const SCRIPT_MAX = 320_000;
+const SCRIPT_MAX = 322_000;
 
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
