@@ -8,6 +8,7 @@ import { libraryScenarios, type LibraryScenario } from '../../run/scenarios.ts';
 import { isProjectEntry, listEntries } from './entries.ts';
 import { isInManual, type SearchEntry } from './entry.ts';
 import { FILLER_WORDS } from './filler-words.ts';
+import { listServiceEntries } from './overview-entries.ts';
 import { indexWords, scoreEntries, stemsOf, type RankedEntry, type WordIndex } from './ranking.ts';
 
 const HITS_MAX = 20;
@@ -45,6 +46,7 @@ export function searchSite(query: string): SearchEntry[] {
     ...findNamed(entries, readTicket(query)?.toLowerCase() ?? lowerCase),
     ...findDefinition(ranked, parts, query),
     ...entries.filter(({ kind, title }) => kind === 'definition' && title.toLowerCase() === lowerCase).slice(0, 2),
+    ...listServiceEntries().filter(({ title }) => title.toLowerCase() === lowerCase),
     ...[...matching, ...entries].filter(({ messages }) => messages.some((message) => lowerCase.includes(message.toLowerCase()))),
     ...findReleaseBugs(entries, matching, parts, query),
     ...(QUESTION.test(query) ? findIdentifier(entries, query) : []),
