@@ -97,10 +97,15 @@ function isUpdate(call: ProgramCall): boolean {
   return call.kind === 'peer' || call.write?.changes.some(({ kind }) => kind === 'set') === true;
 }
 
-/** An item is pending while a znode that it created still shows in what the check read. */
-function makePendingTest(evidence: ViolationEvidence, { reads }: FailedCheck): (item: HarmedItem) => boolean {
+/** An item is pending while a znode that it created still shows in what the check read, or while a call is taking it to the checked process. */
+function makePendingTest(evidence: ViolationEvidence, { reads, peers, isLate }: FailedCheck): (item: HarmedItem) => boolean {
   const latest = new Map(traceData(evidence).writes.flatMap(({ changes }) => changes.map(({ path, kind }) => [path, kind])));
-  return ({ effects }) => {
+  const isInFlight = (call: ProgramCall): boolean =>
+    call.kind === 'peer' && peers.includes(call.peer) && !call.isReceived && call.end === null;
+
+  return ({ effects, calls }) => {
+    if (!isLate && calls.some(isInFlight)) return true;
+
     const changes = effects.flatMap((call) => writeOf(call)?.changes ?? []);
     const left = changes.filter(({ kind, path }) => kind === 'create' && latest.get(path) !== 'delete');
     return reads.some((read) => affects({ changes: left }, read));

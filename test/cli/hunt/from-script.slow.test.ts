@@ -55,6 +55,8 @@ test("an application's counterexample names the line, carries its source, and pa
   expect(hunted.err).toMatch(/^Minimizing 1 failing run\. Ctrl-C skips/);
   expect(hunted.out).toContain(`(I-APP)\n  journal failed an assertion at master-failover.ts:${line}`);
   expect(hunted.out).toMatch(/The application broke its rule[^]*ZooKeeper deletes \/active[^]*Minimized .*to 1\b/);
+  // Later edits were still on their way to the journal.
+  expect(hunted.out).not.toContain('"index":5');
   expect(hunted.out).toContain(`--program ${program}\n`);
   const file = join(out, readdirSync(out).find((name) => name.endsWith('.yaml')) ?? '');
   expect(readFileSync(file, 'utf8')).toMatch(/until: journal reports[^]*recover: all/);
