@@ -170,7 +170,7 @@ test.for([
   [[{ clock: { server: 's3', speed: '10%' } }, ISOLATE, 20], /s3 hadn’t noticed being cut off/],
   [[{ expire: 'alice' }, { 'power-loss': 's3' }, 40], /expiry wasn’t committed for alice/],
   [[{ expire: 'alice' }], /was lost\.$/],
-  [[traffic({ rate: '0/s' }), 2, ISOLATE], /couldn’t be measured/],
+  [[traffic({ rate: '0/s' }), 2, ISOLATE], /No write was possible for [\d.]+ s\./],
 ] as const)('the card after %j matches %s', ([plan, pattern]) => {
   const card = cardOf(playToCard(plan));
   expect([headlineText(card, null), ...listRemarks(card)].join(' ')).toMatch(pattern);
@@ -184,7 +184,7 @@ test("without a quorum, the card names the running servers that can't vote", () 
 });
 
 test('a card stops counting once the clients have stopped trying', () => {
-  expect(cardOf(playToCard([ISOLATE, 1, traffic({ rate: '0/s' }), 40]))).toMatchObject({ isRunning: false, parts: [] });
+  expect(cardOf(playToCard([ISOLATE, 1, traffic({ rate: '0/s' }), 40]))).toMatchObject({ isRunning: false, impact: { hasResumed: false } });
 });
 
 test.for([[ISOLATE], [{ kill: 's3' }], [{ pause: 's2' }], [{ kill: ['s1', 's2'] }, 20, { calm: 'all' }, 10]])(
