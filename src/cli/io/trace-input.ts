@@ -10,7 +10,7 @@ export function namesTrace(named: string): boolean {
   try {
     return isTraceFile(named, statOf(named)?.isFile() === true ? Buffer.from(readFileWithLimit(named)).toString('latin1', 0, 100) : '');
   } catch {
-    // Whoever reads the file next says why it can't be read.
+    // The next reader of the file says why it can't be read.
     return isTraceFile(named, '');
   }
 }
