@@ -141,6 +141,16 @@ test.for([
   );
 });
 
+test("a needed fault that hit none of the steps' calls is still named", () => {
+  const source = `export async function app(zk) { await zk.create('/up', '', { ephemeral: true }); await zk.sessionEnd(); }
+    export async function store(zk) { zk.onCall(async () => { const saved = zk.create('/saved'); if (zk.now < 3000) await saved; }); }
+    export async function user(zk) { await zk.sleep(2500 - zk.now); if (!(await zk.exists('/up'))) await zk.sleep(1000);
+      await zk.call('store', 'save'); zk.assert(await zk.exists('/saved') || zk.now < 3000, 'not saved'); }`;
+  const { run, result } = runProgram(source, { script: [{ kill: 'app' }, { wait: '5s' }] });
+  const { steps } = runToCompletion(explainWithReplays(run.scenario, {}, earliestViolation(result)!));
+  expect(steps.at(-1)!.text).toMatch(/also need the fault.*app is killed/);
+});
+
 test('a failure that needs ten faults still has ten steps', () => {
   const source = `export async function app(zk) { zk.assert((await zk.set('/', '')).version < 11, 'worn out'); }`;
   const script = [{ wait: '2s' }, ...Array.from({ length: 11 }, () => [{ kill: 'app' }, { start: 'app' }, { wait: '1s' }]).flat()];

@@ -13,7 +13,7 @@ import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { latestNote, notesOfType, type RecordedNoteOf } from './history.ts';
 import { dataSteps, traceCheck } from './data-steps.ts';
 import { culpritSteps, hasCommit, noteStep } from './program-steps.ts';
-import { PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
+import { DOUBTFUL_ERRORS, PROGRAM_STEPS_MAX, programCallStep, SLOW_US } from './call-steps.ts';
 import type { ViolationMark } from './explanation.ts';
 import { describeFailedCheck, listLastRound, type FailedCheck } from './failed-check.ts';
 import { hitSteps, listFaultHits, type FaultHit } from './fault-hits.ts';
@@ -21,8 +21,9 @@ import { findHarmedItem, type HarmedItem } from './harmed-item.ts';
 import { itemMarks, itemSteps, missingSentences } from './item-steps.ts';
 import { listItems } from './items.ts';
 import { conflictSteps, lastingErrorSteps, listLastingErrors } from './lasting-errors.ts';
-import { isAction, listProgramCalls, siteOf, writeOf } from './program-calls.ts';
+import { isAction, listProgramCalls, siteOf, writeOf, type RequestCall } from './program-calls.ts';
 import { resetSteps } from './reset-steps.ts';
+import { abandonedWriteSteps, findUnawaitedWrite, isMadeUpFor, unawaitedWriteSteps } from './unseen-writes.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
 
@@ -33,38 +34,73 @@ interface Findings {
   readonly hits: readonly FaultHit[];
 }
 
+/** What the run itself singles out as the harm. */
+type Lead =
+  | { readonly kind: 'item'; readonly item: HarmedItem }
+  | { readonly kind: 'race'; readonly race: LostUpdate }
+  | { readonly kind: 'unawaited'; readonly write: RequestCall };
+
 const FAULTS_MAX = 4;
 
 /** Returns the steps in order, ending with `last`, and the marks on the harmed item's znodes. */
 export function explainApplication(replayed: ViolationEvidence, last: StepCandidate): { steps: StepCandidate[]; marks: ViolationMark[] } {
   const unreplayed = { ...replayed, needed: [], unneeded: [] };
-  const { item, race } = findLead(unreplayed);
-  const evidence = item === null && race === undefined ? replayed : unreplayed;
+  const lead = findLead(unreplayed);
+  const evidence = lead === null ? replayed : unreplayed;
+  const item = lead?.kind === 'item' ? lead.item : null;
 
   const check = describeFailedCheck(evidence);
   const faults = describeFaults(evidence).filter((fault) => !isCleared(evidence, fault));
   const findings = { check, faults, hits: listFaultHits(evidence) };
   const counted = faults.filter((fault) => fault.role !== 'repair' && isCounted(evidence, fault));
   const candidates = [
-    ...(item === null ? followCheck(evidence, findings, race) : followItem(evidence, findings, item)),
+    ...(lead === null ? followCheck(evidence, findings) : followLead(evidence, findings, lead)),
     ...followResets(evidence, findings),
     ...counted.map((fault) => faultStep(evidence, fault)),
     ...(check.isLate ? [...waitingSteps(evidence), ...pollingSteps(evidence, check)] : inputSteps(evidence, check)),
   ];
+  const steps = selectSteps(evidence, candidates, counted);
+
   const failed = withFailedLine(evidence, last);
-  const failure = { ...failed, sentences: [...(item === null ? [] : missingSentences(item)), ...failed.sentences] };
-  return { steps: [...selectSteps(evidence, candidates, counted), failure], marks: item === null ? [] : itemMarks(evidence, item) };
+  const sentences = [...(item === null ? [] : missingSentences(item)), ...untoldFaultSentences(replayed, steps), ...failed.sentences];
+  return { steps: [...steps, { ...failed, sentences }], marks: item === null ? [] : itemMarks(evidence, item) };
+}
+
+/** A fault can be needed without hitting any of the steps' calls, such as by changing their timing. */
+function untoldFaultSentences(evidence: ViolationEvidence, steps: readonly StepCandidate[]): string[] {
+  const faults = describeFaults(evidence).filter(({ role }) => role !== 'repair');
+  const untold = evidence.needed.flatMap((events) => {
+    const own = faults.filter((fault) => fault.events.some((event) => events.includes(event)));
+    return own.some((fault) => steps.some(({ event }) => event === fault.event)) ? [] : own.slice(-1);
+  });
+  return unique(untold)
+    .slice(-FAULTS_MAX)
+    .map(({ at, clause }) => `The replays also need the fault at ${shortTimeText(at)} (${clause}).`);
 }
 
 /** If the run itself shows what was harmed, its steps don't depend on which faults were needed, so a grade can skip those replays. */
 export function needsReplays(evidence: ViolationEvidence): boolean {
-  const { item, race } = findLead(evidence);
-  return item === null && race === undefined;
+  return findLead(evidence) === null;
 }
 
-function findLead(evidence: ViolationEvidence): { readonly item: HarmedItem | null; readonly race: LostUpdate | undefined } {
+function findLead(evidence: ViolationEvidence): Lead | null {
   const check = describeFailedCheck(evidence);
-  return { item: findHarmedItem(evidence, check, listItems(evidence), listFaultHits(evidence)), race: traceCheck(evidence, check).lost };
+  const item = findHarmedItem(evidence, check, listItems(evidence), listFaultHits(evidence));
+  if (item !== null) return { kind: 'item', item };
+
+  const race = traceCheck(evidence, check).lost;
+  if (race !== undefined) return { kind: 'race', race };
+
+  const write = findUnawaitedWrite(evidence, check);
+  return write === undefined ? null : { kind: 'unawaited', write };
+}
+
+function followLead(evidence: ViolationEvidence, findings: Findings, lead: Lead): StepCandidate[] {
+  if (lead.kind === 'item') return followItem(evidence, findings, lead.item);
+  if (lead.kind === 'race') return followRace(evidence, findings, lead.race);
+
+  const delays = findings.hits.filter(({ call }) => call === lead.write);
+  return [...unawaitedWriteSteps(evidence, lead.write), ...delays.map(({ fault }) => faultStep(evidence, fault))];
 }
 
 /** The item's calls, the faults that hit them, and what its processes missed. */
@@ -93,10 +129,8 @@ function followItem(evidence: ViolationEvidence, { check, faults, hits }: Findin
   ];
 }
 
-/** Without an item: the latest faults, the calls that they hit, and where the check's inputs came from. */
-function followCheck(evidence: ViolationEvidence, findings: Findings, race: LostUpdate | undefined): StepCandidate[] {
-  if (race !== undefined) return followRace(evidence, findings, race);
-
+/** Without a lead: the latest faults, the calls that they hit, and where the check's inputs came from. */
+function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandidate[] {
   const { check, faults, hits } = findings;
   const since = faults.filter(({ role }) => role === 'fault').slice(-FAULTS_MAX)[0]?.event ?? 0;
   const hasFaults = faults.some(({ role }) => role !== 'repair');
@@ -106,13 +140,14 @@ function followCheck(evidence: ViolationEvidence, findings: Findings, race: Lost
 
   return [
     ...data,
+    ...abandonedWriteSteps(evidence, check),
     ...recent.map((fault) => faultStep(evidence, fault)),
     ...expiries,
     ...expiries.slice(-1).flatMap((expiry) => creationSteps(evidence, expiry)),
     ...reportSteps(evidence, check),
     ...hitSteps(
       evidence,
-      hits.filter(({ fault }) => recent.some(({ event }) => event === fault.event)),
+      hits.filter((hit) => recent.some(({ event }) => event === hit.fault.event) && !isHandled(evidence, hit)),
     ).filter((step) => !isInert(evidence, check, step)),
     ...(check.isLate ? lastingErrorSteps(evidence, since) : []),
     ...culpritSteps(evidence, data.length > 0),
@@ -141,6 +176,12 @@ function followResets(evidence: ViolationEvidence, { faults }: Findings): StepCa
     const crash = down && faults.find(({ events }) => events.includes(down.event));
     return crash === undefined ? step : [faultStep(evidence, crash), step];
   });
+}
+
+/** Whether a fault only held a write up until ZooKeeper rejected it, and the write was made later. */
+function isHandled(evidence: ViolationEvidence, { call }: FaultHit): boolean {
+  const isRejected = call.error !== null && !DOUBTFUL_ERRORS.includes(call.error);
+  return call.kind === 'request' && isAction(call) && isRejected && isMadeUpFor(evidence, call);
 }
 
 /** Whether a call went well and passed nothing on: it read what nobody writes, or set what nobody reads. */

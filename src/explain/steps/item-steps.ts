@@ -12,7 +12,7 @@ import type { ViolationMark } from './explanation.ts';
 import type { FailedCheck } from './failed-check.ts';
 import { withNextCall } from './fault-hits.ts';
 import type { HarmedItem } from './harmed-item.ts';
-import { isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
+import { callsAfter, isAction, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 import { staleSentence } from './data-steps.ts';
 
 const GROUPS_MAX = 60;
@@ -24,7 +24,11 @@ export function itemSteps(evidence: ViolationEvidence, check: FailedCheck, item:
 
   return groups.flatMap((group) => {
     const [first] = group;
-    if (group.length < 3) return group.map((call) => itemStep(evidence, item, call, weigh(item, call)));
+    if (group.length < 3) {
+      return group.map((call) =>
+        withSentences(itemStep(evidence, item, call, weigh(item, call)), ...lastTouchSentences(evidence, check, item, call)),
+      );
+    }
 
     // A loop that gets nowhere is the symptom of a stuck item.
     const step = itemStep(evidence, item, first, Math.max(weigh(item, first), check.isLate ? STEP_WEIGHTS.direct : 0));
@@ -43,6 +47,26 @@ function itemStep(evidence: ViolationEvidence, item: HarmedItem, call: ProgramCa
   return item.implied.has(call) && isAction(call)
     ? withSentences(step, `It follows ${evidence.names.node(call.node)}'s calls about ${name}.`)
     : step;
+}
+
+/** Says so if a process never returns to a stuck item, although its listings keep showing it. */
+function lastTouchSentences(
+  evidence: ViolationEvidence,
+  check: FailedCheck,
+  { name, aliases, calls }: HarmedItem,
+  call: ProgramCall,
+): string[] {
+  const isLast = calls.findLast(({ node }) => node === call.node) === call;
+  if (!check.isLate || !isLast || call.node === check.node) return [];
+
+  const sightings = callsAfter(evidence, call).filter((each) => {
+    const result = each.kind === 'request' ? each.reply?.note.result : null;
+    return result && 'children' in result && result.children.some((child) => aliases.includes(child));
+  });
+  if (sightings.length < 2) return [];
+  return [
+    `That's ${evidence.names.node(call.node)}'s last call about ${truncateText(name)}, although ${sightings.length} of its later listings show it.`,
+  ];
 }
 
 function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall): number {

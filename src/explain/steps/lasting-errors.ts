@@ -6,7 +6,17 @@ import type { Operation } from '../../zookeeper/server/protocol.ts';
 import { programCallStep, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import type { ViolationEvidence } from './evidence.ts';
-import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type RequestCall } from './program-calls.ts';
+import {
+  callsAfter,
+  callsUpTo,
+  isAction,
+  listProgramCalls,
+  pathsOf,
+  siteOf,
+  writeOf,
+  type ProgramCall,
+  type RequestCall,
+} from './program-calls.ts';
 
 interface LastingError {
   readonly first: RequestCall;
@@ -15,6 +25,7 @@ interface LastingError {
 }
 
 const ERRORS_MAX = 2;
+const RECENT_CALLS = 5;
 /** A loop that backs off is still running until it has been silent for this many of its longest pauses. */
 const PAUSES_MAX = 3;
 
@@ -73,7 +84,7 @@ export function conflictSteps(evidence: ViolationEvidence, failed: RequestCall, 
     const write = writeOf(call);
     return write !== undefined && write.zxid <= reply.note.zxid && write.changes.some((each) => each.path === path && each.kind === kind);
   });
-  const steps = writer === undefined ? [] : [programCallStep(evidence, writer, weight)];
+  const steps = [...(writer === undefined ? [] : [programCallStep(evidence, writer, weight)]), ...versionSteps(evidence, failed, weight)];
   if (error !== 'BADVERSION') return steps;
 
   const read = callsUpTo(evidence, node, evidence.violation.event).findLast(
@@ -81,6 +92,26 @@ export function conflictSteps(evidence: ViolationEvidence, failed: RequestCall, 
   );
   if (read === undefined || read.sent.event > sent.event) return steps;
   return [withSentences(programCallStep(evidence, read, weight), `${evidence.names.node(node)} doesn't read ${path} again.`), ...steps];
+}
+
+/** If a rejected version isn't the one that its process had just read, returns that read, and the latest read with the rejected version. */
+function versionSteps(evidence: ViolationEvidence, { error, operation, node, sent }: RequestCall, weight: number): StepCandidate[] {
+  const parts: readonly Operation[] = 'ops' in operation ? operation.ops : [operation];
+  const guarded = parts.find((each) => 'version' in each && each.version !== -1);
+  if (error !== 'BADVERSION' || guarded === undefined || !('version' in guarded)) return [];
+
+  const reads = callsUpTo(evidence, node, sent.event)
+    .slice(-RECENT_CALLS)
+    .filter((call) => call.kind === 'request' && !isAction(call));
+  const versionOf = (call: ProgramCall): number | undefined => {
+    const result = call.kind === 'request' ? call.reply?.note.result : null;
+    return result && 'stat' in result ? result.stat?.version : undefined;
+  };
+  const own = reads.findLast((call) => call.kind === 'request' && pathsOf(call.operation).join() === pathsOf(guarded).join());
+  if (own === undefined || versionOf(own) === guarded.version) return [];
+
+  const source = reads.filter((call) => versionOf(call) === guarded.version).slice(-1);
+  return [...source, own].map((call) => programCallStep(evidence, call, weight));
 }
 
 /** The znodes that an error can be about. */

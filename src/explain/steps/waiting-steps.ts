@@ -1,4 +1,5 @@
 /** When something never happens, these steps show where the processes have stopped. */
+import { truncateText } from '../../base/text.ts';
 import { processStatus } from '../../ensemble/views.ts';
 import { waitingLineAt } from '../../ensemble/with-program.ts';
 import { atLine } from '../../text/narration/programs.ts';
@@ -10,7 +11,7 @@ import type { ViolationEvidence } from './evidence.ts';
 import { listLastRound, type FailedCheck } from './failed-check.ts';
 import { latestNote } from './history.ts';
 import { listLastingErrors } from './lasting-errors.ts';
-import { callsUpTo, isAction, pathsOf, siteOf, type ProgramCall } from './program-calls.ts';
+import { callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 
 const SILENCE_US = 2_000_000;
 const PROCESSES_MAX = 2;
@@ -37,6 +38,7 @@ export function waitingSteps(evidence: ViolationEvidence): StepCandidate[] {
     return [
       withSentences(programCallStep(evidence, last, STEP_WEIGHTS.direct + 1), ...sentences),
       ...before.map((call) => programCallStep(evidence, call, STEP_WEIGHTS.related + 3)),
+      ...nearMissSteps(evidence, last),
     ];
   });
 }
@@ -60,6 +62,20 @@ export function pollingSteps(evidence: ViolationEvidence, check: FailedCheck): S
     return withSentences(step, `Since ${shortTimeText(first.sent.at)}, ${names.node(node)} has only read, with the same results.`);
   });
   return steps.slice(0, PROCESSES_MAX);
+}
+
+/** If a process waits for a znode that never exists, returns the creation of one with nearly that path. */
+function nearMissSteps(evidence: ViolationEvidence, wait: ProgramCall): StepCandidate[] {
+  const [awaited] = wait.kind === 'request' && wait.reply?.note.error === 'NONODE' && !isAction(wait) ? pathsOf(wait.operation) : [];
+  const changes = traceData(evidence).writes.flatMap((write) => write.changes);
+  if (awaited === undefined || changes.some(({ path }) => path === awaited)) return [];
+
+  const simplify = (path: string): string => path.toLowerCase().replaceAll(/\d{10}$|[-_./]/g, '');
+  const creation = listProgramCalls(evidence).findLast((call) =>
+    writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && simplify(path) === simplify(awaited)),
+  );
+  if (creation === undefined) return [];
+  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `No process creates ${truncateText(awaited)} itself.`)];
 }
 
 /** Whether a process rightly waits for a znode's first child, which another process keeps failing to write. */

@@ -173,4 +173,51 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { ...twice('job'), ...after('1s'), eventually: ['2 of job report done true'] },
     tells: [/create.*→ ok/, /create.*→ ok/, /NODEEXISTS.*fails \d+ more times/, /NODEEXISTS.*fails \d+ more times/],
   },
+  'an agent swallows the error of a create': {
+    source: `import { ignore } from 'zablab';
+      export async function agent(zk) {
+       await zk.create('/agents');
+       await zk.create('/agents/a', '', {ephemeral:true});
+       await zk.create('/agents/a/http', '8080').catch(() => {});
+       await zk.sessionEnd();
+      }
+      export async function gateway(zk) {
+       await zk.sleep(4000);
+       zk.assert((await zk.children('/agents/a')).length > 0, 'no route');
+      }`,
+    scenario: { script: [{ wait: '8s' }] },
+    tells: [/as ephemeral → ok/, /NOCHILDRENFOREPHEMERALS.*no further call/],
+  },
+  'an editor refreshes its version, but not its data': {
+    source: `import { ignore } from 'zablab';
+      export async function editor(zk) {
+       await zk.create('/list', '').catch(ignore('NODEEXISTS'));
+       await zk.sleep(4000 - zk.now);
+       let {text, stat} = await zk.get('/list');
+       await zk.sleep(200);
+       while (!(await zk.set('/list', text + zk.name + ';', stat.version).catch(ignore('BADVERSION')))) stat = await zk.exists('/list');
+       await zk.sleep(1000);
+       zk.assert((await zk.get('/list')).text.includes(zk.name), 'access denied');
+      }`,
+    scenario: { clients: [{ name: 'editor', run: 'editor', count: 2 }], script: [{ wait: '8s' }] },
+    tells: [/get \/list/, /BADVERSION/, /exists \/list/, /overwrites/],
+  },
+  'a requester waits for a name without its sequence number': {
+    source: `import { ignore } from 'zablab';
+      export async function responder(zk) {
+       await zk.create('/req'); await zk.create('/res');
+       await zk.sleep(5000 - zk.now);
+       for (const n of await zk.children('/req')) await zk.create('/res/' + n, 'pong');
+      }
+      export async function requester(zk) {
+       await zk.sleep(4000 - zk.now);
+       await zk.create('/req/r-', 'ping', {sequential:true});
+       let wake; const fired = new Promise((r) => (wake = r));
+       if (!(await zk.exists('/res/r-', wake))) await fired;
+       zk.report({done:true});
+       await zk.sessionEnd();
+      }`,
+    scenario: { script: [{ wait: '10s' }], eventually: ['requester reports done true'] },
+    tells: [/exists \/res\/r- with a watch/, /create \/res\/r-0.*No process creates/],
+  },
 };

@@ -91,6 +91,17 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
     source: changed([`await ${ACCEPT}`, `${ACCEPT}.catch(() => {})`]),
     tells: [/answers shop with ok before this call has a result/],
   },
+  'answers before its write has a result, and the audit overtakes that write': {
+    run: 'hidden-1',
+    source: changed([`await ${ACCEPT}`, `${NAMED}.catch(() => {})`]),
+    tells: [/answers shop with ok before this call has a result/],
+    innocent: /worker\d/,
+  },
+  "books at the job's version": {
+    run: 'public-1',
+    source: changed(['version: stat.version', 'version: order.stat.version']),
+    tells: [/get \/queue.*version 0/, /get \/balance.*version 1/, /at version 0.*BADVERSION/],
+  },
   'deletes the record when it books': {
     run: 'public-3',
     source: changed([BOOK, BOOK.replace(']);', ", { delete: '/state/' + order.text }]);")]),
@@ -134,7 +145,7 @@ export const QUEUE_MISTAKES: Readonly<Record<string, QueueMistake>> = {
       ['if (!(await claim', 'if (tried.has(job) || !tried.add(job) || !(await claim'],
       ['/** Accepts', 'const tried = new Set();\n/** Accepts'],
     ),
-    tells: [/call shop "order-1" → TIMEOUT/, /worker1: children \/queue/],
+    tells: [/call shop "order-1" → TIMEOUT/, /last call about order-1/, /worker1: children \/queue/],
   },
   'joins the balance and the price as text': {
     run: 'public-1',
