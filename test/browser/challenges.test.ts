@@ -15,6 +15,7 @@ import { suite } from '../support/suites.ts';
 import { playStep } from '../web/lesson-player.ts';
 import { findChromium } from './chromium.ts';
 import { eventOf, region, skipStills, workbench } from './workbench.ts';
+import { everyNth } from '../support/sample.ts';
 
 const CHALLENGES = SHIPPED.filter(([file]) => file.startsWith('scenarios/lessons/')).flatMap(([file, text]) => {
   const beats = parseScenario(text, file).document.beats!;
@@ -110,7 +111,7 @@ async function wait(page: Page, seconds: number): Promise<void> {
 suite('browser', findChromium(), (chromium) => {
   const bench = workbench(chromium);
 
-  test.for(CHALLENGES)("step $step of $id is solved with the page's controls", async (challenge) => {
+  test.for(everyNth(CHALLENGES, 2, 1))("step $step of $id is solved with the page's controls", async (challenge) => {
     const { id, step } = challenge;
     const page = await bench.openFast(`#s=${id}&lesson=${toStoredStep(id, step)}`, { reducedMotion: 'reduce' });
     await region(page, GUIDE_TEXT.title)

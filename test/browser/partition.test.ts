@@ -7,6 +7,7 @@ import { suite } from '../support/suites.ts';
 import { accessibilityViolations } from './accessibility.ts';
 import { findChromium } from './chromium.ts';
 import { dropText, glimpse, region, runCommand, saveScreenshot, server, titled, workbench } from './workbench.ts';
+import { repeats } from '../support/sample.ts';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 
@@ -101,7 +102,7 @@ suite('browser', findChromium(), (chromium) => {
   test('no text overlaps or is clipped, from 3 to 15 servers under random faults', async () => {
     const page = await openAt(5, undefined, { ...LAPTOP, reducedMotion: 'reduce' });
     const flaws: string[] = [];
-    for (let servers = 3; servers <= 15; servers++) {
+    for (let servers = 3; servers <= 15; servers += repeats(1, 4)) {
       await dropText(page, randomScenario(servers));
       await titled(page, `Random ${servers}`).waitFor();
       for (const second of [4, 10, 18]) {

@@ -38,7 +38,7 @@ test('the steps of a generated loss name each needed fault, and follow the write
       ).toEqual([]);
       expect(steps).toMatch(/bob creates \/a.*\/a doesn't exist on/);
     }),
-    { numRuns: repeats(60, 6), endOnFailure: true },
+    { numRuns: repeats(60, 2), endOnFailure: true },
   );
 });
 

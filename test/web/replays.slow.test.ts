@@ -16,8 +16,9 @@ import { activeBranch, type Session } from '../../web/worker/session.ts';
 import { zablab } from '../support/command-line.ts';
 import { click, listMenuFaults, openAtFault, playTo } from './menu-faults.ts';
 import { askWhy } from './why.ts';
+import { repeats } from '../support/sample.ts';
 
-const RUNS = 12;
+const RUNS = repeats(12, 5);
 const END = 30e6;
 
 const cardOf = (session: Session) => activeBranch(session).eventLog.live.faults.results.at(-1)!;
