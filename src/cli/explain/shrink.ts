@@ -12,7 +12,8 @@ import { carriedCodeLines, carryCode, replayLines, type CarriedCode } from '../i
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { assertWritableFile, writeOutputFile } from '../io/output.ts';
 import { printResult, type CommandResult, type OutputFlags } from '../io/printer.ts';
-import { violationSentence, formatRunSettings } from '../run/run-report.ts';
+import { violationSentence } from '../../simulation/failure-text.ts';
+import { formatRunSettings } from '../run/run-report.ts';
 import { readScenarioInput } from '../io/scenario-input.ts';
 import type { ShrinkJson } from './shrink-json.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';

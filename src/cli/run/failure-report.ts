@@ -8,7 +8,8 @@ import type { Terminal } from '../io/terminal.ts';
 import { watchCommand } from '../io/watch-command.ts';
 import type { ExecutedRun, RunWithName } from './execute.ts';
 import { findReleaseBugs } from './release-bugs.ts';
-import { describeFailures, describeUnexpected, releaseBugsText } from './run-report.ts';
+import { describeFailures, describeUnexpected } from '../../simulation/failure-text.ts';
+import { releaseBugsText } from './run-report.ts';
 
 export interface FailedRun extends RunWithName {
   readonly options: RunOptions;

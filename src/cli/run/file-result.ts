@@ -20,9 +20,9 @@ import {
   introduceRun,
   listOtherFailures,
   pickFailingRun,
-  repeatRun,
   nameFailures,
-} from '../experiment/failing-runs.ts';
+} from '../../experiment/failing-runs.ts';
+import { repeatRun } from '../experiment/failing-runs.ts';
 import { listSummaries, reportFailure, summarizeNamedFailure, type FailureReport } from './failure-report.ts';
 
 export interface FileResult {

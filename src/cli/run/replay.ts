@@ -19,7 +19,8 @@ import { buildSessionReplayJson, formatSessionReplay } from './replay-recorded.t
 import { parseClientFlag, runHoldingNarration } from './run.ts';
 import { buildRunJson } from './run-json.ts';
 import { parseChoice } from '../io/run-options.ts';
-import { formatReproducedMessage, formatRunSettings, violatedText, violationsInEventOrder } from './run-report.ts';
+import { violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
+import { formatReproducedMessage, formatRunSettings } from './run-report.ts';
 import { printResult, type OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { invariantLabel } from '../../properties/names.ts';

@@ -8,7 +8,7 @@ import { exportBasis, exportMeasurements } from '../../experiment/json.ts';
 import { basisFields, experimentJson, warningsJson } from '../experiment/experiment-json.ts';
 import type { ExecutedRun } from './execute.ts';
 import { reproduceCommand } from '../io/run-options.ts';
-import { violationSentence } from './run-report.ts';
+import { violationSentence } from '../../simulation/failure-text.ts';
 import { exportWarning } from '../../simulation/warnings/warning.ts';
 
 export const runJson = z.strictObject({

@@ -4,12 +4,11 @@ import { describeEndState } from '../../view/end-state-text.ts';
 import { joinWithAnd, pluralize, joinFirstFew } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import { zxidText } from '../../base/zxid.ts';
-import { describeViolation, type Violation } from '../../properties/catalog.ts';
 import { invariantLabel } from '../../properties/names.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { RunResult } from '../../simulation/result.ts';
 import type { Run } from '../../simulation/run-scenario.ts';
-import { makeNameLookup } from '../../ensemble/names.ts';
+import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { describeMeasurement } from '../../text/measurements.ts';
 import type { ExecutedRun } from './execute.ts';
 import type { ReleaseBugs } from './release-bugs.ts';
@@ -39,11 +38,6 @@ export function formatRunSettings({ seed, preset, mutations, mode }: Run): strin
   const mutated =
     own.length > 0 ? `${own.length === 1 ? 'bug' : 'bugs'} ${own.join(', ')}` : ofPreset.length > 0 ? 'no other bugs' : 'no bugs';
   return `seed ${escapeControlChars(seed)}, preset ${counted}, ${mutated}, ${mode} mode`;
-}
-
-/** Describes a violation in one sentence. */
-export function violationSentence(run: Run, violation: Violation): string {
-  return describeViolation(violation, makeNameLookup(run.ensemble));
 }
 
 /** Everything that's known at the end, which follows the narration at either `--level`. */
@@ -196,24 +190,6 @@ function measurementsText({ measurements }: RunResult): string {
 function expectationsText({ expectations }: RunResult): string {
   if (expectations.length === 0) return 'Expectations: none\n';
   return `Expectations: ${expectations.filter(({ ok }) => ok).length} of ${expectations.length} met\n`;
-}
-
-export function violatedText(run: Run, violation: Violation): string {
-  return `${invariantLabel(violation.property)} violated at event ${violation.event} (${shortTimeText(violation.at)}): ${violationSentence(run, violation)}`;
-}
-
-/** Returns one line for each unexpected violation and each failed line; empty if the run is ok. */
-export function describeFailures(run: Run, result: RunResult): string[] {
-  return [...describeUnexpected(run, result), ...groupFailures(result.expectations.filter(failsRun)).map(summarizeFailure)];
-}
-
-export function describeUnexpected(run: Run, { unexpected }: RunResult): string[] {
-  return violationsInEventOrder({ properties: unexpected }).map((violation) => violatedText(run, violation));
-}
-
-/** Returns the violations in the order of their events. */
-export function violationsInEventOrder({ properties }: Pick<RunResult, 'properties'>): Violation[] {
-  return properties.flatMap(({ violation }) => violation ?? []).sort((a, b) => a.event - b.event);
 }
 
 /** Lists each violation. The other properties are only counted. */
