@@ -12,7 +12,7 @@ import type { RunFlags } from '../io/run-options.ts';
 import type { ScenarioInput } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
 import { withLatestInput, listBugFiles, type FollowRequest } from './followed-content.ts';
-import { describeFailures } from '../run/run-report.ts';
+import { describeFailures } from '../../simulation/failure-text.ts';
 
 interface WatchedFile {
   readonly name: string;
