@@ -111,6 +111,11 @@ export function matchesSequenceResult(text: string, { error, output }: SequenceO
   return text === error || (error === 'OK' && (text === 'ok' || outputText(output) === text));
 }
 
+/** Returns the field of the Stat that an expectation names; null if it names none. */
+export function statFieldIn(text: string): string | null {
+  return FIELDS.find((field) => field === FIELD.exec(text)?.[1]) ?? null;
+}
+
 /** If the expectation names a field of the Stat, returns it with its actual value, such as `version = 0`. */
 export function describeStatField(text: string, { result }: OperationResult): string | null {
   const field = FIELD.exec(text)?.[1];

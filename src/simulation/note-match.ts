@@ -29,25 +29,38 @@ export function matchesNote(wanted: NoteMatch, note: EventNote, ensemble: Ensemb
 }
 
 /** Former names of operands, which older scenarios use. */
-const LEGACY_OPERAND_NAMES: Readonly<Record<string, string>> = { bit: 'applied', told: 'output' };
+const LEGACY_OPERAND_NAMES = new Map([
+  ['bit', 'applied'],
+  ['told', 'output'],
+]);
 
 /** Whether one operand has the expected value. */
 function matchesOperand(key: string, value: string, note: EventNote, ensemble: Ensemble, bindings: NameBindings): boolean {
   const name = key.slice(key.lastIndexOf('.') + 1);
-  const [first = '', ...inner] = key.split('.');
-  const found = operandOf(note, [LEGACY_OPERAND_NAMES[first] ?? first, ...inner]);
+  const found = operandOf(note, operandPath(key));
   if (found === undefined) return false;
-  if (textOf(name, found) === value) return true;
+  if (operandText(name, found) === value) return true;
   if (value.startsWith('/') && typeof found === 'string') return matchesPath(value, found);
+  if (!namesNodes(name)) return false;
   const isSid = SID_OPERANDS.includes(name);
-  if (!isSid && !NODE_OPERANDS.includes(name)) return false;
   const nodes = resolveNodes(ensemble, value, bindings);
   const numbers = nodes.map((node) => (isSid ? (findServer(ensemble, node)?.sid ?? -1) : node));
   const list: readonly unknown[] = Array.isArray(found) ? found : [found];
   return numbers.length > 0 && list.length === numbers.length && numbers.every((number) => list.includes(number));
 }
 
-function operandOf(root: unknown, path: readonly string[]): unknown {
+/** Whether a pattern may name servers or clients under this key. */
+export function namesNodes(key: string): boolean {
+  const name = key.slice(key.lastIndexOf('.') + 1);
+  return SID_OPERANDS.includes(name) || NODE_OPERANDS.includes(name);
+}
+
+export function operandPath(key: string): string[] {
+  const [first = '', ...inner] = key.split('.');
+  return [LEGACY_OPERAND_NAMES.get(first) ?? first, ...inner];
+}
+
+export function operandOf(root: unknown, path: readonly string[]): unknown {
   let value = root;
   for (const part of path) {
     if (typeof value !== 'object' || value === null) return undefined;
@@ -57,8 +70,8 @@ function operandOf(root: unknown, path: readonly string[]): unknown {
   return value;
 }
 
-function textOf(name: string, value: unknown): string {
-  if (Array.isArray(value)) return value.map((each) => textOf(name, each)).join(', ');
+export function operandText(name: string, value: unknown): string {
+  if (Array.isArray(value)) return value.map((each) => operandText(name, each)).join(', ');
   if (typeof value === 'number' && (/zxid/i.test(name) || ZXID_OPERANDS.includes(name))) return zxidText(value);
   return String(value);
 }

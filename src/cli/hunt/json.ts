@@ -118,6 +118,10 @@ const chunk = z.strictObject({
     .strictObject({
       unreached: names,
       warnings: z.array(z.strictObject({ key: z.string(), text: z.string() })).readonly(),
+      unmatched: z
+        .array(z.strictObject({ key: z.string(), text: z.string().nullable() }))
+        .readonly()
+        .optional(),
       isProgressUnchecked: z.boolean().optional(),
     })
     .optional(),

@@ -15,6 +15,8 @@ export interface Threshold {
   /** The unit in which the limit is written. */
   readonly unit: MeasurementUnit;
   readonly limit: number;
+  /** The name that a program passes to `measure`, if the measurement comes from there. */
+  readonly programWork?: string;
 }
 
 const THRESHOLD = /^(?:(\S+) (?:has )?)?(\S+) (above|below) (.+)$/;
@@ -39,7 +41,10 @@ type Lines = Pick<Scenario, 'lines' | 'clicks' | 'beatLines' | 'document'>;
 /** Like `parseThreshold`, but null for `app has expired below 1` without a workload, because that's then a condition on app's sessions. */
 export function parseLimit(text: string, scenario: Lines): Threshold | null {
   const threshold = parseThreshold(text);
-  return threshold !== null && parseCondition(text)?.is === 'expired' && !measurementUnits(scenario).has(threshold.name) ? null : threshold;
+  if (threshold === null || (parseCondition(text)?.is === 'expired' && !measurementUnits(scenario).has(threshold.name))) return null;
+
+  const programWork = listMeasuredNames(scenario.document).find((work) => threshold.name.startsWith(`${work} `));
+  return programWork === undefined ? threshold : { ...threshold, programWork };
 }
 
 /** Maps each name to its unit, in the order of a run's result. */

@@ -15,6 +15,7 @@ import type { ProgramFindings } from '../hunt/program-findings.ts';
 import { installedInterpreter } from '../../programs/interpreter.ts';
 import type { ScenarioSimulation } from '../../simulation/scenario-checker.ts';
 import { describeOpenWarning, warningKey } from '../../simulation/warnings/program-warnings.ts';
+import { unmatchedTermWarning } from '../../simulation/warnings/unmatched-terms.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
 
 export interface ContinuedRun extends RunSummary {
@@ -77,10 +78,14 @@ function disturb(run: Continuation, scenario: Scenario, seed: number, strategy: 
 function collectFindings({ ensemble, monitor }: ScenarioSimulation): ProgramFindings | undefined {
   const programs = new Set(ensemble.spec.clients.flatMap(({ program }) => (program === undefined ? [] : [program.files])));
   if (programs.size === 0) return undefined;
-  const { reachedAssertions, programWarnings } = monitor.outcome.account;
+  const { reachedAssertions, programWarnings, unmatchedTerms } = monitor.outcome.account;
+  const unmatched = unmatchedTerms
+    .filter(({ isInRule }) => isInRule === true)
+    .map((term) => ({ key: JSON.stringify([term.source, term.wanted]), text: unmatchedTermWarning(term)?.text ?? null }));
   const assertions = [...programs].flatMap((files) => installedInterpreter()?.listAssertions(files) ?? []).map(sourceLineText);
   return {
     unreached: [...new Set(assertions)].filter((line) => !reachedAssertions.includes(line)),
     warnings: programWarnings.map((each) => ({ key: warningKey(each), text: describeOpenWarning(each) })),
+    ...(unmatched.length > 0 && { unmatched }),
   };
 }

@@ -1,9 +1,7 @@
 /** Warnings about a client's settings and its program. */
 import type { EventNote } from '../../actions/note.ts';
 import { formatDuration } from '../../base/duration.ts';
-import { closestMatch } from '../../base/text.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
-import { parseCondition } from '../../scenario/condition.ts';
 import type { Scenario, ScriptLine } from '../../scenario/parse-scenario.ts';
 import type { RunWarning } from './warning.ts';
 import { unknownPeerFailure } from '../../programs/calls.ts';
@@ -125,25 +123,6 @@ export function unstartedPrograms({ document, placeOf }: Scenario, { clients, sp
         text: `${name}'s program never started, because it never got a session`,
         place: placeOf(['clients', client.entry, 'run']),
       },
-    ];
-  });
-}
-
-/** A misspelled name makes a condition such as `at most 1 of …` hold in every run. */
-export function unreportedNames({ document, lines, placeOf }: Scenario, reported: readonly string[]): RunWarning[] {
-  const written = [
-    ...(['always', 'eventually'] as const).flatMap((key) => (document[key] ?? []).map((text, i) => ({ text, place: placeOf([key, i]) }))),
-    ...(document.expect ?? []).flatMap((each, i) => ('state' in each ? { text: each.state, place: placeOf(['expect', i]) } : [])),
-    ...lines.flatMap((line) =>
-      line.verb === 'check' || line.verb === 'until' ? [line.value].flat().map((text) => ({ text, place: line.place })) : [],
-    ),
-  ];
-  return written.flatMap(({ text, place }): RunWarning[] => {
-    const condition = text.includes(' report') ? parseCondition(text) : null;
-    if (condition?.is !== 'reports' || reported.includes(condition.name)) return [];
-    const near = closestMatch(condition.name, reported);
-    return [
-      { kind: 'no-samples', text: `no program ever reported "${condition.name}"${near === null ? '' : `. Did you mean ${near}?`}`, place },
     ];
   });
 }

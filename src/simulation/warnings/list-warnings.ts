@@ -6,7 +6,9 @@ import { formatInlineValue } from '../../scenario/inline-value.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { Run } from '../run-scenario.ts';
 import type { ScenarioSimulation } from '../scenario-checker.ts';
-import { unreportedNames, unstartedPrograms } from './client-warnings.ts';
+import { alternativeWarnings } from './alternatives.ts';
+import { unmatchedTermWarning } from './unmatched-terms.ts';
+import { unstartedPrograms } from './client-warnings.ts';
 import { cutShortWarnings } from './cut-short.ts';
 import { figureWarnings, idleWarnings, withoutExplained } from './figure-warnings.ts';
 import { differingListsWarnings } from './member-warnings.ts';
@@ -34,9 +36,11 @@ export function listWarnings(run: Run, simulation: ScenarioSimulation, isOver: b
   if (scenario.document.traceHash !== undefined) return [...assumed, ...unmodeled, ...inPrograms];
   // A lesson's steps continue its script.
   const isFinal = isOver && scenario.document.beats === undefined;
+  const unmatched = isFinal ? account.unmatchedTerms.flatMap((term) => unmatchedTermWarning(term) ?? []) : [];
+  const inChecks = [...alternativeWarnings(scenario, decided), ...unmatched];
   const happened = isDemonstration(run, simulation, isOver)
-    ? unmodeled
-    : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : [])];
+    ? [...unmodeled, ...inChecks.filter(({ kind }) => kind === 'misread')]
+    : [...account.warnings, ...(isFinal ? finalWarnings(scenario, simulation) : []), ...inChecks];
   const found = [...assumed, ...misreadSeed(scenario, seed), ...account.misread, ...happened, ...inPrograms];
   const failed = new Set(decided.flatMap(({ ok, place }) => (ok ? [] : place)));
   const warnings: RunWarning[] = [];
@@ -73,7 +77,6 @@ function finalWarnings(scenario: Scenario, simulation: ScenarioSimulation): RunW
     ...idleWarnings(scenario, measurements, monitor.outcome.account.idlePeriods, ensemble.world.now),
     ...finalMisleadingPassWarnings(scenario, ensemble),
     ...unstartedPrograms(scenario, ensemble, monitor.outcome.account.startedPrograms),
-    ...unreportedNames(scenario, monitor.outcome.account.reportedNames),
   ];
 }
 

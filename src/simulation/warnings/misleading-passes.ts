@@ -1,4 +1,4 @@
-/** Warns about a condition that held only because a server hadn't loaded its tree, or because a process was paused. */
+/** Warns about a condition that held only because a server hadn't loaded its tree, a process was paused, or an observer didn't count. */
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { parseCondition } from '../../scenario/condition.ts';
 import { expectedCondition } from '../../scenario/document.ts';
@@ -8,10 +8,15 @@ import { conditionHolds, readCondition } from '../conditions/evaluate-condition.
 import { hasTree } from '../conditions/readable-servers.ts';
 import { scriptStateOf } from '../driver.ts';
 import type { RunWarning } from './warning.ts';
+import { leftOutObserversWarning } from './left-out-observers.ts';
 import { pausedProcessWarning } from './paused-processes.ts';
 
 export function misleadingPassWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {
-  return unloadedTreeWarning(ensemble, written, place) ?? pausedProcessWarning(ensemble, written, place);
+  return (
+    unloadedTreeWarning(ensemble, written, place) ??
+    pausedProcessWarning(ensemble, written, place) ??
+    leftOutObserversWarning(ensemble, written, place)
+  );
 }
 
 function unloadedTreeWarning(ensemble: Ensemble, written: string, place: SourceLocation): RunWarning | null {

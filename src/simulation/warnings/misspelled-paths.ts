@@ -54,8 +54,8 @@ function findUncheckedPath(text: string): string | null {
   return condition?.is === 'received' || condition?.is === 'node' ? condition.path : null;
 }
 
-/** Whether two paths differ in a way that's no typo: only in their numbers, or in their depth. */
+/** Whether two paths differ in a way that's no typo: only in their numbers or single letters, or in their depth. */
 function isRelative(a: string, b: string): boolean {
-  const withoutNumbers = (path: string): string => path.replaceAll(/[\d*]/g, '');
-  return withoutNumbers(a) === withoutNumbers(b) || a.split('/').length !== b.split('/').length;
+  const withoutLabels = (path: string): string => path.replaceAll(/[\d*]|\b[a-z]\b/g, '');
+  return withoutLabels(a) === withoutLabels(b) || a.split('/').length !== b.split('/').length;
 }

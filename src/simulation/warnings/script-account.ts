@@ -30,6 +30,7 @@ import { copiedFaultWarning } from './copied-fault.ts';
 import { deposedServerWarning } from './deposed-servers.ts';
 import { earlierExpiryWarning } from './earlier-expiry.ts';
 import { checkEarlyFault, isInMinority, listNewcomers, type EnteredLine, type Newcomer } from './early-faults.ts';
+import { followTerms, openTerms, type UnmatchedTerm } from './unmatched-terms.ts';
 import { findMissingParent } from './missing-parents.ts';
 import { strangersWarning, unmodeledBugWarning } from './member-warnings.ts';
 import { editsVoters } from '../scenario-members.ts';
@@ -77,7 +78,7 @@ export interface ScriptAccount {
   programWarnings: readonly OpenWarning[];
   /** Each as `file:line`. */
   reachedAssertions: readonly string[];
-  reportedNames: readonly string[];
+  unmatchedTerms: readonly UnmatchedTerm[];
   idlePeriods: readonly IdlePeriods[];
   oversizedSessions: readonly string[];
   newcomers: readonly Newcomer[];
@@ -122,7 +123,7 @@ export function makeScriptAccount(scenario: Scenario): ScriptAccount {
     startedPrograms: [],
     programWarnings: [],
     reachedAssertions: [],
-    reportedNames: [],
+    unmatchedTerms: openTerms(scenario),
     idlePeriods: [],
     oversizedSessions: [],
     newcomers: listNewcomers(scenario),
@@ -141,6 +142,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     account.idlePeriods = followIdlePeriods(account.idlePeriods, note, record.node, world.now);
     account.oversizedSessions = followOversizedSessions(account.oversizedSessions, note);
     account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
+    if (account.unmatchedTerms.length > 0) account.unmatchedTerms = followTerms(account.unmatchedTerms, note);
     warn(account, modelGapWarning(scenario, ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
@@ -149,11 +151,6 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     } else if (note.type === 'client-session') onSession(account, scenario, ensemble, note.timeoutMs);
     else if (note.type === 'acted' && record.actor === 'input') armRule(account, world, note.action, null);
     else if (note.type === 'program-started') account.startedPrograms = including(account.startedPrograms, [record.node]);
-    else if (note.type === 'program-reported')
-      account.reportedNames = including(
-        account.reportedNames,
-        note.values.map(([name]) => name),
-      );
     else if (note.type === 'program-warned')
       account.programWarnings = followProgramWarnings(account.programWarnings, note, groupOfEvent(scenario, ensemble));
     else if (note.type === 'program-asserted')
