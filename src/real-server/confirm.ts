@@ -72,6 +72,8 @@ export interface ConfirmationResult extends Attempt {
   readonly repaired: RunResult | null;
   /** Control run of the real server, without the timing that triggers the bug. Null if control runs are off. */
   readonly unhurried: RealRunResult | null;
+  /** The same control run in the model. A bug that shows there needs no exact timing. */
+  readonly unhurriedModel: RunResult | null;
 }
 
 export async function confirmOnRealServer(requested: ConfirmOptions): Promise<ConfirmationResult> {
@@ -99,6 +101,8 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
   const found = firstViolationOf(attempt.real.result);
   const needsControls = requested.hasControls && attempt.reason === 'like-model' && found !== null;
   if (needsControls) onPart('control', modelMs);
+  const relaxed = needsControls ? parseScenario(withRelaxedTiming(scenario, real), file) : null;
+  const bugs = model.result.mutations;
   return {
     ...attempt,
     attempts,
@@ -107,9 +111,8 @@ export async function confirmOnRealServer(requested: ConfirmOptions): Promise<Co
     forecast,
     otherBugs: findOtherExplainingBugs(model, real, forecast, found),
     repaired: needsControls ? runWithBugs(model.run, real, []) : null,
-    unhurried: needsControls
-      ? await runWithRealServer({ ...options, keepIn: null, scenario: parseScenario(withRelaxedTiming(scenario, real), file) })
-      : null,
+    unhurried: relaxed && (await runWithRealServer({ ...options, keepIn: null, scenario: relaxed })),
+    unhurriedModel: relaxed && runWithBugs({ ...model.run, scenario: relaxed }, real, bugs),
   };
 }
 

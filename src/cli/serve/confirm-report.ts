@@ -50,7 +50,7 @@ export function formatConfirmReport(
       ...(parting === null || color === 'green' ? [] : [`    ${describeBoundaryDifference(model.run, real, parting)}`]),
     ];
   };
-  const control = unhurried === null ? null : describeControlRun(unhurried.result, done, unhurried.isComplete);
+  const control = unhurried === null ? null : describeUnhurriedRun(unhurried, done);
   const lines = [
     colors.bold(escapeControlChars(model.run.scenario.document.name)),
     `  in the model: ${describeOutcome(model.run, model.result)}`,
@@ -116,6 +116,15 @@ function describeOutcome(run: Run, result: RunResult, expected: Violation | null
     (violation) => `${invariantLabel(violation.property)} is violated: ${describeViolation(violation, makeNameLookup(run.ensemble))}`,
   );
   return texts.join('; then ') || 'no invariant is violated';
+}
+
+function describeUnhurriedRun({ result, isComplete }: Attempt['real'], done: ConfirmationResult): string {
+  const confirmed = firstViolationOf(done.model.result);
+  const showsBug = (run: RunResult | null): boolean =>
+    run !== null && violatedInvariants(run).some(({ violation }) => isSameViolation(violation, confirmed));
+
+  const text = describeControlRun(result, done, isComplete);
+  return showsBug(result) && showsBug(done.unhurriedModel) ? `${text}, as in the model, because this bug needs no exact timing` : text;
 }
 
 /** Says whether the confirmed violation occurs in a control run too. */
