@@ -11,6 +11,7 @@ import { findBlamedBugs } from '../explain/blamed-bugs.ts';
 import { unknownNameMessage } from '../scenario/input-error.ts';
 import { parseScenario } from '../scenario/parse-scenario.ts';
 import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from '../scenario/variables.ts';
+import { withOtherErrors } from '../simulation/other-errors.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from './client/arguments.ts';
 import type { ExperimentOptions, ExperimentResult } from './simulate-types.d.ts';
@@ -22,13 +23,10 @@ const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true
 export async function runExperiment(scenario: string, options: ExperimentOptions = {}): Promise<ExperimentResult> {
   if (typeof scenario !== 'string') throw new TypeError(`runExperiment: the scenario must be YAML text, but got ${typeof scenario}`);
   checkOptionKeys('runExperiment', options, OPTION_KEYS);
-  const { set = {}, seeds, onProgress, signal } = options;
+  const { onProgress, signal } = options;
   if (onProgress !== undefined) checkFunctionArgument('onProgress', onProgress);
   await loadPrograms(scenario);
-  const experiment = parseExperiment(scenario, 'runExperiment', {
-    variables: Object.entries(set).map(([name, values]) => parseVariable(name, values)),
-    ...(seeds === undefined ? {} : { seeds: parseSeeds(String(seeds)) }),
-  });
+  const experiment = readExperiment(scenario, options);
   const total = countRuns(experiment);
   const outcomes: RunOutcome[] = [];
   while (outcomes.length < total) {
@@ -49,6 +47,17 @@ export async function runExperiment(scenario: string, options: ExperimentOptions
       return formatExperimentSvg(summary, name, run === null ? null : { run, data: recordLatencies(openKeyedRun(experiment, run)) });
     },
   };
+}
+
+function readExperiment(scenario: string, { set = {}, seeds }: ExperimentOptions): Experiment {
+  try {
+    return parseExperiment(scenario, 'runExperiment', {
+      variables: Object.entries(set).map(([name, values]) => parseVariable(name, values)),
+      ...(seeds === undefined ? {} : { seeds: parseSeeds(String(seeds)) }),
+    });
+  } catch (error) {
+    throw withOtherErrors(error, scenario);
+  }
 }
 
 function withBlame(summary: Summary): Summary {

@@ -25,6 +25,7 @@ import type { NoteMatch } from './document.ts';
 import { correctCondition, listNearestForms } from './condition-correction.ts';
 import { searchConditions } from './condition-search.ts';
 import { listWordForms } from './condition-words.ts';
+import { entryText } from './error-with-fix.ts';
 import { InputError, nearestName } from './input-error.ts';
 import { PACKET_NAMES } from './packet-names.ts';
 import { isKnownPath } from './paths.ts';
@@ -97,7 +98,10 @@ export function checkCondition(text: string, outer: Scope, allowsThreshold = fal
     );
   const near = withoutDoubleNegative(correctCondition(withDollars, forms, isValid), scope);
   if (near !== null) fail(scope, `unknown condition "${text}". Did you mean "${near}"?`, { swap: [text, near] });
-  if (error === UNKNOWN_FORM || error.example === null) explainUnsayable(text, scope, isValid);
+  if (error === UNKNOWN_FORM || error.example === null) {
+    explainJoined(text, scope, (part) => (isValid(part) ? part : correctCondition(part, forms, isValid)));
+    explainUnsayable(text, scope, isValid);
+  }
 
   const isUsable = (each: string): boolean =>
     isValid(each) || (allowsThreshold && scope.measurements.has(parseThreshold(each)?.name ?? ''));
@@ -132,13 +136,26 @@ function withoutDoubleNegative(text: string | null, { servers, clients }: Scope)
   return servers.includes(name) || clients.includes(name) ? `${name} is ${state}` : text;
 }
 
+/** Throws if the text joins several conditions. `correct` returns the valid form of one, or null. */
+function explainJoined(text: string, scope: Scope, correct: (part: string) => string | null): void {
+  const written = text.split(/ (?:&&|and) /);
+  if (written.length === 1) return;
+
+  const parts = written.map(correct).filter((part) => part !== null);
+  const hasSeparator = text.includes(CONDITION_SEPARATOR);
+  if (parts.length < written.length) return hasSeparator ? fail(scope, SEPARATOR_ADVICE) : undefined;
+
+  const key = scope.path.at(-1);
+  const message = hasSeparator ? SEPARATOR_ADVICE : `"and" doesn't join conditions, so give each its own line`;
+  if (key === 'check') fail(scope, message, { value: parts });
+
+  const isListed = ['script', 'expect', 'always', 'eventually'].includes(String(scope.path[0]));
+  const lines = parts.map((part) => `- ${entryText(key === 'until' ? { until: part } : part)}`);
+  fail(scope, message, isListed && (key === 'until' || typeof key === 'number') ? { choices: lines } : {});
+}
+
 /** Throws if the text asks for something that a single condition can't say. */
 function explainUnsayable(text: string, scope: Scope, isValid: (text: string) => boolean): void {
-  const parts = text.split(/ (?:&&|and) /);
-  if (parts.length > 1 && (text.includes(CONDITION_SEPARATOR) || parts.every(isValid))) {
-    const message = text.includes(CONDITION_SEPARATOR) ? SEPARATOR_ADVICE : `"and" doesn't join conditions, so give each its own line`;
-    fail(scope, message, scope.path.at(-1) === 'check' && parts.every(isValid) ? { value: parts } : {});
-  }
   if (text.split(/ (?:\|\||or) /).filter(isValid).length > 1)
     fail(scope, `conditions can't be joined with "or". To count, write "1 of s1, s2 are LEADING"`);
   if (/^no (?:data|writes?|updates?)(?: (?:is|are|was|were))? (?:lost|loss)$/.test(text))

@@ -42,7 +42,10 @@ export function correctCondition(text: string, forms: readonly WordForm[], isVal
   const plain = typed.join(' ');
   const denied = /^not (.+)$/.exec(plain)?.[1];
   const affirmative = denied === undefined ? null : correctCondition(denied, forms, (each) => isValid(`not ${each}`));
-  if (affirmative !== null) return `not ${affirmative}`;
+  if (affirmative !== null) {
+    const everywhere = typed.includes('all') ? null : denyOnEveryServer(affirmative);
+    return everywhere !== null && isValid(everywhere) ? everywhere : `not ${affirmative}`;
+  }
   const reworded = splitWords(reword(plain));
   if (isValid(reworded.join(' '))) return reworded.join(' ');
   const found = forms.flatMap(({ slots }) => fitWords(reworded, slots, EDITS_MAX));
@@ -52,6 +55,14 @@ export function correctCondition(text: string, forms: readonly WordForm[], isVal
     if (only !== undefined) return rival === undefined ? only : null;
   }
   return null;
+}
+
+const OPPOSITES: Readonly<Record<string, string>> = { exists: 'missing', missing: 'exists', '=': '!=', '!=': '=' };
+
+/** Returns the opposite of a condition on all servers, if it has one. With `not`, one lagging follower would be enough. */
+function denyOnEveryServer(condition: string): string | null {
+  const [, path, word, rest] = /^(\S+) (exists|missing|!?=)((?: .*)? on all)$/.exec(condition) ?? [];
+  return word === undefined ? null : `${path} ${OPPOSITES[word]}${rest}`;
 }
 
 /** Lists the forms that fit the most words at the start of the text. That's all of them if the first word fits none. */

@@ -1,5 +1,6 @@
 /** Turns schema errors into one InputError, which names the field, quotes the value, and gives an example. */
 import { isVerb, VERBS_BY_NAME } from '../actions/catalog.ts';
+import { EVERY_PACKET } from '../actions/fault-settings.ts';
 import { closestMatch } from '../base/text.ts';
 import type * as z from 'zod/mini';
 import { isConditionText } from './modifier-error.ts';
@@ -91,6 +92,8 @@ function suggestFix(issue: Issue, path: YamlPath, value: unknown, yaml: ParsedYa
   if (key === 'script' && isRecord(value)) return { value: Object.entries(value).map(([verb, own]) => ({ [verb]: own })) };
   if (key === 'ensemble' && /^[1-9]\d?$/.test(text)) return { value: { servers: text } };
   if (key === 'expect' && path.length === 1 && text !== '') return { value: [text] };
+  if (key === 'expect' && isEmptyListing(yaml, path)) return { value: '' };
+  if (key === 'release' && section === 'script' && text === 'all') return { value: { times: String(EVERY_PACKET) } };
   if (key === 'partition' && /^[\w\s,|]+$/.test(text)) {
     const groups = text.split('|').map((group) => group.trim().split(/[\s,]+/));
     return { value: groups };
@@ -102,6 +105,13 @@ function suggestFix(issue: Issue, path: YamlPath, value: unknown, yaml: ParsedYa
   }
   if (issue.code === 'invalid_value') return { value: closestMatch(text, choicesOf(issue)) ?? choicesOf(issue)[0] };
   return issue.code === 'custom' ? { value: issue.params?.['example'] } : {};
+}
+
+/** Whether the line expects `[]`, which is how a run prints a listing without entries. */
+function isEmptyListing({ plain }: ParsedYaml, path: YamlPath): boolean {
+  const [expected, line] = [valueAt(plain, path), valueAt(plain, path.slice(0, -1))];
+  const isListing = isRecord(line) && Object.values(line).some((each) => typeof each === 'string' && /^(?:ls|getEphemerals)\b/.test(each));
+  return isListing && Array.isArray(expected) && expected.length === 0;
 }
 
 /** Words that other tools use for a key. */

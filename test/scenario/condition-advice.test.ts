@@ -80,7 +80,7 @@ test.for([
   ['/k = stopped', '/k = stopped on all'],
   ['/k exists at s1', '/k exists on s1'],
   ['/k!=v', '/k != v on all'],
-  ['not /k exists', 'not /k exists on all'],
+  ['not /k exists', '/k missing on all'],
   ['alice not received NodeDeleted /k', 'alice received NodeDeleted /k 0 times'],
   ["alice didn't receive any events", 'alice received no events'],
   ['alice received NodeDeleted /k once', 'alice received NodeDeleted /k exactly 1 times'],

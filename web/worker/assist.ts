@@ -10,10 +10,10 @@ import { listScriptSteps } from '../../src/scenario/steps.ts';
 import { isPlainMapping } from '../../src/search/shrink/document.ts';
 import { lineResults } from '../../src/simulation/line-results.ts';
 import { buildRunResult } from '../../src/simulation/result.ts';
-import { openRun, type Run, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { openRun, type RunOptions } from '../../src/simulation/run-scenario.ts';
 import { advanceSimulation, openSimulation } from '../../src/simulation/simulation.ts';
 import type { EditedRun, EditorRequest, EditorResult, ScenarioCheckResult, ScenarioError } from '../protocol/assist.ts';
-import { errorsAfter } from './all-errors.ts';
+import { listOtherErrors } from '../../src/simulation/other-errors.ts';
 import { SCRIPT_FILE } from '../../src/programs/files.ts';
 import { readYaml } from '../../src/scenario/yaml-text.ts';
 
@@ -63,14 +63,12 @@ function explainEditedLine(edited: EditedRun, line: number): LineHistory | null 
 
 function check(edited: EditedRun): Omit<ScenarioCheckResult, 'steps'> {
   const { text } = edited;
-  const open = (source: string): Run => openRun(parseScenario(source, 'scenario'), optionsOf(edited));
   try {
-    return { errors: [], results: lineResults(open(text), EVENTS_MAX) };
+    const run = openRun(parseScenario(text, 'scenario'), optionsOf(edited));
+    return { errors: [], results: lineResults(run, EVENTS_MAX) };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    const errors = [error, ...(error.place.file === 'scenario' ? errorsAfter(error, text, open) : [])].map((each) =>
-      locateError(each, text),
-    );
+    const errors = [error, ...(error.place.file === 'scenario' ? listOtherErrors(error, text) : [])].map((each) => locateError(each, text));
     return { errors: errors.sort((a, b) => a.line - b.line), results: [] };
   }
 }
