@@ -6,12 +6,13 @@ import { crashedOutcome, type RunOutcome } from '../../experiment/outcome.ts';
 import { formatExperimentSvg } from '../../experiment/plot/experiment-svg.ts';
 import { mainMeasurement, pickExampleRun, pickRunToBlame, summarize, type Summary } from '../../experiment/summary.ts';
 import { formatCsv } from '../../experiment/table.ts';
+import { hasCode } from '../../scenario/carried-code.ts';
 import { writeOutputFile } from '../io/output.ts';
 import { makeProgressLine, type Terminal } from '../io/terminal.ts';
 import type { ExperimentReport, ExperimentTask } from '../workers/experiment-worker.ts';
 import { makeLocalTaskRunner, type TaskRunner } from '../workers/task-runner.ts';
 import type { ExperimentFlags, ExperimentPlan } from './options.ts';
-import { openExperimentThreads } from './threads.ts';
+import { openExperimentThreads, type SharedThreads } from './threads.ts';
 
 type Runner = TaskRunner<ExperimentTask, ExperimentReport>;
 
@@ -24,9 +25,14 @@ export interface ExecutedExperiment {
 const INTERRUPT_POLL_MS = 200;
 
 /** After Ctrl-C, the summary and the files cover the runs that had finished. */
-export async function executeExperiment(plan: ExperimentPlan, flags: ExperimentFlags, terminal: Terminal): Promise<ExecutedExperiment> {
+export async function executeExperiment(
+  plan: ExperimentPlan,
+  flags: ExperimentFlags,
+  terminal: Terminal,
+  shared?: SharedThreads,
+): Promise<ExecutedExperiment> {
   const start = performance.now();
-  const runner = await openRunner(plan, flags, terminal);
+  const runner = await openRunner(plan, flags, terminal, shared);
   try {
     const summary = await withBlame(plan, summarize(plan.experiment, await runAll(plan, runner, terminal)), runner, terminal);
     if (flags.csv !== undefined) writeOutputFile('--csv', flags.csv, formatCsv(summary));
@@ -38,10 +44,18 @@ export async function executeExperiment(plan: ExperimentPlan, flags: ExperimentF
   }
 }
 
-async function openRunner({ experiment, jobs }: ExperimentPlan, { queue }: ExperimentFlags, terminal: Terminal): Promise<Runner> {
+async function openRunner(
+  { experiment, jobs }: ExperimentPlan,
+  { queue }: ExperimentFlags,
+  terminal: Terminal,
+  shared?: SharedThreads,
+): Promise<Runner> {
   if (queue === undefined) {
     const threads = Math.min(jobs, countRuns(experiment));
-    return makeLocalTaskRunner(threads, openExperimentThreads(threads, { readsFiles: true }));
+    // A scenario's own bugs stay registered in a thread, where they could replace another file's.
+    const canShare = shared !== undefined && !hasCode(settingAt(experiment, 0).text);
+    const pool = canShare ? await shared.borrow(threads) : openExperimentThreads(threads, { readsFiles: true });
+    return makeLocalTaskRunner(threads, pool);
   }
   const { openExperimentQueue } = await import('../queue/work-queue.ts');
   return openExperimentQueue(queue, terminal);

@@ -119,11 +119,25 @@ export async function runChunks({ hunt, options, code, runner, otherCheckout, sa
     isInterrupted = await terminal.breathe();
     isLate = performance.now() - start > options.budgetMs;
   }
-  // Waits for running chunks, because no other process runs their seeds.
-  if (!runner.stay) await Promise.all([...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : [])));
   progress.clear();
+  // Waits for running chunks, because no other process runs their seeds.
+  const unfinished = [...busy].flatMap(([task, { running }]) => (isWanted(hunt, task) ? running : []));
+  if (!runner.stay) await finishChunks(unfinished, save, terminal);
   hunt.wallMs = wallMs();
   return isInterrupted;
+}
+
+/** A chunk can take seconds, so Ctrl-C gets an answer, and the progress is saved in case a second one follows. */
+async function finishChunks(running: readonly Promise<void>[], save: () => void, terminal: Terminal): Promise<void> {
+  const finished = Promise.all(running);
+
+  while ((await Promise.race([finished, pause(INTERRUPT_POLL_MS, null, { ref: false })])) === null) {
+    if (!(await terminal.breathe())) continue;
+
+    save();
+    terminal.err('zablab: finishing the seeds in progress (press Ctrl-C again to exit without a report)\n');
+    await finished;
+  }
 }
 
 function countResults({ found, aborted }: Hunt): number {

@@ -2,7 +2,7 @@
 import { resolve, sep } from 'node:path';
 import { pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
+import { formatJUnitXml, interruptedTestCase, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
@@ -40,7 +40,8 @@ export async function sweepFolder(
   const result: FolderSweep = { swept: [], unread: [], skipped: [] };
   const { swept, unread, skipped } = result;
 
-  for (const file of listFiles(folder, request)) {
+  const files = listFiles(folder, request);
+  for (const file of files) {
     try {
       const message = await findReasonToSkip(file, request, terminal);
       if (message !== null) {
@@ -62,7 +63,7 @@ export async function sweepFolder(
   const sweeps = swept.map(({ file, json }) => ({ file, ...json }));
   const json = { formatVersion: 1, ok: code === EXIT_CODE.ok, sweeps, unread, skipped };
   printResult(terminal, request, { json, answer: summarize(result), rest: formatFiles(result, request, terminal) });
-  if (request.junit !== undefined) writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result)));
+  if (request.junit !== undefined) writeOutputFile('--junit', request.junit, formatJUnitXml(listTestCases(result, files)));
   return code;
 }
 
@@ -120,11 +121,13 @@ function formatFiles({ swept, unread, skipped }: FolderSweep, request: HuntReque
 }
 
 /** Two scenarios may have the same name, so each test's begins with its file. */
-function listTestCases({ swept, unread, skipped }: FolderSweep): JUnitTestCase[] {
+function listTestCases({ swept, unread, skipped }: FolderSweep, files: readonly string[]): JUnitTestCase[] {
+  const unfinished = files.slice(swept.length + unread.length + skipped.length);
   const blank = { property: 'sweep', message: null, seconds: 0, repro: '' };
   return [
     ...swept.flatMap(({ file, testCases }) => testCases.map((each) => ({ ...each, name: `${file}: ${each.name}` }))),
-    ...unread.map(({ file, message }) => ({ ...blank, name: file, message })),
+    ...unread.map(({ file, message }) => ({ ...blank, name: file, message: message.replaceAll(/\n */g, ' '), repro: message })),
     ...skipped.map(({ file, message }) => ({ ...blank, name: file, skipped: message })),
+    ...unfinished.map((file) => interruptedTestCase(file, 'sweep')),
   ];
 }

@@ -1,5 +1,5 @@
 /** Prints the message for a failed command and returns its exit code. */
-import { InputError } from '../../scenario/input-error.ts';
+import { InputError, InputErrorList } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from './exit-code.ts';
 import { RunCrashedError } from '../run/execute.ts';
 import { reproduceCommand } from './run-options.ts';
@@ -11,7 +11,8 @@ const STACK_LINES = 4;
 
 export function reportError(error: unknown, terminal: Terminal): ExitCode {
   if (error instanceof InputError) {
-    terminal.err(`zablab: ${describeInputError(error, terminal)}\n`);
+    const messages = error instanceof InputErrorList ? error.messages : [describeInputError(error, terminal)];
+    for (const message of messages) terminal.err(`zablab: ${message}\n`);
     return EXIT_CODE.badInput;
   }
   if (error instanceof RunCrashedError) terminal.err(formatCrashReport(error));

@@ -1,6 +1,8 @@
 /** Runs one file of a test suite, as a single run or an experiment, and reports its failure. */
 import { settingAt } from '../../experiment/experiment.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { listOtherErrors } from '../../simulation/other-errors.ts';
+import type { SharedThreads } from '../experiment/threads.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { parseRunInput } from '../io/run-input.ts';
 import { withLessonSteps } from './lesson-report.ts';
@@ -33,6 +35,8 @@ export interface FileResult {
   readonly failure: FileFailure | null;
   /** Set if it couldn't run. */
   readonly error?: InputError;
+  /** That error's message, and those of the file's other mistakes. */
+  readonly mistakes?: readonly string[];
   /** The releases in the list of `--preset` that it fails with. */
   readonly failingPresets?: readonly string[];
 }
@@ -50,22 +54,29 @@ export interface SuiteFlags extends ExperimentFlags {
   readonly junit?: string;
 }
 
-interface ExperimentFile {
+interface Suite {
+  readonly flags: SuiteFlags;
+  readonly threads: SharedThreads;
+  readonly terminal: Terminal;
+}
+
+interface ExperimentFile extends Suite {
   readonly file: string;
   readonly plan: ExperimentPlan;
-  readonly flags: SuiteFlags;
-  readonly terminal: Terminal;
 }
 
 /** Each costs another run. */
 const OTHERS_MAX = 5;
 
-/** Returns null for Ctrl-C. */
-export async function runFile(file: string, flags: SuiteFlags, isExplained: boolean, terminal: Terminal): Promise<FileResult | null> {
+/** Returns null if Ctrl-C came before the file had a verdict. */
+export async function runFile(file: string, suite: Suite, isExplained: boolean): Promise<FileResult | null> {
+  const { flags, terminal } = suite;
+  let source = '';
   try {
     const input = await readScenarioOrExperiment(file, terminal);
+    source = input.text;
     const plan = planExperiment(input, flags, terminal);
-    if (plan !== null) return await runExperimentFile({ file, plan, flags, terminal }, isExplained);
+    if (plan !== null) return await runExperimentFile({ ...suite, file, plan }, isExplained);
 
     const { scenario, options, link } = parseRunInput(input, flags, terminal);
     const { level, ...how } = parseNarrationFlags(flags);
@@ -79,16 +90,17 @@ export async function runFile(file: string, flags: SuiteFlags, isExplained: bool
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
 
-    const text = describeInputError(error, terminal);
-    return { file, json: null, error, failure: { summaries: text.split('\n'), text, command: '' } };
+    const mistakes = [error, ...listOtherErrors(error, source)].map((each) => describeInputError(each, terminal));
+    const text = mistakes.join('\n');
+    return { file, json: null, error, mistakes, failure: { summaries: text.split('\n'), text, command: '' } };
   }
 }
 
 async function runExperimentFile(source: ExperimentFile, isExplained: boolean): Promise<FileResult | null> {
-  const { file, plan, flags, terminal } = source;
-  const executed = await executeExperiment(plan, flags, terminal);
+  const { file, plan, flags, threads, terminal } = source;
+  const executed = await executeExperiment(plan, flags, terminal, threads);
   const { summary } = executed;
-  if (!summary.isComplete) return null;
+  if (!summary.isComplete && summary.runs.every(hasPassed)) return null;
 
   const replay = makeReplayCommand(plan.experiment, file, flags);
   const failing = summary.runs.filter((run) => !hasPassed(run));
@@ -98,7 +110,6 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
 
   const example = pickFailingRun(summary) ?? failing[0];
   const report = await reportRun(source, example, isExplained);
-  if (report === null) return null;
 
   const distinct = listOtherFailures(summary, example);
   const others: FileFailure[] = [];
@@ -106,7 +117,6 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
     // The terminal explains only one run of a file.
     const needsWhy = flags.junit !== undefined && other.position === 0;
     const own = await reportRun(source, other.example, needsWhy, other.name);
-    if (own === null) return null;
     others.push({ ...own, counts: [introduceOtherFailure(summary, other)] });
   }
 
@@ -114,21 +124,19 @@ async function runExperimentFile(source: ExperimentFile, isExplained: boolean): 
   return { ...result, failure: { ...report, counts, others, omitted: distinct.length - others.length } };
 }
 
-/** Returns null for Ctrl-C. With `name`, it summarizes only that failure. */
+/** A run that crashed, or that Ctrl-C keeps from being repeated, only has its failures named. With `name`, it summarizes only that failure. */
 async function reportRun(
   { file, plan, flags, terminal }: ExperimentFile,
   run: RunOutcome,
   isExplained: boolean,
   name?: string,
-): Promise<FailureReport | null> {
-  if (run.crash !== null) {
+): Promise<FailureReport> {
+  const failed = run.crash === null ? await repeatRun(plan, run, file, flags, terminal) : null;
+  if (failed === null) {
     const summaries = nameFailures(run);
     const replay = makeReplayCommand(plan.experiment, file, flags);
     return { summaries, text: listSummaries(summaries), command: `To rerun: ${replay(run)}` };
   }
-
-  const failed = await repeatRun(plan, run, file, flags, terminal);
-  if (failed === null) return null;
 
   const report = await reportFailure(failed, isExplained, terminal);
   if (name === undefined) return report;

@@ -2,8 +2,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import { joinFirstFew, pluralize } from '../../base/english.ts';
 import { escapeControlChars } from '../../base/text.ts';
-import { formatJUnitXml, type JUnitTestCase } from '../../explain/report/junit.ts';
+import { formatJUnitXml, interruptedTestCase, type JUnitTestCase } from '../../explain/report/junit.ts';
 import { InputError } from '../../scenario/input-error.ts';
+import { makeSharedThreads } from '../experiment/threads.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
 import { writeOutputFile } from '../io/output.ts';
 import type { RunJson, RunsJson } from './run-json.ts';
@@ -31,36 +32,53 @@ export async function runFiles(named: readonly string[], flags: RunSeveralFlags,
   for (const flag of ['level', 'trace', 'client', 'csv', 'plot'] as const)
     if (flags[flag] !== undefined && files.length > 1)
       throw new InputError(wholeFileLocation(`--${flag}`), 'only works with a single scenario.');
-  const results: FileResult[] = [];
-  const progress = makeProgressLine(terminal);
-  // A single scenario's narration and progress line would collide with this one.
-  const quiet = files.length > 1 ? { ...terminal, errIsTerminal: false } : terminal;
+
   const explainedMax = flags.json === true || flags.quiet === true ? 0 : EXPLAINED_MAX;
-  for (const file of files) {
-    const isExplained = flags.junit !== undefined || results.filter(hasFailed).length < explainedMax;
-    const one = await runFile(file, flags, isExplained, { ...quiet, columns: terminal.columns - INDENT.length });
-    if (one === null) break;
-    results.push(one);
-    if (files.length > 1) progress.show(() => `${results.length} of ${files.length} scenarios: ${summaryOf(results)}`);
-  }
-  progress.clear();
+  const { results, isInterrupted } = await runEach(files, flags, explainedMax, terminal);
+  writeJUnit(results, files.slice(results.length), flags);
+
   const flagError = findSharedFlagError(results);
-  if (flagError !== undefined && flags.json !== true) {
-    writeJUnit(results, flags);
-    throw flagError;
-  }
+  if (flagError !== undefined && flags.json !== true) throw flagError;
 
   const skipped = named.filter(isFolder).flatMap(otherFilesIn);
   const text = formatResults(results, skipped, flags.presets ?? [], explainedMax, terminal);
-  if (results.length < files.length) {
+  if (isInterrupted) {
     terminal.err(`zablab: interrupted after ${results.length} of ${pluralize(files.length, 'scenario')}\n`);
     if (flags.json !== true && results.length > 0) printResult(terminal, flags, text);
     return EXIT_CODE.interrupted;
   }
-  writeJUnit(results, flags);
   printResult(terminal, flags, text);
   if (results.some(({ json }) => json === null)) return EXIT_CODE.badInput;
   return results.every(({ failure }) => failure === null) ? EXIT_CODE.ok : EXIT_CODE.failed;
+}
+
+async function runEach(
+  files: readonly string[],
+  flags: SuiteFlags,
+  explainedMax: number,
+  terminal: Terminal,
+): Promise<{ readonly results: readonly FileResult[]; readonly isInterrupted: boolean }> {
+  const results: FileResult[] = [];
+  const progress = makeProgressLine(terminal);
+  // A single scenario's narration and progress line would collide with this one.
+  const quiet = files.length > 1 ? { ...terminal, errIsTerminal: false } : terminal;
+  const suite = { flags, threads: makeSharedThreads(), terminal: { ...quiet, columns: terminal.columns - INDENT.length } };
+
+  try {
+    for (const file of files) {
+      const isExplained = flags.junit !== undefined || results.filter(hasFailed).length < explainedMax;
+      const one = await runFile(file, suite, isExplained);
+      if (one !== null) results.push(one);
+      // A short run ends without looking for Ctrl-C.
+      if (one === null || (await terminal.breathe())) return { results, isInterrupted: true };
+
+      if (files.length > 1) progress.show(() => `${results.length} of ${files.length} scenarios: ${summaryOf(results)}`);
+    }
+    return { results, isInterrupted: false };
+  } finally {
+    progress.clear();
+    await suite.threads.close();
+  }
 }
 
 function hasFailed({ json, failure }: FileResult): boolean {
@@ -154,12 +172,17 @@ function jsonOf(results: readonly FileResult[]): RunsJson {
     ok: results.every(({ failure }) => failure === null),
     runs: results.flatMap(({ json }) => (json === null || 'experiment' in json ? [] : [json])),
     experiments: results.flatMap(({ json }) => (json !== null && 'experiment' in json ? [json] : [])),
-    unread: results.flatMap(({ file, json, failure }) => (json === null && failure !== null ? [{ file, message: failure.text }] : [])),
+    unread: results.flatMap(({ file, mistakes: [message, ...others] = [] }) =>
+      message === undefined ? [] : { file, message, ...(others.length > 0 && { others }) },
+    ),
   };
 }
 
-function writeJUnit(results: readonly FileResult[], { junit }: RunSeveralFlags): void {
-  if (junit !== undefined) writeOutputFile('--junit', junit, formatJUnitXml(results.map(toJunitResult)));
+function writeJUnit(results: readonly FileResult[], unfinished: readonly string[], { junit }: RunSeveralFlags): void {
+  if (junit === undefined) return;
+
+  const skipped = unfinished.map((file) => interruptedTestCase(file, 'scenario'));
+  writeOutputFile('--junit', junit, formatJUnitXml([...results.map(toJunitResult), ...skipped]));
 }
 
 function toJunitResult({ file, json, failure }: FileResult): JUnitTestCase {

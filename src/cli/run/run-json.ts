@@ -96,7 +96,7 @@ export const runsJson = z.strictObject({
   runs: z.array(runJson),
   experiments: z.array(experimentJson),
   /** Files that are not valid scenarios, with the error. */
-  unread: z.array(z.strictObject({ file: z.string(), message: z.string() })),
+  unread: z.array(z.strictObject({ file: z.string(), message: z.string(), others: z.array(z.string()).optional() })),
 });
 
 export type RunsJson = z.output<typeof runsJson>;

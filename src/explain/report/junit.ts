@@ -13,6 +13,10 @@ export interface JUnitTestCase {
   readonly repro: string;
 }
 
+export function interruptedTestCase(name: string, property: string): JUnitTestCase {
+  return { name, property, message: null, skipped: 'The command was interrupted before this file had a result.', seconds: 0, repro: '' };
+}
+
 export function formatJUnitXml(results: readonly JUnitTestCase[]): string {
   const failures = results.filter(({ message }) => message !== null).length;
   const skipped = results.filter((each) => each.skipped !== undefined).length;
