@@ -134,6 +134,7 @@ test.for([
     strategy,
     complete: true,
     checksSpecification: false,
+    checksLeases: false,
   });
 });
 

@@ -26,7 +26,17 @@ interface WorstFailure {
 }
 
 /** The invariants that a run can violate with its data intact. */
-const PROGRESS_PROPERTIES: readonly PropertyId[] = ['I-LIVE', 'I-BOOT', 'I-CODE', 'I-EXP', 'I-CAUSE', 'I-WORK', 'I-TIME', 'I-STUCK'];
+const PROGRESS_PROPERTIES: readonly PropertyId[] = [
+  'I-LIVE',
+  'I-BOOT',
+  'I-CODE',
+  'I-EXP',
+  'I-CAUSE',
+  'I-WORK',
+  'I-TIME',
+  'I-STUCK',
+  'I-LEASE',
+];
 
 /**
  * The situations that an answer handles earn up to this share, and being safe earns as much again. A stuck answer thus gets at most 70

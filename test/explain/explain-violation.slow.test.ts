@@ -113,7 +113,7 @@ test('every violation of every bug has a few true steps and labels with the requ
   });
   expect(flaws).toEqual([]);
   // The tests of applications' hunts explain I-APP.
-  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME']);
+  expect(PROPERTY_IDS.filter((id) => !covered.has(id))).toEqual(['I-CAUSE', 'I-RULE', 'I-SPEC', 'I-WORK', 'I-APP', 'I-TIME', 'I-LEASE']);
 });
 
 test.for([

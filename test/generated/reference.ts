@@ -8,6 +8,7 @@ import { METRIC_NAMES } from '../../src/zookeeper/server/admin/four-letter-mntr.
 import { AliasOption } from '../../src/cli/commands/option-aliases.ts';
 import { allCommands, zablab } from '../support/command-line.ts';
 import { code, table, type Row } from './markdown.ts';
+import { SESSION_PROMISES } from '../properties/session-promises.ts';
 import { EXCEPTIONS } from '../properties/exceptions.ts';
 import { INVARIANT_NAMES } from '../../src/properties/names.ts';
 
@@ -189,6 +190,15 @@ export function invariantsPage(): string {
         isOptional === true ? `${isHunted === true ? 'in hunts and ' : ''}on request` : 'always',
       ]),
     )}`,
+    `## What ZooKeeper promises about sessions\n\n${table(
+      ['Side', 'Promise', 'Invariant'],
+      SESSION_PROMISES.map(([side, promise, ...breaks]) => [
+        side,
+        promise,
+        [...new Set(breaks.map(({ property }) => property))].join(', '),
+      ]),
+    )}`,
+    "I-LEASE uses each process's own clock, and excuses a delay while a thread can't run. It doesn't time expiries that `expire` forced, that follow a close request or an edit of a server's settings, or that happen in a run with real clients. No invariant checks a session's password, or that a client eventually gives up by itself, which releases before 3.9.3 never do.\n",
     `## What the invariants excuse\n\nZooKeeper allows these cases, so they aren't violations.\n\n${table(
       ['ID', 'Excused', 'Only if'],
       EXCEPTIONS.map(([id, excused, onlyIf]) => [id, excused, onlyIf]),

@@ -42,6 +42,7 @@ export const UNBROKEN: Readonly<Record<string, string>> = {
   'I-WORK': 'only hunts check it by default, and test/search/hunt/acceptance.slow.test.ts breaks it',
   'I-APP': "an application's own mistakes violate it, as in test/programs",
   'I-TIME': 'only hunts check it by default, and test/properties/leader-timeouts.test.ts breaks it',
+  'I-LEASE': 'only hunts check it by default, and test/properties/session-promises.ts breaks it',
 };
 
 /** Decision points that no mutation changes, with their purpose. */

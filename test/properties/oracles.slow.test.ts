@@ -20,6 +20,7 @@ const OF_HISTORIES: readonly PropertyId[] = [
   'I-APP',
   'I-TIME',
   'I-STUCK',
+  'I-LEASE',
 ];
 const OWN_IDS = PROPERTY_IDS.filter((id) => !OF_HISTORIES.includes(id));
 const RUNS = 300;

@@ -124,6 +124,7 @@ const ORACLES: Readonly<
       | 'I-APP'
       | 'I-TIME'
       | 'I-STUCK'
+      | 'I-LEASE'
     >,
     Oracle
   >

@@ -92,6 +92,7 @@ function inheritSettings({ settings }: HuntOptions, flags: HuntFlags, earlier: H
     strategy: saved ?? settings.strategy,
     skipsSpecification: earlier?.checksSpecification === false,
     skipsTimeouts: earlier?.checksTimeouts === false,
+    skipsLeases: earlier?.checksLeases === false,
     skipsFirstStart: earlier?.disturbsFirstStart === false,
   };
 }

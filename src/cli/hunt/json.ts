@@ -138,6 +138,8 @@ export const huntJson = z.strictObject({
   checksSpecification: z.boolean().default(false),
   /** The same for I-TIME. */
   checksTimeouts: z.boolean().default(false),
+  /** The same for I-LEASE. */
+  checksLeases: z.boolean().default(false),
   /** Whether extra runs injected faults during an application's first start. A hunt that began without them is resumed without them. */
   disturbsFirstStart: z.boolean().default(false),
   /** Ensemble, network and clients of the scenario under test; null when they were random. */

@@ -109,6 +109,7 @@ function mergeReports(first: HuntJson, hunts: readonly HuntJson[]): HuntJson {
     ...head,
     checksSpecification: hunts.every(({ checksSpecification }) => checksSpecification),
     checksTimeouts: hunts.every(({ checksTimeouts }) => checksTimeouts),
+    checksLeases: hunts.every(({ checksLeases }) => checksLeases),
     disturbsFirstStart: hunts.every(({ disturbsFirstStart }) => disturbsFirstStart),
     seeds,
     found: [...found.values()],

@@ -50,6 +50,7 @@ export function buildHuntJson(hunt: Hunt, canary: CanaryResult, seeds: HuntJson[
     properties: [...settings.properties],
     checksSpecification: checkedProperties(settings).includes('I-SPEC'),
     checksTimeouts: settings.script === undefined && checkedProperties(settings).includes('I-TIME'),
+    checksLeases: !isApplicationHunt && checkedProperties(settings).includes('I-LEASE'),
     disturbsFirstStart: isApplicationHunt && settings.skipsFirstStart !== true,
     given: settings.ensemble === null ? null : { ...settings.ensemble.head },
     ...(settings.script === undefined ? {} : { script: settings.script }),

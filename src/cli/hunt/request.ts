@@ -53,10 +53,10 @@ export function againstFlag({ against = 'CHECKOUT' }: HuntRequest): string {
   return `--against ${shellQuote(against)}`;
 }
 
-/** Returns the invariants that had nothing to check. I-STUCK counts only for the strategies that check it. */
-export function listIdleInvariants({ properties, strategy, exercised }: HuntJson): string[] {
+/** Returns the invariants that had nothing to check. I-STUCK and I-LEASE count only for the hunts that check them. */
+export function listIdleInvariants({ properties, strategy, exercised, checksLeases }: HuntJson): string[] {
   const known = findStrategy(strategy);
   const checksStuck = known !== null && recoveryCheckOf(known) === 'all sessions';
-  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => id !== 'I-STUCK' || checksStuck);
+  const hunted = FAULT_SEARCH_PROPERTIES.filter((id) => (id !== 'I-STUCK' || checksStuck) && (id !== 'I-LEASE' || checksLeases));
   return (properties.length > 0 ? properties : hunted).filter((id) => exercised[id] === undefined);
 }

@@ -8,6 +8,7 @@ import { notesOfType, latestNote, type RecordedNoteOf } from './history.ts';
 export function clientSteps(evidence: ViolationEvidence): StepCandidate[] {
   return [
     ...comparedCallSteps(evidence),
+    ...lastContactSteps(evidence),
     ...expirySteps(evidence),
     ...overwrittenSteps(evidence),
     ...evidence.clients.flatMap((client) => [
@@ -179,6 +180,29 @@ function unansweredCallSteps({ history, names, violation }: ViolationEvidence, c
       title: `${names.node(client)} calls ${truncateText(operationText(call.note.operation), 40)}`,
       call: call.note.call,
       sentences: [error === undefined ? 'No reply arrives.' : `No reply arrives, and the call fails with ${error}.`],
+      clients: [client],
+    },
+  ];
+}
+
+/** Returns the step that should have kept a session from expiring. */
+function lastContactSteps({ violation, names, servers: [server], clients: [client] }: ViolationEvidence): StepCandidate[] {
+  if (violation.kind !== 'early-expiry' || server === undefined || client === undefined) return [];
+
+  const { contact, timeoutMs } = violation.operands;
+  const action = {
+    reconnect: `accepts ${names.node(client)}'s reconnect`,
+    request: `hears from ${names.node(client)}`,
+    report: `learns that ${names.node(client)} is active`,
+  }[contact.how];
+  return [
+    {
+      ...stepPosition({ ...contact, node: server }),
+      kind: 'request',
+      weight: STEP_WEIGHTS.subject,
+      title: `${names.node(server)} ${action}`,
+      sentences: [`That should keep the session open for another ${timeoutMs / 1000} s.`],
+      servers: [server],
       clients: [client],
     },
   ];

@@ -191,6 +191,19 @@ const LABELS_BY_INVARIANT: { readonly [Id in PropertyId]: (violation: ViolationF
       'early-step-down': { headline: 'A leader stepped down although it had a quorum', node: 'stepped down early' },
       'late-drop': { headline: 'A leader kept a follower that had stopped acking', node: 'missed a timeout' },
     })[kind],
+  'I-LEASE': ({ kind }) =>
+    ({
+      'early-expiry': { headline: 'A session expired too early', node: 'early expiry' },
+      'late-expiry': { headline: 'A session outlived its timeout', node: 'late expiry' },
+      'served-after-end': { headline: 'A server kept serving an ended session', node: 'still connected' },
+      'late-ping': { headline: 'A client pinged too late', node: 'pinged late' },
+      'late-disconnect': { headline: 'A client stayed with a silent server too long', node: 'missed a timeout' },
+      'early-disconnect': { headline: 'A client left its server too early', node: 'timed out early' },
+      'long-attempt': { headline: 'A client waited too long for one server', node: 'missed a timeout' },
+      'session-replaced': { headline: "A client's session was silently replaced", node: 'new session' },
+      'expiry-ignored': { headline: "A client ignored its session's expiry", node: 'ignored expiry' },
+      'closed-handle': { headline: 'A closed client tried to reconnect', node: 'reconnects' },
+    })[kind],
   'I-RULE': ruleLabels,
   'I-SPEC': ({ operands: { firing } }) => ({ headline: 'A server broke a rule of Zab', zxids: [firing.zxid], node: 'broke a rule' }),
 };

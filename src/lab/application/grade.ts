@@ -129,6 +129,7 @@ function makeRunner({ file, text }: PublicScenario): SeedRunner {
     strategy: 'mixed',
     properties: [],
     ensemble: null,
+    skipsLeases: true,
     skipsFirstStart: true,
   });
 }

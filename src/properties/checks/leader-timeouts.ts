@@ -5,7 +5,7 @@
  * It times the packets on each learner's connection, and reads none of the leader's own timers. Exercised by a learner's first ack.
  */
 import { notesOf, type EventNote } from '../../actions/note.ts';
-import { incarnationOf, keyOf, kindOf, threadId, type HostInput, type Item } from '../../base/step.ts';
+import { incarnationOf, keyOf, kindOf, threadId, type Item } from '../../base/step.ts';
 import type { Zxid } from '../../base/zxid.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import type { NameLookup } from '../../ensemble/names.ts';
@@ -15,7 +15,7 @@ import { formsQuorum } from '../../spec/quorum.ts';
 import { configIn } from '../../zookeeper/zab/quorum-config.ts';
 import { LEARNER_HANDLER, LEARNER_HANDLER_SENDER, QUORUM_PEER } from '../../zookeeper/zab/thread-kinds.ts';
 import type { CheckState } from '../check-state.ts';
-import type { NoteOrigin } from '../fact.ts';
+import { packetIn, type NoteOrigin } from '../fact.ts';
 import { sidOfNode } from '../ghost/ghost.ts';
 import type { PropertyMemory } from '../memory.ts';
 import { defineInvariant } from '../property.ts';
@@ -135,7 +135,8 @@ function checkReader(check: CheckState, { world }: Ensemble, input: Item, memory
     memory.connections.push({ node, thread, openedAt: at, sid: null, heardAt: at, stage: 'synchronizing', owed: null, unacked: [] });
   const connection = memory.connections.find((each) => each.node === node && each.thread === thread);
   if (connection === undefined) return null;
-  if (isPacketInput(input)) recordReceived(check, connection, input.packet, at);
+  const packet = packetIn(input);
+  if (packet !== null) recordReceived(check, connection, packet, at);
   const closed = notesOf(record).find((note) => note.type === 'handler-closed');
   if (closed === undefined) return null;
   memory.connections = memory.connections.filter((each) => each !== connection);
@@ -143,10 +144,6 @@ function checkReader(check: CheckState, { world }: Ensemble, input: Item, memory
   const { zoo } = specOfServer(world, node);
   const isEarly = closed.why === 'read-timeout' && at < connection.heardAt + 1000 * zoo.tickTimeMs * zoo[limit];
   return isEarly ? finding('early-drop', check, connection, limit) : null;
-}
-
-function isPacketInput(input: Item): input is Extract<HostInput, { readonly type: 'packet' }> {
-  return input.type === 'packet';
 }
 
 function recordReceived({ counts }: CheckState, connection: Connection, packet: Item, at: number): void {

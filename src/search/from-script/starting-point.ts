@@ -50,9 +50,10 @@ export function shareStartingPoint(): <T>(play: () => StartingPoint, use: (start
 const DEADLINE_PROPERTIES: readonly PropertyId[] = ['I-CAUSE', 'I-RULE'];
 
 /** Returns the invariants that a hunt from this scenario checks by default. I-WORK would need an acceptance phase, and I-TIME and I-STUCK are newer. */
-export function scriptHuntProperties({ document }: Scenario): readonly string[] {
+export function scriptHuntProperties({ document }: Scenario, skipsLeases = false): readonly string[] {
   // An application's author needs to know when ZooKeeper breaks a guarantee, not when it breaks an internal rule.
   if (isApplication(document)) return document.check ?? [];
   const skipped = ['I-WORK', 'I-TIME', 'I-STUCK', ...(document.hardware === undefined ? [] : DEADLINE_PROPERTIES)];
+  if (skipsLeases) skipped.push('I-LEASE');
   return [...FAULT_SEARCH_PROPERTIES.filter((id) => !skipped.includes(id)), ...(document.check ?? [])];
 }

@@ -30,6 +30,7 @@ const UNNOTICED_KINDS: Readonly<Record<string, readonly string[]>> = {
   'I-LIVE': ['not-joined', 'several-leaders'],
   'I-STUCK': ['locked-out'],
   'I-WORK': ['leftover', 'needless-ping', 'statistics'],
+  'I-LEASE': ['late-ping'],
 } satisfies { readonly [Id in PropertyId]?: readonly ViolationFor<Id>['kind'][] };
 
 /** What a counterexample shows, worst first. */
@@ -65,7 +66,7 @@ export function harmLevelOf({ property, kind }: ViolationKind): HarmLevel {
   if (property === 'I-REF') return REFERENCE_LEVELS[kind] ?? 'state';
   if (property === 'I-LOSS') return 'loss';
   if (['I-LIVE', 'I-BOOT', 'I-WORK', 'I-CAUSE', 'I-STUCK'].includes(property)) return 'outage';
-  if ([...HARM_PROPERTIES, 'I-SYNC', 'I-APP'].includes(property)) return 'client';
+  if ([...HARM_PROPERTIES, 'I-SYNC', 'I-APP', 'I-LEASE'].includes(property)) return 'client';
   return isBrokenRule(property) ? 'rule' : 'state';
 }
 
