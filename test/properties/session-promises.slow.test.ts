@@ -67,3 +67,54 @@ test("every strategy checks I-LEASE, except in an older hunt or an application's
   }
   expect(scriptHuntProperties(parseScenario(readBuiltInScenario('apps/lock'), 'app'))).not.toContain('I-LEASE');
 });
+
+test('an expiry that began before a reconnect is allowed', () => {
+  const { violated, times } = runWithTimes(`name: two sessions in one bucket
+check: I-LEASE
+clients: [{ name: alice, servers: s1, timeout: 20s, connectDelay: 10ms }, { name: bob, servers: s2, timeout: 20s, connectDelay: 10ms }]
+script: [until: all serving, wait: 3s, alice: create /a, bob: create /b, pause: alice, pause: bob,
+  { until: s3 noted session-expired, within: 30s },
+  stall: { server: s3, thread: SessionTracker, for: 3s }, resume: bob, move: { client: bob, to: s1 }, wait: 10s]`);
+  expect(times.get('session-expired')! - times.get('session-attached')!).toBeLessThan(3_000_000);
+  expect(violated).toEqual([]);
+});
+
+test('no pause, stall, clock, or slow disk makes a correct ensemble violate I-LEASE', () => {
+  const threads = [
+    'SessionTracker',
+    'PrepRequestProcessor',
+    'CommitProcessor',
+    'CommitProcWork',
+    'ClientReader',
+    'LearnerHandler',
+    'QuorumPeer',
+  ];
+  const onServer = (server: string) => [
+    ...threads.map((thread) => `stall: { server: ${server}, thread: ${thread}, for: 7s }`),
+    ...['pause', 'isolate'].map((verb) => `{ ${verb}: ${server}, for: 12s }`),
+    ...[30, 300].map((speed) => `clock: { server: ${server}, speed: ${speed}% }`),
+    `disk: { server: ${server}, slow: 1000 }`,
+    `move: { client: alice, to: ${server} }`,
+  ];
+  const onClient = ['{ pause: alice, for: 5s }', 'expire: alice', 'open: alice', 'close: alice', '{ alice: create -e /e, async: true }'];
+  const fault = fc.oneof(fc.constantFrom(...['s1', 's3', 's4'].flatMap(onServer)), fc.constantFrom(...onClient));
+  const settings = [
+    '',
+    'localSessionsEnabled: true, localSessionsUpgradingEnabled: true',
+    'localSessionsEnabled: true, readOnlyModeEnabled: true',
+  ];
+  const cases = fc.record({
+    steps: fc.array(fc.tuple(fault, fc.constantFrom('1ms', '500ms', '4s')), { minLength: 10, maxLength: 10 }),
+    setting: fc.constantFrom(...settings),
+  });
+  for (const { steps, setting } of fc.sample(cases, repeats(400, 15))) {
+    const lines = steps.map(([line, wait]) => `${line}, wait: ${wait}`).join(', ');
+    const text = script('s1, s3, s4', `${lines}, wait: 15s, calm: all`, `observers: 1, ${setting}`, '4s').replace(
+      'shuffle',
+      'canBeReadOnly: true, shuffle',
+    );
+    const { violated, times } = runWithTimes(`${text}\ncheck: I-LEASE`);
+    expect(violated, text).not.toContain('I-LEASE');
+    expect(times.has('calm'), text).toBe(true);
+  }
+});

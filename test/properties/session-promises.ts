@@ -8,7 +8,7 @@ export interface Break {
   readonly property: PropertyId;
   readonly kind: string;
   readonly scenario: string;
-  readonly edits: readonly Edit[];
+  readonly edits: Edit[];
 }
 
 type SessionPromise = readonly [side: 'Server' | 'Client', promise: string, ...breaks: Break[]];
