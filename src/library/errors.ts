@@ -9,6 +9,8 @@ export interface ViolationRecord {
   readonly at: number;
   /** Error of the program that failed; absent if a property was violated. */
   readonly cause?: unknown;
+  /** Why a wait timed out. It replaces the causes of the last event, which have nothing to do with that. */
+  readonly why?: string;
 }
 
 /** Material that lets a user reproduce a violation. */
@@ -41,13 +43,13 @@ export class Violation extends Error {
   readonly scenario: string;
 
   constructor(
-    { property, sentence, event, at }: ViolationRecord,
+    { property, sentence, event, at, why = '' }: ViolationRecord,
     { ledTo, answers, seed, link, scenario, refusal }: ViolationEvidence,
     options?: ErrorOptions,
   ) {
     const parts = [
       `${sentence}\n${describeMoment({ at, event }, seed)}`,
-      ...paragraph('Events leading up to it', ledTo),
+      ...(why === '' ? paragraph('Events leading up to it', ledTo) : [why]),
       ...paragraph('Most recent replies', answers),
       ...(refusal === undefined
         ? [describeLink(link), `Scenario to reproduce it:\n\n${abbreviateScenario(scenario)}`]
@@ -71,6 +73,13 @@ export function describeMoment({ at, event }: Pick<ViolationRecord, 'at' | 'even
 
 export function describeLink(link: string): string {
   return `Open it in the web UI${link.startsWith(LOCAL_WEB_UI_URL) ? ' (start it with `npx zablab page`)' : ''}: ${link}`;
+}
+
+/** Gives an error a text that's made when it's first read. Test runners may overwrite it. */
+export function defineLazily(error: Error, key: keyof Error, make: () => string): void {
+  let text: string | undefined;
+  const set = (value: unknown): unknown => Object.defineProperty(error, key, { value, writable: true, configurable: true });
+  Object.defineProperty(error, key, { get: () => (text ??= make()), set, configurable: true });
 }
 
 function paragraph(title: string, lines: readonly string[]): string[] {

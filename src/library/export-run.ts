@@ -48,7 +48,7 @@ export function linkToScenario(text: string, event: number | null = null): Promi
   return formatLink({ ...linkFromStart(text), event });
 }
 
-function linkFromStart(text: string): RunLink {
+export function linkFromStart(text: string): RunLink {
   return { scenario: { text }, choices: {}, clicks: [], event: null, hash: null, marks: [], lesson: null, engine: VERSION };
 }
 

@@ -6,7 +6,7 @@ import { truncateText } from '../base/text.ts';
 import { operationText } from '../text/narration/operations.ts';
 import type { Submission } from '../zookeeper/client/items.ts';
 import type { ZooKeeperError } from './client/requests.ts';
-import { describeLink, describeMoment } from './errors.ts';
+import { defineLazily, describeLink, describeMoment } from './errors.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import type { ReplayInput } from './violation-evidence.ts';
 
@@ -57,15 +57,9 @@ export async function addCallContext(thrown: unknown, runtime: ProgramRuntime, r
 /** The text takes an export and a replay, which a test that expects the error shouldn't pay for. */
 function makeLazyError(describe: () => string): Error {
   const error = new Error();
-  let text: string | undefined;
-  const read = (): string => (text ??= describe());
-  const define = (key: string, get: () => string): void => {
-    const set = (value: unknown): unknown => Object.defineProperty(error, key, { value, writable: true, configurable: true });
-    Object.defineProperty(error, key, { get, set, configurable: true });
-  };
   // V8 reads the message when the stack is replaced, so the stack goes first.
-  define('stack', () => `FailedCall: ${read()}`);
-  define('name', () => 'FailedCall');
-  define('message', read);
+  defineLazily(error, 'stack', () => `FailedCall: ${error.message}`);
+  defineLazily(error, 'name', () => 'FailedCall');
+  defineLazily(error, 'message', describe);
   return error;
 }

@@ -1,5 +1,7 @@
 /** Decides whether two runs fail in the same way: by the same property, or by the same error at the same line. Numbers in messages may differ. */
 import { Violation, type ViolationRecord } from './errors.ts';
+import { firstUserFrame } from './stack-frames.ts';
+import { timeoutOf } from './timeout.ts';
 
 export interface TestFailure {
   /** The violated property; null if there is none. */
@@ -14,7 +16,8 @@ export function failureKey({ violation, error }: TestFailure): string {
   return violation.cause === undefined ? violation.property : `${violation.property}: ${errorKey(violation.cause)}`;
 }
 
-function errorKey(error: unknown): string {
+function errorKey(thrown: unknown): string {
+  const error = timeoutOf(thrown)?.brief ?? thrown;
   if (error instanceof Violation) return error.property;
   if (!(error instanceof Error)) return `thrown: ${maskVaryingParts(String(error))}`;
   return `${error.name}: ${maskVaryingParts(error.message)} ${firstUserFrame(error.stack ?? '')}`;
@@ -24,15 +27,3 @@ function errorKey(error: unknown): string {
 function maskVaryingParts(text: string): string {
   return text.replace(/\b(0x)?[0-9a-f]*\d[0-9a-f]*\b/gi, '#');
 }
-
-/** File and line of the first stack frame outside Node and this library; '' if there is none. */
-function firstUserFrame(stack: string): string {
-  return framesOf(stack).find((file) => !file.startsWith('node:') && !file.startsWith(OWN_FOLDER)) ?? '';
-}
-
-function framesOf(stack: string): string[] {
-  return [...stack.matchAll(/^\s*at .*?\(?((?:file:\/\/|node:|\/|[A-Za-z]:\\)[^\s()]+:\d+):\d+\)?$/gm)].map(([, file = '']) => file);
-}
-
-/** Directory of the package's code. In a bundle, this file is directly inside it; in the sources, it's one level down. */
-const OWN_FOLDER = (framesOf(new Error('here').stack ?? '')[0] ?? 'unknown').replace(/[^/\\]*$/, '').replace(/library[/\\]$/, '');

@@ -12,7 +12,10 @@ import { Violation, type ViolationRecord } from './errors.ts';
 import { randomFaultSource, FAULT_KINDS, isRecoveryAction, describeLinkFault, replayFaultSource, type TimedFault } from './faults.ts';
 import { failureKey } from './failure-key.ts';
 import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts';
-import type { FaultKind, SeedsOptions, Simulation } from './simulate-types.d.ts';
+import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
+import { timeoutOf } from './timeout.ts';
+import { makeWarningPrinter } from './warning-printer.ts';
+import type { ScriptOption, SeedsOptions, Simulation } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
 
@@ -34,7 +37,7 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
 
 export async function forSeeds(
   seeds: Seeds,
-  { faults, ...options }: SeedsOptions,
+  { faults, ...options }: SeedsOptions & ScriptOption,
   test: (sim: Simulation) => Promise<void>,
 ): Promise<void> {
   if (typeof options.scenario === 'string') await loadPrograms(options.scenario);
@@ -49,8 +52,8 @@ export async function forSeeds(
 
 interface SeedSearchOptions {
   readonly seeds: Seeds;
-  /** Kinds of faults to draw; undefined for all. */
-  readonly faults: readonly FaultKind[] | undefined;
+  /** Kinds of faults to draw; undefined for the default ones. */
+  readonly faults: SeedsOptions['faults'];
 }
 
 /** Implements `forSeeds` for any kind of simulation. `open` creates one for a seed. */
@@ -60,28 +63,37 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
   test: (sim: S) => Promise<void>,
 ): Promise<void> {
   checkFunctionArgument('forSeeds', test);
-  const kinds = validateFaultKinds(faults);
+  validateFaultKinds(faults);
+  const printer = makeWarningPrinter();
   let isFirst = true;
   for (const seed of typeof seeds === 'number' ? Array.from({ length: seeds }, (_, i) => i + 1) : seeds) {
     const run = (repeated: readonly TimedFault[] | null): Promise<TestAttempt> => {
       const opened = open(seed);
       const { stage: runtime } = opened;
-      const { scenario, seed: drawn } = runtime.run;
-      runtime.setFaultSource(repeated === null ? randomFaultSource(scenario, drawn, runtime.now, kinds) : replayFaultSource(repeated));
+      // A run with fewer faults isn't one that the author asked for.
+      runtime.testWarnings.printer = repeated === null ? printer : null;
+      runtime.setFaultSource(repeated === null ? randomFaultSource(runtime, faults) : replayFaultSource(repeated));
       return tryOnce(opened, test);
     };
     const tried = await run(null);
     if (isFirst) await checkDeterminism(tried.stage, async () => (await run(null)).stage);
     isFirst = false;
     if (tried.failure !== null) throw await minimizeFaults(tried, run);
+    if (faults?.includes('crash-client') === true) warnIfNothingCanCrash(tried.stage);
   }
 }
 
 /** Throws a TypeError for an unknown kind. */
-function validateFaultKinds(faults: readonly FaultKind[] = FAULT_KINDS): readonly FaultKind[] {
-  const unknown = [...faults].find((kind) => !FAULT_KINDS.includes(kind));
-  if (unknown !== undefined) throw new TypeError(`faults: unknown kind "${unknown}". The kinds are ${FAULT_KINDS.join(', ')}.`);
-  return faults;
+function validateFaultKinds(faults: SeedsOptions['faults'] = []): void {
+  const kinds = [...FAULT_KINDS, ...OPTIONAL_FAULT_KINDS];
+  const unknown = [...faults].find((kind) => !kinds.includes(kind));
+  if (unknown !== undefined) throw new TypeError(`faults: unknown kind "${unknown}". The kinds are ${kinds.join(', ')}.`);
+}
+
+function warnIfNothingCanCrash(runtime: ProgramRuntime): void {
+  if (listRestartable(runtime).length > 0) return;
+  const text = "crash-client had no client to crash. Start a client's code with program(), so that it runs again after a restart";
+  runtime.testWarnings.add({ kind: 'no-effect', text });
 }
 
 async function tryOnce<S extends Pick<Simulation, 'check'>>(
@@ -92,6 +104,7 @@ async function tryOnce<S extends Pick<Simulation, 'check'>>(
   try {
     await test(sim);
     await sim.check();
+    runtime.testWarnings.endTest(runtime.listPendingConditions());
     return { ...tried, failure: null };
   } catch (error) {
     return { ...tried, failure: { error } };
@@ -166,7 +179,8 @@ function keyOf({ failure, stage: { violation: violated } }: TestAttempt): string
 }
 
 function failureOf({ stage: runtime, failure, violationOf: violation }: TestAttempt): Promise<Violation> {
-  const error = failure?.error;
+  const timeout = timeoutOf(failure?.error);
+  const error = timeout?.brief ?? failure?.error;
   const { now, ensemble, faults, violation: violated } = runtime;
   const text = error instanceof Error ? error.message : String(error);
   const found: ViolationRecord = violated ?? { property: 'test', sentence: text, event: ensemble.world.events, at: now / 1000 };
@@ -175,6 +189,7 @@ function failureOf({ stage: runtime, failure, violationOf: violation }: TestAtte
     ({ at, what }) => `${formatDuration(at)} ${typeof what === 'string' ? describeLinkFault(what) : describeAction(what, names)}`,
   );
   const sentence = `${found.sentence}\n${faultLines.length === 0 ? 'No faults were needed' : `Faults: ${faultLines.join(', ')}`}`;
+  const why = (violated === null ? timeout : timeoutOf(violated.cause))?.explain() ?? '';
   runtime.violation = found;
-  return violation({ ...found, sentence }, error instanceof Violation ? undefined : error); // as a cause, a Violation would repeat the same message
+  return violation({ ...found, sentence, why }, error instanceof Violation ? undefined : error); // as a cause, a Violation would repeat the same message
 }

@@ -4,23 +4,41 @@ import { BUG_FREE_DECISIONS } from '../ensemble/spec.ts';
 import { addCustomMutation, type CustomMutation } from '../mutations/custom-mutations.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { formatScenarioYaml } from '../scenario/format.ts';
+import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
+import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
 import type { ClientOptions, Mutation as MutationOption, SimulateOptions } from './simulate-types.d.ts';
 
-export const SIMULATE_OPTION_KEYS: Readonly<Record<keyof SimulateOptions, true>> = {
-  seed: true,
-  servers: true,
-  observers: true,
-  clients: true,
-  preset: true,
-  mutations: true,
-  config: true,
-  network: true,
-  scenario: true,
-  check: true,
-  page: true,
-};
-const CLIENT_OPTIONS: Readonly<Record<keyof ClientOptions, true>> = { name: true, timeout: true, servers: true };
+/** The keys of a scenario that belong to experiments, sandboxed code, saved runs, and lessons. */
+const FILE_ONLY_KEYS: readonly string[] = [
+  'vary',
+  'seeds',
+  'show',
+  'explore',
+  'program',
+  'options',
+  'code',
+  'schedule',
+  'clicks',
+  'mark',
+  'traceHash',
+  'traceVersion',
+  'beats',
+  'begin',
+  'ask',
+  'answer',
+  'watch',
+  'try',
+  'next',
+] satisfies (keyof WrittenDocument)[];
+
+export const SCENARIO_OPTION_KEYS = Object.keys(scenarioDocumentSchema.shape).filter((key) => !FILE_ONLY_KEYS.includes(key));
+export const SIMULATE_OPTION_KEYS = keySet(['servers', 'observers', 'config', 'scenario', 'page', ...SCENARIO_OPTION_KEYS]);
+
+/** `addClient` starts one client, whose code is the test's. */
+const ADDED_CLIENT_KEYS = keySet(CLIENT_KEYS.filter((key) => !['count', 'spare', 'start', 'run', 'program'].includes(key)));
+/** The options that `scenario` replaces. */
+const REPLACED_KEYS: readonly string[] = ['servers', 'observers', 'clients', 'config', 'network'];
 
 export interface ParsedSimulateOptions {
   readonly scenario: Scenario;
@@ -29,13 +47,23 @@ export interface ParsedSimulateOptions {
 
 /** Throws a TypeError for an unknown option, and an InputError for an impossible ensemble. */
 export function parseSimulateOptions(options: SimulateOptions): ParsedSimulateOptions {
+  const fileOnly = Object.keys(options).find((key) => FILE_ONLY_KEYS.includes(key));
+  if (fileOnly !== undefined)
+    throw new TypeError(`simulate has no option "${fileOnly}". Use runExperiment, or pass a file as scenario: await loadScenario(path).`);
+
   checkOptionKeys('simulate', options, SIMULATE_OPTION_KEYS);
-  for (const client of options.clients ?? []) normalizeClientOptions(client);
+  for (const client of options.clients ?? []) if (typeof client !== 'string') checkOptionKeys('a client', client, keySet(CLIENT_KEYS));
   const { servers } = options;
   if (servers !== undefined && typeof servers !== 'number' && !Array.isArray(servers))
     throw new TypeError(`servers: must be a number or an array, but got ${JSON.stringify(servers)}`);
-  const { seed, preset, mutations, check } = options;
-  const scenario = parseScenario(options.scenario ?? optionsToScenario(options), 'simulate');
+
+  const { seed, preset, mutations, check, scenario: text, page: _, ...content } = options;
+  if (typeof (text ?? '') !== 'string') throw new TypeError("scenario: must be YAML text. Pass an object's keys as options instead.");
+  const ignored = Object.keys(withoutUndefined(content)).find((key) => !REPLACED_KEYS.includes(key));
+  if (typeof text === 'string' && ignored !== undefined)
+    throw new TypeError(`${ignored}: can't be combined with scenario. Set it in the scenario.`);
+
+  const scenario = parseScenario(text ?? optionsToScenario(content), 'simulate');
   return {
     scenario,
     options: {
@@ -47,33 +75,49 @@ export function parseSimulateOptions(options: SimulateOptions): ParsedSimulateOp
   };
 }
 
-export function normalizeClientOptions(client: string | ClientOptions): ClientOptions {
+export function parseAddedClient(client: string | ClientOptions): ClientOptions {
   if (typeof client === 'string') return { name: client };
-  checkOptionKeys('a client', client, CLIENT_OPTIONS);
-  return client;
+  checkOptionKeys('a client', client, ADDED_CLIENT_KEYS);
+  return withoutUndefined(client);
 }
 
-/** Writes the options as a scenario file, so that the run can be shared. */
-function optionsToScenario({ servers = 3, observers = 0, clients = [], config = {}, network }: SimulateOptions): string {
-  return formatScenarioYaml({
+/** Writes a scenario's data as a file, so that its run can be shared. */
+export function scenarioText(scenario: object): string {
+  return formatScenarioYaml(withoutUndefined({ ...scenario }));
+}
+
+function optionsToScenario({ servers, observers, clients = [], config = {}, ensemble = {}, network, ...rest }: SimulateOptions): string {
+  if (!isRecord(ensemble)) throw new TypeError(`ensemble: must be an object, such as { servers: 5 }, but got ${JSON.stringify(ensemble)}`);
+
+  const settings = Object.fromEntries(Object.entries(config).map(settingOf));
+  const shorthands = withoutUndefined({ servers, observers: observers === 0 ? undefined : observers, ...settings });
+  const given = withoutUndefined(ensemble);
+  const repeated = Object.keys(given).find((key) => key in shorthands);
+  if (repeated !== undefined) throw new TypeError(`"${repeated}" is set both in ensemble and outside it. Remove one of them.`);
+
+  return scenarioText({
     name: 'simulate',
-    ensemble: { servers, ...(observers === 0 ? {} : { observers }), ...Object.fromEntries(Object.entries(config).map(settingOf)) },
-    ...(network === undefined ? {} : { network }),
+    ensemble: Object.assign({ servers: 3 }, shorthands, given),
+    network,
     ...(clients.length === 0 ? {} : { clients }),
+    ...rest,
   });
 }
 
-/** Settings of zoo.cfg in milliseconds. Scenarios write them with a unit. */
-const DURATION_SETTINGS: readonly string[] = [
-  'tickTime',
-  'cnxTimeout',
-  'minSessionTimeout',
-  'maxSessionTimeout',
-  'maxNotificationInterval',
-];
-
+/** A zoo.cfg gives durations in milliseconds, except for the purge's hours. A scenario writes them with a unit. */
 function settingOf([key, value]: readonly [string, string | number | boolean]): readonly [string, string] {
-  return [key, DURATION_SETTINGS.includes(key) && /^\d+$/.test(String(value)) ? `${value}ms` : String(value)];
+  const accepts = (text: string): boolean => SETTING_SCHEMAS.ensemble.safeParse({ [key]: text }).success;
+  const text = String(value);
+  const withUnit = text + (key === 'purgeInterval' ? 'h' : 'ms');
+  return [key, /^\d+$/.test(text) && accepts(withUnit) && !accepts(text) ? withUnit : text];
+}
+
+function withoutUndefined<T extends object>(data: T): T {
+  return JSON.parse(JSON.stringify(data)) as T;
+}
+
+function keySet(keys: readonly string[]): Readonly<Record<string, true>> {
+  return Object.fromEntries(keys.map((key) => [key, true]));
 }
 
 /** Returns the id of a mutation. A user's own mutation is registered first, so that the run and its file can refer to it. */

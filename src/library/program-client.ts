@@ -149,6 +149,7 @@ export class ProgramClient implements Client {
     const start = (): unknown =>
       options === undefined || options === null ? startWithoutOptions<Client>(main, this, () => this.#calls) : main(this, options);
     this.#programs.push(start);
+    this.#runtime.clientsWithPrograms.add(this.name);
     this.#spawn(start);
   }
 

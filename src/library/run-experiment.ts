@@ -14,14 +14,17 @@ import { describeBadSeeds, parseSeedRange, type SeedRange, type Variable } from 
 import { withOtherErrors } from '../simulation/other-errors.ts';
 import { openRun, type Run } from '../simulation/run-scenario.ts';
 import { checkOptionKeys, checkFunctionArgument } from './client/arguments.ts';
-import type { ExperimentOptions, ExperimentResult } from './simulate-types.d.ts';
+import type { ExperimentOptions, ExperimentResult, Scenario } from './simulate-types.d.ts';
+import { loadedFileOf } from './load-scenario.ts';
+import { scenarioText } from './options.ts';
+import { isAboutIdleFault, makeWarningPrinter } from './warning-printer.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
 import { asSingleRun } from '../experiment/edit.ts';
 
 const OPTION_KEYS: Readonly<Record<keyof ExperimentOptions, true>> = { set: true, seeds: true, onProgress: true, signal: true };
 
-export async function runExperiment(scenario: string, options: ExperimentOptions = {}): Promise<ExperimentResult> {
-  if (typeof scenario !== 'string') throw new TypeError(`runExperiment: the scenario must be YAML text, but got ${typeof scenario}`);
+export async function runExperiment(given: string | Scenario, options: ExperimentOptions = {}): Promise<ExperimentResult> {
+  const scenario = textOf(given);
   checkOptionKeys('runExperiment', options, OPTION_KEYS);
   const { onProgress, signal } = options;
   if (onProgress !== undefined) checkFunctionArgument('onProgress', onProgress);
@@ -37,8 +40,17 @@ export async function runExperiment(scenario: string, options: ExperimentOptions
     await yieldToEventLoop();
   }
   const summary = withBlame(summarize(experiment, outcomes));
+  const results = buildResultsJson(summary, ({ setting, seed }) => ({ scenario: asSingleRun(settingAt(experiment, setting).text, seed) }));
+  printIdleFaults(scenario, outcomes);
+
+  const explanations = results.ok ? null : await import('./explanations.ts');
+  let explanation: string | undefined;
   return {
-    ...buildResultsJson(summary, ({ setting, seed }) => ({ scenario: asSingleRun(settingAt(experiment, setting).text, seed) })),
+    ...results,
+    // It takes replays, which a test that expects the failure shouldn't pay for.
+    get explanation() {
+      return (explanation ??= explanations?.explainExperiment(summary, loadedFileOf(scenario) ?? 'scenario') ?? '');
+    },
     table: tabulate(summary),
     csv: () => formatCsv(summary),
     svg: (name = mainMeasurement(summary)) => {
@@ -57,6 +69,22 @@ function readExperiment(scenario: string, { set = {}, seeds }: ExperimentOptions
     });
   } catch (error) {
     throw withOtherErrors(error, scenario);
+  }
+}
+
+function textOf(scenario: string | Scenario): string {
+  if (typeof scenario === 'string') return scenario;
+
+  // A forgotten `await` or encoding gives an object too.
+  const type = Object.prototype.toString.call(scenario).slice('[object '.length, -1);
+  if (type === 'Object') return scenarioText(scenario);
+  throw new TypeError(`runExperiment: the scenario must be YAML text or a plain object, but got ${type}`);
+}
+
+function printIdleFaults(source: string, outcomes: readonly RunOutcome[]): void {
+  const print = makeWarningPrinter();
+  for (const { warnings, seed } of outcomes) {
+    for (const warning of warnings.filter(isAboutIdleFault)) print(warning, { source, seed });
   }
 }
 

@@ -30,6 +30,8 @@ import type { ViolationRecord } from './errors.ts';
 import type { TimedFault, FaultSource } from './faults.ts';
 import { afterRealTime, waitForPendingPromises } from './settle.ts';
 import { VirtualTimerQueue } from './timers.ts';
+import { TestWarnings } from './test-warnings.ts';
+import { timeoutOf } from './timeout.ts';
 import { ClientCalls } from './client-calls.ts';
 import { clientRefAt } from '../ensemble/memory.ts';
 import { reportAt } from '../ensemble/with-program.ts';
@@ -80,6 +82,9 @@ export class ProgramRuntime {
   readonly calls: ClientCalls = new ClientCalls(this);
   /** About the test's own programs. */
   readonly warnings = new Set<string>();
+  readonly testWarnings: TestWarnings;
+  /** The clients that the test has given a `program`. */
+  readonly clientsWithPrograms = new Set<string>();
   #hooks: RuntimeHooks = { onNote: () => undefined, onRestart: () => undefined };
   readonly #calls = new Map<number, PendingCall>();
   readonly #listeners = new Map<string, Set<(node: number, note: EventNote) => void>>();
@@ -103,9 +108,10 @@ export class ProgramRuntime {
   /** Injected faults that had an effect. */
   readonly faults: TimedFault[] = [];
 
-  constructor(run: Run, simulation: ScenarioSimulation = openSimulation(run)) {
+  constructor(run: Run, simulation: ScenarioSimulation = openSimulation(run), forked?: TestWarnings) {
     this.run = run;
     this.simulation = simulation;
+    this.testWarnings = new TestWarnings(this, forked);
     simulation.onEvent = (ensemble) => this.#observe(ensemble);
     this.timers = new VirtualTimerQueue((node) => peek(this.ensemble.world.parts, nodeOf(this.ensemble.world, node).part).paused);
     const { lines, document } = run.scenario;
@@ -117,7 +123,7 @@ export class ProgramRuntime {
   fork(): ProgramRuntime {
     const simulation = forkSimulation(this.simulation);
     const { ensemble, monitor } = simulation;
-    return new ProgramRuntime({ ...this.run, ensemble, monitor }, simulation);
+    return new ProgramRuntime({ ...this.run, ensemble, monitor }, simulation, this.testWarnings);
   }
 
   /**
@@ -187,6 +193,18 @@ export class ProgramRuntime {
     this.#rules.push(rule);
   }
 
+  /** The names of the `eventually` conditions that haven't held yet. The test's last statement may have satisfied one. */
+  listPendingConditions(): string[] {
+    const holdsNow = ({ holds }: UserInvariant): boolean => {
+      try {
+        return holds();
+      } catch {
+        return false; // a warning mustn't fail the test
+      }
+    };
+    return this.#rules.filter((rule) => rule.by !== null && !holdsNow(rule)).map(({ name }) => name);
+  }
+
   /** Applies an action or a line to the run. All changes from outside pass through here. `written` is their form in files and links. */
   enter(what: Action | ScriptLine, written = serializeAction(this.ensemble, what)): readonly ActionNote[] {
     const acted = applyInput(this.simulation, what, { at: this.now, ...(written === null ? {} : { written }) });
@@ -241,7 +259,7 @@ export class ProgramRuntime {
   }
 
   failProgram(client: string, error: unknown): void {
-    this.#break('a program failed', `${client}'s program failed: ${String(error)}`, error);
+    this.#break('a program failed', `${client}'s program failed: ${String(timeoutOf(error)?.brief ?? error)}`, error);
   }
 
   /** The violation's cause has the stack trace. */
@@ -311,6 +329,9 @@ export class ProgramRuntime {
     assert(next !== undefined, 'somebody waits');
     const { limit } = next;
     const due = Math.min(this.timers.nextAt, this.#source?.nextAt() ?? Infinity);
+    // A timer fires before the events of the same microsecond.
+    const until = Math.min(limit, due - 1);
+    this.testWarnings.judgeIfEnded(until);
     if (Math.min(due, nextEventTime(this.simulation)) > limit) {
       advanceTimeTo(this.simulation, limit);
       this.#judge();
@@ -322,8 +343,12 @@ export class ProgramRuntime {
       this.violation !== null ||
       this.#starting.some((node) => this.#isConnected(node)) ||
       this.#waits.some(({ isDone }) => isDone());
-    // A timer fires before the events of the same microsecond.
-    const stop = advanceSimulation(this.simulation, { until: Math.min(limit, due - 1), stops: isSomethingToDo });
+    const stops = (): boolean => {
+      if (isSomethingToDo()) return true;
+      this.testWarnings.judgeIfEnded(until);
+      return false;
+    };
+    const stop = advanceSimulation(this.simulation, { until, stops });
     this.#deliver();
     if (stop === 'asked' || due > limit) return;
     advanceTimeTo(this.simulation, due);
@@ -345,6 +370,7 @@ export class ProgramRuntime {
     const at = this.now;
     const acted = typeof what === 'string' ? this.enter(parseLiveLine(this.ensemble, what, 'forSeeds'), what) : this.enter(what);
     if (acted.some(({ applied }) => applied)) this.faults.push({ at, what });
+    for (const { action, applied } of acted) if (applied) this.testWarnings.recordDrawn(action);
   }
 
   #observe(ensemble: Ensemble): void {

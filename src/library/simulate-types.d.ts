@@ -1,6 +1,6 @@
 /**
  * The types of `zablab`: a simulated ZooKeeper ensemble in this process, in virtual time, with your own programs as its clients. This file imports
- * nothing, because it is published with the package.
+ * only the generated declarations, which are published with it.
  *
  *     const sim = simulate({ clients: ['alice', 'bob'] });
  *     sim.always('at most one lock holder', () => holders.size <= 1);
@@ -11,48 +11,58 @@
  *
  * Servers are named s1, s2, and so on. Roles such as `leader` and `follower` refer to whichever server has that role now.
  */
+import type { Fault, ScriptLine } from './lines.generated.js';
+import type {
+  BugId,
+  Command,
+  Condition,
+  Duration,
+  ErrorCode,
+  InvariantId,
+  NoteType,
+  Preset,
+  ServerStateName,
+  Target,
+  WatchEventType,
+} from './names.generated.js';
+import type {
+  ClientOptions,
+  EnsembleSettings,
+  NetworkSettings,
+  Scenario,
+  ScenarioOptions,
+  Scripted,
+  ServerOptions,
+} from './scenario.generated.js';
 
-/** Options of `simulate`. `Name` is the union of the clients' names, which become the keys of `sim.clients`. */
-export interface SimulateOptions<Name extends string = string> {
-  /** Seeds all delays and random choices. Default: the scenario's seed, or `1`. */
-  readonly seed?: string | number;
-  /** The number of voting servers, or a list of servers with their names and releases. Default: 3. */
+export type { ClientOptions, EnsembleSettings, Fault, NetworkSettings, Scenario, ScriptLine, ServerOptions };
+export type { BugId, Command, Condition, Duration, ErrorCode, InvariantId, NoteType, Preset, ServerStateName, Target, WatchEventType };
+
+/**
+ * Options of `simulate`: a scenario's keys, such as `seed`, `preset`, `clients`, `ensemble`, and `timing`, and those below. `Name` is the union of
+ * the clients' names, which become the keys of `sim.clients`.
+ */
+export interface SimulateOptions<Name extends string = string> extends ScenarioOptions<Name> {
+  /** Short for `ensemble.servers`: the number of voters, or a list of servers. Default: 3. */
   readonly servers?: number | readonly ServerOptions[];
-  /** Number of observers in addition to the voting servers. Default: 0. */
+  /** Short for `ensemble.observers`. Default: 0. */
   readonly observers?: number;
-  /** Client processes that exist from the start. Default: none. */
-  readonly clients?: readonly (Name | ClientOptions<Name>)[];
-  /** ZooKeeper release whose known bugs the servers have, such as `3.8.0`. Default: `fixed`, which has every known fix. */
-  readonly preset?: string;
   /** Additional bugs to enable: IDs from `zablab list bugs`, or your own mutations. */
-  readonly mutations?: readonly (string | Mutation)[];
-  /** zoo.cfg settings, such as `{ tickTime: 500 }`. */
-  readonly config?: Readonly<Record<string, string | number | boolean>>;
-  /** Latency and packet loss for all links, such as `{ latency: '5ms', loss: '1%' }`. */
-  readonly network?: Readonly<Record<string, string>>;
-  /** A scenario in YAML. It replaces `servers`, `observers`, `clients`, `config`, and `network`, and its script also runs. */
+  readonly mutations?: readonly (BugId | Mutation)[];
+  /** Like `ensemble`, but with zoo.cfg's units, such as `{ tickTime: 500 }`. Its keys are checked only at run time. */
+  readonly config?: { readonly [Key in keyof EnsembleSettings]: string | number | boolean } & Readonly<
+    Record<string, string | number | boolean>
+  >;
+  /** Latency and packet loss for all links, such as `{ latency: '5ms', loss: '1%' }`. Its keys are checked only at run time. */
+  readonly network?: NetworkSettings | Readonly<Record<string, string>>;
+  /** A scenario in YAML, whose script also runs. Of the other options, only `seed`, `preset`, `mutations`, `check`, and `page` then apply. */
   readonly scenario?: string;
-  /** IDs of optional invariants to check in addition to the default ones, such as `I-SYNC`. */
-  readonly check?: readonly string[];
   /** The web UI's URL, used in links to violations. Default: the ZABLAB_PAGE environment variable, or localhost. */
   readonly page?: string;
 }
 
-export interface ServerOptions {
-  readonly name: string;
-  /** This server's ZooKeeper release, such as `3.8.0`. Default: the ensemble's release. */
-  readonly preset?: string;
-  /** Whether the server is an observer, which replicates the data but doesn't vote. Default: false. */
-  readonly observer?: boolean;
-}
-
-export interface ClientOptions<Name extends string = string> {
-  readonly name: Name;
-  /** Session timeout that the client requests, such as `4s`. */
-  readonly timeout?: string;
-  /** Names of the servers in the client's connect string. Default: all servers. */
-  readonly servers?: readonly string[];
-}
+/** The option `script`: a scenario's lines, which run as the test advances time. A line that fails prints a warning. */
+export type ScriptOption<Name extends string = string> = Scripted<string extends Name ? never : Name>;
 
 /** A deliberate bug that changes how the simulated servers or clients behave. `zablab list bugs` lists the built-in ones. */
 export interface Mutation {
@@ -72,13 +82,13 @@ export type MutationEdit =
   | { readonly plan: string; readonly insert: string; readonly before: string };
 
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
-export declare function simulate<Name extends string = string>(options?: SimulateOptions<Name>): Simulation<Name>;
+export declare function simulate<Name extends string = string>(options?: SimulateOptions<Name> & ScriptOption<Name>): Simulation<Name>;
 
 /** Reads a scenario file and prepares its clients' programs to run. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
 export declare function loadScenario(path: string | { readonly href: string }): Promise<string>;
 
 /**
- * Kinds of faults that `forSeeds` injects:
+ * Kinds of faults that `forSeeds` injects by default:
  *
  * - `crash`: a server process dies.
  * - `power-loss`: a server loses power, along with any writes that weren't synced to disk.
@@ -91,10 +101,21 @@ export declare function loadScenario(path: string | { readonly href: string }): 
  */
 export type FaultKind = 'crash' | 'power-loss' | 'freeze' | 'pause' | 'partition' | 'disconnect' | 'disk' | 'slow';
 
+/**
+ * Kinds of faults that `forSeeds` injects only if you list them. A client's own `faults` option can rule them out.
+ *
+ * - `crash-client`: a client that has a `program` dies, and runs it again after its restart.
+ * - `cut-off`: a client can't reach any server for a while.
+ * - `expire`: a client's session expires.
+ * - `lose-reply`: a request takes effect, but the connection breaks before its reply.
+ * - `lose-request`: the connection breaks before a request arrives.
+ */
+export type ClientFaultKind = 'crash-client' | 'cut-off' | 'expire' | 'lose-reply' | 'lose-request';
+
 /** Options of `forSeeds`. */
 export interface SeedsOptions<Name extends string = string> extends SimulateOptions<Name> {
-  /** Kinds of faults to inject. Default: all. An empty list injects none. */
-  readonly faults?: readonly FaultKind[];
+  /** Kinds of faults to inject. Default: every FaultKind. An empty list injects none. */
+  readonly faults?: readonly (FaultKind | ClientFaultKind)[];
 }
 
 /**
@@ -106,7 +127,7 @@ export interface SeedsOptions<Name extends string = string> extends SimulateOpti
  */
 export declare function forSeeds<Name extends string = string>(
   seeds: number | Iterable<number | string>,
-  options: SeedsOptions<Name>,
+  options: SeedsOptions<Name> & ScriptOption<Name>,
   test: (sim: Simulation<Name>) => Promise<void>,
 ): Promise<void>;
 
@@ -127,54 +148,54 @@ export interface Simulation<Name extends string = string> {
   run<T>(program: () => Promise<T>, withinMs?: number): Promise<T>;
   /**
    * Advances virtual time until a condition holds. Pass your own function or a scenario condition such as `leader elected` or `/a exists on
-   * all`. Rejects after `withinMs` virtual milliseconds (default: one minute).
+   * all`. Rejects after `withinMs` virtual milliseconds (default: one minute), and says why. With 0, it checks the condition now.
    */
-  until(condition: string | (() => boolean), withinMs?: number): Promise<void>;
+  until(condition: Condition | (() => boolean), withinMs?: number): Promise<void>;
   /** Advances virtual time by `ms` milliseconds. */
   advance(ms: number): Promise<void>;
   /** Resolves after `ms` virtual milliseconds, even while processes are paused. Does not advance time itself. */
   sleep(ms: number): Promise<void>;
 
   /** Adds a client process to the running ensemble. */
-  addClient(client: string | ClientOptions): Client;
+  addClient(client: string | Omit<ClientOptions, 'count' | 'spare' | 'start' | 'run' | 'program'>): Client;
 
   /** Kills a server or client process, like `kill -9`. Returns its name. */
-  kill(process: string): string;
+  kill(process: Target): string;
   /** Alias of `kill`. */
-  crash(process: string): string;
+  crash(process: Target): string;
   /** Cuts the power to a server. Unsynced writes are lost, and peers don't see its connections close. Returns its name. */
-  powerLoss(server: string): string;
-  /** Restarts a server or client that is down. Returns its name. */
-  restart(process: string): string;
+  powerLoss(server: Target): string;
+  /** Restarts a server or client that is down. Returns its name. For a running server, use `fault({ restart: 's1' })`. */
+  restart(process: Target): string;
   /** Restarts a server with the same data and a different release, such as `3.9.5`. Returns its name. */
-  upgrade(server: string, release: string): string;
+  upgrade(server: Target, release: Preset): string;
   /** Pauses a server or client process, like a long GC pause. Its connections stay open. Returns its name. */
-  pause(process: string): string;
+  pause(process: Target): string;
   /** Resumes a paused process. Returns its name. */
-  resume(process: string): string;
+  resume(process: Target): string;
   /** Partitions the network into groups of names. Any servers and clients that aren't listed form one more group. */
-  partition(groups: readonly (readonly string[])[]): void;
+  partition(groups: readonly (readonly Target[])[]): void;
   /** Heals all partitions and cut links. */
   heal(): void;
-  /** Runs one script step, such as `disk: { server: s1, slow: 20 }`. */
-  fault(line: string): Done;
+  /** Runs one script line, such as `{ kill: 'leader', for: '5s' }`, or the same in YAML. Prints a warning if it changes nothing. */
+  fault(line: Fault | string): Done;
 
   /** Name of the established leader, or null. */
   leader(): string | null;
   /** Current state of a server. */
-  server(name: string): ServerState;
+  server(name: Target): ServerState;
   /** Returns each znode's data by path, excluding `/zookeeper`. Reads the leader's tree unless you name a server. */
-  tree(server?: string): Readonly<Record<string, string>>;
+  tree(server?: Target): Readonly<Record<string, string>>;
   /** Calls `listener` for every trace event of this type. Returns a function that unsubscribes. Throws a TypeError for an unknown type. */
-  on(note: string, listener: (note: Note) => void): () => void;
+  on(note: NoteType, listener: (note: Note) => void): () => void;
 
   /** Adds an invariant that must always hold. It is checked after events and whenever your programs have run. */
   always(name: string, holds: () => boolean): void;
-  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. */
+  /** Adds a condition that must become true within the next `withinMs` virtual milliseconds. `forSeeds` warns if the test ends first. */
   eventually(name: string, holds: () => boolean, withinMs: number): void;
   /** Rejects with the first Violation of any invariant, built-in or your own. `run`, `until`, and `advance` do this automatically. */
   check(): Promise<void>;
-  /** Returns the warnings that `zablab run` would print if the run ended now, such as a fault that never fired. */
+  /** Returns the scenario's failed lines, the faults that did nothing, and the warnings that `zablab run` would print if the run ended now. */
   warnings(): readonly Warning[];
 
   /**
@@ -220,7 +241,7 @@ export interface Client {
    */
   multi(steps: readonly MultiStep[]): Promise<readonly MultiResult[]>;
   /** Runs a zkCli command, such as `multi { create /a; delete /b }`, and resolves with zkCli's output. */
-  command(line: string): Promise<string>;
+  command(line: Command): Promise<string>;
   /** Closes the session. It resolves even if the session is already over, or the servers can't be reached. */
   close(): Promise<void>;
   /** Opens a new session after the previous one was closed or has expired. Does nothing while one is being opened. */
@@ -267,12 +288,12 @@ export declare function untilChange(zk: Client, read: (watcher: Watcher) => Prom
 /** Waits until this session owns an ephemeral znode at `path`, and resolves with its Stat. */
 export declare function own(zk: Client, path: string): Promise<Stat>;
 /** Returns a handler for `catch` that swallows errors with these codes, and rethrows all others. */
-export declare function ignore(...codes: string[]): (error: unknown) => void;
+export declare function ignore(...codes: ErrorCode[]): (error: unknown) => void;
 
 /** A znode's data. Strings are encoded as UTF-8. */
 export type Data = string | Uint8Array;
 /** Called once with the event that triggers the watch, such as `{ type: 'NodeDeleted', path: '/a' }`. */
-export type Watcher = (event: { readonly type: string; readonly path: string }) => void;
+export type Watcher = (event: { readonly type: WatchEventType; readonly path: string }) => void;
 
 /** Kind of znode to create. Default: persistent. */
 export interface CreateOptions {
@@ -322,7 +343,7 @@ export interface ServerState {
   /**
    * LOOKING, FOLLOWING, LEADING, or OBSERVING while the server is running; otherwise `starting`, `down` (no process), or `off` (no power).
    */
-  readonly state: string;
+  readonly state: ServerStateName;
   readonly paused: boolean;
   /** The server's currentEpoch. */
   readonly epoch: number;
@@ -332,7 +353,7 @@ export interface ServerState {
 
 /** A trace event, with the same type and fields as in the output of `zablab run --trace`. */
 export interface Note {
-  readonly type: string;
+  readonly type: NoteType;
   /** The server or client where the event happened, or '' for hardware and network events. */
   readonly at: string;
   readonly [operand: string]: unknown;
@@ -340,7 +361,7 @@ export interface Note {
 
 /** A sign that a run didn't test what you meant. */
 export interface Warning {
-  /** One of never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, not-modeled, or program. The list may grow. */
+  /** One of failed, never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, not-modeled, or program. The list may grow. */
   readonly kind: string;
   readonly text: string;
   /** Position in the scenario, or 0 if the cause isn't there. */
@@ -361,7 +382,7 @@ export interface Done {
 /** The error from a failed client call. If `run` rejects with it, `cause` gives the client, request, time, seed, why a connection was lost, and a link. */
 export declare class ZooKeeperError extends Error {
   /** ZooKeeper's error code: NONODE, NODEEXISTS, BADVERSION, CONNECTIONLOSS, SESSIONEXPIRED, and so on. */
-  readonly code: string;
+  readonly code: ErrorCode;
   /** Path of the znode, or '' if the call has none. */
   readonly path: string;
 }
@@ -386,10 +407,13 @@ export declare class Violation extends Error {
 }
 
 /**
- * Runs a scenario in YAML once for each combination of the values under its `vary` and each of its `seeds`, as `zablab run` does. The runs take
+ * Runs a scenario, in YAML or as an object, once for each combination of the values under its `vary` and each of its `seeds`, as `zablab run` does. The runs take
  * turns in this thread. The promise resolves even if an expectation isn't met, so check the result's `ok`.
  */
-export declare function runExperiment(scenario: string, options?: ExperimentOptions): Promise<ExperimentResult>;
+export declare function runExperiment<Name extends string = never>(
+  scenario: string | Scenario<Name>,
+  options?: ExperimentOptions,
+): Promise<ExperimentResult>;
 
 export interface ExperimentOptions {
   /** Values that replace those under `vary`, such as `{ tick: ['2s', '500ms'], servers: 5 }`. */
@@ -408,6 +432,8 @@ export interface ExperimentResult {
   readonly experiment: string;
   /** Whether every run finished, met its expectations, and violated no invariant unexpectedly. */
   readonly ok: boolean;
+  /** Why it isn't `ok`, in the words of `zablab run`, with the seed and a link. Empty if it is. */
+  readonly explanation: string;
   /** False if the signal ended the experiment early. */
   readonly complete: boolean;
   /** The finding: any lost writes or unserved requests, and then the main measurement. */

@@ -35,7 +35,8 @@ export function openAppSession(all: TakeOverOptions): AppSession {
   const settings = readAppSettings(all);
   const { connectString, properties: _, ...options } = { ...all, config: settings.config };
   const listed = connectString === undefined ? null : parseConnectString(connectString);
-  const voters = listed === null ? {} : { servers: listed.length - (options.observers ?? 0) };
+  const observers = Number(options.observers ?? options.ensemble?.observers ?? 0);
+  const voters = listed === null || options.ensemble?.servers !== undefined ? {} : { servers: listed.length - observers };
   const { scenario: requested, options: overrides } = parseSimulateOptions({ ...voters, ...options });
   const count = scenarioServers(requested.document).length;
   const addresses = listed ?? Array.from({ length: count }, (_, i) => ({ ...FIRST_SERVER_ADDRESS, port: FIRST_SERVER_ADDRESS.port + i }));

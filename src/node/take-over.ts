@@ -13,7 +13,8 @@ import { searchSeeds } from '../library/for-seeds.ts';
 import { createRunLink } from '../library/export-run.ts';
 import type { ReplayInput } from '../library/violation-evidence.ts';
 import { ProgramSimulation } from '../library/simulate.ts';
-import type { Done } from '../library/simulate-types.d.ts';
+import type { Done, Fault } from '../library/simulate-types.d.ts';
+import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import type { RunLink } from '../scenario/link.ts';
 import type { RecordingHeader } from '../simulation/recording-file.ts';
 import { parseScenarioOrRecording } from '../simulation/recording-run.ts';
@@ -177,9 +178,14 @@ class AppSimulation extends ProgramSimulation implements TakenOver {
     return this.#programs.has(name) ? [endpointOfApp(ensemble, name)] : super.nodesNamed(name);
   }
 
-  override fault(line: string): Done {
+  override fault(line: string | Fault): Done {
     this.stage.traffic.takeInputs(); // a connection that a program has just opened is a target too
-    return this.live.run(line, 'fault');
+    return super.fault(line);
+  }
+
+  /** A recorded session holds actions instead of lines. */
+  protected override performLine(line: ScriptLine): Done | null {
+    return this.live.perform(line);
   }
 
   override toScenario(): string {

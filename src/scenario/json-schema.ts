@@ -168,7 +168,7 @@ function lineSchema(properties: Json, rest: Json): Json {
   return { type: 'object', properties, ...rest, additionalProperties: false };
 }
 
-function modifierFields(names: readonly string[]): Json {
+export function modifierFields(names: readonly string[]): Json {
   const fields = fieldsOf(toJsonSchema(modifierSchema), 'properties');
   return Object.fromEntries(names.map((name) => [name, fields[name]]));
 }

@@ -115,7 +115,7 @@ function mapSchema({ fields, short }: MapShape): z.ZodMiniType {
   ]);
 }
 
-function isListable(field: ShapeField | undefined): boolean {
+export function isListable(field: ShapeField | undefined): boolean {
   const shape = field === undefined ? {} : shapeOfField(field);
   return 'names' in shape && LISTABLE_REFS.some((kind) => kind === shape.names);
 }

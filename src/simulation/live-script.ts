@@ -35,6 +35,8 @@ type EnterLine = (line: ScriptLine) => readonly ActionNote[];
 export class LiveScript implements ConditionScope {
   bindings: NameBindings;
   oldEpoch: number | null;
+  /** What the latest line did. */
+  lastActed: readonly ActionNote[] = [];
   readonly #host: LiveScriptHost;
 
   constructor(host: LiveScriptHost, earlier?: ConditionScope) {
@@ -53,9 +55,9 @@ export class LiveScript implements ConditionScope {
   }
 
   /** Parses and performs a line that doesn't wait. Throws InputError if it's invalid or has no target. */
-  run(text: string, file: string, enterLine?: EnterLine): LineEffect {
+  run(text: string, file: string): LineEffect {
     const line = parseScriptLine(this.#ensemble, text, file, this.bindings);
-    const done = line === null ? null : this.perform(line, enterLine);
+    const done = line === null ? null : this.perform(line);
     if (done === null) throw noTargetError(this.#ensemble, { line, text, file }, this.bindings);
     return done;
   }
@@ -64,6 +66,7 @@ export class LiveScript implements ConditionScope {
   perform(line: ScriptLine, enterLine?: EnterLine): LineEffect | null {
     const ensemble = this.#ensemble;
     const names = makeNameLookup(ensemble);
+    this.lastActed = [];
     // A saved run doesn't have the names from `as`.
     const isWhole = enterLine !== undefined && !isControlVerb(line.verb) && !this.#usesBoundName(line);
     if (!isWhole && findUnresolvedRef(ensemble, line, this.bindings) !== null) return null;
@@ -77,6 +80,7 @@ export class LiveScript implements ConditionScope {
     if (actions.length === 0) return null;
     for (const action of actions) this.oldEpoch = oldEpochAfter(ensemble, action, this.oldEpoch);
     const acted = isWhole ? enterLine(line) : actions.flatMap((action) => this.#host.act(action, line));
+    this.lastActed = acted;
     this.#bind(line, affectedNodes(ensemble, actions));
     return effectOf(
       acted.map((each) => describeActionNote(each, names)),

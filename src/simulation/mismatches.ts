@@ -7,7 +7,7 @@ import type { ScriptLine } from '../scenario/parse-scenario.ts';
 import { RESULT_NAMES } from '../scenario/result-match.ts';
 import { timeSpanText } from '../text/time.ts';
 import { describeActualState } from './conditions/actual-state.ts';
-import { readCondition } from './conditions/evaluate-condition.ts';
+import { readCondition, type ConditionScope } from './conditions/evaluate-condition.ts';
 import { scriptStateOf } from './driver.ts';
 
 export function quoteResult(text: string): string {
@@ -39,6 +39,10 @@ export function describeUnfinishedWait(ensemble: Ensemble, line: ScriptLine, ent
   const condition = line.verb === 'until' ? parseCondition(line.value) : null;
   if (condition === null) return null;
 
-  const scope = scriptStateOf(ensemble.world);
+  return describeStillUnmet(ensemble, condition, scriptStateOf(ensemble.world), ensemble.world.now - enteredAt);
+}
+
+export function describeStillUnmet(ensemble: Ensemble, condition: Condition, scope: ConditionScope, waitedUs: number): string {
+  const waited = timeSpanText(waitedUs);
   return `Still ${readCondition(ensemble, condition, scope)} after ${waited} (${describeActualState(ensemble, condition, scope.bindings)})`;
 }

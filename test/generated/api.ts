@@ -7,6 +7,14 @@ const ENTRY_POINTS = [
   ['zablab/gateway', 'src/gateway/library-types.d.ts', '[Test any client over TCP](real-clients.md)'],
 ] as const;
 
+const INTRODUCTION = `This page follows the package's type declarations. Those of a scenario's parts are generated from its schema:
+
+| Type | Holds |
+|---|---|
+| \`Scenario\`, \`ClientOptions\`, \`ServerOptions\` | The keys of [a scenario](scenario-format.md), except those for lessons, saved runs, and \`explore\` |
+| \`Fault\`, \`ScriptLine\` | A [verb](reference/verbs.md) with its modifiers. A \`ScriptLine\` can also wait, check, or send a client's command |
+| \`Condition\`, \`Target\`, \`Preset\`, \`ErrorCode\`, and other names | Any string. Your editor suggests the known ones |`;
+
 function sectionsOf(path: string): string[] {
   const source = readFileSync(path, 'utf8');
   const { program, comments } = parseSync(path, source);
@@ -38,6 +46,6 @@ function sectionsOf(path: string): string[] {
 
 export function apiPage(): string {
   const parts = ENTRY_POINTS.flatMap(([name, path, guide]) => [`## ${name}`, `The guide is ${guide}.`, ...sectionsOf(path)]);
-  const page = ['# API reference', "This page follows the package's type declarations.", ...parts].join('\n\n');
+  const page = ['# API reference', INTRODUCTION, ...parts].join('\n\n');
   return `${page}\n`;
 }

@@ -20,6 +20,7 @@ import { historicBugFilm, homeOpening, parsedScenario } from './home.ts';
 import { lessonCards } from './lesson-cards.ts';
 import { readMeasurements } from './measurements.ts';
 import { outagePlot, sequenceDiagram } from './pictures.ts';
+import { lineTypes, nameTypes, scenarioTypes, verbTypes } from './published-types.ts';
 import { commandsPage, invariantsPage, settingsPage } from './reference.ts';
 import { scenariosByRule } from './rule-scenarios.ts';
 import { rulesJson, rulesPage } from './rules.ts';
@@ -38,6 +39,10 @@ export const QUICK_FILES: Readonly<Record<string, Generator>> = {
   'src/cli/lab/published.generated.json': json(publishedFingerprints),
   'src/cli/list/facts.json': factsWithStatuses,
   'src/cli/list/rules.generated.json': rulesJson,
+  'src/library/names.generated.d.ts': nameTypes,
+  'src/library/verbs.generated.d.ts': verbTypes,
+  'src/library/lines.generated.d.ts': lineTypes,
+  'src/library/scenario.generated.d.ts': scenarioTypes,
   'src/text/bugs/mistakes.generated.json': json(bugMistakes),
   'src/text/bugs/evidence.generated.json': json(bugObservations),
   'web/pages/home/bug.generated.json': json(historicBugFilm),

@@ -112,3 +112,8 @@ test('forSeeds reports state that leaks between runs when the third run matches 
   };
   await expect(run(1, { clients: ['alice'], faults: [] }, (sim) => sim.run(() => shared(sim)))).rejects.toThrow(/survived/);
 });
+
+test('forSeeds works without clients, and with sites', async () => {
+  const finished = run(6, { sites: { east: ['s1', 's2'], west: ['s3'] } }, (sim) => sim.advance(5000));
+  await expect(finished).resolves.toBeUndefined();
+});

@@ -15,7 +15,12 @@ test('invalid arguments are rejected with the reason', async () => {
   await expectTexts('library/misuse.txt', {
     'until: a condition that returns a promise, which is always true': await refusalOf(() => sim.until(promise)),
     'always: a condition that returns a promise': await refusalOf(() => checked.advance(1000)),
-    'until: what does not come in time': await refusalOf(() => sim.until(() => false, 100)),
+    'until: what does not come in time': (await refusalOf(() => sim.until(() => false, 100))).replace(/#.*/, '#…'),
+    'fault: a check': await refusalOf(() => sim.fault('check: all serving')),
+    'fault: no line': await refusalOf(() => sim.fault(nothing)),
+    'simulate: timing beside a scenario': await simulated({ scenario: 'name: a', timing: 'realistic' }),
+    'simulate: a key for experiments': await simulated({ seeds: '1..3' }),
+    'simulate: servers twice': await simulated({ servers: 3, ensemble: { servers: 5 } }),
     'on: sesion-expired': await refusalOf(() => sim.on('sesion-expired', () => undefined)),
     'create: { ephemral: true }': await refusalOf(() => sim.run(() => alice.create('/b', '', { ephemral: true } as object))),
     'multi: { creat: /done }': await refusalOf(() => sim.run(() => alice.multi([{ creat: '/done' } as never]))),

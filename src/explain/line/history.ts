@@ -310,6 +310,6 @@ function accountForNoEffect(scene: Scene, action: Action): Account {
     : { cause: null, steps: quorumHistory(scene) };
 }
 
-function describeState({ ensemble, monitor }: ScenarioSimulation): string[] {
+export function describeState({ ensemble, monitor }: ScenarioSimulation): string[] {
   return describeEndState(findEndState(ensemble, monitor.checker)).map((sentence) => `At that moment: ${sentence}`);
 }

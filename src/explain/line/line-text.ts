@@ -6,6 +6,8 @@ import { wrapText } from '../explanation-text.ts';
 import type { LineHistory } from './explain-line.ts';
 import { summarizeOtherFailures, timesClause, type LineFailure } from '../../text/failures.ts';
 
+export type ToldHistory = Pick<LineHistory, 'cause' | 'steps' | 'omitted' | 'remarks' | 'others'>;
+
 /** Like the next function, this returns lines that each end with a line break. */
 export function lineVerdictText({ line, place, mismatch, times }: LineFailure, bold: (text: string) => string, width: number): string {
   return joinLines([
@@ -16,7 +18,7 @@ export function lineVerdictText({ line, place, mismatch, times }: LineFailure, b
 }
 
 /** `hint` follows the remarks, and isn't wrapped. */
-export function lineHistoryText({ cause, steps, omitted, remarks, others }: LineHistory, hint: readonly string[], width: number): string {
+export function lineHistoryText({ cause, steps, omitted, remarks, others }: ToldHistory, hint: readonly string[], width: number): string {
   const fallback = steps.length === 0 ? [] : ['This is what led up to it:'];
   const [lead] = cause === null ? fallback : [cause];
   return joinLines([

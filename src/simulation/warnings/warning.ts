@@ -3,6 +3,8 @@ import { escapeControlChars } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 
 export type WarningKind =
+  /** Only in the library, where a failed line doesn't fail the test. */
+  | 'failed'
   | 'never-fired'
   | 'no-effect'
   | 'unchecked-failure'

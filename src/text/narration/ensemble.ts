@@ -189,7 +189,7 @@ export function describeActionNote(
   return `${words}${some}${packets.held === 0 ? '' : `, but a partition still blocks ${packets.held === 1 ? 'it' : `${packets.held} of them`}`}`;
 }
 
-function describeMissingTarget(action: Action, missing: MissingTarget, w: NameLookup): string {
+export function describeMissingTarget(action: Action, missing: MissingTarget, w: NameLookup): string {
   const own = isVerbDefinedAction(action) ? withActionRecord(action, (record, it) => record.missing?.(it, missing, w) ?? null) : null;
   return own ?? defaultMissingTargetText(action, missing, w);
 }

@@ -1,0 +1,63 @@
+/** Explains a timeout or a failed experiment in the command's words. It loads on demand, because a passing test needs none of it. */
+import { asSingleRun } from '../experiment/edit.ts';
+import { settingAt } from '../experiment/experiment.ts';
+import { countFailingRuns, introduceOtherFailure, introduceRun, listOtherFailures, pickFailingRun } from '../experiment/failing-runs.ts';
+import type { Summary } from '../experiment/summary.ts';
+import { explainViolation } from '../explain/explain-violation.ts';
+import { explanationText } from '../explain/explanation-text.ts';
+import { explainLine } from '../explain/line/explain-line.ts';
+import { failuresText, lineHistoryText, lineVerdictText } from '../explain/line/line-text.ts';
+import { QUICK_EVENTS_MAX } from '../explain/line/replays.ts';
+import { explainWait, type FailedWait } from '../explain/line/wait.ts';
+import { earliestViolation, runToCompletion, violationToExplain } from '../explain/run-in-slices.ts';
+import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
+import { describeUnexpected } from '../simulation/failure-text.ts';
+import { failsRun } from '../simulation/outcome.ts';
+import { openRun, runToEnd } from '../simulation/run-scenario.ts';
+import { groupFailures } from '../text/failures.ts';
+import { describeLink } from './errors.ts';
+import { formatLinkSync, linkFromStart } from './export-run.ts';
+import type { ReplayInput } from './violation-evidence.ts';
+
+const WIDTH = 100;
+
+export function explainTimeout({ scenario, options = {} }: ReplayInput, wait: FailedWait): string {
+  return lineHistoryText(runToCompletion(explainWait(scenario, options, wait)), [], WIDTH).trimEnd();
+}
+
+/** Explains one failing run, and names the failures that only others have. */
+export function explainExperiment(summary: Summary, file: string): string {
+  const example = pickFailingRun(summary);
+  if (example === undefined) return 'The experiment was aborted before its last run.';
+
+  const { text } = settingAt(summary.experiment, example.setting);
+  const { paragraphs, event } = explainRun(parseScenario(text, file), example.seed);
+  const count = summary.runs.length === 1 ? '' : `${countFailingRuns(summary)} `;
+
+  return [
+    count + introduceRun(summary, example),
+    ...paragraphs.flatMap((each) => each.trimEnd() || []),
+    describeLink(formatLinkSync(linkFromStart(asSingleRun(text, example.seed)), event)),
+    ...listOtherFailures(summary, example).map((other) => `${introduceOtherFailure(summary, other)} ${other.name}`),
+  ].join('\n\n');
+}
+
+/** `event` is where the run first failed. */
+function explainRun(scenario: Scenario, seed: string): { readonly paragraphs: readonly string[]; readonly event: number } {
+  const run = openRun(scenario, { seed });
+  const result = runToEnd(run);
+
+  const violation = result.unexpected.length === 0 ? null : violationToExplain(scenario, result);
+  const violations = describeUnexpected(run, result).map((summary) => `✗ ${summary}`);
+  const steps = violation === null ? '' : explanationText(runToCompletion(explainViolation(scenario, { seed }, violation)), String, WIDTH);
+
+  // A line that fails after a violation needs no Why? of its own.
+  const violatedAt = earliestViolation({ properties: result.unexpected })?.event ?? Infinity;
+  const history = runToCompletion(explainLine(scenario, { seed }, result.expectations, QUICK_EVENTS_MAX));
+  const lines =
+    history === null || violatedAt <= history.event
+      ? failuresText(groupFailures(result.expectations.filter(failsRun)), String, WIDTH)
+      : lineVerdictText(history, String, WIDTH) + lineHistoryText(history, [], WIDTH);
+
+  return { paragraphs: [violations.join('\n'), steps, lines], event: Math.min(violatedAt, history?.event ?? result.events) };
+}

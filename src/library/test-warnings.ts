@@ -1,0 +1,156 @@
+/**
+ * Collects what went wrong in a test without failing it: the scenario's failed lines, and the test's own mistakes. A test can outlast its
+ * scenario, so the scenario is judged in passing, at the moment when `zablab run` would end it.
+ */
+import type { Action } from '../actions/action.ts';
+import { isControlVerb } from '../actions/catalog.ts';
+import { violatedText, violationsInEventOrder } from '../simulation/failure-text.ts';
+import { failsRun, type ExpectationResult } from '../simulation/outcome.ts';
+import { buildRunResult } from '../simulation/result.ts';
+import type { Run } from '../simulation/run-scenario.ts';
+import type { ScenarioSimulation } from '../simulation/scenario-checker.ts';
+import { hasEnded, hasPendingWork } from '../simulation/simulation.ts';
+import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-warnings.ts';
+import { NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
+import { groupFailures, timesClause } from '../text/failures.ts';
+import { scriptStateOf } from '../simulation/driver.ts';
+import { isAboutIdleFault, makeSingleRunPrinter, type TestWarning, type WarningPrinter } from './warning-printer.ts';
+
+interface RunningTest {
+  readonly run: Run;
+  readonly simulation: ScenarioSimulation;
+}
+
+export class TestWarnings {
+  /** Null keeps the run quiet. */
+  printer: WarningPrinter | null = makeSingleRunPrinter();
+  /** The actions that `forSeeds` has injected. */
+  readonly drawn: Action[] = [];
+  readonly #test: RunningTest;
+  readonly #source: string;
+  readonly #own: TestWarning[] = [];
+  /** The scenario's failures; null until it has ended. */
+  #verdict: readonly TestWarning[] | null;
+  /** The index of the first script line that came after a drawn fault. */
+  #firstDisturbedLine = Infinity;
+  /** How far the scenario had come at the last printing, which most waits don't change. */
+  #printedProgress = '';
+
+  constructor(test: RunningTest, forked?: TestWarnings) {
+    const { source, lines, clicks, document } = test.run.scenario;
+    const { expect = [], always = [], eventually = [] } = document;
+    this.#test = test;
+    this.#source = source;
+    this.#verdict = [lines, clicks, expect, always, eventually].every(({ length }) => length === 0) ? [] : null;
+    if (forked === undefined) return;
+
+    this.printer = forked.printer;
+    this.drawn.push(...forked.drawn);
+    this.#own.push(...forked.#own);
+    this.#verdict = forked.#verdict;
+    this.#firstDisturbedLine = forked.#firstDisturbedLine;
+  }
+
+  /** Adds a warning about the test's own code, and prints it. */
+  add(about: Omit<TestWarning, 'place'>): void {
+    const warning = { ...about, place: NO_PLACE };
+    if (!this.#own.some(({ text }) => text === warning.text)) this.#own.push(warning);
+    this.#print([warning]);
+  }
+
+  recordDrawn(action: Action): void {
+    if (this.drawn.length === 0) this.#firstDisturbedLine = Math.max(0, scriptStateOf(this.#test.run.ensemble.world).line);
+    this.drawn.push(action);
+  }
+
+  /** Call this between events, when the test will do nothing more before the time `until`. */
+  judgeIfEnded(until: number): void {
+    if (this.#verdict !== null) return;
+
+    const { simulation } = this.#test;
+    if (simulation.monitor.endsAt(hasPendingWork(simulation)) > until || !hasEnded(simulation)) return;
+
+    this.#verdict = this.#judge();
+    // The test's own faults can still fire.
+    this.#print(this.#listIdleFaults(true).filter(({ place }) => place.line !== 0));
+  }
+
+  /** Prints what the scenario has got wrong so far. */
+  printNew(): void {
+    const { decided, account } = this.#test.simulation.monitor.outcome;
+    const progress = `${decided.length} ${account.warnings.length} ${this.#verdict?.length}`;
+    if (progress === this.#printedProgress) return;
+
+    this.#printedProgress = progress;
+    this.#print([...this.#listFailures(), ...this.#listIdleFaults(false)]);
+  }
+
+  /** Reports what's still open when a test ends. Only `forSeeds` knows that moment. */
+  endTest(pendingConditions: readonly string[]): void {
+    for (const name of pendingConditions) {
+      const text = `eventually "${name}" hadn't held when the test ended. Wait for it with sim.until, or advance to its deadline`;
+      this.add({ kind: 'unfinished', text });
+    }
+
+    this.#verdict ??= this.#judge();
+    this.printNew();
+    if (this.drawn.length === 0) this.#print(this.#listIdleFaults(true));
+  }
+
+  list(): RunWarning[] {
+    return [...this.#listFailures(), ...this.#listRunWarnings(true), ...this.#own];
+  }
+
+  #print(warnings: readonly TestWarning[]): void {
+    for (const warning of warnings) this.printer?.(warning, { source: this.#source, seed: this.#test.run.seed });
+  }
+
+  #judge(): TestWarning[] {
+    const { run, simulation } = this.#test;
+    const { expectations, unexpected } = buildRunResult(run, simulation);
+
+    // Any other violation has failed the test already.
+    const atEnd = unexpected.filter(({ id }) => !run.monitor.checker.violations.some(({ property }) => property === id));
+    const violations = violationsInEventOrder({ properties: atEnd }).map((violation): TestWarning => ({
+      kind: 'failed',
+      text: violatedText(run, violation),
+      subject: violation.property,
+      place: NO_PLACE,
+    }));
+
+    return [...this.#describeFailedLines(expectations), ...violations];
+  }
+
+  #listFailures(): readonly TestWarning[] {
+    return this.#verdict ?? this.#describeFailedLines(this.#test.simulation.monitor.outcome.decided);
+  }
+
+  #describeFailedLines(results: readonly ExpectationResult[]): TestWarning[] {
+    const failed = results.filter((result) => failsRun(result) && !this.#isPreempted(result));
+    return groupFailures(failed).map(({ line, place, mismatch, times }) => ({
+      kind: 'failed',
+      text: `"${line}" failed${timesClause(times)}: ${mismatch}`,
+      place,
+    }));
+  }
+
+  #listIdleFaults(isOver: boolean): RunWarning[] {
+    const { warnings, unfired } = this.#test.simulation.monitor.outcome.account;
+    return warnings.length + unfired.length === 0 ? [] : this.#listRunWarnings(isOver).filter(isAboutIdleFault);
+  }
+
+  #listRunWarnings(isOver: boolean): RunWarning[] {
+    const { run, simulation } = this.#test;
+    const drawnRules = simulation.monitor.outcome.account.unfired.filter(({ action }) => this.drawn.includes(action));
+    const aboutDrawn = drawnRules.map((rule) => describeUnfiredRule(rule, run.ensemble.world));
+
+    const isExcused = (warning: RunWarning): boolean => aboutDrawn.includes(warning.text) || this.#isPreempted(warning);
+    return listWarnings(run, simulation, isOver).filter((warning) => !(isAboutIdleFault(warning) && isExcused(warning)));
+  }
+
+  /** Whether this is about one of the script's faults, whose target a drawn fault may have taken away. */
+  #isPreempted({ place }: Pick<RunWarning, 'place'>): boolean {
+    const disturbed = this.#test.run.scenario.lines.slice(this.#firstDisturbedLine);
+    return disturbed.some((line) => line.place === place && line.verb !== 'operation' && !isControlVerb(line.verb));
+  }
+}

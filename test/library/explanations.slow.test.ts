@@ -1,0 +1,90 @@
+// The library explains a failure as the command does.
+
+import { expect, test } from 'vitest';
+import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
+import type { Fault, Simulation } from '../../src/library/simulate-types.d.ts';
+import { takeOver } from '../../src/node/take-over.ts';
+import { generateFailure } from '../explain/generated-failures.ts';
+import { zablab } from '../support/command-line.ts';
+import { savedAs } from '../support/folder.ts';
+import { repeats } from '../support/sample.ts';
+
+const rejection = (work: Promise<unknown>): Promise<Error> =>
+  work.then(
+    () => new Error('it passed'),
+    (error: unknown) => error as Error,
+  );
+
+function loseQuorum(sim: Pick<Simulation, 'fault' | 'until'>): Promise<void> {
+  sim.fault({ kill: ['s1', 's3'] });
+  return sim.until('new leader', 5000);
+}
+
+test("runExperiment's explanation is the command's", async () => {
+  let explained = 0;
+  for (let seed = 1; seed <= repeats(40, 2); seed++) {
+    const file = savedAs('a.yaml', generateFailure(seed));
+    const { explanation } = await runExperiment(await loadScenario(file));
+    const { code, out } = await zablab(['run', file]);
+    expect(explanation === '').toBe(code === 0);
+    if (code === 0) continue;
+
+    const [introduction, ...paragraphs] = explanation.split('\n\n');
+    expect(introduction).toBe(`With seed ${seed}:`);
+    expect(paragraphs.pop()).toMatch(/^Open it in the web UI.*#/);
+    for (const line of paragraphs.join('\n').split('\n')) expect(out).toContain(line.replace('✗ I-', 'I-'));
+    if (explanation.includes('Why?')) explained += 1;
+  }
+  expect(explained).toBeGreaterThan(0);
+});
+
+test('runExperiment counts the failing runs, and explains a violation', async () => {
+  const { explanation } = await runExperiment({
+    vary: { victim: ['s1', 's2'] },
+    always: 's2 serving',
+    script: [{ until: 'all serving' }, { kill: '$victim' }],
+  });
+  expect(explanation).toMatch(/^Fails in 1 of 2 runs[^]*✗ .*I-APP[^]*s2 is killed/);
+});
+
+test.each<[Fault, string]>([
+  [{ kill: ['s1', 's3'] }, 'new leader'],
+  [{ kill: 's2' }, 's2 serving'],
+  [{ kill: 'alice' }, 'alice is connected'],
+])('after %j, a wait for "%s" gives the state and the cause that a script gets', async (fault, until) => {
+  const causeIn = (text: string): string | undefined => /Still .*\n\nWhy\? .*/.exec(text)?.[0];
+  const { explanation } = await runExperiment({ clients: ['alice'], script: [{ until: 'alice is connected' }, fault, { until }] });
+
+  const sim = simulate({ clients: ['alice'] });
+  sim.fault(fault);
+  const error = await rejection(sim.until(until));
+  // The message is about the timeout, whenever it's read.
+  sim.fault({ calm: 'all' });
+  await sim.advance(5000);
+
+  expect(error.constructor).toBe(Error);
+  expect(causeIn(error.message) ?? 'none').toBe(causeIn(explanation));
+  expect(error.message).toMatch(/^timed out after 60000 ms of virtual time waiting for .*\n.*seed 1\)[^]*Open it in the web UI/);
+  expect(error.message).not.toContain('With this seed');
+  expect(error.stack).toContain(error.message);
+});
+
+test('a wait that was too short says so, and a stuck program gets the faults', async () => {
+  const sim = simulate();
+  sim.kill('leader');
+  await expect(sim.until('new leader', 0)).rejects.toThrow(/more, and no further calls or faults, it would have held/);
+  await expect(sim.run(() => sim.sleep(100), 10)).rejects.toThrow(/^the program still hasn't finished[^]*s3 +is killed/);
+});
+
+test('forSeeds minimizes a timeout, and explains it once', async () => {
+  const error = await rejection(forSeeds(1, { faults: ['expire'], clients: ['alice'] }, loseQuorum));
+  expect(error).toBeInstanceOf(Violation);
+  expect(error.message).toMatch(/new leader\nNo faults were needed\n[^]*Why\? /);
+  expect(String(error.cause)).not.toContain('Why?');
+});
+
+test('a timeout explains itself after takeOver', async () => {
+  const sim = takeOver();
+  const error = await rejection(loseQuorum(sim)).finally(() => sim.release());
+  expect(error.message).toMatch(/Why\? .*quorum/);
+});

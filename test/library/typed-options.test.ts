@@ -1,0 +1,59 @@
+// Options and lines as objects. The type check is half of this test.
+
+import { expect, test } from 'vitest';
+import * as library from '../../src/index.ts';
+import type * as declared from '../../src/library/simulate-types.d.ts';
+
+const simulate = library.simulate as typeof declared.simulate;
+const runExperiment = library.runExperiment as typeof declared.runExperiment;
+
+test('objects give the same run as YAML', async () => {
+  const typed = simulate({
+    timing: 'realistic',
+    config: { tickTime: 500 },
+    ensemble: { servers: 5 },
+    clients: [{ name: 'alice', curator: true, 'jute.maxbuffer': 2048 }],
+    script: [{ until: 'all serving' }, { alice: 'create /a', expect: 'ok' }],
+  });
+  const written = simulate({
+    scenario: `
+      name: simulate
+      ensemble: { servers: 5, tickTime: 500ms }
+      clients: [{ name: alice, curator: true, jute.maxbuffer: 2048 }]
+      timing: realistic
+      script: [until: all serving, { alice: create /a, expect: ok }]`,
+  });
+
+  await Promise.all([typed.advance(3000), written.advance(3000)]);
+  expect(typed.fault({ kill: 'leader', for: '1s' })).toEqual(written.fault('kill: leader, for: 1s'));
+  await Promise.all([typed.advance(3000), written.advance(3000)]);
+  expect([typed.events, typed.toScenario()]).toEqual([written.events, written.toScenario()]);
+});
+
+test('a misspelled key neither compiles nor runs', async () => {
+  const sim = simulate();
+  // @ts-expect-error -- a verb
+  expect(() => sim.fault({ kil: 'leader' })).toThrow('kil');
+  // @ts-expect-error -- a modifier
+  expect(() => sim.fault({ kill: 'leader', fro: '5s' })).toThrow('fro');
+  // @ts-expect-error -- a verb's field
+  expect(() => sim.fault({ disk: { server: 's1', slwo: 2 } })).toThrow('slwo');
+  // @ts-expect-error -- a setting
+  expect(() => simulate({ ensemble: { tickTme: '1s' } })).toThrow('tickTme');
+  // @ts-expect-error -- a client's option
+  expect(() => simulate({ clients: [{ name: 'a', curater: true }] })).toThrow('curater');
+  // @ts-expect-error -- a client's name
+  expect(() => simulate({ clients: ['alice'], script: [{ alcie: 'get /' }] })).toThrow('alcie');
+  // @ts-expect-error -- a verb that could be a client
+  await expect(runExperiment({ script: [{ kil: 'leader' }] })).rejects.toThrow('kil');
+});
+
+test('any string still compiles', () => {
+  const [preset, role] = ['fixed', 'leader'] as [string, string];
+  const config: Record<string, string | number | boolean> = { syncLimit: 4 };
+  const network: Record<string, string> = { latency: '1ms' };
+  const options: declared.SimulateOptions<'alice'> = { preset, config, network, clients: ['alice'] };
+  const sim: declared.Simulation = simulate(options satisfies declared.SimulateOptions);
+
+  expect(sim.server(sim.kill(role)).state).toBe('down');
+});
