@@ -15,7 +15,7 @@ import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts'
 import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
 import { timeoutOf } from './timeout.ts';
 import { makeWarningPrinter } from './warning-printer.ts';
-import type { ScriptOption, SeedsOptions, Simulation } from './simulate-types.d.ts';
+import type { WithScript, SeedsOptions, Simulation } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
 
@@ -37,7 +37,7 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
 
 export async function forSeeds(
   seeds: Seeds,
-  { faults, ...options }: SeedsOptions & ScriptOption,
+  { faults, ...options }: WithScript<SeedsOptions>,
   test: (sim: Simulation) => Promise<void>,
 ): Promise<void> {
   if (typeof options.scenario === 'string') await loadPrograms(options.scenario);

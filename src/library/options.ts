@@ -7,7 +7,7 @@ import { formatScenarioYaml } from '../scenario/format.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
 import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
-import type { ClientOptions, Mutation as MutationOption, SimulateOptions } from './simulate-types.d.ts';
+import type { ClientOptions, Mutation as MutationOption, SimulateOptions, WithScript } from './simulate-types.d.ts';
 
 /** The keys of a scenario that belong to experiments, sandboxed code, saved runs, and lessons. */
 const FILE_ONLY_KEYS: readonly string[] = [
@@ -46,7 +46,7 @@ export interface ParsedSimulateOptions {
 }
 
 /** Throws a TypeError for an unknown option, and an InputError for an impossible ensemble. */
-export function parseSimulateOptions(options: SimulateOptions): ParsedSimulateOptions {
+export function parseSimulateOptions(options: WithScript<SimulateOptions>): ParsedSimulateOptions {
   const fileOnly = Object.keys(options).find((key) => FILE_ONLY_KEYS.includes(key));
   if (fileOnly !== undefined)
     throw new TypeError(`simulate has no option "${fileOnly}". Use runExperiment, or pass a file as scenario: await loadScenario(path).`);
@@ -86,7 +86,8 @@ export function scenarioText(scenario: object): string {
   return formatScenarioYaml(withoutUndefined({ ...scenario }));
 }
 
-function optionsToScenario({ servers, observers, clients = [], config = {}, ensemble = {}, network, ...rest }: SimulateOptions): string {
+function optionsToScenario(options: WithScript<SimulateOptions>): string {
+  const { servers, observers, clients = [], config = {}, ensemble = {}, network, ...rest } = options;
   if (!isRecord(ensemble)) throw new TypeError(`ensemble: must be an object, such as { servers: 5 }, but got ${JSON.stringify(ensemble)}`);
 
   const settings = Object.fromEntries(Object.entries(config).map(settingOf));

@@ -54,15 +54,16 @@ export interface SimulateOptions<Name extends string = string> extends ScenarioO
     Record<string, string | number | boolean>
   >;
   /** Latency and packet loss for all links, such as `{ latency: '5ms', loss: '1%' }`. Its keys are checked only at run time. */
-  readonly network?: NetworkSettings | Readonly<Record<string, string>>;
+  readonly network?: Readonly<Record<string, string>>;
   /** A scenario in YAML, whose script also runs. Of the other options, only `seed`, `preset`, `mutations`, `check`, and `page` then apply. */
   readonly scenario?: string;
   /** The web UI's URL, used in links to violations. Default: the ZABLAB_PAGE environment variable, or localhost. */
   readonly page?: string;
 }
 
-/** The option `script`: a scenario's lines, which run as the test advances time. A line that fails prints a warning. */
-export type ScriptOption<Name extends string = string> = Scripted<string extends Name ? never : Name>;
+/** Adds a scenario's `network.between` and its `script`, which runs as the test advances time. A line that fails prints a warning. */
+export type WithScript<Options, Name extends string = string> = Omit<Options, 'network'> &
+  Scripted<string extends Name ? never : Name> & { readonly network?: NetworkSettings | SimulateOptions['network'] };
 
 /** A deliberate bug that changes how the simulated servers or clients behave. `zablab list bugs` lists the built-in ones. */
 export interface Mutation {
@@ -82,7 +83,7 @@ export type MutationEdit =
   | { readonly plan: string; readonly insert: string; readonly before: string };
 
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
-export declare function simulate<Name extends string = string>(options?: SimulateOptions<Name> & ScriptOption<Name>): Simulation<Name>;
+export declare function simulate<Name extends string = string>(options?: WithScript<SimulateOptions<Name>, Name>): Simulation<Name>;
 
 /** Reads a scenario file and prepares its clients' programs to run. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
 export declare function loadScenario(path: string | { readonly href: string }): Promise<string>;
@@ -127,7 +128,7 @@ export interface SeedsOptions<Name extends string = string> extends SimulateOpti
  */
 export declare function forSeeds<Name extends string = string>(
   seeds: number | Iterable<number | string>,
-  options: SeedsOptions<Name> & ScriptOption<Name>,
+  options: WithScript<SeedsOptions<Name>, Name>,
   test: (sim: Simulation<Name>) => Promise<void>,
 ): Promise<void>;
 

@@ -1,7 +1,9 @@
 // What a passing test is told: its scenario's failed lines, its pending conditions, and its faults that did nothing.
 
+import { dirname } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { forSeeds, loadScenario, runExperiment, simulate } from '../../src/index.ts';
+import type { RunsJson } from '../../src/cli/run/run-json.ts';
+import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
 import type { Simulation } from '../../src/library/simulate-types.d.ts';
 import { takeOver } from '../../src/node/take-over.ts';
 import { generateFailure } from '../explain/generated-failures.ts';
@@ -11,7 +13,7 @@ import { repeats } from '../support/sample.ts';
 
 const FAILING = `clients: [alice]
 script:
-  - alice: create /x 1
+  - { alice: create /x 1, at: 1.5s }
   - { alice: get /x, expect: 2 }
   - check: no leader
 expect:
@@ -33,24 +35,27 @@ const distinct = (lines: readonly number[]): number[] => [...new Set(lines)].sor
 const ENDINGS = ['', 'expect:\n  - all serving\n  - /d/e exists on all\n  - ann is connected\n', 'until: 3s\n'];
 
 test('generated scenarios fail the same lines as in `zablab run`', { timeout: 600_000 }, async () => {
-  const count = repeats(500, 6);
+  const count = repeats(500, 8);
   const [command, library, shown]: number[][][] = [[], [], []];
 
   for (let seed = 1; command!.length < count; seed++) {
     const text = generateFailure(seed);
     const file = savedAs('a.yaml', text + (/^expect:/m.test(text) ? '' : ENDINGS[seed % ENDINGS.length]));
-    const json = JSON.parse((await zablab(['run', file, '--json'])).out) as {
-      readonly virtualMs: number;
-      readonly violation: object | null;
-      readonly expectations: readonly { readonly ok: boolean; readonly line: number }[];
-    };
+    // A folder's JSON takes no replays.
+    const { runs } = JSON.parse((await zablab(['run', dirname(file), '--json'])).out) as RunsJson;
+    const json = runs[0]!;
     // A violation fails the test itself, which then doesn't reach the later lines.
     if (json.violation !== null) continue;
     command!.push(distinct(json.expectations.flatMap(({ ok, line }) => (ok ? [] : line))));
 
     printed = [];
     const sim = simulate({ scenario: await loadScenario(file) });
-    while (sim.now < json.virtualMs + 5000) await sim.advance(seed % 2 === 0 ? 333 : 20_000);
+    try {
+      while (sim.now < json.virtualMs + 2500) await sim.advance(seed % 2 === 0 ? 333 : 7000);
+    } catch (error) {
+      // The script goes on after the scenario's `until`.
+      if (!(error instanceof Violation) || error.at <= json.virtualMs) throw error;
+    }
     library!.push(distinct(failedLines(sim)));
     shown!.push(distinct(printed.flatMap((each) => /" failed.*a\.yaml:(\d+)/.exec(each)?.[1] ?? []).map(Number)));
   }
@@ -62,7 +67,7 @@ test('generated scenarios fail the same lines as in `zablab run`', { timeout: 60
 
 test('`expect` is judged when the scenario ends, also in a fork and after addClient', async () => {
   const sim = simulate({ scenario: FAILING });
-  await sim.advance(2000);
+  await sim.advance(3000);
   expect(failedLines(sim)).toEqual([4, 5]);
 
   const fork = sim.fork();
