@@ -108,7 +108,8 @@ export type BugId =
 export type InvariantId =
   | 'I-LEAD' | 'I-INT' | 'I-AGR' | 'I-LOSS' | 'I-UNC' | 'I-PO' | 'I-LOG' | 'I-DIG' | 'I-REC' | 'I-TREE' | 'I-CODE' | 'I-FIFO'
   | 'I-MONO' | 'I-WORD' | 'I-WLOST' | 'I-EPH' | 'I-SESS' | 'I-EXP' | 'I-CFG' | 'I-BOOT' | 'I-LIVE' | 'I-MUTEX' | 'I-RECIPE' | 'I-LIN'
-  | 'I-SYNC' | 'I-DUR' | 'I-REF' | 'I-CAUSE' | 'I-RULE' | 'I-SPEC' | 'I-WORK' | 'I-APP' | 'I-TIME' | 'I-STUCK' | (string & {});
+  | 'I-SYNC' | 'I-DUR' | 'I-REF' | 'I-CAUSE' | 'I-RULE' | 'I-SPEC' | 'I-WORK' | 'I-APP' | 'I-TIME' | 'I-STUCK' | 'I-LEASE'
+  | (string & {});
 
 /** One of ZooKeeper's error codes. */
 export type ErrorCode =
