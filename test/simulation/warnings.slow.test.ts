@@ -1,7 +1,7 @@
 // A run says what didn't happen as written, in the same words everywhere.
 
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { buildRunJson } from '../../src/cli/run/run-json.ts';
 import { simulate } from '../../src/library/simulate.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
@@ -43,6 +43,9 @@ const SLIPS: readonly (readonly [WarningKind, slip: string, meant: string])[] = 
 ];
 
 test('exactly the lines with a slip get a warning, in every interface', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+
   const choices = fc.tuple(fc.shuffledSubarray([...SLIPS], { minLength: 5 }), fc.nat(2 ** SLIPS.length), fc.nat(1000));
   for (const [slips, mask, seed] of fc.sample(choices, 8)) {
     const isSlip = (i: number): boolean => ((mask >> i) & 1) === 1;
