@@ -37,6 +37,15 @@ export function storyPlace(state: State): State['outlook']['place'] {
   return steps.some(({ event }) => event >= here) ? { step: steps.filter(({ event }) => event <= here).length, of: steps.length } : null;
 }
 
+/** The steps among which the strip divides its room; null if it keeps linear time, as a live or a zoomed run does. */
+export function stripSteps(state: State): State['outlook']['stops'] | null {
+  const { timeline, timelineView, outlook, lessonProgress } = state;
+  if (timeline === null || timeline.isEndless || timelineView !== null || lessonProgress !== null) return null;
+
+  const steps = toldViolation(state)?.steps ?? outlook.stops;
+  return steps.length > 1 ? steps : null;
+}
+
 /** Whether Story's rows are on the screen, as opposed to its events or another tab. */
 export function showsStoryRows(state: State): boolean {
   return isPaneVisible(state, 'story') && state.storyDetail !== 'events';

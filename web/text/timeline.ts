@@ -197,3 +197,11 @@ export function stripStartText(from: number | 'whole'): { readonly label: string
   if (from === 'whole') return { label: 'Whole run', hint: 'Follow the cursor again' };
   return { label: `From ${Math.round(from / 1e6)}\u00a0s`, hint: 'Show the whole run' };
 }
+
+/** For the time that a script's strip folds between two steps, longest first. */
+export function idleLabels(us: number): string[] {
+  const span = `${(us / 1_000_000).toFixed(us < 10_000_000 ? 1 : 0)} s`;
+  return [`··· ${span} ···`, span];
+}
+
+export const stopText = (step: number, count: number): string => `Step ${step} of ${count}`;

@@ -1,5 +1,6 @@
 /** Story's future: the requests and faults that are still to come, and the end. */
 import { countUpToEvent } from '../record/binary-search.ts';
+import type { Stop } from '../timeline/step-axis.ts';
 import type { Position } from './course.ts';
 import { isStop } from './shown-steps.ts';
 import type { Step } from './steps.ts';
@@ -22,9 +23,11 @@ export interface OutlookViewModel {
   readonly end: Position | null;
   /** How many presses of Next lead to the cursor, and to the end; null if the end is unknown or in the past. */
   readonly place: { readonly step: number; readonly of: number } | null;
+  /** Where those presses stop, from the point at which the run opens; empty if the end is unknown. */
+  readonly stops: readonly Stop[];
 }
 
-export const NO_OUTLOOK: OutlookViewModel = { upcoming: [], hasMore: false, hasEnd: false, begin: 0, end: null, place: null };
+export const NO_OUTLOOK: OutlookViewModel = { upcoming: [], hasMore: false, hasEnd: false, begin: 0, end: null, place: null, stops: [] };
 
 const UPCOMING_MAX = 40;
 /** Limits the work per frame. */
@@ -44,14 +47,25 @@ export function outlookViewModel(
   });
   const rows = { upcoming: upcoming.slice(0, UPCOMING_MAX), hasMore: upcoming.length > UPCOMING_MAX, begin: begin < Infinity ? begin : 0 };
 
-  if (typeof ending === 'string') return { ...rows, hasEnd: ending === 'unknown', end: null, place: null };
-  return { ...rows, hasEnd: true, end: { event: ending.event, time: ending.time }, place: findPlace(ending, id, begin <= id ? begin : 0) };
+  if (typeof ending === 'string') return { ...rows, hasEnd: ending === 'unknown', end: null, place: null, stops: [] };
+  return {
+    ...rows,
+    hasEnd: true,
+    end: { event: ending.event, time: ending.time },
+    place: findPlace(ending, id, begin <= id ? begin : 0),
+    stops: listStops(ending, rows.begin),
+  };
 }
 
-function findPlace({ steps, event: end }: Ending, id: number, since: number): OutlookViewModel['place'] {
-  const [first, last] = [countUpToEvent(steps, since), countUpToEvent(steps, end - 1)];
-  if (id > end || last - first > STEPS_MAX) return null;
+function findPlace(ending: Ending, id: number, since: number): OutlookViewModel['place'] {
+  const stops = listStops(ending, since);
+  return id > ending.event || stops.length === 0 ? null : { step: countUpToEvent(stops, id), of: stops.length };
+}
 
-  const stops = [...steps.slice(first, last).filter((_, i) => isStop(steps, first + i)), { event: end }];
-  return { step: countUpToEvent(stops, id), of: stops.length };
+function listStops({ steps, event: end, time }: Ending, since: number): Stop[] {
+  const [first, last] = [countUpToEvent(steps, since), countUpToEvent(steps, end - 1)];
+  if (last - first > STEPS_MAX) return [];
+
+  const stops = steps.slice(first, last).filter((_, i) => isStop(steps, first + i));
+  return [...stops.map(({ event, at }) => ({ event, at })), { event: end, at: time }];
 }

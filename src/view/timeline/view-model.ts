@@ -60,6 +60,8 @@ export interface TimelineViewModel extends AxisRange {
   readonly length: number;
   /** Last known event. */
   readonly end: number;
+  /** Whether clients keep it going, as background traffic does. */
+  readonly isEndless: boolean;
   readonly ticks: readonly number[];
   readonly lanes: readonly TimelineLane[];
   /** The other way to show a run that has an application. */
@@ -122,6 +124,7 @@ export function timelineViewModel(
     to,
     length,
     end: events,
+    isEndless,
     ticks: timeTicks(range, cells),
     lanes: source.servers.map(({ node, name }) => ({
       node,
@@ -134,7 +137,7 @@ export function timelineViewModel(
     stalls,
     application: hasApplication(ensemble, eventLog.live.application) ? { lanes: applicationLanes(eventLog, ensemble, laneWindow) } : null,
     strip: stripLanes(requests ?? [], stallSpans(eventLog, ensemble, stalls), leaderSpans(eventLog, ensemble, laneWindow)),
-    allFaults: joinedSpans(faults, window, 'all'),
+    allFaults: joinedSpans(faults, isEndless ? window : { ...window, cellOf: (at) => at }, 'all'),
     network: joinedSpans(faults, window, -1),
     faultEvents: faultEventsIn(eventLog.lanes.faultEvents, window),
     violations: violations.map((violation) => ({ ...violation, at: timeOf(violation.event) })),

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useMemo, useRef, useState, type PointerEvent, type ReactElement, type RefObject } from 'react';
 import type { ExplanationStep } from '../../../src/explain/steps/explanation.ts';
 import { shortTimeText, timeText } from '../../../src/text/time.ts';
+import { cursorPlace } from '../../../src/view/timeline/step-axis.ts';
 import { StepBadge } from '../../browser/ui/StepBadge.tsx';
 import { useSize } from '../../browser/use-size.ts';
 import { setSelection } from '../../run/select.ts';
@@ -13,12 +14,14 @@ import { showRequest } from '../../run/playback/show-request.ts';
 import { lastKnownEvent } from '../../store/outline.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { getState, update, useStore } from '../../store/store.ts';
+import { isFollowingStep, stripSteps } from '../../store/story.ts';
 import { EVENT_LABEL } from '../../text/time.ts';
 import * as words from '../../text/timeline.ts';
 import {
   isInView,
   layOutApplicationLanes,
   layOutLanes,
+  layOutStepStrip,
   layOutStrip,
   placeSteps,
   findPointerTarget,
@@ -39,6 +42,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   const nodes = useStore((state) => state.run?.nodes);
   const steps = useStore((state) => state.explanation?.steps ?? NONE);
   const countdowns = useStore(({ live, cursor, timeline }) => (cursor.event === timeline?.end ? live.countdowns : NONE));
+  const stops = useStore(stripSteps);
   const highlight = useHighlight();
   const isInLesson = useStore((state) => state.lessonProgress !== null);
   const showsServers = useStore((state) => state.showsServers || state.run?.beats.length !== 0);
@@ -48,7 +52,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
   const nameOf = useCallback((node: number) => nodes?.[node]?.name ?? '', [nodes]);
   const layout = useMemo(() => {
     if (viewModel === null || size.width === 0) return null;
-    if (isFolded) return layOutStrip(viewModel, size);
+    if (isFolded) return stops === null ? layOutStrip(viewModel, size) : layOutStepStrip(viewModel, size, stops);
     if (viewModel.application !== null && !showsServers) return layOutApplicationLanes(viewModel, viewModel.application, size);
     // A lesson has room only for the servers.
     return layOutLanes(
@@ -56,7 +60,7 @@ export function TimelineLanes({ isFolded = false }: { readonly isFolded?: boolea
       size,
       isMerged ? [...highlight.nodes, ...steps.map(({ node }) => node)] : 'all',
     );
-  }, [viewModel, size, highlight, steps, isMerged, isInLesson, showsServers, isFolded]);
+  }, [viewModel, size, highlight, steps, stops, isMerged, isInLesson, showsServers, isFolded]);
   useCells(size.width);
   useWheel(box);
   return (
@@ -211,10 +215,11 @@ function Scrubber({ layout, nameOf }: LayoutProps & { readonly nameOf: (node: nu
 }
 
 /** The only part that redraws with every frame. A zoomed timeline scrolls along when the cursor leaves it. */
-function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
+function Cursor({ layout: { viewModel, x, width, stepAxis } }: LayoutProps): ReactElement {
   const { event, time } = useStore((state) => state.cursor);
   const end = useStore(lastKnownEvent);
   const sentence = useStore((state) => (isRunPlaying(state) ? '' : currentCaption(state)));
+  const resting = useStore((state) => (isFollowingStep(state) ? (state.live.progress.current?.event ?? null) : null));
   const isBad = viewModel.violations.some((violation) => violation.event === event);
   const line = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -223,7 +228,10 @@ function Cursor({ layout: { viewModel, x } }: LayoutProps): ReactElement {
     const span = view.to - view.from;
     showTimelineRange(time - span * (time < view.from ? 0.8 : 0.2), span);
   }, [time]);
-  useEffect(() => onTick((shown) => line.current?.style.setProperty('translate', `${Math.round(x(shown))}px`)), [x]);
+  useEffect(() => {
+    const xOf = (at: number): number => (stepAxis === undefined ? x(at) : cursorPlace(stepAxis, { event, at }, resting) * width);
+    return onTick((shown) => line.current?.style.setProperty('translate', `${Math.round(xOf(shown))}px`));
+  }, [x, stepAxis, width, event, resting]);
   return (
     <>
       <input

@@ -6,6 +6,7 @@ import * as words from '../../text/timeline.ts';
 import { isInView, placeLabel, textWidth, type Interval, type LaneLayout, type PlacedLane } from './lane-layout.ts';
 import { RequestLane } from './RequestLane.tsx';
 import { ApplicationLanes } from './ApplicationLanes.tsx';
+import { StepMarks } from './StepMarks.tsx';
 import { placeFaultLabels } from './fault-labels.ts';
 
 interface Props {
@@ -30,6 +31,7 @@ export const TimelinePlot = memo((props: Props): ReactElement => {
       {axis > 0 && <Axis layout={props.layout} />}
       {faults > 0 && <FaultLane {...props} hatch={hatch} />}
       {props.layout.clients.height > 0 && <RequestLane layout={props.layout} zxid={props.zxid} />}
+      {props.layout.stepAxis !== undefined && <StepMarks layout={props.layout} stepAxis={props.layout.stepAxis} />}
       <ApplicationLanes layout={props.layout} steps={props.steps} />
       {lanes.map((lane) => (
         <ServerLane key={lane.node} {...props} lane={lane} hatch={hatch} />

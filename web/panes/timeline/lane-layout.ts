@@ -1,6 +1,7 @@
 /** Places the timeline's lanes, and finds what the pointer is on. */
 import { groupByKey } from '../../../src/view/logs/collapse.ts';
 import type { AxisRange } from '../../../src/view/timeline/axis.ts';
+import { makeStepAxis, type StepAxis, type Stop } from '../../../src/view/timeline/step-axis.ts';
 import type { TimelineLane, TimelineViewModel } from '../../../src/view/timeline/view-model.ts';
 import * as words from '../../text/timeline.ts';
 import type { ApplicationLane } from '../../../src/view/timeline/application-lanes.ts';
@@ -35,6 +36,8 @@ export interface LaneLayout {
   readonly bar: number;
   /** Position of a virtual time. Times out of view are at the edges. */
   readonly x: (at: number) => number;
+  /** Set in a script's strip, whose time isn't linear. */
+  readonly stepAxis?: StepAxis;
 }
 
 const AXIS_HEIGHT = 17;
@@ -168,6 +171,16 @@ export function layOutStrip(viewModel: TimelineViewModel, room: { readonly width
   };
 }
 
+/** A script's strip. Its steps take the place of the writes. */
+export function layOutStepStrip(viewModel: TimelineViewModel, room: { readonly width: number }, steps: readonly Stop[]): LaneLayout {
+  const strip = layOutStrip(viewModel, room);
+  const stepAxis = makeStepAxis(steps, viewModel.length);
+  const x = (at: number): number => stepAxis.placeOf(at) * strip.width;
+  const faultEvents = groupByKey(viewModel.faultEvents.flat(), ({ at }) => String(Math.round(x(at) / (2 * SNAP_DISTANCE))));
+  const application = strip.application.map((lane) => ({ ...lane, requests: [] }));
+  return { ...strip, viewModel: { ...strip.viewModel, faultEvents }, application, stepAxis, x };
+}
+
 /** Indexes of the lanes whose names don't overlap. Selected servers come first, then leaders. */
 function namedLanes(lanes: readonly TimelineLane[], pitch: number, selected: readonly number[]): number[] {
   const rankOf = ({ node, phases }: TimelineLane): number =>
@@ -181,12 +194,16 @@ function namedLanes(lanes: readonly TimelineLane[], pitch: number, selected: rea
 const BADGE = { width: 24, height: 20 } as const;
 
 /** Places the badges of an explanation's steps. If two would overlap, the earlier one moves left, or at the plot's edge, the later one right. */
-export function placeSteps<Step extends { readonly node: number; readonly at: number }>(
-  { viewModel, lanes, application, axis, pitch, left, bar, x }: LaneLayout,
+export function placeSteps<Step extends { readonly node: number; readonly at: number; readonly event?: number }>(
+  { viewModel, lanes, application, axis, pitch, left, width, bar, x, stepAxis }: LaneLayout,
   steps: readonly Step[],
 ): { readonly step: Step; readonly left: number; readonly top: number }[] {
   // A step without a lane goes among the faults, or in the strip's middle.
   const otherTop = axis === 0 ? pitch : axis - 2;
+  if (stepAxis?.stops.length === steps.length && steps.every(({ event }, i) => event === stepAxis.stops[i]?.event)) {
+    return steps.map((step, i) => ({ step, left: left + (i + 1) * stepAxis.pitch * width, top: otherTop + bar / 2 }));
+  }
+
   const placed = steps
     .filter(({ at }) => isInView(viewModel, at))
     .map((step) => ({
@@ -214,7 +231,7 @@ export interface PointerTarget {
 const SNAP_DISTANCE = 5;
 
 export function findPointerTarget(layout: LaneLayout, px: number, py: number, nameOf: (node: number) => string): PointerTarget {
-  const { viewModel, lanes, width, axis, faults, pitch, x } = layout;
+  const { viewModel, lanes, axis, faults, pitch, x } = layout;
   const lane = lanes.find(({ top }) => py >= top && py < top + pitch);
   const onLane = (lane?.marks ?? []).map((mark) => ({ ...mark, text: words.markText(mark, lane?.name ?? '') }));
   const own = layout.application.find(({ top }) => py >= top && py < top + pitch);
@@ -232,10 +249,10 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
   const [nearest] = [...violations, ...(py < axis + faults ? onFaults : [...onLane, ...onClients, ...expiries])]
     .filter((each) => distance(each) <= SNAP_DISTANCE)
     .sort((a, b) => distance(a) - distance(b));
-  if (nearest !== undefined) return nearest;
-  const at = Math.round(
-    Math.min(viewModel.length, viewModel.from + Math.max(0, Math.min(1, px / width)) * (viewModel.to - viewModel.from)),
-  );
+  const snapped = py < axis + faults ? (nearest ?? findNearStop(layout, px)) : (findNearStop(layout, px) ?? nearest);
+  if (snapped !== undefined) return snapped;
+
+  const at = Math.round(Math.min(viewModel.length, timeAt(layout, px)));
   const covers = (span: AxisRange): boolean => isInView(span, at);
   const held = own?.spans.findLast(covers);
   if (held !== undefined) return { at, event: null, text: `${own?.name}: ${spanLabels(held)[0]}` };
@@ -245,6 +262,23 @@ export function findPointerTarget(layout: LaneLayout, px: number, py: number, na
     .slice(-1)
     .map((phase) => `${lane.names.join(', ')}: ${words.phaseLabels(phase)[0]}`);
   return { at, event: null, text: [...roles, ...lane.faults.filter(covers).map((fault) => words.faultLabels([fault])[0])].join(' · ') };
+}
+
+/** Where steps are far apart, the time between them stays within reach. */
+function findNearStop({ stepAxis, width }: LaneLayout, px: number): PointerTarget | undefined {
+  if (stepAxis === undefined) return undefined;
+
+  const { stops, pitch } = stepAxis;
+  const step = Math.min(stops.length, Math.round(px / width / pitch));
+  const stop = stops[step - 1];
+  if (stop === undefined || Math.abs(stop.place * width - px) > BADGE.width / 2) return undefined;
+  return { ...stop, text: words.stopText(step, stops.length) };
+}
+
+/** The virtual time at a position. */
+function timeAt({ viewModel: { from, to }, width, stepAxis }: LaneLayout, px: number): number {
+  const place = Math.max(0, Math.min(1, px / width));
+  return stepAxis?.timeAt(place) ?? from + place * (to - from);
 }
 
 export type Interval = readonly [from: number, to: number];
