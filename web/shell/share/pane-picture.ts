@@ -2,20 +2,39 @@
  * Exports a pane as an image. The SVG contains the pane's HTML and the page's styles; the PNG is drawn from the SVG. Panes need no code for
  * this.
  */
+import { replaceForbiddenInXml } from './xml-text.ts';
 
 const PNG_SCALE = 2;
+const DRAWING_MARGIN = 60;
 const SVG = 'http://www.w3.org/2000/svg';
 /** Hides scrollbars. The copy shows scrolled content by moving it, so its scrollbars would be wrong. */
 const HIDE_SCROLLBARS_CSS = '* { scrollbar-color: transparent transparent }';
 
-/** Panes that are visible now, with their accessible names. */
+/** Panes that are visible now, with their accessible names. A drawing with `data-picture` can also be saved without its pane. */
 export function visiblePanes(): readonly (readonly [name: string, pane: HTMLElement])[] {
-  const panes = [...document.querySelectorAll<HTMLElement>('section[data-pane]')];
-  return panes.filter((pane) => pane.offsetWidth > 0).map((pane) => [pane.ariaLabel ?? '', pane]);
+  const panes = ['[data-picture]', 'section[data-pane]'].flatMap((selector) =>
+    Array.from(document.querySelectorAll<HTMLElement>(selector)),
+  );
+  return panes.filter((pane) => pane.offsetWidth > 0).map((pane) => [pane.dataset['picture'] ?? pane.ariaLabel ?? '', pane]);
 }
 
 export async function renderPaneAsSvg(pane: HTMLElement): Promise<string> {
   const { EMBEDDED_FONTS } = await import('./picture-fonts.ts');
+  if (pane.dataset['picture'] === undefined) return serialize(pane, EMBEDDED_FONTS);
+
+  // Only the page can measure the drawing at its full length.
+  const whole = document.importNode(pane, true);
+  whole.dataset['saving'] = '';
+  whole.style.cssText = `position: fixed; width: ${pane.offsetWidth + DRAWING_MARGIN}px`;
+  pane.after(whole);
+  try {
+    return serialize(whole, EMBEDDED_FONTS);
+  } finally {
+    whole.remove();
+  }
+}
+
+function serialize(pane: HTMLElement, fonts: readonly string[]): string {
   const { width, height } = pane.getBoundingClientRect();
   const svg = document.createElementNS(SVG, 'svg');
   const style = document.createElementNS(SVG, 'style');
@@ -28,11 +47,11 @@ export async function renderPaneAsSvg(pane: HTMLElement): Promise<string> {
   }
   style.textContent = [...document.styleSheets]
     .flatMap(({ cssRules }) => [...cssRules].filter((rule) => !(rule instanceof CSSFontFaceRule)).map(textOfRule))
-    .concat(EMBEDDED_FONTS, HIDE_SCROLLBARS_CSS)
+    .concat(fonts, HIDE_SCROLLBARS_CSS)
     .join('\n');
   inside.append(withParents(pane, clonePane(pane)));
   svg.append(style, inside);
-  return new XMLSerializer().serializeToString(svg);
+  return replaceForbiddenInXml(new XMLSerializer().serializeToString(svg));
 }
 
 /**
