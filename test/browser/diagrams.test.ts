@@ -1,11 +1,12 @@
 // The Messages and Metrics tabs.
 
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { suite } from '../support/suites.ts';
 import { findChromium } from './chromium.ts';
 import { accessibilityViolations } from './accessibility.ts';
-import { dropText, eventOf, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
+import { dropText, eventOf, runCommand, saveScreenshot, openPanel, titled, showLanes, workbench } from './workbench.ts';
 
 const SLOW_LINKS = `name: Slow links
 clients: [{ name: alice, servers: [s3] }]
@@ -24,24 +25,45 @@ suite('browser', findChromium(), (chromium) => {
     page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
   const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
 
-  test("the space-time diagram steps through one write by key or button, and a click jumps to a message's end", async () => {
+  test('the sequence chart steps through a write by key, click, or button', async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await openPanel(page, 'Messages');
-    const diagram = page.locator('.messages-tab');
-    await diagram.getByRole('heading', { name: "s3 commits alice's write 1.2" }).waitFor();
-    await diagram.getByText('quorum: 2 of 3').waitFor();
-    await described(page, /s3 receives ACK 1\.2 from s1 .*; commits 1\.2/);
-    const steps = diagram.getByRole('slider', { name: 'Messages of this write or election' });
-    await steps.press('ArrowLeft');
-    await described(page, /s1 sends ACK 1\.2 to s3/);
-    await page.getByRole('button', { name: 'Previous write or election' }).click();
-    await diagram.getByRole('heading', { name: "s3 commits alice's write 1.1" }).waitFor();
-    await described(page, /s3 proposes 1\.1/);
-    const here = await eventOf(page);
-    const end = (await diagram.locator('.passage.counted .passage-head').boundingBox())!;
-    await page.mouse.click(end.x + end.width, end.y + end.height / 2);
-    await moves(page, here);
-    await described(page, /s3 receives ACK 1\.1 from s2 .*; commits 1\.1/);
+    const chart = page.locator('.sequence');
+    const isAt = (name: RegExp): Promise<void> => chart.getByRole('treeitem', { name, selected: true }).waitFor();
+    await chart.getByRole('heading', { name: 's3 commits alice’s write 1.2' }).waitFor();
+    await isAt(/Quorum s1 and s3/);
+    await chart.getByRole('tree').press('ArrowUp');
+    await isAt(/ACK/);
+    await page.getByRole('button', { name: 'Previous exchange' }).click();
+    await chart.getByRole('heading', { name: 's3 opens alice’s session' }).waitFor();
+    await chart.getByRole('treeitem', { name: /PROPOSAL 1\.1/ }).click();
+    await isAt(/PROPOSAL/);
+    expect(problems).toEqual([]);
+  });
+
+  test("the card and Story's phases open a takeover, which fits a laptop, and Share saves it whole", async () => {
+    const page = await openAt(800, 'basics/live-ensemble', { viewport: { width: 1366, height: 650 } });
+    await runCommand(page, 'kill: leader', /kill: leader/);
+    await runCommand(page, '12s', /12/);
+    await page.getByRole('button', { name: /The servers elected/ }).click();
+    await page.getByRole('heading', { name: 's2 takes over from s3' }).waitFor();
+    await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
+    await openPanel(page, 'Logs');
+    await page.getByRole('button', { name: 'Discovery' }).click();
+    await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
+    expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
+    expect(await accessibilityViolations(page, '.sequence, .election-phases')).toEqual([]);
+
+    await page.locator('.sequence h3').evaluate((title) => title.append('\u0001'));
+    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('button', { name: 'SVG', exact: true }).click();
+    const svg = readFileSync(await (await download).path(), 'utf8');
+    const saved = await page.evaluate(
+      (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
+      svg,
+    );
+    expect(saved).toMatch(/from s3\uFFFD.*UPTODATE/);
     expect(problems).toEqual([]);
   });
 
@@ -56,16 +78,16 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('slider', { name: 'Event', exact: true }).press('End');
     await openPanel(page, 'Messages');
     await page
-      .locator('.agreement-time .is-gap')
-      .getByText(/^3 s wait$/)
+      .getByRole('treeitem', { name: /^3 s until .* \(slow link\)/ })
+      .first()
       .waitFor();
-    expect(await page.locator('.passage-name').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
+    expect(await page.locator('.sequence-words b').allTextContents()).toEqual(expect.arrayContaining(['PROPOSAL', 'ACK', 'COMMIT']));
   });
 
   test('the space-time diagram supports hovering, clicking, and keyboard navigation along lines and messages', async () => {
     const page = await openAt(460, 'failures/leader-crash');
     await openPanel(page, 'Messages');
-    await page.getByRole('radio', { name: 'Whole run' }).click();
+    await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
     const diagram = page.getByRole('slider', { name: 'Space-time diagram' });
     await described(page, /receives ACK 1\.2 from s1/);
     await diagram.press('Enter');
@@ -97,10 +119,10 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openAt(900, 'failures/leader-crash', { viewport: { width: 1440, height: 900 } });
     await openPanel(page, 'Messages');
     await page.keyboard.press('2');
-    await page.locator('.agreement-lane:has(rect)', { hasText: 's2' }).waitFor();
-    expect(await page.locator('.agreement-room').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
+    await page.locator('.sequence-names [aria-current=true]', { hasText: 's2' }).waitFor();
+    expect(await page.locator('.sequence-rows').evaluate((room) => room.scrollHeight - room.clientHeight)).toBe(0);
     expect(await accessibilityViolations(page, '[data-pane=messages]')).toEqual([]);
-    await page.getByRole('radio', { name: 'Whole run' }).click();
+    await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
     await page.locator('.line-names').getByRole('button', { name: 'alice' }).click();
     await showLanes(page);
     await openPanel(page, 'Metrics');

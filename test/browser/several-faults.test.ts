@@ -81,7 +81,7 @@ suite('browser', findChromium(), (chromium) => {
     const page = await openLive();
     await openPanel(page, 'Inspect');
     await openPanel(page, 'Messages');
-    await page.getByRole('radio', { name: 'Whole run' }).click();
+    await page.locator('.sequence').getByRole('button', { name: 'Whole run' }).click();
     const count = (name: string): Promise<number> => page.locator('.line-names, .inspect-chooser').getByRole('button', { name }).count();
     await expect.poll(() => count('bob')).toBe(2);
     expect(await count('carol')).toBe(0);

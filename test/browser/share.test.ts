@@ -422,7 +422,7 @@ suite('browser', findChromium(), (chromium) => {
     // In a window the size of the exported image, every element has the same position and font as in the page.
     for (const [tab, part] of [
       ['Logs', '[role=gridcell]'],
-      ['Messages', '.messages-tab svg'],
+      ['Messages', '.sequence-row'],
     ] as const) {
       await page.keyboard.press('Escape');
       await openPanel(page, tab);

@@ -67,7 +67,7 @@ suite('browser', findChromium(), (chromium) => {
     await marked(page).getByText('created /owner').waitFor();
     await expect.poll(() => isInView(page.locator('.znode[data-related] b', { hasText: 'owner' }))).toBe(true);
     await page.getByRole('tab', { name: 'Messages' }).click();
-    await expect.poll(async () => (await page.locator('.agreement-room').boundingBox())?.height).toBeGreaterThan(250);
+    await expect.poll(async () => (await page.locator('.sequence-rows').boundingBox())?.height).toBeGreaterThan(250);
     expect(problems).toEqual([]);
   });
 

@@ -14,6 +14,7 @@ import { liveMoments } from './live-run.ts';
 import { parseZxid } from '../../src/base/zxid.ts';
 import { recordFill } from '../../src/view/logs/record-fill.ts';
 import { listZxidsOnAll, selectCardRecords } from '../../web/panes/ensemble/scene/records.ts';
+import { compareCharts, compareStepCharts } from './chart-oracles.ts';
 import { describePlan, MENU_FAULTS, planFaults, playPlan } from './generated-faults.ts';
 import { compareOutages, compareProcesses, compareSessionEnds, makeDeadlineCheck } from './world-oracles.ts';
 
@@ -109,6 +110,26 @@ test('the card, Messages, Metrics, lessons, and countdowns agree with the world 
     }
     found.push(...[...firstSeen].map(([what, time]) => `${describePlan(plan)}, ${time / 1e6} s: ${what}`));
   }
+  expect(found).toEqual([]);
+});
+
+test("every row of Messages happened, in that order, and a takeover's phases add up to the card's election", () => {
+  const seeds = Array.from({ length: repeats(150, 12) }, (_, i) => 1 + i * repeats(1, 7));
+  const found = seeds.map(planFaults).flatMap((plan) => {
+    const session = [...playPlan(plan, 500)].at(-1)!;
+    return [...compareCharts(session)].map((what) => `${describePlan(plan)}: ${what}`);
+  });
+  expect(found).toEqual([]);
+});
+
+test("Messages has the message that each of a script's steps sends", () => {
+  const found = scenarios
+    .filter((_, i) => i % repeats(2, 16) === 0)
+    .flatMap((id) => {
+      const session = sessionAt(id, 0);
+      extendBranch(session, 60e6, EVENTS_MAX);
+      return [...compareStepCharts(session)].map((what) => `${id}: ${what}`);
+    });
   expect(found).toEqual([]);
 });
 

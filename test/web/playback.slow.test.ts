@@ -255,7 +255,7 @@ test('a paused run says so after a fault, shows a queued request at once, and ca
   wait(session, 0.01);
   act(session, { alice: 'create /x 1' });
   expect(currentCaption(stateOf(session))).toMatch(/^alice has no connection, so “create \/x 1” is queued\./);
-  const votes = activeBranch(session).eventLog.agreementEvents.filter(({ note }) => note.type === 'vote-adopted');
+  const votes = activeBranch(session).eventLog.votes.filter(({ note }) => note.type === 'vote-adopted');
   for (const { event } of votes) {
     moveTo(session, { event });
     expect(currentCaption(stateOf(session))).toMatch(/^s\d switches its vote (from s\d )?to s\d\. Their logs match/);

@@ -18,7 +18,7 @@ import { stallLabels } from '../../web/text/timeline.ts';
 import { frameAt } from '../../web/worker/frame.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { activeBranch, type Session } from '../../web/worker/session.ts';
-import { currentQuorumRound } from '../../web/worker/space-time.ts';
+import { chartAt, electionUs } from './chart-oracles.ts';
 import { openLive, playTo } from './live-run.ts';
 import { NOTHING, sessionAt } from './moment.ts';
 
@@ -40,12 +40,11 @@ test.for([5, 5.2, 5.45, 5.7, 5.85, 8.5])("the card has the election's true lengt
   const session = playTo(playTo(openLive(), second, { kill: 'leader' }), second + 5);
   const card = cardOf(session);
   const established = logOf(session).entries.findLast(({ notes }) => notes.some(({ type }) => type === 'established'))!;
-  const inMessages = currentQuorumRound(activeBranch(session), established.event, 0).viewModel!.confirmedAfter!;
+  const inMessages = electionUs(chartAt(session, established.event));
 
   expect(card.parts.map(({ phase }) => phase)).toEqual(['election', 'reconnect']);
   expect(Math.abs(card.parts[0]!.durationUs - (established.at - second * 1e6))).toBeLessThan(2000);
-  // Messages counts from the winner's first vote, which can follow another server's by a thread's wake-up.
-  expect(Math.abs(card.parts[0]!.durationUs - inMessages)).toBeLessThan(5000);
+  expect(inMessages).toBe(card.parts[0]!.durationUs);
   expect(headlineText(card, null)).toMatch(/No write was possible for [\d.]+ m?s\./);
 });
 

@@ -17,6 +17,7 @@ export const ELECTION_TEXT = {
   none: 'no vote',
   phase: 'Phase',
   history: 'Comparisons',
+  showMessages: 'Show in Messages',
   nextChange: 'Next vote change',
   skip: 'Skip to the result',
   noChange: 'No server changes its vote after this point.',

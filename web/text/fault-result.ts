@@ -37,6 +37,7 @@ export const RESULT_TEXT = {
   saved: (file: string) => ({ title: 'The test passes', text: `Run it with npx zablab run ${file}` }),
   notSaved: 'This run couldn’t be saved as a passing test',
   close: 'Fold the result',
+  showMessages: 'Show in Messages',
   whereTimeWent: 'Where the time went',
 } as const;
 

@@ -1,26 +1,14 @@
 /** Text of the Messages tab. */
-import { zxidText } from '../../src/base/zxid.ts';
-import type { QuorumRoundViewModel, QuorumRoundRow } from '../../src/view/space-time/quorum-round-view-model.ts';
-import type { QuorumRound, ElectionRound, WriteRound } from '../../src/view/space-time/quorum-rounds.ts';
-import { timeSpanText } from '../../src/text/time.ts';
+import { joinWithAnd } from '../../src/base/english.ts';
+import { tenthsText } from '../../src/text/time.ts';
+import type { ChartRow, SequenceChart } from '../../src/view/sequence/view-model.ts';
 import type { MarkKind } from '../../src/view/space-time/marks.ts';
 
 export const SPACE_TIME_TEXT = {
-  vote: 'vote',
-  gap: (span: string): string => `${span} wait`,
   diagram: 'Space-time diagram',
   keys: 'Left and Right move along a line, Up and Down switch lines, and Enter jumps to the other end of a message. The plus, minus, and 0 keys zoom, and Page Up and Page Down scroll.',
   causesKey: 'W shows causes.',
-  scope: 'Messages to show',
-  scopes: [
-    { id: 'one', label: 'One round' },
-    { id: 'all', label: 'Whole run' },
-  ],
-  one: 'Messages of this write or election',
-  oneKeys: 'Left and Right move from message to message.',
-  none: 'No election or write has started yet.',
-  before: 'Previous write or election',
-  after: 'Next write or election',
+  wholeRun: 'Whole run',
   view: 'View',
   time: 'Space events by time',
   pings: 'Show pings',
@@ -73,72 +61,23 @@ export function messageText({ title, from, to, took, isLost }: MessageSummary, e
   return `sends ${title} to ${to}${fate}`;
 }
 
-// Text for a quorum round, which is one write or one election.
+export const SEQUENCE_TEXT = {
+  rows: 'Messages of this exchange',
+  none: 'No election or request has started yet.',
+  before: 'Previous exchange',
+  after: 'Next exchange',
+  logged: 'logged',
+  applied: 'applied',
+  picture: 'Messages, for a slide',
+  roles: { leader: 'leader', observer: 'observer', down: 'down', server: '', client: '' },
+  summary: ({ summary, pastAt }: SequenceChart): string => (pastAt === null ? summary : `At ${tenthsText(pastAt)} · ${summary}`),
+} as const;
 
-export const quorumRoundName = (agreement: QuorumRound): string => (agreement.kind === 'write' ? zxidText(agreement.zxid) : 'Election');
+/** Says in words what a row's arrows show. */
+export function routeText({ arrows }: ChartRow, lines: SequenceChart['lines']): string {
+  if (arrows.length === 0) return '';
 
-export const quorumText = ({ quorum, voters }: QuorumRound): string => `quorum: ${quorum?.sids.length ?? 0} of ${voters.length}`;
-
-/** Title of a write or an election. `client` is the client that wrote; '' for a write that the leader made itself. */
-export function quorumRoundTitle({ agreement, passages }: QuorumRoundViewModel, leader: string, client: string): string {
-  const answers = passages.filter(({ kind, received }) => kind === 'counted' && received > 0).length;
-  return agreement.kind === 'write' ? writeTitle(agreement, answers, leader, client) : electionTitle(agreement, leader);
+  const ends = (end: 'from' | 'to'): string =>
+    joinWithAnd(lines.filter((_, i) => arrows.some((arrow) => arrow[end] === i)).map(({ name }) => name));
+  return `From ${ends('from')} to ${ends('to')}${arrows.some(({ state }) => state === 'flying') ? ', in flight' : ''}`;
 }
-
-/** Says how long a write took to become safe and to be confirmed, or how long an election took to reach agreement and a serving leader. */
-export function roundLatencyText({ agreement, safeAfter, confirmedAfter }: QuorumRoundViewModel): string {
-  if (safeAfter === null) return '';
-  const [first, then] = agreement.kind === 'write' ? ['Quorum', 'reply'] : ['Quorum', 'serving'];
-  return `${first} after ${timeSpanText(safeAfter)}${confirmedAfter === null ? '' : `, ${then} after ${timeSpanText(confirmedAfter)}`}.`;
-}
-
-function writeTitle({ zxid, voters, fate }: WriteRound, answers: number, leader: string, client: string): string {
-  const write = `Write ${zxidText(zxid)}`;
-  const have = `${answers} of ${voters.length - 1} followers acked it`;
-  switch (fate) {
-    case 'committed':
-      return `${leader} commits ${client === '' ? '' : `${client}'s `}write ${zxidText(zxid)}`;
-    case 'open':
-      return `${write} is waiting for a quorum (${have})`;
-    case 'orphaned':
-      return `${write} had no quorum when ${leader} stopped leading (${have})`;
-    case 'kept':
-      return `${write} had no quorum, but the next leader had logged it and committed it`;
-    default:
-      return `${write} was discarded because the next leader didn't have it (${have})`;
-  }
-}
-
-function electionTitle({ voters, votes, quorum, fate, epoch }: ElectionRound, candidate: string): string {
-  const count = `${quorum?.sids.length ?? votes.length} of ${voters.length}`;
-  switch (fate) {
-    case 'established':
-      return `${candidate} wins with ${count} votes and leads epoch ${epoch}`;
-    case 'elected':
-      return `${candidate} wins with ${count} votes and is waiting for followers`;
-    case 'open':
-      return `${candidate} has ${count} votes so far`;
-    default:
-      return quorum === null
-        ? `${candidate} gets only ${count} votes, which isn't a quorum`
-        : `${candidate} wins with ${count} votes, but no quorum follows it`;
-  }
-}
-
-const PARTICIPANT_LABELS: Readonly<Record<QuorumRoundRow['part'], string>> = {
-  client: '',
-  leader: 'Leader',
-  voter: '',
-  silent: 'No reply',
-  observer: 'Observer',
-  down: 'Down',
-};
-
-export const participantLabel = (part: QuorumRoundRow['part'], { kind, fate }: QuorumRound): string =>
-  part === 'leader' && kind === 'election' && fate !== 'established' ? 'Candidate' : PARTICIPANT_LABELS[part];
-
-/** Describes the first event of a write or election: the server sends its request to the others. */
-export const roundStartText = (agreement: QuorumRound): string =>
-  agreement.kind === 'write' ? `proposes ${zxidText(agreement.zxid)}` : 'votes for itself';
-export const roundResultText = (agreement: QuorumRound): string =>
-  agreement.kind === 'write' ? `commits ${zxidText(agreement.zxid)}` : `leads epoch ${agreement.epoch}`;

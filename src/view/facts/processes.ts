@@ -68,6 +68,10 @@ export function recordProcesses(history: ProcessHistory, ensemble: Ensemble): vo
   }
 }
 
+export function roleAt({ all }: ProcessHistory, node: number, event: number): RoleChange['role'] {
+  return all.findLast((change) => change.node === node && change.event <= event)?.role ?? 'down';
+}
+
 /** Returns each leader's term, until it left that role. A deposed leader's can overlap the next. */
 export function listTerms({ servers }: ProcessHistory, now: number): (RoleChange & { readonly endsAt: number })[] {
   const nextChangeAt = new Map<number, number>();

@@ -6,7 +6,8 @@ import type { ErrorCode } from '../../zookeeper/server/protocol.ts';
 import { narratedNotes } from '../../text/narration/narrate.ts';
 import { logHistoryUpTo, makeLogHistory, recordLogHistory, type LogHistory } from './log-history.ts';
 import { commitRecordUpTo, makeCommitRecord, recordCommits, type CommitRecord } from './commits.ts';
-import { recordQuorumRounds, type QuorumRoundEvent } from '../space-time/quorum-rounds.ts';
+import { recordVotes, type VoteEvent } from './votes.ts';
+import { recordTranscript, transcriptUpTo, type Transcript } from './transcript.ts';
 import { recordConnectivity, type CauseEvidence } from '../causes/evidence.ts';
 import { metricsUpTo, makeMetricSeries, recordMetrics, type MetricSeries } from './metrics.ts';
 import { addEventToDiagram, makeSpaceTimeDiagram, spaceTimeUpTo, type SpaceTimeDiagram } from '../space-time/recorder.ts';
@@ -65,8 +66,8 @@ export interface EventLog extends CauseEvidence {
   readonly diagram: SpaceTimeDiagram;
   readonly logs: LogHistory;
   readonly figures: MetricSeries;
-  /** Notes about writes and elections, in event order. */
-  readonly agreementEvents: QuorumRoundEvent[];
+  readonly transcript: Transcript;
+  readonly votes: VoteEvent[];
   readonly highlights: LessonHighlight[];
   /** Calls entered with `-s`, whose Stat the console prints. The client's own notes do not record this flag. */
   readonly withStat: Call[];
@@ -108,7 +109,8 @@ export function makeEventLog(): EventLog {
     faultSnapshots: [],
     hearings: [],
     disconnects: [],
-    agreementEvents: [],
+    transcript: [],
+    votes: [],
     highlights: [],
     withStat: [],
     reconfigResults: [],
@@ -141,7 +143,8 @@ export function eventLogUpTo(eventLog: EventLog, id: number): EventLog {
     hearings,
     contactsBySession: hearings.reduce(indexContact, new Map()),
     disconnects: entriesUpTo(eventLog.disconnects, id),
-    agreementEvents: entriesUpTo(eventLog.agreementEvents, id),
+    transcript: transcriptUpTo(eventLog.transcript, id),
+    votes: entriesUpTo(eventLog.votes, id),
     highlights: entriesUpTo(eventLog.highlights, id),
     withStat: entriesUpTo(eventLog.withStat, id),
     reconfigResults: entriesUpTo(eventLog.reconfigResults, id),
@@ -163,6 +166,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
   recordLogHistory(eventLog.logs, ensemble);
   if (record.id <= eventLog.upTo) return;
   eventLog.upTo = record.id;
+  recordTranscript(eventLog.transcript, ensemble.world);
   recordConnectivity(eventLog, ensemble);
   const contact = eventLog.hearings.at(-1);
   if (contact?.event === record.id) indexContact(eventLog.contactsBySession, contact);
@@ -172,7 +176,7 @@ export function logEvent(eventLog: EventLog, ensemble: Ensemble, { measurements,
     if (mayHaveStep || eventLog.live.unsettled.size > 0) recordPlayback(eventLog, ensemble);
     return;
   }
-  recordQuorumRounds(eventLog.agreementEvents, ensemble);
+  recordVotes(eventLog.votes, record);
   recordProcesses(eventLog.processes, ensemble);
   recordExpiry(eventLog, ensemble.world);
   recordLaneHistory(eventLog.lanes, ensemble);

@@ -7,7 +7,7 @@ import { membersOf } from '../../zookeeper/zab/quorum-config.ts';
 import { mayLead } from '../../zookeeper/zab/quorum-verifier.ts';
 import { voteBeats, type Vote } from '../../zookeeper/zab/vote.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
-import type { QuorumRoundEvent } from '../space-time/quorum-rounds.ts';
+import type { VoteEvent } from '../record/votes.ts';
 import { isGrouped } from './sizes.ts';
 
 export interface VoteViewModel {
@@ -68,11 +68,7 @@ export function voteViewModel({ leader, zxid, peerEpoch }: Vote, names: NameLook
   return { candidate: names.server(leader), epoch: peerEpoch, zxid: names.zxid(zxid), sid: leader };
 }
 
-export function electionViewModel(
-  ensemble: Ensemble,
-  agreementEvents: readonly QuorumRoundEvent[],
-  hasOwnVoteOrder: boolean,
-): ElectionViewModel {
+export function electionViewModel(ensemble: Ensemble, votes: readonly VoteEvent[], hasOwnVoteOrder: boolean): ElectionViewModel {
   const { world } = ensemble;
   const names = makeNameLookup(ensemble);
   const servers = currentServers(ensemble);
@@ -86,7 +82,7 @@ export function electionViewModel(
     const agree = recvset.filter(({ leader }) => leader === proposal.leader).length;
     return [{ node, name, round, candidate: names.server(proposal.leader), seen, agree, isFinalizing: stage !== 'looking' }];
   });
-  const comparisons = comparisonsUpTo(agreementEvents, world.events, ballots, names).map((comparison) =>
+  const comparisons = comparisonsUpTo(votes, world.events, ballots, names).map((comparison) =>
     comparison.isByOrder ? comparison : { ...comparison, overriddenBy: findOverride(ensemble, comparison, hasOwnVoteOrder) },
   );
   return { ballots, comparisons };
@@ -97,19 +93,14 @@ function findOverride(ensemble: Ensemble, { node, isAdopted, theirs }: VoteCompa
   return hasOwnVoteOrder ? 'own-code' : 'bug';
 }
 
-function comparisonsUpTo(
-  agreementEvents: readonly QuorumRoundEvent[],
-  cursor: number,
-  ballots: readonly VoteTally[],
-  names: NameLookup,
-): VoteComparison[] {
-  const end = countUpToEvent(agreementEvents, cursor);
+function comparisonsUpTo(votes: readonly VoteEvent[], cursor: number, ballots: readonly VoteTally[], names: NameLookup): VoteComparison[] {
+  const end = countUpToEvent(votes, cursor);
   const comparisons: VoteComparison[] = [];
   /** Servers whose earlier comparisons belong to a past round, and servers whose vote has changed since. */
   const past = new Set<number>();
   const changed = new Set<number>();
   for (let i = end - 1; i >= Math.max(0, end - EVENTS_MAX) && comparisons.length < COMPARISONS_MAX; i--) {
-    const { event, node, note } = agreementEvents[i] ?? {};
+    const { event, node, note } = votes[i] ?? {};
     if (event === undefined || node === undefined || note === undefined || past.has(node)) continue;
     if (note.type === 'election-started' || note.type === 'round-adopted' || note.type === 'left-role' || note.type === 'node-down')
       past.add(node);

@@ -2,15 +2,24 @@
 import { useState, type ReactElement } from 'react';
 import { Button } from '../../browser/ui/Button.tsx';
 import { runUntilCondition } from '../../run/run-until.ts';
+import { showExchange } from '../../run/show-exchange.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { ELECTION_TEXT, ZAB_PHASES } from '../../text/election.ts';
 
 export function Phases({ current }: { readonly current: (typeof ZAB_PHASES)[number]['id'] }): ReactElement {
+  // Opening a pane would end a lesson.
+  const isLinked = useStore((state) => state.lessonProgress === null);
   return (
     <ol className="election-phases" aria-label={ELECTION_TEXT.phase}>
       {ZAB_PHASES.map(({ id, name }) => (
         <li key={id} aria-current={id === current ? 'step' : undefined}>
-          {name}
+          {isLinked ? (
+            <button type="button" title={ELECTION_TEXT.showMessages} tabIndex={id === current ? 0 : -1} onClick={showExchange}>
+              {name}
+            </button>
+          ) : (
+            name
+          )}
         </li>
       ))}
     </ol>

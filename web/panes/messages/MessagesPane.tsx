@@ -1,11 +1,11 @@
-/** The Messages tab: a space-time diagram of one write or election, or of the whole run. */
+/** The Messages tab: a sequence chart of one exchange, or a space-time diagram of the whole run. */
 import type { ReactElement } from 'react';
 import './messages.css';
 import { useStore } from '../../store/store.ts';
 import { AllMessagesView } from './AllMessages.tsx';
-import { QuorumRoundView } from './QuorumRoundView.tsx';
+import { SequenceView } from './SequenceView.tsx';
 
 export function MessagesPane(): ReactElement {
   const showsAll = useStore((state) => state.spaceTime.showsAll);
-  return <div className="messages-tab">{showsAll ? <AllMessagesView /> : <QuorumRoundView />}</div>;
+  return <div className="messages-tab">{showsAll ? <AllMessagesView /> : <SequenceView />}</div>;
 }

@@ -4,7 +4,6 @@ import { MenuTrigger } from 'react-aria-components';
 import { Button } from '../../browser/ui/Button.tsx';
 import { Menu, MenuItem, MenuSeparator, Submenu } from '../../browser/ui/Menu.tsx';
 import { PaneControls } from '../../browser/ui/Pane.tsx';
-import { SegmentedControl } from '../../browser/ui/Segmented.tsx';
 import type { SpaceTimeView } from '../../store/state.ts';
 import { update, useStore } from '../../store/store.ts';
 import { SPACE_TIME_TEXT } from '../../text/messages.ts';
@@ -63,22 +62,31 @@ export function DiagramToolbar({ chart, isAway, names }: Props): ReactElement {
           <MenuItem label={SPACE_TIME_TEXT.save} onAction={() => void save()} />
         </Menu>
       </MenuTrigger>
-      <DiagramScopeSwitch />
+      <WholeRunToggle />
     </PaneControls>
   );
 }
 
-/** Switches between one write or election and all messages. */
-export function DiagramScopeSwitch(): ReactElement {
+let isToggling = false;
+
+/** Switches between one exchange and all messages. Each view has its own button, so the focus has to follow. */
+export function WholeRunToggle(): ReactElement {
   const showsAll = useStore((state) => state.spaceTime.showsAll);
+  const toggle = (): void => {
+    isToggling = true;
+    updateSpaceTimeView({ showsAll: !showsAll });
+  };
   return (
-    <SegmentedControl
-      label={SPACE_TIME_TEXT.scope}
-      options={SPACE_TIME_TEXT.scopes}
-      value={showsAll ? 'all' : 'one'}
-      onChange={(id) => updateSpaceTimeView({ showsAll: id === 'all' })}
-    />
+    <button type="button" className="btn" ref={takeFocus} aria-pressed={showsAll} onClick={toggle}>
+      {SPACE_TIME_TEXT.wholeRun}
+    </button>
   );
+}
+
+function takeFocus(button: HTMLButtonElement | null): void {
+  if (button === null || !isToggling) return;
+  isToggling = false;
+  button.focus();
 }
 
 async function save(): Promise<void> {

@@ -1,9 +1,8 @@
 /** Describes the diagram in words, for the object under the pointer and for screen readers. */
 import { zxidText } from '../../../src/base/zxid.ts';
-import type { QuorumRoundViewModel } from '../../../src/view/space-time/quorum-round-view-model.ts';
 import type { SpaceTimeViewModel } from '../../../src/view/space-time/window.ts';
 import { timeSpanText } from '../../../src/text/time.ts';
-import { roundStartText, markText, messageText, roundResultText, SPACE_TIME_TEXT } from '../../text/messages.ts';
+import { markText, messageText, SPACE_TIME_TEXT } from '../../text/messages.ts';
 import type { HoveredObject } from './geometry.ts';
 import { navigationTargets, type NavigationTarget } from './navigation.ts';
 
@@ -58,23 +57,4 @@ function describeArrow({ arrows, kinds, lost }: SpaceTimeViewModel, i: number, e
     },
     end,
   );
-}
-
-/** Describes the event's part in a write or an election. */
-export function describeQuorumRoundStep(
-  { agreement, passages }: QuorumRoundViewModel,
-  event: number,
-  names: readonly string[],
-): Pick<DiagramDescription, 'who' | 'text'> {
-  const nameOf = (node: number): string => names[node] ?? '';
-  const settled = agreement.kind === 'write' ? agreement.quorum?.event : agreement.ended;
-  if (event === agreement.event) return { who: nameOf(agreement.node), text: roundStartText(agreement) };
-  const texts = passages.flatMap(({ name, zxid, from, to, sent, received, took, isLost }) => {
-    if (event !== sent && event !== received) return [];
-    const title = zxid > 0 ? `${name} ${zxidText(zxid)}` : name;
-    const words = { title, from: nameOf(from), to: nameOf(to), took: received === 0 ? null : timeSpanText(took), isLost };
-    return [{ who: event === sent ? from : to, text: messageText(words, event === sent ? 'sent' : 'received') }];
-  });
-  if (event === settled) texts.push({ who: agreement.node, text: roundResultText(agreement) });
-  return { who: nameOf(texts[0]?.who ?? -1), text: texts.map(({ text }) => text).join('; ') };
 }

@@ -15,6 +15,7 @@ import { canCarryRunOn, huntFromHere, replaySlowly, saveAsTest, undoFaults, vary
 import { idOf, openResultOf } from './open-result.ts';
 import { Replays } from './Replays.tsx';
 import { CauseList } from './ResultCauses.tsx';
+import { showTakeover } from '../../run/show-exchange.ts';
 import { ResultFigures, ResultHeadline } from './ResultFigures.tsx';
 import { useCauses } from './use-causes.ts';
 import { faultsText, foldedFaultsText, situationText } from '../../text/injected-faults.ts';
@@ -112,7 +113,7 @@ export function ResultCard({ result, why, onWhy, children }: CardProps): ReactEl
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard has to scroll it. */}
       <section className="result-body" tabIndex={0} aria-label={RESULT_TEXT.figures}>
         <ResultHeadline result={result} violated={violated} />
-        {why === undefined && <ResultFigures result={result} />}
+        {why === undefined && <ResultFigures result={result} onElection={() => void showTakeover(result.faults[0].event)} />}
         {why === null && <output className="muted">{RESULT_TEXT.tracing}</output>}
         {why?.replays && <Replays report={why.replays} />}
         {children}

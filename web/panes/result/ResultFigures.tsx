@@ -28,7 +28,13 @@ export function ResultHeadline({ result, violated }: { readonly result: FaultRes
   );
 }
 
-export function ResultFigures({ result }: { readonly result: FaultResult }): ReactElement {
+interface FiguresProps {
+  readonly result: FaultResult;
+  /** Makes the election's row a link. */
+  readonly onElection?: (() => void) | undefined;
+}
+
+export function ResultFigures({ result, onElection }: FiguresProps): ReactElement {
   const { application, faults, comparison, isRunning } = result;
   const remarks = words.listRemarks(result);
   const rows = application === null ? [] : costRows(application, faults[0].at);
@@ -46,12 +52,12 @@ export function ResultFigures({ result }: { readonly result: FaultResult }): Rea
           ))}
         </ul>
       )}
-      {application?.hasPrograms !== true && <Ledger result={result} />}
+      {application?.hasPrograms !== true && <Ledger result={result} onElection={onElection} />}
     </>
   );
 }
 
-function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
+function Ledger({ result, onElection }: FiguresProps): ReactElement {
   const { parts, writes } = result;
   const rows = [
     { outcome: 'lost', label: words.LOST_LABEL },
@@ -73,7 +79,15 @@ function Ledger({ result }: { readonly result: FaultResult }): ReactElement {
           <ul className="result-ledger" aria-label={RESULT_TEXT.whereTimeWent}>
             {parts.map((part) => (
               <li key={part.phase}>
-                <i data-outage={part.phase} /> {words.partLabel(part, result)} <b>{timeSpanText(part.durationUs)}</b>
+                <i data-outage={part.phase} />{' '}
+                {part.phase === 'election' && onElection !== undefined ? (
+                  <button type="button" title={RESULT_TEXT.showMessages} onClick={onElection}>
+                    {words.partLabel(part, result)}
+                  </button>
+                ) : (
+                  words.partLabel(part, result)
+                )}{' '}
+                <b>{timeSpanText(part.durationUs)}</b>
               </li>
             ))}
           </ul>

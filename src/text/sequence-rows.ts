@@ -1,0 +1,206 @@
+/** The words on a sequence chart's rows. A message speaks for its sender. */
+import { formatCount, joinWithAnd, pluralize } from '../base/english.ts';
+import { truncateText } from '../base/text.ts';
+import { epochOf, zxidText, type Zxid } from '../base/zxid.ts';
+import type { NameLookup } from '../ensemble/names.ts';
+import { NO_SESSION, type ClientPacket, type ServerPacket } from '../zookeeper/server/protocol.ts';
+import type { SyncMode } from '../zookeeper/zab/note.ts';
+import type { Notification, QuorumPacket } from '../zookeeper/zab/packet.ts';
+import { voteBeats } from '../zookeeper/zab/vote.ts';
+import type { FaultKind } from './narration/network.ts';
+import { describeResult, operationText } from './narration/operations.ts';
+import { timeSpanText } from './time.ts';
+
+export type RowWords = readonly [name: string, detail: string];
+type Names = readonly string[];
+
+const NAMES_MAX = 3;
+const DETAIL_MAX = 60;
+
+const list = (names: Names, noun = 'server'): string => (names.length > NAMES_MAX ? pluralize(names.length, noun) : joinWithAnd(names));
+const because = (reason: string | null): string => (reason === null ? '' : ` (${reason})`);
+/** Puts a regular verb after its subjects. */
+const acts = (names: Names, verb: string): string => `${list(names)} ${verb}${names.length === 1 ? 's' : ''}`;
+
+export const PHASE_NAMES = {
+  election: 'Election',
+  again: 'Election, again',
+  discovery: 'Discovery',
+  sync: 'Sync',
+  'no-quorum': 'No quorum possible',
+  timeout: 'Waiting for syncLimit',
+} as const;
+
+export const LINE_TEXT = {
+  group: (count: number, areClients: boolean): string => `${count} ${areClients ? 'clients' : 'servers'}`,
+} as const;
+
+export const QUORUM_TEXT = {
+  votes: (voters: Names, candidate: string): RowWords => ['Quorum', `${acts(voters, 'vote')} for ${candidate}`],
+  synced: (servers: Names): RowWords => ['Quorum', `${list(servers)} synced`],
+  acks: (servers: Names): RowWords => ['Quorum', list(servers)],
+} as const;
+
+export const VOTE_TEXT = {
+  count: (count: number): string => `${formatCount(count)} votes`,
+  learns: (learner: string, leader: string): string => `${learner} learns that ${leader} leads`,
+  some: 'a vote',
+  repeated: 'nothing changes',
+  candidates: (names: Names): string => (names.length === 0 ? 'who leads?' : `for ${list(names, 'candidate')}`),
+} as const;
+
+export const ACK_TEXT = {
+  onDisk: 'your history is on my disk',
+  notOnDisk: 'before the history is on disk',
+  differs: 'though the histories differ',
+  ofNewLeader: 'of NEWLEADER',
+  from: (servers: Names, isSpare: boolean): string => `from ${list(servers)}${isSpare ? ', not needed' : ''}`,
+} as const;
+
+export const WAIT_TEXT = {
+  finalize: 'in case a better vote comes',
+  votes: 'waiting for votes',
+  quorum: 'no quorum',
+  reply: 'no reply',
+  it: 'it',
+  passes: 'later',
+  soFar: (span: string): string => `${span} so far`,
+  handshake: (leader: string): string => `joining ${leader}`,
+  notListening: (leader: string): string => `${leader} wasn’t listening yet`,
+  unreachable: (leader: string): string => `trying to connect to ${leader}`,
+  unnoticed: (server: string, limit: string | undefined): string => `until ${server} notices${because(limit ?? null)}`,
+  silence: (client: string): string => `no word from ${client}`,
+  until: (node: string): string => `waiting for ${node}`,
+  disk: (server: string): string => `${server} waits for its disk`,
+  fsync: (servers: Names, reason: string | null): string => `until ${acts(servers, 'fsync')} it${because(reason)}`,
+  arrival: (message: string, nodes: Names, reason: string | null): string => `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
+} as const;
+
+export const MISHAP_REASONS = { loss: 'lost, then resent', cut: 'cut link', rule: 'held', reset: 'connection reset' } as const;
+
+/** From the surest reason for a delay to the least sure. */
+export const FAULT_REASONS: readonly (readonly [kind: FaultKind, isOnLink: boolean, describe: (node: string) => string])[] = [
+  ['paused', false, (node) => `${node} was paused`],
+  ['held', true, () => 'held'],
+  ['link', true, () => 'slow link'],
+  ['lossy', true, () => 'lossy link'],
+  ['network', true, () => 'degraded network'],
+  ['stalled', false, (node) => `${node} was stalled`],
+  ['disk', false, () => 'slow disk'],
+];
+
+export const FATE_TEXT = {
+  blocked: (nodes: Names): string => `can’t reach ${list(nodes).replace(' and ', ' or ')}`,
+  held: (nodes: Names): string => `held on its way to ${list(nodes)}`,
+  lost: (nodes: Names): string => `lost on its way to ${list(nodes)}`,
+  resent: 'lost, so TCP resends it',
+} as const;
+
+export const FACT_TEXT = {
+  latecomers: (servers: Names, afterUs: number): RowWords => [acts(servers, 'join'), `${timeSpanText(afterUs)} later`],
+  givesUp: (servers: Names, reason: string): RowWords => [
+    `${acts(servers, 'give')} up`,
+    servers.length === 1 ? reason : reason.replace(/^it /, 'each '),
+  ],
+  stopsLeading: (leader: string): RowWords => ['No quorum', `${leader} no longer leads`],
+  kept: (leader: string): RowWords => ['Committed', `${leader} takes over with it`],
+  dropped: (leader: string): RowWords => ['Discarded', `${leader} takes over without it`],
+  noReply: (client: string): RowWords => ['No reply', `${client} is disconnected`],
+  expires: (server: string, client: string): RowWords => ['Expiry', `${server} gives up on ${client}`],
+  restartsTimeout: (leader: string): RowWords => ['New leader', `${leader} restarts the timeout`],
+  lastWord: (client: string): string => `the last word from ${client}`,
+  vouches: (server: string, client: string): string => `${server} reports ${client}’s last word`,
+  deletes: (paths: Names): RowWords => ['COMMIT', `deletes ${truncateText(list(paths, 'znode'), DETAIL_MAX)}`],
+  setsWatch: (request: RowWords, earlierUs: number): RowWords => [
+    request.join(' '),
+    earlierUs > 0 ? `set the watch ${timeSpanText(earlierUs)} earlier` : 'sets the watch',
+  ],
+  more: (count: number): RowWords => ['…', pluralize(count, 'more row')],
+} as const;
+
+export function faultEndWords({
+  kind,
+  title,
+  subject,
+}: {
+  readonly kind: FaultKind;
+  readonly title: string;
+  readonly subject: string;
+}): RowWords {
+  if (kind === 'down' || kind === 'off') return ['Started', subject];
+  if (kind === 'paused' || kind === 'stalled') return ['Resumed', subject];
+  if (kind === 'partition') return ['Healed', 'the partition ends'];
+  return kind === 'cut' || kind === 'isolated' ? ['Healed', subject] : ['Cleared', `${title}: ${subject}`];
+}
+
+/** `before` is the sender's previous vote. */
+export function voteWords(vote: Notification, before: Notification | undefined, names: NameLookup): RowWords {
+  if (vote.leader < 0) return ['vote', 'who leads?'];
+
+  const name = `vote ${names.server(vote.leader)}`;
+  if (vote.state !== 'LOOKING') return [name, vote.state === 'LEADING' ? 'I’m the leader' : 'that’s my leader'];
+  if (before === vote) return [name, 'again'];
+
+  const isSwitch = before?.electionEpoch === vote.electionEpoch && before.leader >= 0 && voteBeats(vote, before);
+  if (!isSwitch) return [name, `epoch ${vote.peerEpoch}, zxid ${zxidText(vote.zxid)}`];
+  if (vote.peerEpoch !== before.peerEpoch) return [name, `newer epoch, ${vote.peerEpoch} > ${before.peerEpoch}`];
+  if (vote.zxid !== before.zxid) return [name, `newer log, ${zxidText(vote.zxid)} > ${zxidText(before.zxid)}`];
+  return [name, `same log, and ID ${vote.leader} > ${before.leader}`];
+}
+
+interface ParcelContents {
+  readonly header: { readonly zxid: Zxid };
+  readonly count: number;
+  readonly ends: readonly { readonly zxid: Zxid }[];
+}
+
+export function parcelWords(mode: SyncMode, { header, count, ends }: ParcelContents): RowWords {
+  const range = [...new Set(ends.map(({ zxid }) => zxidText(zxid)))].join('–');
+  if (mode === 'DIFF') return [mode, count === 0 ? 'no transactions' : `${range}, ${pluralize(count, 'transaction')}`];
+
+  const order = mode === 'TRUNC' ? 'drop everything after' : 'my whole tree, as of';
+  return [mode, `${order} ${zxidText(header.zxid)}${count === 0 ? '' : `, then add ${range}`}`];
+}
+
+export function packetWords(packet: QuorumPacket | Notification | ClientPacket | ServerPacket): RowWords {
+  if (packet.type !== 'OP') return [packet.type, truncateText(packetDetail(packet), DETAIL_MAX)];
+
+  const [name = packet.operation.op, ...rest] = truncateText(operationText(packet.operation), DETAIL_MAX).split(' ');
+  return [name, rest.join(' ')];
+}
+
+function packetDetail(packet: Parameters<typeof packetWords>[0]): string {
+  switch (packet.type) {
+    case 'FOLLOWERINFO':
+    case 'OBSERVERINFO':
+      return `I accepted epoch ${epochOf(packet.zxid)}`;
+    case 'LEADERINFO':
+      return `my epoch is ${epochOf(packet.zxid)}`;
+    case 'ACKEPOCH':
+      return packet.zxid <= 0 ? 'my log is empty' : `my log ends at ${zxidText(packet.zxid)}`;
+    case 'NEWLEADER':
+      return `epoch ${epochOf(packet.zxid)}`;
+    case 'UPTODATE':
+      return 'you may serve clients';
+    case 'SNAPDATA':
+      return 'path' in packet.record ? String(packet.record.path) || '/' : '';
+    case 'REQUEST':
+      return 'forwarded';
+    case 'PROPOSAL':
+      return `${zxidText(packet.zxid)}${packet.txn.body.type.endsWith('Session') ? `, ${packet.txn.body.type}` : ''}`;
+    case 'SYNC':
+      return 'you’ve caught up';
+    case 'REVALIDATE':
+      return 'the session';
+    case 'CONNECT':
+      return packet.session === NO_SESSION ? 'new session' : 'resume my session';
+    case 'CONNECTED':
+      return packet.timeoutMs > 0 ? `timeout ${timeSpanText(packet.timeoutMs * 1000)}` : 'your session has expired';
+    case 'REPLY':
+      return describeResult(packet.error, packet.result);
+    case 'EVENT':
+      return `${packet.event} ${packet.path}`;
+    default:
+      return 'zxid' in packet && packet.zxid > 0 ? zxidText(packet.zxid) : '';
+  }
+}

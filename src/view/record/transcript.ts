@@ -1,0 +1,106 @@
+/** Records the packets and notes from which sequence charts are drawn, in event order. Sorting them into exchanges waits until someone looks. */
+import { notesOf, type EventNote } from '../../actions/note.ts';
+import type { Item } from '../../base/step.ts';
+import { linkOf, otherSide, sideAt } from '../../kernel/link-index.ts';
+import type { World } from '../../kernel/world.ts';
+import type { ClientPacket, ServerPacket } from '../../zookeeper/server/protocol.ts';
+import { isQuorumPacket, type Notification, type QuorumPacket } from '../../zookeeper/zab/packet.ts';
+import { packetReadByEvent } from '../space-time/arrows.ts';
+import { countUpToEvent, entriesUpTo } from './binary-search.ts';
+
+export type Packet = QuorumPacket | Notification | ClientPacket | ServerPacket;
+
+export interface Message {
+  readonly event: number;
+  readonly at: number;
+  readonly from: number;
+  readonly to: number;
+  readonly link: number;
+  readonly packet: Packet;
+  /** The event that read it; 0 while it's unread. */
+  received: number;
+  receivedAt: number;
+  /** Why its first transmission didn't get through; null if it did. */
+  mishap: 'loss' | 'cut' | 'rule' | 'reset' | null;
+}
+
+export interface NotedEvent<Type = EventNote['type']> {
+  readonly event: number;
+  readonly at: number;
+  readonly node: number;
+  readonly note: Extract<EventNote, { readonly type: Type }>;
+}
+
+export type Transcript = (Message | NotedEvent)[];
+
+const OTHER_PACKETS: ReadonlySet<string> = new Set<Packet['type']>(['NOTIFICATION', 'CONNECT', 'CONNECTED', 'OP', 'REPLY', 'EVENT']);
+
+const NOTES = new Set<EventNote['type']>([
+  'left-role',
+  'node-down',
+  'election-started',
+  'notification-timeout',
+  'quorum-agrees',
+  'elected',
+  'connect-refused',
+  'sync-plan',
+  'newleader-acked',
+  'established',
+  'serving',
+  'broadcast',
+  'logged',
+  'log-synced',
+  'committed',
+  'delivered',
+  'watch-fired',
+  'session-expired',
+  'local-session',
+  'client-state',
+]);
+
+/** Records the latest event. */
+export function recordTranscript(transcript: Transcript, world: World): void {
+  const { record } = world;
+  const { id: event, at, node, effect } = record;
+
+  const read = packetReadByEvent(record) === null ? undefined : messageSentBy(transcript, record.cause);
+  if (read?.received === 0 && read.to === node) {
+    read.received = event;
+    read.receivedAt = at;
+  }
+
+  let mishap: Message['mishap'] = null;
+  for (const note of notesOf(record)) {
+    if (NOTES.has(note.type)) transcript.push({ event, at, node, note });
+    else if (note.type === 'packet-dropped') mishap = note.why;
+  }
+
+  if (effect?.type !== 'send' || !isCharted(effect.packet)) return;
+  const link = linkOf(world, effect.link);
+  const side = link === null ? -1 : sideAt(link, node);
+  if (link === null || side === -1) return;
+
+  const to = link.ends[otherSide(side)].node;
+  transcript.push({ event, at, from: node, to, link: link.id, packet: effect.packet, received: 0, receivedAt: 0, mishap });
+}
+
+/** A server's ping matters only if it keeps a session alive. */
+function isCharted(packet: Item): packet is Packet {
+  return isQuorumPacket(packet) ? packet.type !== 'PING' || packet.touches.length > 0 : OTHER_PACKETS.has(packet.type);
+}
+
+export function messageSentBy(transcript: Transcript, event: number): Message | undefined {
+  const last = transcript[countUpToEvent(transcript, event) - 1];
+  return last?.event === event && 'packet' in last ? last : undefined;
+}
+
+/** Returns the past of a new branch, which gets its own copy of each unread message. */
+export function transcriptUpTo(transcript: Transcript, id: number): Transcript {
+  return entriesUpTo(transcript, id).map((each) =>
+    'packet' in each && !isRead(each, id) ? { ...each, received: 0, receivedAt: 0 } : each,
+  );
+}
+
+export function isRead({ received }: Message, id: number): boolean {
+  return received > 0 && received <= id;
+}

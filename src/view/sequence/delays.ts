@@ -1,0 +1,116 @@
+/** The rows that say where the time went, since a chart isn't to scale: slow messages, silences, and faults. */
+import { FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
+import { timeSpanText } from '../../text/time.ts';
+import { groupByKey } from '../logs/collapse.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import { isRead, type Message } from '../record/transcript.ts';
+import { recentCauses, type ChartSource } from './exchange.ts';
+import { distinct, LONG_US, makeRow, sortRows, waitRow, type Row } from './rows.ts';
+
+/** A trace row's kind ends with the event's effect. */
+const DISK_EVENT = />(?:create|append|fsync|rename)$/;
+
+export function isSlow(message: Message, { horizon }: ChartSource): boolean {
+  return isRead(message, horizon.event) && message.receivedAt - message.at >= LONG_US;
+}
+
+/** Names the fault that held up a node, or the messages between two, in a range of events; null if none did. */
+export function faultReason({ eventLog, names }: ChartSource, nodes: readonly number[], since: number, until: number): string | null {
+  const { faultSnapshots } = eventLog;
+  const during = faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, since) - 1), countUpToEvent(faultSnapshots, until));
+  const faults = during.flatMap(({ active }) => active).filter((fault) => fault.nodes.every((node) => nodes.includes(node)));
+
+  for (const [kind, isOnLink, describe] of FAULT_REASONS) {
+    // A message that has left doesn't depend on its sender.
+    const fault = faults.find((each) => each.kind === kind && (isOnLink ? nodes.length > 1 : each.nodes[0] === nodes.at(-1)));
+    if (fault !== undefined) return describe(names.node(nodes.at(-1) ?? null));
+  }
+  return null;
+}
+
+/** Returns a row for each slow arrival. The copies of a broadcast share one if they arrived together. */
+export function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
+  const sorted = sortRows(rows);
+  return rows.flatMap((row) => {
+    const { name, messages, parts } = row;
+    const areVotes = messages[0]?.packet.type === 'NOTIFICATION';
+    const slow = messages.filter((each) => isSlow(each, source)).sort((a, b) => a.received - b.received);
+    // A repeated vote has arrived with its first copy, and a DIFF or a SNAP with its last packet.
+    const arrivals = groupByKey(areVotes ? slow : slow.toReversed(), ({ from, to }) => `${from} ${to}`).map(([each]) => each);
+    const lastFirst = arrivals.sort((a, b) => b.received - a.received);
+    const together = groupByKey(
+      lastFirst,
+      ({ at, received, receivedAt }) => `${countUpToEvent(sorted, received - 1)} ${Math.round((receivedAt - at) / LONG_US)}`,
+    );
+
+    // Of folded votes, only the first to arrive ends a wait.
+    const areFolded = areVotes && parts.length > 0;
+    return together.slice(areFolded ? -1 : 0).map((group) => {
+      const [{ event, at, from, to, received, receivedAt, mishap }] = group;
+      const nodes = distinct(group.map((each) => each.to)).sort((a, b) => a - b);
+      const reason = mishap === null ? faultReason(source, [from, to], event, received) : MISHAP_REASONS[mishap];
+      const isRightBelow = sorted[countUpToEvent(sorted, received - 1) - 1] === row;
+      const single = isRightBelow ? WAIT_TEXT.it : name;
+      const what = areFolded ? VOTE_TEXT.some : single;
+      return waitRow(at, { event: received, at: receivedAt }, WAIT_TEXT.arrival(what, nodes.map(source.names.node), reason), nodes);
+    });
+  });
+}
+
+/** Returns the faults that began or ended after the event `since`, up to `until`. Those of clients that take no part are left out. */
+export function faultRows({ eventLog, ensemble }: ChartSource, since: number, until: number, clients: readonly number[]): Row[] {
+  const { faultSnapshots } = eventLog;
+  const first = countUpToEvent(faultSnapshots, since);
+  const takesPart = (node: number): boolean => clients.includes(node) || ensemble.servers.some((server) => server.node === node);
+
+  return faultSnapshots.slice(first, countUpToEvent(faultSnapshots, until)).flatMap((snapshot, i) => {
+    const { active, mark, at } = snapshot;
+    const before = faultSnapshots[first + i - 1]?.active ?? [];
+    const changed = [...before.filter((each) => !active.includes(each)), ...active.filter((each) => !before.includes(each))];
+    if (changed.length === 0 && mark !== null) return makeRow('fault', snapshot, [mark.title, mark.server]);
+
+    return changed
+      .filter(({ nodes }) => at > 0 && (nodes.length === 0 || nodes.some(takesPart)))
+      .map((fault) => {
+        const nodes = fault.nodes.length === 1 ? fault.nodes : [];
+        if (active.includes(fault)) return makeRow('fault', snapshot, [fault.title, fault.detail], { nodes });
+        return makeRow('fact', snapshot, faultEndWords(fault), { nodes });
+      });
+  });
+}
+
+/** Sorts the rows, and adds a wait wherever they leave a long time unexplained. `reasonBefore` can supply its reason. */
+export function withSilences(rows: readonly Row[], source: ChartSource, reasonBefore: (next: Row) => string | null, start: number): Row[] {
+  const sorted = sortRows(rows);
+  const waits = sorted.filter(({ kind }) => kind === 'wait');
+  let reached = start;
+
+  return sorted.flatMap((row, i) => {
+    const since = reached;
+    reached = Math.max(reached, row.at);
+    if (row.at - since < LONG_US) return row;
+
+    const until = waits.reduce((start, wait) => (wait.at >= row.at ? Math.min(start, wait.at - wait.durationUs) : start), row.at);
+    if (until - since < LONG_US) return row;
+
+    const nodes = row.messages[0] === undefined ? row.nodes : [row.messages[0].from];
+    const reason = reasonBefore(row) ?? explainSilence(source, row, sorted[i - 1]?.event ?? 0, nodes[0]);
+    return [waitRow(since, { event: row.event, at: until }, reason, nodes), row];
+  });
+}
+
+function explainSilence(source: ChartSource, next: Row, since: number, node: number | undefined): string {
+  if (node === undefined || (next.kind !== 'message' && next.kind !== 'quorum')) return WAIT_TEXT.passes;
+
+  const name = source.names.node(node);
+  const causes = recentCauses(source.trace, next.event).filter(({ id }) => id > since);
+  const isDisk = causes.some((cause) => cause.node === node && DISK_EVENT.test(cause.kind));
+  return faultReason(source, [node], since, next.event) ?? (isDisk ? WAIT_TEXT.disk(name) : WAIT_TEXT.until(name));
+}
+
+/** Returns the wait that's still going on at the horizon, if it's long. */
+export function ongoingWait(rows: readonly Row[], { horizon }: ChartSource, reason: string, nodes: readonly number[]): Row[] {
+  const durationUs = horizon.at - (rows.at(-1)?.at ?? horizon.at);
+  if (durationUs < LONG_US) return [];
+  return [makeRow('wait', horizon, [WAIT_TEXT.soFar(timeSpanText(durationUs)), reason], { nodes, durationUs })];
+}

@@ -1,0 +1,69 @@
+/** Divides a takeover or a rejoin into Zab's phases. Time that the result card doesn't count as its election gets a heading of its own. */
+import { PHASE_NAMES } from '../../text/sequence-rows.ts';
+import { timeSpanText } from '../../text/time.ts';
+import { outageSpans } from '../live/outage-parts.ts';
+import { entriesUpTo } from '../record/binary-search.ts';
+import type { ChartSource, Exchange, Moment } from './exchange.ts';
+import { isSyncHeader } from './handshake-rows.ts';
+import { makeRow, type Row } from './rows.ts';
+
+interface PhaseChange {
+  readonly at: number;
+  readonly phase: keyof typeof PHASE_NAMES;
+}
+
+/** Puts a heading above the rows of each phase. The last one lasts until `end`. */
+export function withPhases(rows: readonly Row[], exchange: Exchange, end: Moment, source: ChartSource): Row[] {
+  const own = protocolPhases(exchange, end);
+  const blocked = exchange.kind === 'takeover' ? blockedSpans(exchange, end, source) : [];
+  const times = [...own.map(({ at }) => at), ...blocked.flatMap(({ at, to }) => (to < end.at ? [at, to] : at))].sort((a, b) => a - b);
+  const changes = times
+    .flatMap((at) => {
+      const current = blocked.find((span) => span.at <= at && at < span.to) ?? own.findLast((change) => change.at <= at);
+      return current === undefined ? [] : { at, phase: current.phase };
+    })
+    .filter(({ phase }, i, all) => phase !== all[i - 1]?.phase);
+
+  const result = [...rows];
+  for (const [i, { at, phase }] of changes.entries()) {
+    const durationUs = (changes[i + 1]?.at ?? end.at) - at;
+    const found = result.findIndex((row) => row.at > at || (row.at === at && row.kind === 'message'));
+    const place = found === -1 ? result.length : found;
+    const event = result[place]?.event ?? end.event;
+    result.splice(place, 0, makeRow('phase', { event, at }, [PHASE_NAMES[phase], timeSpanText(durationUs)], { durationUs }));
+  }
+  return result;
+}
+
+function protocolPhases({ at: start, notes, messages }: Exchange, end: Moment): PhaseChange[] {
+  const changes: PhaseChange[] = [{ at: start, phase: 'election' }];
+  const entries = [...notes, ...messages.filter(isSyncHeader)].sort((a, b) => a.event - b.event);
+  const decided = new Set<number>();
+
+  for (const entry of entriesUpTo(entries, end.event)) {
+    const { at } = entry;
+    if ('packet' in entry) {
+      changes.push({ at, phase: 'sync' });
+    } else if (entry.note.type === 'elected') {
+      if (decided.size === 0) changes.push({ at, phase: 'discovery' });
+      decided.add(entry.node);
+    } else if (entry.note.type === 'election-started' && decided.has(entry.node)) {
+      changes.push({ at, phase: 'again' });
+      decided.clear();
+    }
+  }
+  return changes;
+}
+
+function blockedSpans(exchange: Exchange, end: Moment, { eventLog: { live } }: ChartSource): (PhaseChange & { readonly to: number })[] {
+  const { actions, timeouts, quorumChanges } = live.faults;
+  const events = {
+    actions: entriesUpTo(actions, end.event),
+    timeouts: entriesUpTo(timeouts, end.event),
+    quorumChanges: entriesUpTo(quorumChanges, end.event),
+    steps: live.steps.filter(({ event, sequence }) => sequence.first === exchange.event && event <= end.event),
+  };
+  return outageSpans({ from: exchange.at, to: end.at }, events).flatMap(({ from, to, phase }) =>
+    phase === 'no-quorum' || phase === 'timeout' ? { at: from, to, phase } : [],
+  );
+}

@@ -1,0 +1,226 @@
+/** Places an exchange's rows on its lines, as seen from the cursor. */
+import { FACT_TEXT, FATE_TEXT } from '../../text/sequence-rows.ts';
+import { roleAt } from '../facts/processes.ts';
+import { isRead, type Message } from '../record/transcript.ts';
+import { isSlow } from './delays.ts';
+import { exchangeUpTo, notesOfType, type ChartSource, type Exchange } from './exchange.ts';
+import { joinAccount } from './join-account.ts';
+import { chartLines, cutsAt, type ChartLine } from './lines.ts';
+import { requestAccount } from './request-account.ts';
+import { distinct, LONG_US, makeRow, type Row, type RowKind } from './rows.ts';
+
+/**
+ * flying: it hasn't arrived at the cursor.
+ * slow: it arrives in a later row.
+ * blocked, held: a partition or a rule keeps it back.
+ */
+export type ArrowState = 'received' | 'flying' | 'slow' | 'blocked' | 'held' | 'lost';
+
+/** `from` and `to` are lines. Between groups, it stands for many messages, and `sent` is the event of the first. */
+export interface ChartArrow {
+  readonly from: number;
+  readonly to: number;
+  readonly sent: number;
+  readonly state: ArrowState;
+}
+
+export type LineState = 'up' | 'down' | 'logged' | 'applied';
+
+export interface ChartRow {
+  readonly key: string;
+  readonly kind: RowKind;
+  readonly event: number;
+  readonly name: string;
+  readonly detail: string;
+  /** What went wrong with its messages; '' for nothing. */
+  readonly trouble: string;
+  readonly durationUs: number;
+  readonly tense: 'past' | 'current' | 'future';
+  readonly arrows: readonly ChartArrow[];
+  /** The lines that have its sign, such as a clock. */
+  readonly marked: readonly number[];
+  /** Each line's state from this row on. */
+  readonly lines: readonly LineState[];
+  /** The line to the left of which a partition runs; -1 for none. */
+  readonly barrier: number;
+  readonly fold: 'none' | 'folded' | 'unfolded' | 'part';
+}
+
+export interface SequenceChart {
+  readonly kind: Exchange['kind'];
+  readonly event: number;
+  readonly title: string;
+  readonly summary: string;
+  /** When it began, if it's no longer what is happening at the cursor. */
+  readonly pastAt: number | null;
+  readonly lines: readonly ChartLine[];
+  readonly rows: readonly ChartRow[];
+}
+
+type ListedRow = Row & Pick<ChartRow, 'key' | 'fold'>;
+
+/** An election in a loop has no end, so only this many rows on each side of the cursor are listed. */
+const ROWS_AROUND = 100;
+/** An exchange stays current while its effects spread. */
+const LINGER_US = 100_000;
+
+/** `unfolded` has the keys of the rows whose parts are listed. */
+export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: readonly string[]): SequenceChart {
+  const { cursor, horizon } = source;
+  const exchange = exchangeUpTo(whole, horizon.event);
+  const { kind, event } = exchange;
+  const account = kind === 'takeover' || kind === 'rejoin' ? joinAccount(exchange, source) : requestAccount(exchange, source);
+  const lines = chartLines(account, event, source);
+  const lineOf = new Map(lines.flatMap(({ nodes }, i) => nodes.map((node) => [node, i] as const)));
+
+  const all = listRows(account.rows, unfolded, source);
+  const listed = clipRows(all, findCurrent(all, source));
+  const current = findCurrent(listed, source);
+  const isPast = account.rows.length > 0 && account.rows.every((row) => cursor.at - (row.messages.at(-1) ?? row).at > LINGER_US);
+  const statesAt = makeLineStates(exchange, lines, source);
+
+  const rows = listed.map((row, i): ChartRow => {
+    const reached = i === current && !isPast ? 'current' : 'past';
+    return {
+      key: row.key,
+      kind: row.kind,
+      event: row.event,
+      name: row.name,
+      detail: row.detail,
+      durationUs: row.durationUs,
+      fold: row.fold,
+      tense: i > current ? 'future' : reached,
+      trouble: describeTrouble(row, source),
+      arrows: placeArrows(row, lineOf, i > current ? horizon.event : cursor.event, source),
+      marked: distinct(row.nodes.flatMap((node) => lineOf.get(node) ?? [])),
+      lines: statesAt(row, listed[i + 1]),
+      barrier: findBarrier(lines, row.event, source),
+    };
+  });
+  return { kind, event, title: account.title, summary: account.summary, pastAt: isPast ? exchange.at : null, lines, rows };
+}
+
+/** A latecomer's handshake unfolds by itself while the cursor is in it, because Story names its messages. */
+function listRows(rows: readonly Row[], unfolded: readonly string[], { cursor }: ChartSource): ListedRow[] {
+  const counts = new Map<number, number>();
+  const list = (row: Row, isPart: boolean): ListedRow[] => {
+    const { event, parts, messages } = row;
+    counts.set(event, (counts.get(event) ?? 0) + 1);
+    const key = `${event} ${counts.get(event)}`;
+    if (parts.length === 0) return [{ ...row, key, fold: isPart ? 'part' : 'none' }];
+
+    const isHandshake = messages[0]?.packet.type.endsWith('INFO') === true;
+    const isUnderWay = isHandshake && event <= cursor.event && messages.some((each) => !isRead(each, cursor.event - 1));
+    if (unfolded.includes(key) === isUnderWay) return [{ ...row, key, fold: 'folded' }];
+
+    const inParts = new Set(parts.flatMap((part) => part.messages));
+    return [
+      { ...row, key, fold: 'unfolded', messages: messages.filter((each) => !inParts.has(each)) },
+      ...parts.flatMap((part) => list(part, true)),
+    ];
+  };
+  return rows.flatMap((row) => list(row, false));
+}
+
+function clipRows(rows: readonly ListedRow[], current: number): ListedRow[] {
+  const [first, last] = [Math.max(0, current - ROWS_AROUND), current + ROWS_AROUND];
+  const stub = (row: ListedRow | undefined, count: number): ListedRow[] =>
+    row === undefined ? [] : [{ ...makeRow('fact', row, FACT_TEXT.more(count)), key: row.key, fold: 'none' }];
+  return [...stub(rows[first - 1], first), ...rows.slice(first, last), ...stub(rows[last], rows.length - last)];
+}
+
+function findCurrent(rows: readonly Row[], { cursor }: ChartSource): number {
+  const reached = rows.findLastIndex(({ kind, event, at }) => kind !== 'phase' && event <= cursor.event && at <= cursor.at);
+  const next = rows.findIndex(({ kind }, i) => i > reached && kind !== 'phase');
+  const wait = rows[next];
+  const isWaiting = wait?.kind === 'wait' && cursor.at > Math.max(wait.at - wait.durationUs, rows[reached]?.at ?? 0);
+  return isWaiting ? next : reached;
+}
+
+function arrowState(message: Message, seenUpTo: number, source: ChartSource): ArrowState {
+  if (isSlow(message, source)) return 'slow';
+  if (isRead(message, source.horizon.event)) return isRead(message, seenUpTo) ? 'received' : 'flying';
+
+  const packet = source.inFlight(message.event);
+  if (packet === undefined) return message.mishap === 'cut' ? 'blocked' : 'lost';
+  if (packet.held === null) return 'flying';
+  return packet.held === 'rule' ? 'held' : 'blocked';
+}
+
+/** An arrow that stands for several messages is received only once all of them are. */
+function placeArrows({ messages }: Row, lineOf: ReadonlyMap<number, number>, seenUpTo: number, source: ChartSource): ChartArrow[] {
+  const arrows = new Map<number, ChartArrow>();
+  for (const message of messages) {
+    const [from, to] = [lineOf.get(message.from), lineOf.get(message.to)];
+    if (from === undefined || to === undefined || from === to) continue;
+
+    const key = from * lineOf.size + to;
+    const known = arrows.get(key);
+    const state = arrowState(message, seenUpTo, source);
+    // Votes are sent again and again, so one that's lost says little about the others.
+    const isOutdone = message.packet.type === 'NOTIFICATION' ? known?.state === 'lost' : known?.state === 'received';
+    if (known === undefined || (isOutdone && state !== known.state)) arrows.set(key, { from, to, sent: message.event, state });
+  }
+  return [...arrows.values()];
+}
+
+function describeTrouble({ messages }: Row, source: ChartSource): string {
+  const { horizon, names } = source;
+  // The barrier says it all, and an election has no room to repeat it with each vote.
+  const isVote = messages[0]?.packet.type === 'NOTIFICATION';
+  const unread = messages.filter((each) => !isRead(each, horizon.event) && !(isVote && each.mishap !== 'rule'));
+  const fates = (['blocked', 'held', 'lost'] as const).flatMap((state) => {
+    const nodes = distinct(unread.filter((each) => arrowState(each, horizon.event, source) === state).map(({ to }) => to));
+    return nodes.length === 0 ? [] : FATE_TEXT[state](nodes.sort((a, b) => a - b).map(names.node));
+  });
+
+  const isResent = messages.some(
+    (each) => each.mishap === 'loss' && ['received', 'flying'].includes(arrowState(each, horizon.event, source)),
+  );
+  return [...fates, ...(isResent ? [FATE_TEXT.resent] : [])].join('; ');
+}
+
+/** A bar begins at the message that caused it, or at its arrival if it was slow, but only once the cursor has seen the server act. */
+function makeLineStates(
+  exchange: Exchange,
+  lines: readonly ChartLine[],
+  source: ChartSource,
+): (row: Row, next: Row | undefined) => LineState[] {
+  const { cursor, eventLog } = source;
+  const startsOf = (type: 'logged' | 'delivered', carrier: RegExp): Map<number, number> => {
+    const carriers = exchange.messages.filter(({ packet }) => carrier.test(packet.type));
+    const ofLeader = type === 'logged' ? carriers[0] : notesOfType(exchange, 'committed')[0];
+    const starts = new Map<number, number>();
+    for (const { node, event, at } of notesOfType(exchange, type)) {
+      const message = carriers.find(({ to }) => to === node);
+      const cause = message === undefined ? ofLeader : carriers.find(({ packet }) => packet.type === message.packet.type);
+      const isPrompt = cause !== undefined && at - cause.at < LONG_US;
+      const isInChart = message === undefined ? carriers.every(({ from }) => from === node) : isRead(message, event);
+      if (event <= cursor.event && isInChart && !starts.has(node)) starts.set(node, isPrompt ? cause.event : event);
+    }
+    return starts;
+  };
+  const [logged, applied] = [startsOf('logged', /^(?:PROPOSAL|INFORM)/), startsOf('delivered', /^(?:COMMIT|INFORM)/)];
+
+  return (row, next) => {
+    const upTo = row.kind === 'wait' ? Math.max(row.event, (next?.event ?? Infinity) - 1) : row.event;
+    return lines.map(({ nodes }) => {
+      const hasBegun = (starts: ReadonlyMap<number, number>): boolean =>
+        nodes.every((node) => starts.has(node) && (starts.get(node) ?? 0) <= upTo);
+      const event = row.kind === 'wait' || row.kind === 'phase' ? row.event - 1 : row.event;
+      if (nodes.every((node) => node !== source.ensemble.outside?.node && roleAt(eventLog.processes, node, event) === 'down'))
+        return 'down';
+      if (hasBegun(applied)) return 'applied';
+      return hasBegun(logged) ? 'logged' : 'up';
+    });
+  };
+}
+
+function findBarrier(lines: readonly ChartLine[], event: number, source: ChartSource): number {
+  const isCut = cutsAt(source, event);
+  const serversOf = (side: readonly ChartLine[]): number[] => {
+    const servers = side.filter(({ role }) => role !== 'client');
+    return (servers.length === 0 ? side : servers).flatMap(({ nodes }) => nodes.slice(0, 1));
+  };
+  return lines.findIndex((_, i) => i > 0 && serversOf(lines.slice(0, i)).every((a) => serversOf(lines.slice(i)).every((b) => isCut(a, b))));
+}

@@ -1,0 +1,77 @@
+/** An election's votes as rows. Those that lead to the result stand alone, and the others fold. */
+import { VOTE_TEXT, voteWords } from '../../text/sequence-rows.ts';
+import type { Notification } from '../../zookeeper/zab/packet.ts';
+import { groupByKey } from '../logs/collapse.ts';
+import { countUpToEvent } from '../record/binary-search.ts';
+import type { Message } from '../record/transcript.ts';
+import { notesOfType, type ChartSource, type Exchange } from './exchange.ts';
+import { batchMessages, distinct, foldRows, messageRow, sortRows, type Row } from './rows.ts';
+
+interface Ballot {
+  readonly row: Row;
+  readonly from: number;
+  readonly vote: Notification;
+  /** Whether its sender had already announced it. */
+  readonly isRepeat: boolean;
+}
+
+/** Up to this many votes in a row never fold. */
+const UNFOLDED_MAX = 3;
+/** If more servers than this vote for the winner, even their votes fold. */
+const DECISIVE_MAX = 5;
+
+export function voteRows(exchange: Exchange, votes: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
+  const sorted = sortRows(dividers);
+  const stretches = groupByKey(listBallots(votes, dividers, source), ({ row }) => String(countUpToEvent(sorted, row.event)));
+  const quorums = notesOfType(exchange, 'quorum-agrees');
+
+  return stretches.flatMap((ballots) => {
+    if (ballots.length <= UNFOLDED_MAX && ballots.filter(({ isRepeat }) => isRepeat).length < 2) return ballots.map(({ row }) => row);
+
+    const quorum = sorted[countUpToEvent(sorted, ballots[0].row.event)];
+    const winner = quorums.find(({ event }) => event === quorum?.event)?.note.vote.leader;
+    const decisive = ballots.filter(({ vote, isRepeat }) => !isRepeat && vote.leader === winner);
+    if (decisive.length > DECISIVE_MAX) return foldBallots(ballots, exchange, source);
+
+    const decisiveRows = decisive.map(({ row }) => row);
+    const runs = groupByKey(ballots, (each) => (decisive.includes(each) ? null : String(countUpToEvent(decisiveRows, each.row.event))));
+    return runs.flatMap((run) => foldBallots(run, exchange, source));
+  });
+}
+
+function listBallots(votes: readonly Message[], dividers: readonly Row[], { names }: ChartSource): Ballot[] {
+  const keyOf = ({ from, packet }: Message): string =>
+    packet.type === 'NOTIFICATION' ? `${from} ${packet.leader} ${packet.electionEpoch} ${packet.state}` : '';
+  const latest = new Map<number, Notification>();
+  const seen = new Set<string>();
+
+  return batchMessages(votes, dividers, keyOf).flatMap((batch) => {
+    const [{ from, packet: vote }] = batch;
+    if (vote.type !== 'NOTIFICATION') return [];
+
+    const isRepeat = seen.has(keyOf(batch[0]));
+    const row = messageRow(batch, voteWords(vote, isRepeat ? vote : latest.get(from), names));
+    seen.add(keyOf(batch[0]));
+    if (!isRepeat) latest.set(from, vote);
+    return { row, from, vote, isRepeat };
+  });
+}
+
+function foldBallots(ballots: readonly [Ballot, ...Ballot[]], exchange: Exchange, source: ChartSource): Row[] {
+  const [first, ...rest] = ballots;
+  const count = ballots.reduce((sum, { row }) => sum + row.messages.length, 0);
+  if (rest.length === 0 || count <= UNFOLDED_MAX) return ballots.map(({ row }) => row);
+
+  return [foldRows([first.row, ...rest.map(({ row }) => row)], [VOTE_TEXT.count(count), summarize(ballots, exchange, source)])];
+}
+
+function summarize(ballots: readonly Ballot[], exchange: Exchange, { names }: ChartSource): string {
+  const [joined] = exchange.kind === 'rejoin' ? notesOfType(exchange, 'elected') : [];
+  if (joined !== undefined && ballots.some(({ vote }) => vote.state === 'LEADING')) {
+    return VOTE_TEXT.learns(names.node(joined.node), names.server(joined.note.leader));
+  }
+
+  if (ballots.every(({ isRepeat }) => isRepeat)) return VOTE_TEXT.repeated;
+  const candidates = distinct(ballots.map(({ vote }) => vote.leader)).filter((sid) => sid >= 0);
+  return VOTE_TEXT.candidates(candidates.sort((a, b) => a - b).map(names.server));
+}

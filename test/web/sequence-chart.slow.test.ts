@@ -1,0 +1,159 @@
+// What Messages draws for each kind of exchange, which exchange it picks, and the strip of a script.
+
+import { expect, test } from 'vitest';
+import { notesOf } from '../../src/actions/note.ts';
+import type { StepFacts } from '../../src/view/live/steps.ts';
+import type { SequenceChart } from '../../src/view/sequence/view-model.ts';
+import { cursorPlace } from '../../src/view/timeline/step-axis.ts';
+import { findPointerTarget, layOutStepStrip, placeSteps } from '../../web/panes/timeline/lane-layout.ts';
+import { frameAt } from '../../web/worker/frame.ts';
+import { openSession, performClick } from '../../web/worker/perform-action.ts';
+import { chartAtCursor } from '../../web/worker/sequence-chart.ts';
+import { activeBranch, type Session } from '../../web/worker/session.ts';
+import { expectTexts } from '../support/messages.ts';
+import { chartAt, replayRun } from './chart-oracles.ts';
+import { openLive, playTo } from './live-run.ts';
+import { ALL, sessionAt } from './moment.ts';
+
+const logOf = (session: Session) => activeBranch(session).eventLog;
+const lastStep = (session: Session, kind: StepFacts['kind']): number =>
+  logOf(session).live.steps.findLast(({ facts }) => facts.kind === kind)!.event;
+const atLast = (session: Session, kind: StepFacts['kind']): SequenceChart => chartAt(session, lastStep(session, kind));
+const played = (id: string): Session => playTo(sessionAt(id, 0), 30);
+const killLeader = (session: Session): Session => playTo(session, 5, { kill: 'leader' });
+
+function script(lines: string, head = 'ensemble: { servers: 3 }'): Session {
+  const text = `name: Chart\n${head}\nclients: [{ name: alice, servers: [s3] }, { name: bob, servers: [s1] }]\nscript: [{ until: all serving }, { bob: ls / }, { alice: create /a }, ${lines}]`;
+  return playTo(openSession({ text, file: 'chart.yaml', event: 0 }), 5);
+}
+
+function lastWrite(session: Session): SequenceChart {
+  return chartAtCursor(session, { zxid: logOf(session).commits.proposals.at(-1)!.txn.zxid }).chart!;
+}
+
+function print({ title, summary, lines, rows }: SequenceChart): string[] {
+  const printed = rows.map(({ name, detail, trouble, fold, arrows }) => {
+    const routes = arrows.map(({ from, to, state }) => `${lines[from]!.name}→${lines[to]!.name}${state === 'received' ? '' : ` ${state}`}`);
+    return [`${name}: ${detail}`, trouble, fold === 'folded' ? 'folded' : routes.join(', ')].filter((part) => part !== '').join(' | ');
+  });
+  return [`${title}. ${summary}`, ...printed];
+}
+
+test('each kind of exchange has its rows', async () => {
+  const charts = {
+    takeover: atLast(playTo(killLeader(openLive()), 7), 'winner'),
+    'five servers, whose first winner dies': atLast(playTo(playTo(killLeader(openLive(5)), 5.1, { kill: 's4' }), 8), 'winner'),
+    'a takeover with a slow disk': atLast(script('{ disk: { server: s1, slow: 100 } }, { kill: s3 }'), 'winner'),
+    DIFF: atLast(played('sync/old-leader-diff'), 'up-to-date'),
+    TRUNC: atLast(played('sync/old-leader-trunc'), 'up-to-date'),
+    SNAP: atLast(played('sync/old-leader-snap'), 'up-to-date'),
+    read: atLast(script('{ bob: get /a }'), 'reply'),
+    watch: atLast(played('basics/watch'), 'watch'),
+    expiry: atLast(played('basics/ephemeral-znode'), 'watch'),
+    observer: lastWrite(script('{ alice: set /a 1 }', 'ensemble: { servers: 3, observers: 1 }')),
+    'a slow link and a slow disk': lastWrite(
+      script('{ link: { from: s3, to: s2, latency: 1s } }, { disk: { server: s1, slow: 100 } }, { alice: set /a 1 }'),
+    ),
+    'behind a partition': lastWrite(script('{ partition: [[s1, s2, bob], [s3, alice]] }, { alice: set /a 1 }')),
+    'a lost proposal': lastWrite(script('{ drop: { type: PROPOSAL, to: s2 } }, { alice: set /a 1 }')),
+  };
+  await expectTexts('view/sequence-charts.txt', Object.fromEntries(Object.entries(charts).map(([name, chart]) => [name, print(chart)])));
+});
+
+test.for([
+  ['failures/half-done-write-lost', 'is discarded'],
+  ['failures/half-done-write-survives', 'survives'],
+])('in %s, a write %s', ([id, fate]) => {
+  const session = played(id!);
+  const titles = logOf(session).commits.proposals.map(({ txn }) => chartAtCursor(session, { zxid: txn.zxid }).chart!.title);
+  expect(titles).toContainEqual(expect.stringContaining(fate!));
+});
+
+test('a large ensemble shares lines and rows', () => {
+  const session = playTo(openLive(13), 3);
+  for (const { lines, rows } of [lastWrite(session), atLast(session, 'winner')]) {
+    expect(lines.length).toBeLessThanOrEqual(7);
+    expect(lines.filter(({ role }) => role !== 'client').flatMap(({ nodes }) => nodes)).toHaveLength(13);
+    expect(rows.length).toBeLessThan(30);
+  }
+});
+
+test('a DIFF unfolds into its packets', () => {
+  const session = played('sync/old-leader-diff');
+  const { key } = atLast(session, 'up-to-date').rows.find(({ name }) => name === 'DIFF')!;
+  const parts = chartAtCursor(session, { unfolded: [key] }).chart!.rows.filter(({ fold }) => fold === 'part');
+  expect(parts.map(({ name, detail }) => `${name} ${detail}`)).toEqual(['PROPOSAL 2.1', 'COMMIT 2.1', 'PROPOSAL 2.2', 'COMMIT 2.2']);
+});
+
+test('each concurrent write has its own messages, from request to reply', () => {
+  const lines = Array.from({ length: 40 }, (_, i) => `{ ${i % 2 === 0 ? 'alice' : 'bob'}: create /n${i} x, async: true }`);
+  const session = script(lines.join(), 'ensemble: { servers: 5 }');
+  const { events } = replayRun(session);
+  const replies = events.flatMap(notesOf).flatMap((note) => (note.type === 'replied' && note.txnZxid > 0 ? note : []));
+
+  expect(replies).toHaveLength(41);
+  for (const { txnZxid: zxid, xid, operation } of replies) {
+    const { rows } = chartAtCursor(session, { zxid }).chart!;
+    const sent = (name: string) =>
+      rows.filter((row) => row.name === name).flatMap(({ arrows }) => arrows.map((arrow) => events[arrow.sent - 1]!.effect));
+    expect([...sent('create'), ...sent('REPLY')]).toMatchObject([{ packet: { xid, operation } }, { packet: { xid } }]);
+    expect([...sent('PROPOSAL'), ...sent('ACK'), ...sent('COMMIT')]).toMatchObject(
+      Array.from({ length: 12 }, () => ({ packet: { zxid } })),
+    );
+  }
+});
+
+test('later rows are muted and have no bars, and a question hides them and the outcome', () => {
+  const plain = atLast(script('{ alice: set /a 1 }'), 'proposal');
+  expect(plain.rows.find(({ name }) => name === 'COMMIT')).toMatchObject({ tense: 'future' });
+  expect(plain.rows.flatMap(({ lines }) => lines)).not.toContain('applied');
+
+  const asked = atLast(script('{ alice: set /a 1 }', 'ask: Will it commit?'), 'ack');
+  expect(asked.rows.map(({ name }) => name)).toEqual(['set', 'PROPOSAL', 'ACK']);
+  expect(asked.title).toContain('is waiting');
+});
+
+test('under traffic it shows the latest write, which stays for a while during playback', () => {
+  const session = playTo(openLive(), 8);
+  const shown = (holdUs: number): Set<string> => {
+    const playing = openLive();
+    return new Set([4.1, 4.6, 5.1, 5.6].map((second) => chartAtCursor(playTo(playing, second), { holdUs }).chart!.title));
+  };
+  expect(chartAtCursor(session, {}).chart).toEqual(lastWrite(session));
+  expect(
+    lastWrite(session)
+      .rows.at(-1)!
+      .lines.filter((state) => state === 'applied'),
+  ).toHaveLength(3);
+  expect(shown(0).size).toBeGreaterThan(2);
+  expect(shown(2e6).size).toBe(1);
+});
+
+test('each branch has its own charts', () => {
+  const session = script('{ alice: set /a 1 }');
+  const { event, txn } = logOf(session).commits.proposals.at(-1)!;
+  expect(chartAt(session, event).title).toContain('commits');
+  performClick(session, '{"kill":"s3"}', 0);
+  expect(chartAtCursor(playTo(session, 5), { zxid: txn.zxid }).chart!.title).toContain('is discarded');
+});
+
+test.for(['services/barrier', 'basics/ephemeral-znode'])(
+  'on the strip of %s, the cursor and a click land on each evenly spaced step',
+  (id) => {
+    const { timeline, outlook } = frameAt(sessionAt(id, 0), ALL);
+    const layout = layOutStepStrip(timeline!, { width: 500 }, outlook.stops);
+    const badges = placeSteps(
+      layout,
+      outlook.stops.map((stop) => ({ ...stop, node: -1 })),
+    );
+
+    expect(badges.length).toBeGreaterThan(10);
+    for (const [i, { step, left }] of badges.entries()) {
+      const x = left - layout.left;
+      expect(x).toBeCloseTo(((i + 1) * layout.width) / (badges.length + 0.5));
+      expect(cursorPlace(layout.stepAxis!, step, null) * layout.width).toBeCloseTo(x);
+      expect(cursorPlace(layout.stepAxis!, { ...step, at: step.at + 100 }, step.event) * layout.width).toBeCloseTo(x);
+      expect(findPointerTarget(layout, x + 2, 22, String).event).toBe(step.event);
+    }
+  },
+);

@@ -1,0 +1,127 @@
+/** A sequence chart's rows, as a tree with one tab stop. Going to a row moves the cursor. */
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactElement } from 'react';
+import type { ChartRow, SequenceChart } from '../../../src/view/sequence/view-model.ts';
+import { routeText, SEQUENCE_TEXT } from '../../text/messages.ts';
+import { RowDrawing } from './RowDrawing.tsx';
+import type { SequenceLayout } from './sequence-layout.ts';
+
+interface Props {
+  readonly chart: SequenceChart;
+  readonly layout: SequenceLayout;
+  readonly onGo: (event: number) => void;
+  readonly onToggle: (key: string) => void;
+}
+
+const canFold = ({ fold }: ChartRow): boolean => fold === 'folded' || fold === 'unfolded';
+
+export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onToggle }: Props): ReactElement {
+  const id = useId();
+  const list = useRef<HTMLDivElement>(null);
+  // Rows can share an event, so the cursor alone doesn't say which one the keyboard is on.
+  const [chosen, setChosen] = useState<string | null>(null);
+  const current = rows.findIndex(({ tense }) => tense === 'current');
+  const chosenIndex = rows.findIndex(({ key }) => key === chosen);
+  const active = chosenIndex === -1 ? Math.max(0, current) : chosenIndex;
+
+  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event]);
+
+  const go = (row: ChartRow): void => {
+    setChosen(row.key);
+    reveal(list.current, rows.indexOf(row));
+    onGo(row.event);
+  };
+  const onKeyDown = (press: KeyboardEvent): void => {
+    const row = rows[active];
+    const targets: Record<string, number> = { ArrowUp: active - 1, ArrowDown: active + 1, Home: 0, End: rows.length - 1, Enter: active };
+    const target = rows[targets[press.key] ?? -1];
+    if (target !== undefined) go(target);
+    else if (row !== undefined && canFold(row) && press.key === (row.fold === 'folded' ? 'ArrowRight' : 'ArrowLeft')) onToggle(row.key);
+    else return setChosen(null);
+    press.preventDefault();
+  };
+
+  return (
+    <div
+      className="sequence-rows"
+      ref={list}
+      role="tree"
+      tabIndex={0}
+      aria-label={SEQUENCE_TEXT.rows}
+      aria-activedescendant={rows.length === 0 ? undefined : `${id}-${active}`}
+      onKeyDown={onKeyDown}
+      onBlur={() => setChosen(null)}
+    >
+      <div className="sequence-sheet">
+        {rows.map((row, i) => (
+          <RowItem
+            key={row.key}
+            id={`${id}-${i}`}
+            row={row}
+            isActive={i === active}
+            onGo={go}
+            onToggle={onToggle}
+            route={routeText(row, lines)}
+          >
+            <RowDrawing row={row} above={(rows[i - 1] ?? row).lines} layout={layout} />
+          </RowItem>
+        ))}
+        {rows.some((row) => row.lines.includes('logged') || row.lines.includes('applied')) && <BarKey />}
+      </div>
+    </div>
+  );
+}
+
+function BarKey(): ReactElement {
+  return (
+    <p className="sequence-key" aria-hidden="true">
+      <i /> {SEQUENCE_TEXT.logged} <i data-state="applied" /> {SEQUENCE_TEXT.applied}
+    </p>
+  );
+}
+
+interface RowProps extends Pick<Props, 'onToggle'> {
+  readonly id: string;
+  readonly row: ChartRow;
+  readonly route: string;
+  readonly isActive: boolean;
+  readonly onGo: (row: ChartRow) => void;
+  readonly children: ReactElement;
+}
+
+function RowItem({ id, row, route, isActive, onGo, onToggle, children }: RowProps): ReactElement {
+  const { key, kind, tense, fold, name, detail, trouble } = row;
+  return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/interactive-supports-focus -- The tree has the focus and the keys.
+    <div
+      id={id}
+      className="sequence-row"
+      role="treeitem"
+      title={route}
+      aria-level={fold === 'part' ? 2 : 1}
+      aria-selected={tense === 'current'}
+      aria-expanded={canFold(row) ? fold === 'unfolded' : undefined}
+      data-row={kind}
+      data-tense={tense}
+      data-active={isActive || undefined}
+      onClick={({ target }) => (canFold(row) && target instanceof Element && target.closest('b') !== null ? onToggle(key) : onGo(row))}
+    >
+      {children}
+      <span className="sequence-words">
+        <b>
+          {name}
+          {canFold(row) && <i aria-hidden="true">›</i>}
+        </b>{' '}
+        <span>{detail}</span> {trouble !== '' && <em>{trouble}</em>}
+      </span>
+    </div>
+  );
+}
+
+/** Scrolls only the list. `scrollIntoView` would also move a page that embeds it. */
+function reveal(list: HTMLElement | null, index: number): void {
+  const row = list?.firstElementChild?.children[index];
+  if (list === null || !(row instanceof HTMLElement)) return;
+
+  const lowest = row.offsetTop + 2 * row.offsetHeight - list.clientHeight;
+  list.scrollTop = Math.max(lowest, Math.min(list.scrollTop, row.offsetTop - row.offsetHeight));
+}
