@@ -44,6 +44,7 @@ export const QUORUM_TEXT = {
 export const VOTE_TEXT = {
   count: (count: number): string => `${formatCount(count)} votes`,
   learns: (learner: string, leader: string): string => `${learner} learns that ${leader} leads`,
+  last: (candidate: string): string => `the last is for ${candidate}`,
   some: 'a vote',
   repeated: 'nothing changes',
   candidates: (names: Names): string => (names.length === 0 ? 'who leads?' : `for ${list(names, 'candidate')}`),

@@ -113,6 +113,18 @@ test('later rows are muted and have no bars, and a question hides them and the o
   expect(asked.title).toContain('is waiting');
 });
 
+test('despite a question, going back to a row keeps the rows that were showing, and adds none', () => {
+  const session = script('{ alice: set /a 1 }', 'ask: Will it commit?');
+  const { event: begun } = atLast(session, 'ack');
+  const { rows } = chartAt(session, begun, { begun, seen: chartAtCursor(session, {}).seen });
+  expect(rows.map(({ name, tense }) => `${name} ${tense}`)).toEqual(['set current', 'PROPOSAL future', 'ACK future']);
+});
+
+test('an election with thousands of votes only counts them', () => {
+  const { rows } = atLast(playTo(openLive(31), 1), 'winner');
+  expect(rows.map(({ detail }) => detail)).toContain('the last is for s31');
+});
+
 test('under traffic it shows the latest write, which stays for a while during playback', () => {
   const session = playTo(openLive(), 8);
   const shown = (holdUs: number): Set<string> => {

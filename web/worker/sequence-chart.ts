@@ -1,9 +1,11 @@
 /** The sequence chart that Messages draws at the cursor. */
 import { makeNameLookup } from '../../src/ensemble/names.ts';
+import { traceRowAt } from '../../src/ensemble/trace.ts';
 import { packetsInFlight } from '../../src/kernel/network-faults.ts';
 import type { InFlight } from '../../src/kernel/network-state.ts';
 import { checkpointsOf } from '../../src/simulation/simulation.ts';
 import type { EventLog } from '../../src/view/record/event-log.ts';
+import { messageSentBy } from '../../src/view/record/transcript.ts';
 import { adjacentExchange, currentExchange, exchangeBegunAt } from '../../src/view/sequence/current-exchange.ts';
 import { extendIndex, makeExchangeIndex, type ExchangeIndex } from '../../src/view/sequence/exchange-index.ts';
 import type { ChartSource, Exchange } from '../../src/view/sequence/exchange.ts';
@@ -13,6 +15,8 @@ import { activeBranch, cursorEvent, type Session } from './session.ts';
 export interface ChartRequest {
   /** The first event of an exchange to stay with while the cursor is on one of its rows. */
   readonly begun?: number;
+  /** The event up to which the user has seen that exchange. Going back to one of its rows doesn't hide the others again. */
+  readonly seen?: number;
   /** The selected transaction, whose write is drawn wherever the cursor is. */
   readonly zxid?: number;
   readonly unfolded?: readonly string[];
@@ -20,31 +24,47 @@ export interface ChartRequest {
   readonly holdUs?: number;
 }
 
+/** An exchange's first event, and that of its last message. */
+export interface ExchangeSpan {
+  readonly begun: number;
+  readonly end: number;
+}
+
 export interface ChartResult {
   /** Null before the first exchange. */
   readonly chart: SequenceChart | null;
-  /** The first events of its neighbors. */
-  readonly before: number | null;
-  readonly after: number | null;
+  /** The last event that the chart knows of. */
+  readonly seen: number;
+  readonly before: ExchangeSpan | null;
+  readonly after: ExchangeSpan | null;
 }
 
 const indexes = new WeakMap<EventLog, ExchangeIndex>();
 
-export function chartAtCursor(session: Session, { begun = 0, zxid = 0, unfolded = [], holdUs = 0 }: ChartRequest): ChartResult {
-  const source = chartSource(session);
-  const { eventLog, cursor, horizon } = source;
+export function chartAtCursor(session: Session, { begun = 0, seen = 0, zxid = 0, unfolded = [], holdUs = 0 }: ChartRequest): ChartResult {
+  const source = chartSource(session, 0);
+  const { eventLog, cursor } = source;
   const index = indexes.get(eventLog) ?? makeExchangeIndex();
   indexes.set(eventLog, index);
   extendIndex(index, source);
 
-  const draw = (exchange: Exchange | undefined): SequenceChart | null =>
-    exchange === undefined || exchange.event > horizon.event ? null : sequenceChart(exchange, source, unfolded);
-  const pinned = draw(exchangeBegunAt(index, begun));
-  const isOnPinned = pinned !== null && [pinned, ...pinned.rows].some(({ event }) => event === cursor.event);
-  const chart = draw(index.requests.byZxid.get(zxid)) ?? (isOnPinned ? pinned : draw(currentExchange(index, source, holdUs)));
+  const draw = (exchange: Exchange | undefined, from: ChartSource): SequenceChart | null =>
+    exchange === undefined || exchange.event > from.horizon.event ? null : sequenceChart(exchange, from, unfolded);
+  const seenSource = chartSource(session, seen);
+  const pinned = exchangeBegunAt(index, begun);
+  const pinnedChart = draw(pinned, seenSource);
+  const isOnPinned = spanOf(pinned)?.end === cursor.event || pinnedChart?.rows.some(({ event }) => event === cursor.event) === true;
 
-  const neighbor = (direction: 1 | -1): number | null => adjacentExchange(index, source, (chart ?? cursor).event, direction)?.event ?? null;
-  return { chart, before: neighbor(-1), after: neighbor(1) };
+  const known = isOnPinned ? seenSource : source;
+  const chart =
+    draw(index.requests.byZxid.get(zxid), known) ?? (isOnPinned ? pinnedChart : draw(currentExchange(index, source, holdUs), source));
+  const neighbor = (direction: 1 | -1): ExchangeSpan | null => spanOf(adjacentExchange(index, source, (chart ?? cursor).event, direction));
+  // Playback would otherwise get a new result, and draw again, with every frame.
+  return { chart, seen: holdUs === 0 ? known.horizon.event : 0, before: neighbor(-1), after: neighbor(1) };
+}
+
+function spanOf(exchange: Exchange | undefined): ExchangeSpan | null {
+  return exchange === undefined ? null : { begun: exchange.event, end: (exchange.messages.at(-1) ?? exchange).event };
 }
 
 /** Returns the event in which the first leader after `since` was established; null if none was. */
@@ -55,24 +75,28 @@ export function findTakeoverEnd(session: Session, since: number): number | null 
   );
 }
 
-/** A lesson or a question shows nothing beyond the cursor, even after a rewind. */
-function chartSource(session: Session): ChartSource {
+/** A lesson or a question shows nothing beyond the cursor, or beyond `seen`, even after a rewind. */
+function chartSource(session: Session, seen: number): ChartSource {
   const { simulation, eventLog, run } = activeBranch(session);
   const { ask, beats } = run.scenario.document;
-  const { ensemble } = ask === undefined && beats === undefined ? simulation : session.cursor;
-  const { world } = ensemble;
-  let packets: Map<number, InFlight> | undefined;
+  const { trace } = checkpointsOf(simulation);
+  const cursor = { event: cursorEvent(session), at: session.time };
+  const head = simulation.ensemble.world.events;
+  const last = ask === undefined && beats === undefined ? head : Math.min(head, Math.max(cursor.event, seen));
+  const { ensemble } = last === cursor.event ? session.cursor : simulation;
 
-  return {
-    eventLog,
-    ensemble,
-    trace: checkpointsOf(simulation).trace,
-    names: makeNameLookup(ensemble),
-    cursor: { event: cursorEvent(session), at: session.time },
-    horizon: { event: world.events, at: Math.max(world.now, session.time) },
-    inFlight(event) {
-      packets ??= new Map(packetsInFlight(world).map(({ entry }) => [entry.cause, entry]));
-      return packets.get(event);
-    },
+  let packets: Map<number, InFlight> | undefined;
+  const fromWorld: ChartSource['inFlight'] = (event) => {
+    packets ??= new Map(packetsInFlight(ensemble.world).map(({ entry }) => [entry.cause, entry]));
+    return packets.get(event);
   };
+  // Between the cursor and the head, there's no world to ask.
+  const fromTranscript: ChartSource['inFlight'] = (event) => {
+    const mishap = messageSentBy(eventLog.transcript, event)?.mishap;
+    return mishap === null || mishap === 'loss' ? { held: null } : undefined;
+  };
+
+  const horizon = { event: last, at: Math.max(traceRowAt(trace, last)?.at ?? 0, cursor.at) };
+  const inFlight = last === ensemble.world.events ? fromWorld : fromTranscript;
+  return { eventLog, ensemble, trace, names: makeNameLookup(ensemble), cursor, horizon, inFlight };
 }

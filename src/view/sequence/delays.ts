@@ -44,7 +44,7 @@ export function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
     );
 
     // Of folded votes, only the first to arrive ends a wait.
-    const areFolded = areVotes && parts.length > 0;
+    const areFolded = areVotes && (parts.length > 0 || messages.some(({ from }) => from !== messages[0]?.from));
     return together.slice(areFolded ? -1 : 0).map((group) => {
       const [{ event, at, from, to, received, receivedAt, mishap }] = group;
       const nodes = distinct(group.map((each) => each.to)).sort((a, b) => a - b);

@@ -28,13 +28,13 @@ export interface Exchange extends Moment {
 export interface ChartSource {
   readonly eventLog: EventLog;
   readonly trace: Trace;
-  /** The world at the horizon. */
+  /** The world at the horizon, or later. */
   readonly ensemble: Ensemble;
   readonly names: NameLookup;
   readonly cursor: Moment;
   readonly horizon: Moment;
   /** Finds the packet that an event sent, if it's still in flight at the horizon. */
-  readonly inFlight: (event: number) => InFlight | undefined;
+  readonly inFlight: (event: number) => Pick<InFlight, 'held'> | undefined;
 }
 
 const CAUSES_MAX = 16;

@@ -148,7 +148,7 @@ function lastTurn({ notes }: Exchange, upTo: number): NotedEvent['note'] | undef
 
 function explainPause(exchange: Exchange, next: Row, { names }: ChartSource): string | null {
   const turn = lastTurn(exchange, next.event - 1);
-  if (turn?.type === 'election-started') return WAIT_TEXT.votes;
+  if (turn?.type === 'election-started' || turn?.type === 'quorum-agrees') return WAIT_TEXT.votes;
 
   const isConnected = exchange.messages.some(({ event, packet }) => event < next.event && packet.type !== 'NOTIFICATION');
   if (turn?.type !== 'elected' || (isConnected && next.kind !== 'fact')) return null;

@@ -5,7 +5,7 @@ import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
 import type { Message } from '../record/transcript.ts';
 import { notesOfType, type ChartSource, type Exchange } from './exchange.ts';
-import { batchMessages, distinct, foldRows, messageRow, sortRows, type Row } from './rows.ts';
+import { batchMessages, distinct, foldRows, makeRow, messageRow, sortRows, type Batch, type Row } from './rows.ts';
 
 interface Ballot {
   readonly row: Row;
@@ -19,9 +19,15 @@ interface Ballot {
 const UNFOLDED_MAX = 3;
 /** If more servers than this vote for the winner, even their votes fold. */
 const DECISIVE_MAX = 5;
+/** Nobody would read more votes than this, and sorting them would slow playback. */
+const LISTED_MAX = 2000;
 
 export function voteRows(exchange: Exchange, votes: readonly Message[], dividers: readonly Row[], source: ChartSource): Row[] {
   const sorted = sortRows(dividers);
+  if (votes.length > LISTED_MAX) {
+    return groupByKey(votes, ({ event }) => String(countUpToEvent(sorted, event))).map((stretch) => countVotes(stretch, source));
+  }
+
   const stretches = groupByKey(listBallots(votes, dividers, source), ({ row }) => String(countUpToEvent(sorted, row.event)));
   const quorums = notesOfType(exchange, 'quorum-agrees');
 
@@ -36,6 +42,16 @@ export function voteRows(exchange: Exchange, votes: readonly Message[], dividers
     const decisiveRows = decisive.map(({ row }) => row);
     const runs = groupByKey(ballots, (each) => (decisive.includes(each) ? null : String(countUpToEvent(decisiveRows, each.row.event))));
     return runs.flatMap((run) => foldBallots(run, exchange, source));
+  });
+}
+
+/** Its arrows are the votes to and from the last one's candidate. */
+function countVotes(votes: Readonly<Batch>, { ensemble }: ChartSource): Row {
+  const { packet } = votes.at(-1) ?? votes[0];
+  const candidate = ensemble.servers.find(({ sid }) => packet.type === 'NOTIFICATION' && sid === packet.leader);
+  const messages = votes.filter(({ from, to }) => from === candidate?.node || to === candidate?.node);
+  return makeRow('message', votes[0], [VOTE_TEXT.count(votes.length), candidate === undefined ? '' : VOTE_TEXT.last(candidate.name)], {
+    messages,
   });
 }
 

@@ -12,6 +12,7 @@ import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
 import { getState, useStore } from '../../store/store.ts';
 import { SEQUENCE_TEXT } from '../../text/messages.ts';
+import type { ExchangeSpan } from '../../worker/sequence-chart.ts';
 import { layOutSequence, type SequenceLayout } from './sequence-layout.ts';
 import { SequenceRows } from './SequenceRows.tsx';
 import { updateSpaceTimeView, WholeRunToggle } from './Toolbar.tsx';
@@ -24,6 +25,7 @@ const SERVERS_PER_FRAME_MAX = 9;
 
 export function SequenceView(): ReactElement {
   const begun = useStore((state) => (isRunPlaying(state) ? 0 : state.spaceTime.begun));
+  const seen = useStore((state) => state.spaceTime.seen);
   const zxid = useStore(({ selection }) => (selection.kind === 'zxid' ? (parseZxid(selection.zxid) ?? 0) : 0));
   const holdUs = useStore((state) => (isRunPlaying(state) ? Math.max(1, Math.round(state.pace.factor * READING_US)) : 0));
   const isLarge = useStore(({ stage }) => stage.servers.length > SERVERS_PER_FRAME_MAX);
@@ -32,7 +34,7 @@ export function SequenceView(): ReactElement {
   const [unfolded, setUnfolded] = useState<readonly string[]>([]);
   const result = useQuery(
     'sequenceChart',
-    { begun, zxid, holdUs, unfolded },
+    { begun, seen, zxid, holdUs, unfolded },
     { dependsOn: `${restingAt} ${isLarge}`, ...(isLarge && OUTSIDE_FRAMES) },
   );
   const { chart = null, before = null, after = null } = result ?? {};
@@ -53,7 +55,9 @@ export function SequenceView(): ReactElement {
         <LineNames lines={chart?.lines ?? []} layout={layout} />
         <WholeRunToggle />
       </div>
-      {chart !== null && <SequenceRows chart={chart} layout={layout} onGo={(event) => goWithin(chart.event, event)} onToggle={toggle} />}
+      {chart !== null && (
+        <SequenceRows chart={chart} layout={layout} onGo={(event) => goWithin(chart.event, event, result?.seen ?? 0)} onToggle={toggle} />
+      )}
     </div>
   );
 }
@@ -80,14 +84,14 @@ function LineNames({ lines, layout }: { readonly lines: readonly ChartLine[]; re
   );
 }
 
-function goWithin(begun: number, event: number): void {
-  updateSpaceTimeView({ begun });
+function goWithin(begun: number, event: number, seen: number): void {
+  updateSpaceTimeView({ begun, seen });
   goTo(event);
 }
 
-/** Moves the cursor to an exchange's first event, so that the other panes show it too. */
-function show(begun: number | null): void {
-  if (begun === null) return;
+/** Moves the cursor to an exchange's last message, so that the other panes show it too. */
+function show(span: ExchangeSpan | null): void {
+  if (span === null) return;
   if (getState().selection.kind === 'zxid') setSelection({ kind: 'event' });
-  goWithin(begun, begun);
+  goWithin(span.begun, span.end, span.end);
 }
