@@ -46,7 +46,7 @@ suite('browser', findChromium(), (chromium) => {
     await runCommand(page, 'kill: leader', /kill: leader/);
     await runCommand(page, '12s', /12/);
     await page.getByRole('button', { name: /The servers elected/ }).click();
-    await page.getByRole('heading', { name: 's2 takes over from s3' }).waitFor();
+    await page.getByRole('heading', { name: 's1 takes over from s3' }).waitFor();
     await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
     await openPanel(page, 'Logs');
     await page.getByRole('button', { name: 'Discovery' }).click();
