@@ -64,6 +64,8 @@ const CORRECTIONS = {
   },
   /** In a condition, a client that's down isn't connected to any server. */
   'dead-connections': { release: '0.11.0', sign: /^(?=[^]*\b(kill|crash|power-loss|chaos|program)\b)(?=[^]* connected to )/ },
+  /** An observer that's about to vote logs its DIFF even if a bug changes how followers log theirs. */
+  'observer-beside-bugs': { release: '0.12.0', sign: /^(?=[^]*observer)(?=[^]*(reconfigEnabled|\bvoters\b))/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

@@ -26,9 +26,16 @@ const EARLIER_RULES: readonly EarlierRules[] = [
   { before: 'upgraded-sessions', server: { takesEndedSessionForLocal: true, upgradeResetsOwner: true } },
 ];
 
+const BESIDE_FOLLOWER_BUG: EarlierRules = { before: 'observer-beside-bugs', zab: { promotedObserverSkipsLog: true } };
+
 /** Returns the table without the corrections that came after this version. */
 export function decisionsAsOf(version: string | undefined, table: DecisionTable): DecisionTable {
-  return EARLIER_RULES.filter(({ before }) => lacksCorrection(version, before)).reduce(withRules, table);
+  const rules = hasFollowerLogBug(table) ? [...EARLIER_RULES, BESIDE_FOLLOWER_BUG] : EARLIER_RULES;
+  return rules.filter(({ before }) => lacksCorrection(version, before)).reduce(withRules, table);
+}
+
+function hasFollowerLogBug({ zab }: DecisionTable): boolean {
+  return !zab.appliesSyncedBeforeAck || !zab.keepsPendingAfterNewLeader || zab.newLeaderPlan.includes('enqueue-to-sync');
 }
 
 function withRules(table: DecisionTable, { zab, server }: EarlierRules): DecisionTable {
