@@ -1,34 +1,11 @@
 /** Finds the settings that a counterexample needs, by repeating its run without each. If no bug explains a violation, one of them often does. */
-import { notesOf } from '../actions/note.ts';
-import { joinWithAnd, pluralize } from '../base/english.ts';
-import { ZOO_DEFAULTS } from '../ensemble/spec.ts';
+import { joinWithAnd } from '../base/english.ts';
 import type { Violation } from '../properties/catalog.ts';
-import { InputError } from '../scenario/input-error.ts';
-import { scenarioFromPlainData, type Scenario } from '../scenario/parse-scenario.ts';
-import { readScenarioYaml } from '../scenario/variables.ts';
-import { repeatsViolation } from '../search/hunt/responsible-bugs.ts';
-import { isPlainMapping, withKey, type PlainMapping } from '../search/shrink/document.ts';
-import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
-import { openSimulation } from '../simulation/simulation.ts';
-import { CONNECT_ATTEMPTS } from '../zookeeper/zab/learner.ts';
-import { replayToEvent } from './run-in-slices.ts';
+import type { Scenario } from '../scenario/parse-scenario.ts';
+import { findSettingCause, isSettingNeeded, listSettings } from '../search/hunt/setting-cause.ts';
+import { readAllKeys } from '../search/shrink/document.ts';
+import type { RunOptions } from '../simulation/run-scenario.ts';
 
-export interface SettingCause {
-  /** The setting with its value, as the scenario has it. */
-  readonly setting: string;
-  /** Full sentences that say how it causes the violation. */
-  readonly text: string;
-}
-
-interface Setting {
-  readonly name: string;
-  readonly text: string;
-  /** The scenario's file without this setting. */
-  readonly without: PlainMapping;
-}
-
-/** These say which servers there are, which the story shows anyway. */
-const MEMBER_KEYS: readonly string[] = ['servers', 'observers'];
 /** More events than this in all the repeated runs would take over a few seconds. */
 const EVENTS_MAX = 2_000_000;
 
@@ -36,80 +13,16 @@ const EVENTS_MAX = 2_000_000;
 export function* describeNeededSettings(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, string> {
   if (scenario.document.traceHash === undefined || violation.property === 'I-APP') return '';
 
-  const cause = yield* findSettingCause(scenario, options, violation);
-  const others = listSettings(scenario).filter(({ text }) => text !== cause?.setting);
+  const document = readAllKeys(scenario);
+  const cause = yield* findSettingCause(document, options, violation);
+  const others = listSettings(document).filter(({ text }) => text !== cause?.setting);
   const isAffordable = others.length * violation.event <= EVENTS_MAX;
   const needed: string[] = [];
   for (const setting of isAffordable ? others : []) {
-    if (yield* isNeeded(setting, options, violation)) needed.push(`"${setting.text}"`);
+    if (yield* isSettingNeeded(setting, options, violation)) needed.push(`"${setting.text}"`);
   }
 
   if (needed.length === 0) return cause?.text ?? '';
   const list = `${joinWithAnd(needed)}, perhaps only for its timing.`;
   return cause === null ? `This run needs ${list}` : `${cause.text} This run also needs ${list}`;
-}
-
-/**
- * Returns the setting that kept the ensemble from electing a leader, if it's known to stop real servers too. The run must show how, and must be
- * free of the violation without it.
- */
-export function* findSettingCause(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, SettingCause | null> {
-  const setting = listSettings(scenario).find(({ name }) => name.endsWith('leaderConnectDelayDuringRetryMs'));
-  if (setting === undefined || violation.kind !== 'no-leader') return null;
-
-  const giveUps = yield* countEarlyGiveUps(scenario, options, violation);
-  if (giveUps === 0 || !(yield* isNeeded(setting, options, violation))) return null;
-
-  const text =
-    `The cause is the setting "${setting.text}". A follower uses up its attempts to connect before the new leader listens ` +
-    `(${pluralize(giveUps, 'time')} in this run), as ZooKeeper's would. With the default of ${ZOO_DEFAULTS.leaderConnectDelayMs}, there's no such violation.`;
-  return { setting: setting.text, text };
-}
-
-function listSettings({ source, file }: Scenario): Setting[] {
-  const { plain } = readScenarioYaml(source, file);
-  if (!isPlainMapping(plain)) return [];
-
-  return ['ensemble', 'network'].flatMap((part) => {
-    const section = plain[part];
-    if (!isPlainMapping(section)) return [];
-    return Object.entries(section).flatMap(([name, value]) =>
-      typeof value !== 'string' || MEMBER_KEYS.includes(name)
-        ? []
-        : [{ name, text: `${name}: ${value}`, without: withKey(plain, part, withKey(section, name, null)) }],
-    );
-  });
-}
-
-/** A setting also counts as needed if the scenario is invalid without it. */
-function* isNeeded({ without }: Setting, options: RunOptions, violation: Violation): Generator<void, boolean> {
-  try {
-    return !(yield* repeatsViolation(scenarioFromPlainData(without, 'counterexample'), options, violation));
-  } catch (error) {
-    if (error instanceof InputError) return true;
-    throw error;
-  }
-}
-
-/**
- * Counts how often, since the last leader was established, a learner gave up on connecting to a server that won the election before the attempts
- * would have ended with the default delay.
- */
-function* countEarlyGiveUps(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, number> {
-  const defaultPatienceUs = 1000 * ZOO_DEFAULTS.leaderConnectDelayMs * (CONNECT_ATTEMPTS - 1);
-  const run = openRun(scenario, options);
-  const abandonedAt = new Map<number, number>();
-  let count = 0;
-
-  const simulation = openSimulation(run, ({ world, servers }) => {
-    for (const note of notesOf(world.record)) {
-      if (note.type === 'established') count = 0;
-      if (note.type === 'left-role' && note.why === 'no-connection') for (const sid of note.operands) abandonedAt.set(sid, world.now);
-
-      const wins = note.type === 'elected' && servers.some(({ sid, node }) => sid === note.leader && node === world.record.node);
-      if (wins && world.now - (abandonedAt.get(note.leader) ?? -Infinity) <= defaultPatienceUs) count += 1;
-    }
-  });
-  yield* replayToEvent(simulation, violation.event);
-  return count;
 }

@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { explainViolation } from '../../src/explain/explain-violation.ts';
 import { runToCompletion } from '../../src/explain/run-in-slices.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { readAllKeys } from '../../src/search/shrink/document.ts';
+import { prepareShrinkJob } from '../../src/search/shrink/shrink.ts';
+import { tryAcceptCandidate } from '../../src/search/shrink/state.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 
@@ -33,4 +36,23 @@ test.for(['8800730', '730002000', '930006017'])('a hunt blames the setting for s
   expect(out.replaceAll(/\s+/g, ' ')).toContain('The cause is the setting "leaderConnectDelayDuringRetryMs: 0"');
   expect(out).not.toContain('false alarm');
   expect(code).toBe(1);
+});
+
+/** Its leader listens so late that the default delay wouldn't bridge the gap either. */
+const UNEXPLAINED = `seed: episodes 8805298
+mode: fine
+ensemble: { observers: 1, tickTime: 164ms, initLimit: 35, maxNotificationInterval: 1030ms, fsync: 63us..126us, leaderConnectDelayDuringRetryMs: 0 }
+network: { latency: 39us..156us }
+script: [wait: 1s, wait: 1s, kill: s2]
+expect: [violates: I-STUCK]`;
+
+test('minimizing refuses a shorter run that has lost the known cause', () => {
+  const { shrinking } = prepareShrinkJob(readFileSync('test/kept/connect-delay-0.9.0.yaml', 'utf8'), 'found.yaml')!;
+  const candidate = readAllKeys(parseScenario(UNEXPLAINED, 'short.yaml'));
+  const least = { at: 20_000_000, events: 10_000 };
+  const accepts = (changes: object) =>
+    runToCompletion(tryAcceptCandidate({ ...shrinking, least, refused: new Set(), ...changes }, candidate));
+
+  expect(accepts({})).toBe(false);
+  expect(accepts({ hasSettingCause: false })).toBe(true);
 });

@@ -8,7 +8,7 @@ import { needsHarmSearch } from '../../search/hunt/harm-level.ts';
 import { isKnownBug, type Hunt, type HuntCounterexample } from '../../search/hunt/hunt-state.ts';
 import { getsLongSearch, OWN_CHANGE_SEEDS } from '../../search/hunt/own-change.ts';
 import { withRefinementFailure, type RefinementProgress } from '../../search/hunt/refine.ts';
-import { countedStepsText } from '../../search/shrink/document.ts';
+import { countedStepsText, readAllKeys } from '../../search/shrink/document.ts';
 import { openRun, runToEnd } from '../../simulation/run-scenario.ts';
 import { makeProgressLine, type ProgressLine, type Terminal } from '../io/terminal.ts';
 import { customMutationFiles } from '../workers/custom-mutations.ts';
@@ -16,7 +16,7 @@ import { attempt, makeSharedRefinement, readSharedProgress, refineUntil, type Re
 import { INTERRUPT_POLL_MS, type HuntContext } from './chunks.ts';
 import { violationLabels } from '../../explain/steps/headlines.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
-import { findSettingCause } from '../../explain/needed-settings.ts';
+import { findSettingCause } from '../../search/hunt/setting-cause.ts';
 import { runToCompletion } from '../../explain/run-in-slices.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { shortTimeText } from '../../text/time.ts';
@@ -127,7 +127,7 @@ function describe(
   if (violation === null) return null;
   const sentence = describeViolation(violation, makeNameLookup(run.ensemble));
   const { headline } = violationLabels(violation.property, violation);
-  const settingCause = mutations.length === 0 ? runToCompletion(findSettingCause(scenario, {}, violation)) : null;
+  const settingCause = mutations.length === 0 ? runToCompletion(findSettingCause(readAllKeys(scenario), {}, violation)) : null;
   const summary = { sentence, headline, ...(settingCause !== null && { settingCause }) };
   if (!isApplication(scenario.document) && !(isFromScript && shrunk)) return summary;
 

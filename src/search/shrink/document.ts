@@ -26,14 +26,16 @@ const COMMENTARY_KEYS: readonly string[] = [
   'expect',
 ] satisfies (keyof ScenarioDocument)[];
 
-/** Returns what a counterexample keeps of a scenario's file. */
-export function readRunKeys({ source, file, document }: Scenario): PlainMapping {
-  const selectsModel = mayHaveRunDifferently(document.traceVersion, source);
+export function readAllKeys({ source, file }: Scenario): PlainMapping {
   const plain = normalizeVerbAliases(readScenarioYaml(source, file).plain);
+  return isPlainMapping(plain) ? plain : {};
+}
+
+/** Returns what a counterexample keeps of a scenario's file. */
+export function readRunKeys(scenario: Scenario): PlainMapping {
+  const selectsModel = mayHaveRunDifferently(scenario.document.traceVersion, scenario.source);
   return Object.fromEntries(
-    Object.entries(isPlainMapping(plain) ? plain : {}).filter(
-      ([key]) => !COMMENTARY_KEYS.includes(key) || (key === 'traceVersion' && selectsModel),
-    ),
+    Object.entries(readAllKeys(scenario)).filter(([key]) => !COMMENTARY_KEYS.includes(key) || (key === 'traceVersion' && selectsModel)),
   );
 }
 

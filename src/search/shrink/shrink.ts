@@ -34,7 +34,7 @@ import {
 } from './script.ts';
 import { removeLineTimes, makeTimesRelative, roundDurations } from './times.ts';
 import { tryCoarseMode, tryConstantLatency, simplifyOperations, trySimpleSeed } from './values.ts';
-import { violationCost, withoutMutations, withExtendedEndTime, type ShrinkPass, type ShrinkState } from './state.ts';
+import { isCausedBySetting, violationCost, withoutMutations, withExtendedEndTime, type ShrinkPass, type ShrinkState } from './state.ts';
 import { isApplication } from '../../simulation/application-rules.ts';
 import { removeTimingFaults } from './timing-faults.ts';
 
@@ -113,6 +113,7 @@ export function prepareShrinkJob(text: string, file: string): ShrinkJob | null {
     checked,
     least: violationCost(checked),
     needsMutations: !isFixedToo,
+    hasSettingCause: isFixedToo && isCausedBySetting(whole, checked),
     isApplication: keepsSetup,
     refused: new Set(),
     checkpoints: [],

@@ -3,6 +3,7 @@
  * them.
  */
 import { formatDuration } from '../../base/duration.ts';
+import { findSettingCause } from '../hunt/setting-cause.ts';
 import type { Checkpoints } from './checkpoints.ts';
 import { withKey, type PlainMapping } from './document.ts';
 import { runShrinkCandidate, type Reproduction, type WantedViolation } from './oracle.ts';
@@ -25,6 +26,8 @@ export interface ShrinkState {
   least: ViolationCost;
   /** Whether the original violation disappears without its injected bugs. If so, a candidate's violation must disappear too. */
   readonly needsMutations: boolean;
+  /** Whether a setting is known to cause the original violation. If so, it must cause a candidate's too. */
+  readonly hasSettingCause: boolean;
   /** An application keeps its script, its clients, and its end, because correct code would fail without them. */
   readonly isApplication: boolean;
   /** Rejected candidates, as JSON. */
@@ -41,14 +44,11 @@ export type ShrinkPass = (shrinking: ShrinkState) => Generator<void>;
 
 /** Runs the candidate and makes it the new `best` if it still shows the violation, for the same reason. */
 export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapping): Generator<void, boolean> {
-  const { refused, best, needsMutations } = shrinking;
+  const { refused, best } = shrinking;
   const text = JSON.stringify(candidate);
   if (refused.has(text) || text === JSON.stringify(best)) return false;
   const checked = run(shrinking, candidate);
-  // A smaller script may lose just a session where the larger one lost a write, or show a different bug, which exists even without the mutations.
-  const isOther =
-    checked !== null &&
-    ((shrinking.checked.losesWrite && !checked.losesWrite) || (needsMutations && run(shrinking, withoutMutations(candidate)) !== null));
+  const isOther = checked !== null && isOtherViolation(shrinking, candidate, checked);
   if (checked === null || isOther) refused.add(text);
   else {
     shrinking.best = candidate;
@@ -57,6 +57,20 @@ export function* tryAcceptCandidate(shrinking: ShrinkState, candidate: PlainMapp
   }
   yield;
   return checked !== null && !isOther;
+}
+
+/** A smaller script may lose just a session where the larger one lost a write, or violate the same invariant for another reason. */
+function isOtherViolation(shrinking: ShrinkState, candidate: PlainMapping, checked: Reproduction): boolean {
+  if (shrinking.checked.losesWrite && !checked.losesWrite) return true;
+  if (shrinking.needsMutations) return run(shrinking, withoutMutations(candidate)) !== null;
+  return shrinking.hasSettingCause && !isCausedBySetting(withExtendedEndTime(candidate, checked.violation.at), checked);
+}
+
+export function isCausedBySetting(document: PlainMapping, { violation }: Reproduction): boolean {
+  const search = findSettingCause(document, {}, violation);
+  let step = search.next();
+  while (step.done !== true) step = search.next();
+  return step.value !== null;
 }
 
 function run(shrinking: ShrinkState, candidate: PlainMapping): Reproduction | null {
