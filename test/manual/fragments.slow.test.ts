@@ -9,7 +9,8 @@ import { runText } from '../support/run-text.ts';
 import { blocksOf, PAGES } from './blocks.ts';
 
 const problemsOf = ({ warnings, expectations, violation }: RunResult) => [
-  ...warnings,
+  // The manual announces this one below its example of an overflow.
+  ...warnings.filter(({ text }) => !text.includes('sequence-number-sticks')),
   ...expectations.filter(({ ok }) => !ok),
   ...(violation === null ? [] : [violation]),
 ];

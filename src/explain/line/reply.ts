@@ -7,7 +7,7 @@ import { operationText } from '../../text/narration/operations.ts';
 import type { Submission } from '../../zookeeper/client/items.ts';
 import { errorOf } from '../../zookeeper/client/sequence.ts';
 import { formatAcl } from '../../zookeeper/client/zkcli-acl.ts';
-import { isWrite, type Acl, type ErrorCode, type Operation } from '../../zookeeper/server/protocol.ts';
+import { isLocalRead, isWrite, type Acl, type ErrorCode, type Operation } from '../../zookeeper/server/protocol.ts';
 import { nodeAt } from '../../zookeeper/server/tree/data-tree.ts';
 import { nameOf } from '../../zookeeper/server/tree/path.ts';
 import { decisive, faultsAmong, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
@@ -44,7 +44,11 @@ const ERROR_ACCOUNTS: Partial<Record<ErrorCode, (view: Answered) => Account>> = 
   }),
   QUOTAEXCEEDED: accountForQuota,
   NOTREADONLY: (view) => ({
-    cause: causeOf('read-only', { client: view.client, server: view.names.node(view.server) }),
+    cause: causeOf('read-only', {
+      client: view.client,
+      server: view.names.node(view.server),
+      isRead: isLocalRead(view.reply.note.operation),
+    }),
     steps: [...connectionHistory(view, view.reply.node), ...quorumHistory(view)],
   }),
   UNIMPLEMENTED: ({ operation }) => ({
@@ -81,7 +85,7 @@ function accountForResult(scene: Scene, reply: Reply, wanted: readonly string[])
   const view: Answered = { ...scene, zxid, call: note.call, reply, client: scene.names.node(node), server: note.server, operation, path };
   const isListing = CHILD_READS.includes(operation.op) && error === 'OK' && !wanted.includes('NONODE');
   const isRead: PathTest = isListing ? childrenTest(path) : (each) => each === path;
-  const stale = isWrite(note.operation) ? null : accountForStaleRead(view, isRead, wanted);
+  const stale = isWrite(note.operation) || error === 'NOTREADONLY' ? null : accountForStaleRead(view, isRead, wanted);
   if (stale !== null) return stale;
   if (error === 'OK') return accountForSuccess(view, wanted);
   const account = accountForOwnPart(view) ?? ERROR_ACCOUNTS[error]?.(view) ?? { cause: null, steps: znodeHistory(view, isRead) };

@@ -44,6 +44,7 @@ import { sourceLineText } from '../../text/narration/programs.ts';
 import { followProgramWarnings, type OpenWarning } from './program-warnings.ts';
 import { adviseWaitForStop } from './stop-advice.ts';
 import { longSetWatchesWarning, newerTxnWarning, omittedServerWarning, refusedConfigWarning } from './real-refusals.ts';
+import { releaseDifferenceWarning } from './release-differences.ts';
 import { overlappingRestartWarning } from './overlapping-restarts.ts';
 import { silentHostWarning } from './silent-hosts.ts';
 import { oldTimingWarning } from './old-timing.ts';
@@ -144,6 +145,7 @@ export function updateAccount({ account, calls }: ExpectationState, scenario: Sc
     account.timingGaps = followTimingGaps(account.timingGaps, ensemble, note);
     if (account.unmatchedTerms.length > 0) account.unmatchedTerms = followTerms(account.unmatchedTerms, note);
     warn(account, modelGapWarning(scenario, ensemble, note));
+    warn(account, releaseDifferenceWarning(ensemble, note));
     if (note.type === 'client-returned' || note.type === 'client-sequence-done') {
       const index = calls.get(note.call);
       if (index !== undefined) onReply(account, ensemble, scenario, scenario.lines[index], note);
@@ -187,6 +189,8 @@ export function warn(account: ScriptAccount, warning: RunWarning | null): void {
 
 /** A line in a `repeat`, or a group's, gets one warning of each kind. */
 export function isRepeat(a: RunWarning, b: RunWarning): boolean {
+  // After the first difference, a release's run would be another one.
+  if (a.kind === 'releases-differ') return b.kind === a.kind;
   return a.kind === b.kind && a.place.line === b.place.line && (a.place.line === 0 ? a.text === b.text : a.place.column === b.place.column);
 }
 

@@ -17,6 +17,7 @@ export type WarningKind =
   | 'members'
   | 'left-out'
   | 'too-early'
+  | 'releases-differ'
   | 'not-modeled';
 
 export interface RunWarning {

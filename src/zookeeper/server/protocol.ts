@@ -291,6 +291,11 @@ export function isWrite(operation: Operation): boolean {
   }
 }
 
+/** Whether a server answers this without its leader. */
+export function isLocalRead(operation: Operation): boolean {
+  return !isWrite(operation) && operation.op !== 'sync';
+}
+
 /** Codes of writes. An undecodable write also takes a zxid (VAL-18). */
 const WRITE_CODES: ReadonlySet<number> = new Set([1, 2, 5, 7, 13, 14, 15, 16, 19, 20, 21, -10, -11]);
 

@@ -105,7 +105,10 @@ export const CLIENT_WORDINGS = {
     `${f.client} was connected to ${f.server}, which ${f.voters.includes(f.server) ? 'was part of' : 'was observing'} a working quorum (${joinFirstFew(f.voters)})`,
   'served-alone': (f: Connection) =>
     `${f.client} was connected to ${f.server}, which answers reads by itself until it notices that it has no quorum`,
-  'read-only': (f: Connection) => `${f.client} was connected to ${f.server} in read-only mode, which refuses writes`,
+  'read-only': (f: Connection & { isRead: boolean }) =>
+    f.isRead
+      ? `${f.client} was connected to ${f.server} in read-only mode, and ${f.server}'s tree may have had an uncommitted write. Only the preset "fixed" refuses such a read, and releases answer it`
+      : `${f.client} was connected to ${f.server} in read-only mode, which refuses writes`,
   'never-read-only': (f: Client) => `${f.client} doesn't allow read-only connections`,
   'unfit-server': (f: Connection, { because }: Context) => because && `${f.client} was connected to ${f.server}, but ${because}`,
   'unaware-client': (f: Connection, { yet }: Context) => `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
