@@ -39,6 +39,7 @@ export const DIFFERENCE_TEXT = {
   servers: 'Servers after this event',
   sameServer: 'same in both runs',
   outcome: 'Outcome',
+  needsAllFixes: "That fix alone isn't enough, because the run then meets another bug. With all fixes, no invariant is violated.",
   violated: (properties: readonly string[]): string =>
     properties.length === 0 ? 'no invariant is violated' : `${properties.join(', ')} ${properties.length === 1 ? 'is' : 'are'} violated`,
   differingRule: (name: string): string => `The rule that differs is ${name}:`,

@@ -222,7 +222,11 @@ function analyzeAgainstFix(scenario: Scenario, options: RunOptions, fix: Fix, le
   if (difference === null) return { found: {}, text: `${DIFFERENCE_TEXT.none}\n`, isUseful: false };
   const decisive = reportOf(differenceAtDecisiveEvent(scenario, options, fix));
   const advice = level === 'detail' ? '' : `${DIFFERENCE_TEXT.more}\n`;
-  return { found: { difference, decisive }, text: differenceText(difference, decisive, level, sides), advice, isUseful: true };
+
+  const stillFails = fix.hasOtherBugs && difference.fixed.violated.length > 0;
+  const needsAllFixes = stillFails && runToEnd(openRun(scenario, { ...options, preset: 'fixed', mutations: [] })).violation === null;
+  const text = differenceText(difference, decisive, level, sides) + (needsAllFixes ? `${DIFFERENCE_TEXT.needsAllFixes}\n` : '');
+  return { found: { difference, decisive }, text, advice, isUseful: true };
 }
 
 function reportOf(difference: FirstDifference | null): DifferenceReport | null {

@@ -1,5 +1,5 @@
 /** Names the bugs of a run's release that made it fail. Someone who picks a preset usually asks about something else. */
-import { findResponsibleBugs } from '../../search/hunt/responsible-bugs.ts';
+import { findCausingBugs } from '../../explain/blamed-bugs.ts';
 import { weighBugs } from '../../explain/blame.ts';
 import { earliestViolation } from '../../explain/run-in-slices.ts';
 import { presetMutations } from '../../mutations/presets.ts';
@@ -29,10 +29,10 @@ export async function findReleaseBugs(
   const violation = earliestViolation({ properties: result.unexpected });
   const known = (presetMutations(run.preset) ?? []).map(({ id }) => id);
   if (!isComplete || violation === null || known.length === 0) return null;
-  const work = findResponsibleBugs(run.scenario, options, violation);
+  const work = findCausingBugs(run.scenario, options, violation);
   let step = work.next();
   for (; step.done !== true; step = work.next()) if (await terminal.breathe()) return null;
-  const ids = step.value ?? [];
+  const ids = step.value;
   if (ids.length === 0 || !ids.every((id) => known.includes(id))) return null;
   const { blamed, aside } = weighBugs(ids, violation.property);
   return { property: violation.property, ids, bugs: blamed.map((id) => ({ id, title: mutationTitle(id) })), aside };

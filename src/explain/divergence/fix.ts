@@ -4,8 +4,9 @@ import { presetMutations } from '../../mutations/presets.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { combineBugs } from '../../search/hunt/required-mutations.ts';
-import { findResponsibleBugs, repeatsViolation } from '../../search/hunt/responsible-bugs.ts';
+import { repeatsViolation } from '../../search/hunt/responsible-bugs.ts';
 import { openRun, type RunOptions } from '../../simulation/run-scenario.ts';
+import { findCausingBugs } from '../blamed-bugs.ts';
 import { optionsWithoutBugs } from './first-difference.ts';
 
 export interface Fix {
@@ -17,14 +18,15 @@ export interface Fix {
   readonly hasOtherBugs: boolean;
 }
 
-const CAUSES_MAX = 3;
-
-/** Returns the responsible bugs, followed by other sets of bugs that cause the same violation once the earlier ones are fixed. */
+/**
+ * Returns the responsible bugs, followed by other sets of bugs that cause the same violation once the earlier ones are fixed. It lists them all,
+ * because a fix that left one out would fail too.
+ */
 export function* findCauses(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, (readonly string[])[]> {
   const causes: (readonly string[])[] = [];
-  for (let remaining = options; causes.length < CAUSES_MAX;) {
-    const bugs = (yield* findResponsibleBugs(scenario, remaining, violation)) ?? [];
-    if (bugs.length === 0) break;
+  for (let remaining = options; ;) {
+    const bugs = yield* findCausingBugs(scenario, remaining, violation);
+    if (bugs.every((id) => causes.flat().includes(id))) break;
     causes.push(bugs);
     const fix = fixBugs(scenario, options, causes.flat());
     remaining = fix.options;

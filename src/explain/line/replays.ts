@@ -6,9 +6,11 @@ import { findSufficientBugs } from '../../search/hunt/responsible-bugs.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
+import { findBugFreeSeed } from '../replay/bug-free-seed.ts';
 import type { RunSource } from '../replay/replay.ts';
 import { DOUBTS, makeBudget, type Budget, type Doubt } from '../replay/replayer.ts';
-import { playToVerdict } from './failure.ts';
+import { isSamePlace } from '../replay/suspects.ts';
+import { listFailedLines, playToVerdict } from './failure.ts';
 import { findFaultVerdicts, type FaultVerdicts } from './fault-verdicts.ts';
 import type { LineFindings } from './history.ts';
 import { inquireIntoLine } from './line-inquiry.ts';
@@ -23,6 +25,12 @@ export interface LineReplays {
   readonly bugs: readonly string[];
   /** False if some replays would have taken too long. */
   readonly isComplete: boolean;
+}
+
+interface LineBugs {
+  readonly bugs: readonly string[];
+  /** Set if bugs only tipped a race, which the line also loses with this seed and all fixes. */
+  readonly bugFreeSeed?: string;
 }
 
 /** About a second's worth, for an answer that the user didn't ask to wait for. */
@@ -40,15 +48,12 @@ export function* replayFailedLine(
   const { line } = findings.place;
 
   const faults = findings.hasFaults ? yield* findLineFaults({ scenario, options }, run.seed, findings, budget) : null;
-  const sufficient = yield* findSufficientBugs(
-    run.mutations,
-    () => false,
-    (only) => failsWith(scenario, { ...options, ...only }, findings, budget),
-  );
+  const blame = yield* findLineBugs(run, options, findings, budget);
 
-  const bugs = sufficient ?? [];
-  const isComplete = faults !== 'budget' && sufficient !== null;
+  const bugs = blame?.bugs ?? [];
+  const isComplete = faults !== 'budget' && blame !== null;
   const sentences = bugs.length === 0 ? [] : [describeBugs(run, bugs, `line ${line}`)];
+  if (blame?.bugFreeSeed !== undefined) sentences.push(`Line ${line} also fails without any bug, with seed ${blame.bugFreeSeed}.`);
 
   if (faults === null || typeof faults === 'string') {
     const isCallersLimit = faults === 'budget' && eventsMax !== undefined;
@@ -76,20 +81,49 @@ function* findLineFaults(source: RunSource, seed: string, findings: LineFindings
   return yield* findFaultVerdicts(inquireIntoLine(source, findings, budget), findings, seed);
 }
 
-/** Whether the line also fails with these bugs. Null if the budget doesn't allow to find out. */
-function* failsWith(
+/** Null if the budget doesn't allow to find out. */
+function* findLineBugs(run: Run, options: RunOptions, findings: LineFindings, budget: Budget): Generator<void, LineBugs | null> {
+  const replay = (changes: RunOptions) => replayLine(run.scenario, { ...options, ...changes }, findings, budget);
+
+  const bugs = yield* findSufficientBugs(
+    run.mutations,
+    () => false,
+    function* (only) {
+      const verdict = yield* replay(only);
+      if (verdict === 'budget') return null;
+      // Unless the line passes with all fixes, no bug is to blame.
+      return verdict === 'unreached' ? only.mutations?.length === 0 : verdict !== 'passes';
+    },
+  );
+  if (bugs === null) return null;
+  if (bugs.length === 0) return { bugs };
+
+  const bugFreeSeed = yield* findBugFreeSeed(run, findings.event, function* (changes) {
+    const verdict = yield* replay(changes);
+    // A script that has already gone wrong says nothing about this line.
+    return verdict === 'budget' ? null : verdict === 'fails-first';
+  });
+  if (bugFreeSeed === null) return null;
+  return bugFreeSeed === undefined ? { bugs } : { bugs: [], bugFreeSeed };
+}
+
+function* replayLine(
   scenario: Scenario,
   options: RunOptions,
   { event, place }: LineFindings,
   budget: Budget,
-): Generator<void, boolean | null> {
-  if (event > budget.events) return null;
+): Generator<void, 'passes' | 'fails-first' | 'fails-later' | 'unreached' | 'budget'> {
+  if (event > budget.events) return 'budget';
   const run = openRun(scenario, options);
   const failure = yield* playToVerdict(run, openSimulation(run), place, budget.events);
   budget.events -= run.ensemble.world.events;
-  if (budget.events <= 0) return null;
-  // Unless the line passes with all fixes, no bug is to blame.
-  return failure === undefined ? run.mutations.length === 0 : failure !== null;
+
+  if (budget.events <= 0) return 'budget';
+  if (failure === undefined) return 'unreached';
+  if (failure === null) return 'passes';
+
+  const [first = failure] = listFailedLines(scenario, run.monitor.outcome.decided);
+  return isSamePlace(first.place, place) ? 'fails-first' : 'fails-later';
 }
 
 function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {

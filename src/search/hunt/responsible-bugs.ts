@@ -1,4 +1,5 @@
 /** Finds out which of a run's bugs cause a violation, by repeating the run with fewer of them. */
+import { isInReleases, NEWEST_RELEASE } from '../../mutations/releases.ts';
 import type { Violation } from '../../properties/catalog.ts';
 import { finalPropertyReports } from '../../properties/checker.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -38,7 +39,8 @@ export function* findResponsibleBugs(
 
 /**
  * The search behind that, for any harm. `isHarmed` repeats the run with these options, and returns null to give up.
- * The bugs that `isSuspect` picks are first tried alone.
+ * The bugs that `isSuspect` picks are first tried alone. Those that the newest release still has come before the others, because blaming
+ * one that it has fixed would suggest an upgrade that doesn't help.
  */
 export function* findSufficientBugs(
   all: readonly Bug[],
@@ -53,8 +55,15 @@ export function* findSufficientBugs(
     return result === true;
   }
   if (all.length === 0 || (yield* isEnough([]))) return [];
-  for (const bug of all.length === 1 ? [] : all.filter(isSuspect)) if (yield* isEnough([bug])) return [bug.id];
-  const needed = yield* deltaDebug(all, function* (bugs) {
+
+  const unfixed = all.filter(({ versions }) => isInReleases(versions, NEWEST_RELEASE));
+  const isMixed = unfixed.length > 0 && unfixed.length < all.length;
+  const candidates = isMixed && (yield* isEnough(unfixed)) ? unfixed : all;
+
+  const suspects = candidates.length === 1 ? [] : [...new Set([...unfixed, ...candidates])].filter(isSuspect);
+  for (const bug of suspects) if (yield* isEnough([bug])) return [bug.id];
+
+  const needed = yield* deltaDebug(candidates, function* (bugs) {
     return bugs.length > 0 && (yield* isEnough(bugs));
   });
   return hasGivenUp ? null : needed.map(({ id }) => id);

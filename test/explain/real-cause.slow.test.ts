@@ -1,0 +1,98 @@
+// A bug is blamed only if it's the cause, and its fix must help.
+
+import { expect, test } from 'vitest';
+import { runJson } from '../../src/cli/run/run-json.ts';
+import { findCausingBugs } from '../../src/explain/blamed-bugs.ts';
+import { findCauses, fixBugs } from '../../src/explain/divergence/fix.ts';
+import { earliestViolation, runToCompletion } from '../../src/explain/run-in-slices.ts';
+import { readBuiltInScenario } from '../../src/cli/io/scenario-input.ts';
+import { parseScenario } from '../../src/scenario/parse-scenario.ts';
+import { openRun, runToEnd, type RunOptions } from '../../src/simulation/run-scenario.ts';
+import { zablab } from '../support/command-line.ts';
+import { LONE_LEADER } from '../support/lone-leader.ts';
+
+const TOO_SOON = `clients: [alice, bob]
+script:
+  - until: all serving
+  - until: bob is connected
+  - alice: create /a 1
+  - check: /a exists on all
+`;
+
+const PROMOTION = `name: An observer replaces a voter during crashes
+ensemble: { servers: 3, observers: 1, reconfigEnabled: true, skipACL: true }
+clients:
+  - { name: alice, servers: s3 }
+script:
+  - until: all serving
+  - alice: create /a
+  - wait: 10ms
+  - kill: s4
+  - pause: s1
+  - alice: create /b
+  - alice: reconfig -remove 2 -add server.4=s4:2888:3888;2181
+    async: true
+  - wait: 100ms
+  - kill: [s1, s2, s3]
+  - start: [s2, s3, s4]
+  - until: UPTODATE from s3 to s4 in flight
+  - wait: 50ms
+  - kill: [s2, s3]
+  - start: s1
+  - wait: 10s
+`;
+
+const parse = (text: string) => parseScenario(text, 'test.yaml');
+const violationOf = (text: string, options: RunOptions) => earliestViolation(runToEnd(openRun(parse(text), options)));
+
+test("a check that comes too soon isn't blamed on a bug that shifts its timing", async () => {
+  const run = (...args: string[]) => zablab(['run', '-', ...args], { stdin: TOO_SOON });
+
+  expect((await run('--preset', '3.9.5')).out).toContain('Line 6 also fails without any bug, with seed 3.');
+  expect(runJson.parse(JSON.parse((await run('--preset', '3.9.5', '--json')).out)).failedLine?.bugs).toEqual([]);
+  expect((await run('--seed', '3', '--quiet')).code).toBe(1);
+});
+
+test("a violation that needs no bug with another seed isn't blamed on one", () => {
+  const text = `clients: [{ name: alice, servers: s3 }]
+script: [until: all serving, alice: create /a, power-loss: all, wipe: s3, start: [s1, s3], wait: 2s]`;
+  const runs = Array.from({ length: 60 }, (_, i) => ({ mutations: ['ZOOKEEPER-3598'], seed: String(i) }));
+  const options = runs.find((each) => violationOf(text, each) !== null && violationOf(text, { seed: each.seed }) === null)!;
+
+  expect(runToCompletion(findCausingBugs(parse(text), options, violationOf(text, options)!))).toEqual([]);
+});
+
+test('a real race keeps its blame', () => {
+  const text = readBuiltInScenario('bugs/zookeeper-3598');
+  const options = { preset: '3.9.5', mutations: [] };
+  expect(runToCompletion(findCausingBugs(parse(text), options, violationOf(text, options)!))).toEqual(['ZOOKEEPER-3598']);
+});
+
+test.for(['3.5.9', '3.8.0'])('%s blames the bug that no upgrade fixes, and its fix keeps the write', (preset) => {
+  const causes = runToCompletion(findCauses(parse(PROMOTION), { preset }, violationOf(PROMOTION, { preset })!));
+
+  expect(causes[0]).toEqual(['promoted-observer-skips-log']);
+  expect(violationOf(PROMOTION, fixBugs(parse(PROMOTION), { preset }, causes.flat()).options)?.property).not.toBe('I-LOSS');
+});
+
+test.for(['ZOOKEEPER-4394', 'ZOOKEEPER-4685', 'ZOOKEEPER-3023'])("%s undoes the observer's fix only in an older saved run", (bug) => {
+  expect(violationOf(PROMOTION, { mutations: [bug] })?.property).not.toBe('I-LOSS');
+  expect(violationOf(`${PROMOTION}traceVersion: 0.11.0`, { mutations: [bug] })?.property).toBe('I-LOSS');
+});
+
+test('explain says so if its fix only gets the run as far as another bug', async () => {
+  const { out } = await zablab(['explain', '-', '--preset', '3.8.0'], { stdin: PROMOTION });
+  expect(out).toContain("That fix alone isn't enough");
+});
+
+test("a refused read isn't explained as a write", async () => {
+  const { out } = await zablab(['explain', '-'], { stdin: LONE_LEADER });
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('Only the preset "fixed" refuses such a read, and releases answer it');
+});
+
+test('a SNAP says so if releases send a TRUNC instead', async () => {
+  const story = async (...args: string[]) => (await zablab(['run', 'sync/sync-17-across-epochs', '--level', 'story', ...args])).out;
+
+  expect(await story()).toContain('s2 with a SNAP (a full snapshot), where releases send a TRUNC');
+  expect(await story('--bug', 'truncation-across-epochs')).toContain('s2 with a TRUNC');
+});
