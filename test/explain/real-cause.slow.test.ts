@@ -55,11 +55,13 @@ test("a check that comes too soon isn't blamed on a bug that shifts its timing",
 
 test("a violation that needs no bug with another seed isn't blamed on one", () => {
   const text = `clients: [{ name: alice, servers: s3 }]
-script: [until: all serving, alice: create /a, power-loss: all, wipe: s3, start: [s1, s3], wait: 2s]`;
-  const runs = Array.from({ length: 60 }, (_, i) => ({ mutations: ['ZOOKEEPER-3598'], seed: String(i) }));
-  const options = runs.find((each) => violationOf(text, each) !== null && violationOf(text, { seed: each.seed }) === null)!;
+script: [until: all serving, wait: 40s, alice: create /a, power-loss: all, wipe: s3, start: [s1, s3], wait: 2s]`;
+  const options = { mutations: ['first-snapshot-not-fsynced'], seed: '12' };
+  const violation = violationOf(text, options)!;
 
-  expect(runToCompletion(findCausingBugs(parse(text), options, violationOf(text, options)!))).toEqual([]);
+  expect(violation.property).toBe('I-LOSS');
+  expect(violationOf(text, { seed: options.seed })).toBeNull();
+  expect(runToCompletion(findCausingBugs(parse(text), options, violation))).toEqual([]);
 });
 
 test('a real race keeps its blame', () => {

@@ -73,6 +73,10 @@ test.for([
   expect(remarksOf(parseScenario(text, 'test.yaml'))).toEqual([]);
 });
 
+test("a result that comes from another bug isn't attributed to fixed", () => {
+  expect(remarksOf(parseScenario(READ_ONLY, 'test.yaml'), { mutations: ['ZOOKEEPER-3863'] })).toEqual([]);
+});
+
 test('only the first difference is mentioned', () => {
   const scenario = parseScenario(`${SEQUENCE}\n  - wait: 1s\n  - set-counter: { path: /a, version: -2 }\n  - alice: set /a x`, 'test.yaml');
   expect(remarksOf(scenario)).toEqual([expect.stringContaining('sequence-number-sticks')]);
