@@ -77,7 +77,12 @@ export const WAIT_TEXT = {
   arrival: (message: string, nodes: Names, reason: string | null): string => `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
 } as const;
 
-export const MISHAP_REASONS = { loss: 'lost, then resent', cut: 'cut link', rule: 'held', reset: 'connection reset' } as const;
+export const MISHAP_REASONS = {
+  loss: 'lost, then resent',
+  cut: 'counting the time cut off',
+  rule: 'held',
+  reset: 'connection reset',
+} as const;
 
 /** From the surest reason for a delay to the least sure. */
 export const FAULT_REASONS: readonly (readonly [kind: FaultKind, isOnLink: boolean, describe: (node: string) => string])[] = [
