@@ -49,7 +49,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.getByRole('heading', { name: 's1 takes over from s3' }).waitFor();
     await page.getByRole('treeitem', { name: /LEADERINFO/ }).click();
     await openPanel(page, 'Logs');
-    await page.getByRole('button', { name: 'Discovery' }).click();
+    await page.getByRole('button', { name: 'Discovery', exact: true }).click();
     await page.getByRole('treeitem', { name: /LEADERINFO/, selected: true }).waitFor();
     expect(await page.locator('.sequence-rows').evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
     expect(await accessibilityViolations(page, '.sequence, .election-phases')).toEqual([]);
