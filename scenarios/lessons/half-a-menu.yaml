@@ -156,6 +156,7 @@ beats:
       Everything else is the same. Carol will change the menu between his two reads, and he'll ask for the allergens the moment that s1 has
       the new value.
     show: [bob, s1]
+    withhold: [replies]
     rewind: 5
     figure: servers
     do:

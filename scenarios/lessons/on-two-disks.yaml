@@ -50,6 +50,7 @@ beats:
       NEWLEADER ends the history.
       It means: that was everything, so make it yours. Before s1 acks, it has to save two things to disk, the history and currentEpoch 2.
     show: s1
+    withhold: [panes]
     stress: [epoch]
     panes: [protocol]
     do:

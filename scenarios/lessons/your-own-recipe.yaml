@@ -205,6 +205,7 @@ beats:
       Alice's connection comes back.
       Her client will reach a server, which will tell it that the session has expired. Her app will then open a new session, and list /host.
     show: [alice, bob]
+    withhold: [panes, replies]
     panes: [znodes]
     do: [{ heal: all }, { until: alice is closed }, { open: alice }, { until: alice is connected }, { alice: ls /host }]
     ask: Where will she be in the line?

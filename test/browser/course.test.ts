@@ -166,6 +166,9 @@ suite('browser', findChromium(), (chromium) => {
   test("Protocol shows a follower saving the leader's history under Synchronization", async () => {
     const page = await open(lessonAddress('lessons/on-two-disks', 3));
     await skipStills(page);
+    await page.getByRole('button', { name: 'The history' }).waitFor();
+    // The pane's rules would answer the question.
+    expect(await page.locator('.lesson-panes').count()).toBe(0);
     await press(page, 'The history');
     await page.getByText(GUIDE_TEXT.right).waitFor();
     const phases = page.locator('.protocol-rules > div', { has: page.locator('[aria-current=true]', { hasText: 'accept' }) });

@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest';
 import { figureAt, toScriptLineList } from '../../src/scenario/lesson/beats.ts';
 import { lessonViewModel } from '../../src/view/lesson/view-model.ts';
-import { serverMenu } from '../../web/panes/ensemble/menus.ts';
+import { fitReplies } from '../../web/pages/learn/clients/fit-replies.ts';
+import { linkMenu, serverMenu } from '../../web/panes/ensemble/menus.ts';
 import { advancePlayback, shouldHoldPlayback } from '../../web/run/playback/pace.ts';
 import { LESSON_SPEED } from '../../web/store/speeds.ts';
 import { describeStepLimits } from '../../web/text/lesson-objections.ts';
@@ -83,4 +84,38 @@ test('a list of children marks the names that it shortens', () => {
 
 test("a request's path is shortened, but not its value", () => {
   expect(shortenNames({ kind: 'ok', heading: 'set /q/x-0000000002 1700000000', answer: '' }).heading).toBe('set /q/x-…2 1700000000');
+});
+
+const TALL = { width: 210, height: 1000 };
+const replyTo = (request: string) => describeReply({ event: 1, kind: 'ok', request, text: '' }, []);
+
+test('a client shows its last four replies, or as many as fit, but at least one', () => {
+  const replies = [1, 2, 3, 4, 5, 6].map((value) => replyTo(`set /a ${value}`));
+  expect(fitReplies(replies, TALL, false)).toEqual({ earlier: replies.slice(0, 2), shown: replies.slice(2) });
+  expect([80, 10].map((height) => fitReplies(replies, { ...TALL, height }, false).shown.length)).toEqual([2, 1]);
+});
+
+test('notifications share a bubble only if they would push out their watch', () => {
+  const events = ['/a', '/b', '/c', '/d'].map((request) => describeReply({ event: 2, kind: 'notified', request, text: 'NodeCreated' }, []));
+  expect(fitReplies(events, TALL, false).shown).toEqual(events);
+  expect(fitReplies([replyTo('addWatch /'), ...events], TALL, false).shown).toMatchObject([
+    { heading: 'addWatch /' },
+    { heading: 'NodeCreated /a\nNodeCreated /b\nNodeCreated /c\nNodeCreated /d', answer: '4 notifications' },
+  ]);
+});
+
+test("each item of the scissors' menu does what it says", () => {
+  const session = openAtFault();
+  const choose = (label: string): string[] => {
+    const { stage } = frameAt(session, NOTHING);
+    const items = flatten('link', linkMenu(stage, stage.servers[0]!.node, stage.servers[1]!.node).flat());
+    click(session, items.find((item) => item.label === `link: ${label}`)!.lines);
+    const { blocked } = lessonViewModel(session.cursor.ensemble, activeBranch(session).eventLog, []);
+    return blocked.map((ends) => ends.join('>')).toSorted();
+  };
+
+  expect(choose('Cut both')).toEqual(['s1>s2', 's2>s1']);
+  expect(choose('Repair s1 → s2')).toEqual(['s2>s1']);
+  expect(choose('Cut s1 → s2')).toEqual(['s1>s2', 's2>s1']);
+  expect(choose('Repair both')).toEqual([]);
 });

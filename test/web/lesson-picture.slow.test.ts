@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { stepPicture, stepReplies } from '../../src/view/lesson/step-picture.ts';
-import { stepScope } from '../../web/pages/learn/clients/scope.ts';
+import { stepScope } from '../../web/pages/learn/step-scope.ts';
 import { describeRow, describeTie } from '../../web/text/application-picture.ts';
 import { describeFaults, describeReply } from '../../web/text/replies.ts';
 import { frameAt, runInfo } from '../../web/worker/frame.ts';
@@ -70,6 +70,9 @@ test('a watch on a missing znode has a row and a line, and its reply is no failu
 
 test('what would answer a question is held back', () => {
   expect([step(11, 5).after.ties, step(11, 6).before.ties]).toEqual([[], []]);
+  expect(step(14, 1).after.lines).not.toContain('watches');
+  expect(step(15, 9).before).toMatchObject({ rows: [], ties: [], replies: [] });
+  expect(step(15, 9).after.lines).toContain('bob owns');
   expect(step(14, 2).before.lines).not.toContain('watches');
   expect(step(14, 2).after.lines).toContain('carol watches');
   expect(step(15, 10).before).toMatchObject({ rows: [], ties: [] });

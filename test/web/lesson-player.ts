@@ -5,6 +5,8 @@ import type { LessonBeat } from '../../src/scenario/document.ts';
 import { currentPropertyReports } from '../../src/properties/checker.ts';
 import { lessonViewModel, type LessonViewModel } from '../../src/view/lesson/view-model.ts';
 import { computeStepFocus, type StepFocus, type QuorumGroups } from '../../web/robots/visible-details.ts';
+import { withholdFromRobots } from '../../web/robots/withhold.ts';
+import { stepScope } from '../../web/pages/learn/step-scope.ts';
 import { runAgain } from '../../web/worker/counterpart.ts';
 import { openSession } from '../../web/worker/perform-action.ts';
 import { bindingsAt, moveInBeat, setUpBeat } from '../../web/worker/lesson.ts';
@@ -48,6 +50,8 @@ function switchBugs(session: Session, mutations: readonly string[]): void {
 
 export interface Scene {
   readonly viewModel: LessonViewModel;
+  /** Without what the step withholds. */
+  readonly shown: LessonViewModel;
   readonly focus: StepFocus;
   readonly groups: QuorumGroups | null;
   readonly time: number;
@@ -57,12 +61,13 @@ export interface Scene {
 export function scenesOf(file: string, text: string, steps = Infinity): { readonly before: Scene; readonly after: Scene }[] {
   const session = openSession({ text, file });
   const begun: number[] = [];
-  const sceneNow = (): Scene => {
+  const sceneNow = (isAnswered: boolean): Scene => {
     const { ensemble, monitor } = session.cursor;
     const { beats } = runInfo(session);
     const viewModel = lessonViewModel(ensemble, activeBranch(session).eventLog, currentPropertyReports(monitor.checker));
     return {
       viewModel,
+      shown: withholdFromRobots(viewModel, stepScope(beats[begun.length - 1]!, begun, viewModel.event, isAnswered)),
       focus: computeStepFocus(beats, begun, viewModel.event),
       groups: beats[begun.length - 1]!.fields,
       time: session.time,
@@ -70,8 +75,8 @@ export function scenesOf(file: string, text: string, steps = Infinity): { readon
   };
   return (activeBranch(session).run.scenario.document.beats ?? []).slice(0, steps).map((beat) => {
     const scenes: Scene[] = [];
-    playStep(session, beat, begun, () => void scenes.push(sceneNow()));
-    return { before: scenes[0]!, after: sceneNow() };
+    playStep(session, beat, begun, () => void scenes.push(sceneNow(false)));
+    return { before: scenes[0]!, after: sceneNow(true) };
   });
 }
 

@@ -221,3 +221,37 @@ test.for([1, 2, 3, 4, 5, 7, 9, 15])('%i servers and their clients have separate 
     expect(em).toBeGreaterThanOrEqual(11);
   }
 });
+
+test('no copy is called stale while its value is one of the answers', () => {
+  const hasStale = ({ shown }: Scene): boolean => shown.servers.some(({ znodes }) => znodes.some(({ isStale }) => isStale));
+  expect([step(2, 5).before, step(5, 6).before, step(8, 1).after, step(8, 2).before].map(hasStale)).not.toContain(true);
+  expect(hasStale(step(8, 2).after)).toBe(true);
+});
+
+test('the size of a quorum is withheld until the reader answers a question about it', () => {
+  const tellsSize = ({ shown }: Scene): boolean =>
+    shown.quorum !== null || shown.servers.some(({ acks }) => acks?.needed ?? acks?.committedAt);
+  const questions = [step(1, 6), step(2, 4), step(5, 4), step(6, 1), step(6, 5)];
+  expect([step(2, 3).after, step(6, 4).after, ...questions.map(({ before }) => before)].map(tellsSize)).not.toContain(true);
+  expect(questions.map(({ after }) => tellsSize(after))).not.toContain(false);
+});
+
+test("earlier replies don't show the order that a question asks about", () => {
+  const { before, after } = step('lessons/half-a-menu', 6);
+  expect([before, after].map(({ shown }) => shown.clients.some((each) => each.news.length > 0))).toEqual([false, true]);
+});
+
+test.for([
+  ['{ alice: close }', 'once leader noted logged txn.body.type=closeSession', true],
+  ['{ kill: alice }', 'once leader noted logged txn.body.type=closeSession', true],
+  ['{ kill: leader }', 'no leader', false],
+] as const)('after %s, a session without a deadline is ending only if there is a leader', ([line, until, isEnding]) => {
+  const text = `
+name: A session
+clients: [{ name: alice, timeout: 4s }]
+script: [until: alice is connected]
+begin: alice is connected
+beats: [{ say: Watch., do: ${line}, until: ${until} }]`;
+  const { after } = scenesOf('lesson.yaml', text)[0]!;
+  expect(client(after, 'alice').sessions).toMatchObject([{ expiresAt: null, end: null, isEnding }]);
+});

@@ -20,9 +20,17 @@ export const clientCaption = ({ server, state }: LessonClient): string =>
   state === 'connected' && server !== null ? CLIENT_TEXT.connectedTo(server) : CLIENT_STATE_CAPTIONS[state];
 
 /** The leader rounds expiry up to its next tick, which would show more time than the timeout. */
-function secondsLeft({ expiresAt, timeoutMs, end }: ClientSession, time: number): number | null {
-  if (end !== null) return 0;
+function secondsLeft({ expiresAt, timeoutMs, isEnding, end }: ClientSession, time: number): number | null {
+  if (isEnding || end !== null) return 0;
   return expiresAt === null ? null : Math.max(0, Math.min(timeoutMs / 1e3, (expiresAt - time) / 1e6));
+}
+
+function describeSession(session: ClientSession, time: number): string {
+  if (session.end !== null) return CLIENT_TEXT.ends[session.end];
+  if (session.isEnding) return CLIENT_TEXT.ending;
+
+  const left = secondsLeft(session, time);
+  return left === null ? CLIENT_TEXT.untracked : CLIENT_TEXT.timeLeft(left);
 }
 
 export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIENT_ROWS, ...place }: Props): ReactElement {
@@ -36,17 +44,11 @@ export function ClientFigure({ client, focus, time, hasSessions, rowsMax = CLIEN
       caption={hasSessions && client.state === 'disconnected' ? CLIENT_TEXT.reportsDisconnected : clientCaption(client)}
       timeLeft={timeLeft && Math.min(1, timeLeft)}
     >
-      {sessions.map((session) => {
-        const left = secondsLeft(session, time);
-        return (
-          <p key={session.number} className="robot-remark num">
-            {CLIENT_TEXT.session(session.number)}{' '}
-            <b>
-              {session.end !== null ? CLIENT_TEXT.ends[session.end] : left === null ? CLIENT_TEXT.untracked : CLIENT_TEXT.timeLeft(left)}
-            </b>
-          </p>
-        );
-      })}
+      {sessions.map((session) => (
+        <p key={session.number} className="robot-remark num">
+          {CLIENT_TEXT.session(session.number)} <b>{describeSession(session, time)}</b>
+        </p>
+      ))}
       {visibleClientUpdates(client, focus, rowsMax).map((news) => (
         <ReplyBubble key={news.event + news.kind + news.request} {...shortenNames(describeReply(news, focus.draw))} />
       ))}

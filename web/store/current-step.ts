@@ -39,8 +39,14 @@ export function findLessonObjection(state: State, verb: string, value: unknown):
   return state.cursor.event < (state.lessonProgress?.begun.at(-1)?.event ?? 0) ? OBJECTION_TEXT.beforeChallenge : null;
 }
 
+const LINK_VERBS = ['cut', 'link'];
+
+export function allowsLinks({ allow }: BeatInfo): boolean {
+  return allow === null || LINK_VERBS.some((verb) => isActionAllowed(allow, [], verb, ''));
+}
+
 export function mayChangeLinks(state: LessonState): boolean {
-  return mayPerform(state, 'cut', '') || mayPerform(state, 'link', '');
+  return LINK_VERBS.some((verb) => mayPerform(state, verb, ''));
 }
 
 /** The workbench pane that's the step's main figure; null for none. */

@@ -8,23 +8,27 @@ export interface Reply {
   readonly kind: ClientUpdate['kind'] | 'watching' | 'waiting' | 'state';
   readonly heading: string;
   readonly answer: string;
+  /** What a notification is about. */
+  readonly path?: string;
 }
 
 export const CLIENTS_TEXT = {
   replies: (name: string) => `${name}’s replies`,
   earlier: (count: number) => `+${count} earlier`,
+  list: (replies: readonly Reply[]) => replies.map(({ heading, answer }) => `${heading} → ${answer}`).join('\n'),
   session: (number: number) => `session ${number}`,
   heartbeats: 'sends heartbeats',
-  version: (version: number) => `version ${version}`,
+  version: (version: number) => `(version ${version})`,
   ephemeral: 'ephemeral',
   goneWithSession: 'its session ended',
   hiddenTree: 'The znodes are hidden in this step.',
+  withheldTree: 'The znodes are hidden until you answer.',
 } as const;
 
 /** `details` are those that the step draws. A reply that leaves a watch is no failure, even if it's NONODE. */
 export function describeReply(update: ClientUpdate, details: readonly string[]): Reply {
   const { kind, request, text, watched, created, version, latencyUs } = update;
-  if (kind === 'notified') return { kind, heading: CLIENT_TEXT.notified(request), answer: text };
+  if (kind === 'notified') return { kind, heading: CLIENT_TEXT.notified(request), answer: text, path: request };
   if (kind === 'rewatch') return { kind, heading: CLIENT_TEXT.rewatch, answer: CLIENT_TEXT.lastZxid(text) };
 
   const success = version === undefined ? CLIENT_TEXT.ok : 'exists';
@@ -36,11 +40,16 @@ export function describeReply(update: ClientUpdate, details: readonly string[]):
   }[kind];
   const parts = [
     outcome,
-    details.includes('versions') && version !== undefined ? ` (${CLIENTS_TEXT.version(version)})` : '',
+    details.includes('versions') && version !== undefined ? ` ${CLIENTS_TEXT.version(version)}` : '',
     details.includes('latency') && latencyUs !== undefined ? CLIENT_TEXT.took(latencyUs) : '',
     watched === undefined ? '' : ', and the watch is set',
   ];
   return { kind: watched === undefined ? kind : 'watching', heading: request, answer: parts.join('') };
+}
+
+export function joinNotifications(notifications: readonly Reply[]): Reply {
+  const heading = notifications.map(({ answer, path }) => `${answer} ${path}`).join('\n');
+  return shortenNames({ kind: 'notified', heading, answer: `${notifications.length} notifications` });
 }
 
 /** Returns its unanswered requests, and what its library says about a broken connection. */
@@ -51,11 +60,12 @@ export function describePending({ waiting, state }: LessonClient): Reply[] {
 }
 
 /** Writes sequential znodes as the picture's rows do. */
-export function shortenNames({ kind, heading, answer }: Reply): Reply {
+export function shortenNames(reply: Reply): Reply {
+  const { kind, heading, answer } = reply;
   const shorten = (text: string): string =>
     text.replaceAll(/([\w-]*?)(\d{10})\b/g, (_, prefix: string, digits: string) => sequentialName(prefix, Number(digits)));
   // A request's value may have ten digits too.
-  return { kind, heading: heading.replaceAll(/\/\S+/g, shorten), answer: kind === 'read' ? answer : shorten(answer) };
+  return { ...reply, heading: heading.replaceAll(/\/\S+/g, shorten), answer: kind === 'read' ? answer : shorten(answer) };
 }
 
 /** Names a step's faults on one line. Servers that have the same fault share an entry. */

@@ -109,6 +109,7 @@ export const CLIENT_TEXT = {
   session: (number: number) => `Session ${number}:`,
   timeLeft: (seconds: number) => `${seconds.toFixed(1)} s left`,
   ends: { expired: 'expired', closed: 'closed', dropped: 'ended' },
+  ending: 'ending',
   untracked: 'no leader',
 } as const;
 

@@ -6,13 +6,14 @@ import { enqueue } from '../../run/queue.ts';
 import { Lesson } from './lesson/Lesson.tsx';
 import { substituteNames } from './lesson/step.ts';
 import { replayableRange, startReplay } from '../../run/replay.ts';
-import { sidePanesOf } from '../../store/current-step.ts';
+import { allowsLinks, sidePanesOf } from '../../store/current-step.ts';
 import { useStore } from '../../store/store.ts';
 import { TimelineLanes } from '../../panes/timeline/Lanes.tsx';
 import { GUIDE_TEXT } from '../../text/guide.ts';
 import { StepBar } from './clients/StepBar.tsx';
 import { LessonPanes, type PaneView } from './LessonPanes.tsx';
 import { LessonStage } from './LessonStage.tsx';
+import { isPastQuestion, listWithheld } from './step-scope.ts';
 import './lesson-page.css';
 
 export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly share: ReactElement }): ReactElement | null {
@@ -25,7 +26,8 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
   // A command typed into one of the steps on the way would change the run.
   if (progress.isSkipping === true) return <output className="no-run muted">{GUIDE_TEXT.skipping}</output>;
   const beat = substituteNames(written, progress, run);
-  const besides = sidePanesOf(beat);
+  const besides = listWithheld(beat, isPastQuestion(progress)).includes('panes') ? [] : sidePanesOf(beat);
+  const hasScissors = beat.isGoal && beat.figure === 'servers' && allowsLinks(beat);
   const isAboutClients = beat.figure === 'clients';
   const hasConsoleBelow = isAboutClients && !isNarrow && besides.join() === 'console';
   const hasManyLanes = !isAboutClients && run.nodes.filter(({ kind }) => kind === 'server').length > 3;
@@ -41,6 +43,7 @@ export function LessonPage({ Pane, share }: { readonly Pane: PaneView; readonly 
     <div
       className={besides.length > 0 && !hasConsoleBelow ? 'lesson-page has-panes' : 'lesson-page'}
       data-console-below={hasConsoleBelow || undefined}
+      data-scissors={hasScissors || undefined}
       data-figure={beat.figure}
       data-answered={beat.ask !== null && progress.phase !== 'told'}
     >

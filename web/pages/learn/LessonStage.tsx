@@ -4,7 +4,7 @@ import type { LessonViewModel } from '../../../src/view/lesson/view-model.ts';
 import { EnsembleContextMenu } from '../../panes/ensemble/SubjectMenu.tsx';
 import { elementId } from '../../panes/ensemble/scene/context.tsx';
 import { ClientsFigure } from './clients/ClientsFigure.tsx';
-import { stepScope } from './clients/scope.ts';
+import { allowedDetails, isPastQuestion, stepScope } from './step-scope.ts';
 import { chooseAnswer } from '../../run/lesson.ts';
 import type { LessonStepProps } from './lesson/step.ts';
 import type { PaneView } from './LessonPanes.tsx';
@@ -12,6 +12,7 @@ import { StepFigure } from './StepFigure.tsx';
 import type { RunInfo } from '../../protocol/protocol.ts';
 import { LessonDiagram } from '../../robots/LessonDiagram.tsx';
 import { computeStepFocus } from '../../robots/visible-details.ts';
+import { withholdFromRobots } from '../../robots/withhold.ts';
 import { isInChallenge, mayChangeLinks } from '../../store/current-step.ts';
 import type { MenuTarget } from '../../store/state.ts';
 import { useStore } from '../../store/store.ts';
@@ -49,8 +50,10 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
     setMenu(subject);
   };
   const begun = progress.begun.map(({ event }) => event);
-  const focus = { ...computeStepFocus(run.beats, begun, viewModel.event), stress: beat.stress, pointed: resolve(beat.show) };
-  const scope = stepScope(beat, begun, viewModel.event, progress.phase !== 'setup' && progress.phase !== 'told');
+  const scope = stepScope(beat, begun, viewModel.event, isPastQuestion(progress));
+  const fullFocus = computeStepFocus(run.beats, begun, viewModel.event);
+  const focus = { ...fullFocus, draw: allowedDetails(fullFocus.draw, scope), stress: beat.stress, pointed: resolve(beat.show) };
+  const robots = withholdFromRobots(viewModel, scope);
   return (
     <>
       {beat.figure === 'clients' && viewModel.picture !== null && (
@@ -58,7 +61,7 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
       )}
       {beat.figure === 'servers' && (
         <LessonDiagram
-          viewModel={viewModel}
+          viewModel={robots}
           focus={focus}
           time={time}
           hasLogs={run.beats.some(({ draw, panes }) => draw.includes('log') || panes.includes('logs'))}
@@ -74,7 +77,7 @@ export function LessonStage({ progress, beat, run, Pane }: Props): ReactElement 
         />
       )}
       {beat.figure !== 'servers' && beat.figure !== 'clients' && (
-        <StepFigure beat={beat} Pane={Pane} viewModel={viewModel} focus={focus} time={time} buttonOf={buttonOf} />
+        <StepFigure beat={beat} Pane={Pane} viewModel={robots} focus={focus} time={time} buttonOf={buttonOf} />
       )}
       {menu !== null && (
         <EnsembleContextMenu key={JSON.stringify(menu)} subject={menu} triggerRef={trigger} onClose={() => setMenu(null)} />

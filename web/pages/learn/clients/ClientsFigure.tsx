@@ -2,7 +2,6 @@
 import { useMemo, useRef, type ReactElement } from 'react';
 import type { StageDetail } from '../../../../src/scenario/lesson/beats.ts';
 import type { ApplicationCard } from '../../../../src/view/application/picture/cards.ts';
-import type { ZnodeRow } from '../../../../src/view/application/picture/tree.ts';
 import type { LessonClient } from '../../../../src/view/lesson/client-activity.ts';
 import type { LessonPicture } from '../../../../src/view/lesson/picture.ts';
 import { stepPicture, stepReplies, type StepScope } from '../../../../src/view/lesson/step-picture.ts';
@@ -10,6 +9,7 @@ import { useMediaQuery } from '../../../browser/use-media.ts';
 import { useSize } from '../../../browser/use-size.ts';
 import { ApplicationPicture } from '../../../panes/ensemble/application/ApplicationScene.tsx';
 import type { CardExtras } from '../../../panes/ensemble/application/ProcessCard.tsx';
+import type { RowLabeler } from '../../../panes/ensemble/application/ZnodeRows.tsx';
 import type { PressHandler } from '../../../panes/ensemble/scene/context.tsx';
 import type { BeatInfo } from '../../../protocol/protocol.ts';
 import { boxStyle } from '../../../robots/geometry.ts';
@@ -19,6 +19,7 @@ import { useStore } from '../../../store/store.ts';
 import { rowName, rowNote } from '../../../text/application-picture.ts';
 import { CLIENTS_TEXT, describePending, describeReply, shortenNames } from '../../../text/replies.ts';
 import { DIAGRAM_TEXT, personName } from '../../../text/robots.ts';
+import { allowedDetails } from '../step-scope.ts';
 import { layOutClients, leastHeight } from './layout.ts';
 import { Replies } from './Replies.tsx';
 import './clients.css';
@@ -47,18 +48,21 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
   const application = stepPicture(picture, clients, scope);
   const counts = { far: 0, near: application.cards.length, znodes: application.znodes.length, servers: stage.servers.length };
   const layout = frame.width > 0 && frame.height > 0 ? layOutClients(counts, frame) : null;
-  const details = beat.draw.filter((detail) => !scope.withheld.some((each) => each === detail));
+  const details = allowedDetails(beat.draw, scope);
   // The reader has to type them.
   const hasFullNames = beat.panes.includes('console');
   const clientOf = (card: ApplicationCard | undefined): LessonClient | undefined =>
     clients.find(({ node }) => card?.nodes.length === 1 && card.nodes[0] === node);
 
-  const noteOf = (row: ZnodeRow): string => {
+  const labelRow: RowLabeler = (row) => {
+    const name = rowName(row, hasFullNames);
     const { version = null, endsSession = false } = picture.changes.find(({ path }) => path === row.path) ?? {};
-    if (row.kind === 'deleted' && endsSession && !hasFullNames) return CLIENTS_TEXT.goneWithSession;
-    if (row.kind !== 'znode' || row.folded > 0) return rowNote(row);
-    if (details.includes('versions') && version !== null && row.value !== '') return CLIENTS_TEXT.version(version);
-    return row.isEphemeral && !hasFullNames ? CLIENTS_TEXT.ephemeral : '';
+    if (row.kind === 'deleted' && endsSession && !hasFullNames) return { name, note: CLIENTS_TEXT.goneWithSession };
+    if (row.kind !== 'znode' || row.folded > 0) return { name, note: rowNote(row) };
+    if (details.includes('versions') && version !== null && row.value !== '') {
+      return { name, note: '', suffix: CLIENTS_TEXT.version(version) };
+    }
+    return { name, note: row.isEphemeral && !hasFullNames ? CLIENTS_TEXT.ephemeral : '' };
   };
 
   return (
@@ -69,7 +73,7 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
           time={clock}
           marks={[]}
           extrasOf={(card) => describePerson(card, clientOf(card), details, beat.stress)}
-          labelRow={(row) => ({ name: rowName(row, hasFullNames), note: noteOf(row) })}
+          labelRow={labelRow}
         >
           {layout.replies.map((box, i) => {
             const client = clientOf(application.cards[i]);
@@ -80,7 +84,7 @@ export function ClientsFigure({ beat, picture, clients, scope, onPress }: Props)
           })}
           {!scope.hasTree && (
             <p className="hidden-tree" style={boxStyle(layout.panel)}>
-              {CLIENTS_TEXT.hiddenTree}
+              {beat.ask !== null && beat.panes.includes('znodes') ? CLIENTS_TEXT.withheldTree : CLIENTS_TEXT.hiddenTree}
             </p>
           )}
         </ApplicationPicture>

@@ -7,7 +7,7 @@ import type { LessonProgress } from '../../../store/state.ts';
 import { useStore } from '../../../store/store.ts';
 import { EVENT_LABEL } from '../../../text/time.ts';
 import { describeFaults } from '../../../text/replies.ts';
-import { stepStart } from './scope.ts';
+import { stepStart } from '../step-scope.ts';
 import './step-bar.css';
 
 export function StepBar({ progress }: { readonly progress: LessonProgress }): ReactElement {

@@ -12,6 +12,8 @@ import { boxAt, type Places } from './routes.ts';
 interface RowLabel {
   readonly name: string;
   readonly note: string;
+  /** Follows the value. */
+  readonly suffix?: string;
 }
 
 export type RowLabeler = (row: ZnodeRow) => RowLabel;
@@ -61,11 +63,11 @@ export function ZnodeRows({ znodes, places, marks, selectedPath, onPress, labelR
 }
 
 /** Siblings often differ only at the end, so a long name loses its middle. It shares its line with the value, except on a phone. */
-function countNameCharacters(row: ZnodeRow, { note }: RowLabel, width: number, isSlim: boolean): number {
+function countNameCharacters(row: ZnodeRow, { note, suffix = '' }: RowLabel, width: number, isSlim: boolean): number {
   if (isSlim) return Math.floor((width - NAME.slimPadding) / NAME.slimCharacter);
 
   const total = Math.floor((width - NAME.padding) / NAME.character);
-  const beside = note.length + (row.kind === 'znode' ? row.value.length : 0);
+  const beside = note.length + suffix.length + (row.kind === 'znode' ? row.value.length : 0);
   return Math.max(total - beside - 2, Math.floor(total * NAME.share));
 }
 
@@ -75,7 +77,7 @@ interface ContentProps extends RowLabel {
   readonly nameLength: number;
 }
 
-function RowContent({ row, name, note, wrong, nameLength }: ContentProps): ReactElement {
+function RowContent({ row, name, note, suffix, wrong, nameLength }: ContentProps): ReactElement {
   if ('count' in row) return <small>{note}</small>;
   const znode = row.kind === 'znode' ? row : null;
   return (
@@ -91,6 +93,7 @@ function RowContent({ row, name, note, wrong, nameLength }: ContentProps): React
             {znode.value}
           </b>
         )}
+        {suffix !== undefined && <small> {suffix}</small>}
       </span>
       {wrong !== undefined && <strong>{wrong}</strong>}
     </>
