@@ -20,7 +20,7 @@ script:
 `;
 
 suite('browser', findChromium(), (chromium) => {
-  const { openAt, problems } = workbench(chromium);
+  const { blank, openAt, problems } = workbench(chromium);
   const moves = (page: Page, from: number): Promise<unknown> =>
     page.waitForFunction((before) => Number(document.querySelector('.page')?.getAttribute('data-event')) !== before, from);
   const described = (page: Page, words: RegExp): Promise<void> => page.locator('p.messages-line').getByText(words).waitFor();
@@ -59,7 +59,9 @@ suite('browser', findChromium(), (chromium) => {
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'SVG', exact: true }).click();
     const svg = readFileSync(await (await download).path(), 'utf8');
-    const saved = await page.evaluate(
+    // The workbench's own policy forbids the file's inline styles.
+    const elsewhere = await blank();
+    const saved = await elsewhere.evaluate(
       (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('[data-saving]')?.textContent,
       svg,
     );
