@@ -1,4 +1,5 @@
 /** An experiment: a scenario that runs once for each combination of its variables' values (a setting) and each seed. */
+import { isObjectSource } from '../base/place.ts';
 import { formatCount, pluralize } from '../base/english.ts';
 import { assert } from '../base/assert.ts';
 import { isCommandOf } from '../measurements/command-names.ts';
@@ -260,10 +261,10 @@ function blameValue(error: InputError, { written, variables, uses }: ScenarioYam
   const what = error.what.replace(/\.$/, '');
   const index = variables.findIndex(({ name }) => name === use?.name);
   const listedAt = variables[index]?.values.indexOf(values[index] ?? '') ?? -1;
-  if (use !== undefined && listedAt !== -1)
+  if (use !== undefined && listedAt !== -1 && !isObjectSource(file))
     return new InputError(written.placeOf(['vary', use.name, listedAt]), `${what} (line ${line} uses $${use.name})`, error.choices);
   const setting = variables.map(({ name }, i) => `${name}=${values[i]}`).join(', ');
-  return new InputError({ file, line, column }, `${what} (with ${setting})`, error.choices, use === undefined ? error.example : null);
+  return new InputError(error.place, `${what} (with ${setting})`, error.choices, use === undefined ? error.example : null);
 }
 
 /** Without `show`, the table leaves out the counts of each outcome, which `throughput` and `errors` sum up. */

@@ -1,6 +1,6 @@
 /**
  * The types of `zablab/gateway`, an ensemble for tests. Real clients connect to it while the test kills, pauses, or isolates servers. This file
- * imports nothing, because it is published with the package.
+ * imports only declarations that are published with it.
  *
  *     const ensemble = await startEnsemble({ servers: 3 });
  *     const client = createClient(ensemble.connectString);
@@ -9,6 +9,7 @@
  *     await ensemble.untilServing();
  *     await ensemble.stop();
  */
+import type { Fault } from '../library/simulate-types.d.ts';
 
 /** Options of `startEnsemble`. Servers are named s1, s2, and so on, and a role such as `leader` means whichever server has it now. */
 export interface EnsembleOptions {
@@ -86,8 +87,8 @@ export interface RunningEnsemble {
   readonly partition: (groups: readonly (readonly string[])[]) => void;
   /** Heals all partitions. */
   readonly heal: () => void;
-  /** Runs one script line, such as `disk: { server: s1, slow: 20 }`. After `{ kill: leader, as: old }`, later lines can name `old`. */
-  readonly fault: (line: string) => Done;
+  /** Runs one script line, such as `{ kill: 'leader', as: 'old' }`, or the same in YAML. Later lines can then name `old`. */
+  fault(this: void, line: Fault | string): Done;
   /**
    * Runs a script alongside the application, such as `[{ until: 'owner of /service/demo/leader changes' }, { kill: 'leader' }]`, or the same as
    * YAML text. Times count from now. Throws an Error for an invalid line. Rejects if the ensemble stops first.

@@ -1,4 +1,5 @@
 /** Explains a timeout or a failed experiment in the command's words. It loads on demand, because a passing test needs none of it. */
+import { joinFirstFew } from '../base/english.ts';
 import { asSingleRun } from '../experiment/edit.ts';
 import { settingAt } from '../experiment/experiment.ts';
 import { countFailingRuns, introduceOtherFailure, introduceRun, listOtherFailures, pickFailingRun } from '../experiment/failing-runs.ts';
@@ -9,6 +10,8 @@ import { explainLine } from '../explain/line/explain-line.ts';
 import { failuresText, lineHistoryText, lineVerdictText } from '../explain/line/line-text.ts';
 import { QUICK_EVENTS_MAX } from '../explain/line/replays.ts';
 import { explainWait, type FailedWait } from '../explain/line/wait.ts';
+import { blameRelease, releaseBugsText } from '../explain/release-bugs.ts';
+import type { Explanation } from '../explain/steps/explanation.ts';
 import { earliestViolation, runToCompletion, violationToExplain } from '../explain/run-in-slices.ts';
 import { parseScenario, type Scenario } from '../scenario/parse-scenario.ts';
 import { describeUnexpected } from '../simulation/failure-text.ts';
@@ -49,7 +52,10 @@ function explainRun(scenario: Scenario, seed: string): { readonly paragraphs: re
 
   const violation = result.unexpected.length === 0 ? null : violationToExplain(scenario, result);
   const violations = describeUnexpected(run, result).map((summary) => `✗ ${summary}`);
-  const steps = violation === null ? '' : explanationText(runToCompletion(explainViolation(scenario, { seed }, violation)), String, WIDTH);
+  // The bugs' titles are in files that only the command reads.
+  const releaseBugs = releaseBugsText(run, runToCompletion(blameRelease(run, { seed }, result, (id) => id)));
+  const explanation = violation && runToCompletion(explainViolation(scenario, { seed }, violation));
+  const steps = explanation === null ? '' : explanationText(withPaths(explanation, scenario), String, WIDTH);
 
   // A line that fails after a violation needs no Why? of its own.
   const violatedAt = earliestViolation({ properties: result.unexpected })?.event ?? Infinity;
@@ -59,5 +65,18 @@ function explainRun(scenario: Scenario, seed: string): { readonly paragraphs: re
       ? failuresText(groupFailures(result.expectations.filter(failsRun)), String, WIDTH)
       : lineVerdictText(history, String, WIDTH) + lineHistoryText(history, [], WIDTH);
 
-  return { paragraphs: [violations.join('\n'), steps, lines], event: Math.min(violatedAt, history?.event ?? result.events) };
+  return {
+    paragraphs: [[...violations, releaseBugs].join('\n'), steps, lines],
+    event: Math.min(violatedAt, history?.event ?? result.events),
+  };
+}
+
+/** Makes the steps name an object's script lines by their paths instead of their numbers. */
+function withPaths(explanation: Explanation, { lines }: Scenario): Explanation {
+  const pathByLine = new Map(lines.map(({ place }) => [place.line, place.path]));
+  const steps = explanation.steps.map((step) => {
+    const paths = [...new Set(step.scriptLines.flatMap((line) => pathByLine.get(line) ?? []))];
+    return paths.length === 0 ? step : { ...step, title: `${step.title} (${joinFirstFew(paths)})`, scriptLines: [] };
+  });
+  return { ...explanation, steps };
 }

@@ -9,7 +9,7 @@ import { formatScenarioYaml } from '../scenario/format.ts';
 import { readScenarioYaml } from '../scenario/variables.ts';
 import { writeFragment, writeFragmentSync } from '../scenario/share/fragment.ts';
 import { LOCAL_WEB_UI_URL, type ViolationRecord } from './errors.ts';
-import type { ClientOptions } from './simulate-types.d.ts';
+import type { ScenarioClient } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 
 interface NodeProcess {
@@ -62,7 +62,7 @@ function findProcess(): NodeProcess | undefined {
 }
 
 /** Returns the run as a scenario with one additional client, which is not started yet. */
-export function exportScenarioWithClient(runtime: ProgramRuntime, client: ClientOptions): string {
+export function exportScenarioWithClient(runtime: ProgramRuntime, client: ScenarioClient): string {
   const {
     until: _,
     mark: __,

@@ -15,7 +15,7 @@ import { ProgramSimulation, createRuntime, buildViolation } from './simulate.ts'
 import { listRestartable, OPTIONAL_FAULT_KINDS } from './client-faults.ts';
 import { timeoutOf } from './timeout.ts';
 import { makeWarningPrinter } from './warning-printer.ts';
-import type { WithScript, SeedsOptions, Simulation } from './simulate-types.d.ts';
+import type { SeedsSetup, Simulation } from './simulate-types.d.ts';
 import type { ProgramRuntime } from './runtime.ts';
 import { loadPrograms } from './sandbox/load-programs.ts';
 
@@ -35,11 +35,7 @@ interface TestAttempt extends Pick<SeedRun<unknown>, 'stage' | 'violationOf'> {
   readonly failure: { readonly error: unknown } | null;
 }
 
-export async function forSeeds(
-  seeds: Seeds,
-  { faults, ...options }: WithScript<SeedsOptions>,
-  test: (sim: Simulation) => Promise<void>,
-): Promise<void> {
+export async function forSeeds(seeds: Seeds, { faults, ...options }: SeedsSetup, test: (sim: Simulation) => Promise<void>): Promise<void> {
   if (typeof options.scenario === 'string') await loadPrograms(options.scenario);
   const open = (seed: number | string): SeedRun<Simulation> => {
     const runtime = createRuntime({ ...options, seed });
@@ -53,7 +49,7 @@ export async function forSeeds(
 interface SeedSearchOptions {
   readonly seeds: Seeds;
   /** Kinds of faults to draw; undefined for the default ones. */
-  readonly faults: SeedsOptions['faults'];
+  readonly faults: SeedsSetup['faults'];
 }
 
 /** Implements `forSeeds` for any kind of simulation. `open` creates one for a seed. */
@@ -84,7 +80,7 @@ export async function searchSeeds<S extends Pick<Simulation, 'check'>>(
 }
 
 /** Throws a TypeError for an unknown kind. */
-function validateFaultKinds(faults: SeedsOptions['faults'] = []): void {
+function validateFaultKinds(faults: SeedsSetup['faults'] = []): void {
   const kinds = [...FAULT_KINDS, ...OPTIONAL_FAULT_KINDS];
   const unknown = [...faults].find((kind) => !kinds.includes(kind));
   if (unknown !== undefined) throw new TypeError(`faults: unknown kind "${unknown}". The kinds are ${kinds.join(', ')}.`);

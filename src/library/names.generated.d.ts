@@ -170,3 +170,6 @@ export type OperationName =
   | 'create' | 'delete' | 'setData' | 'set' | 'getData' | 'get' | 'exists' | 'stat' | 'getChildren' | 'ls' | 'getACL' | 'setACL'
   | 'multi' | 'check' | 'sync' | 'getEphemerals' | 'getAllChildrenNumber' | 'addWatch' | 'removeWatches' | 'setWatches' | 'reconfig'
   | 'auth' | 'whoAmI' | 'ping' | 'closeSession' | 'write' | (string & {});
+
+/** Only the suggested values. */
+export type Known<Name> = Name extends unknown ? (string extends Name ? never : Name) : never;

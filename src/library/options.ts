@@ -7,7 +7,7 @@ import { formatScenarioYaml } from '../scenario/format.ts';
 import { isRecord } from '../scenario/yaml-text.ts';
 import type { RunOptions } from '../simulation/run-scenario.ts';
 import { CLIENT_KEYS, scenarioDocumentSchema, SETTING_SCHEMAS, type WrittenDocument } from '../scenario/document.ts';
-import type { ClientOptions, Mutation as MutationOption, SimulateOptions, WithScript } from './simulate-types.d.ts';
+import type { ScenarioClient, Mutation as MutationOption, Setup } from './simulate-types.d.ts';
 
 /** The keys of a scenario that belong to experiments, sandboxed code, saved runs, and lessons. */
 const FILE_ONLY_KEYS: readonly string[] = [
@@ -46,7 +46,7 @@ export interface ParsedSimulateOptions {
 }
 
 /** Throws a TypeError for an unknown option, and an InputError for an impossible ensemble. */
-export function parseSimulateOptions(options: WithScript<SimulateOptions>): ParsedSimulateOptions {
+export function parseSimulateOptions(options: Setup): ParsedSimulateOptions {
   const fileOnly = Object.keys(options).find((key) => FILE_ONLY_KEYS.includes(key));
   if (fileOnly !== undefined)
     throw new TypeError(`simulate has no option "${fileOnly}". Use runExperiment, or pass a file as scenario: await loadScenario(path).`);
@@ -63,19 +63,19 @@ export function parseSimulateOptions(options: WithScript<SimulateOptions>): Pars
   if (typeof text === 'string' && ignored !== undefined)
     throw new TypeError(`${ignored}: can't be combined with scenario. Set it in the scenario.`);
 
-  const scenario = parseScenario(text ?? optionsToScenario(content), 'simulate');
+  const scenario = typeof text === 'string' ? parseScenario(text, 'simulate') : parseScenario(optionsToScenario(content), 'simulate()');
   return {
     scenario,
     options: {
       ...(seed === undefined ? {} : { seed: String(seed) }),
       ...(preset === undefined ? {} : { preset }),
-      ...(mutations === undefined ? {} : { mutations: mutations.map(resolveMutationId) }),
-      ...(check === undefined ? {} : { check }),
+      ...(mutations === undefined ? {} : { mutations: asList(mutations).map(resolveMutationId) }),
+      ...(check === undefined ? {} : { check: asList(check) }),
     },
   };
 }
 
-export function parseAddedClient(client: string | ClientOptions): ClientOptions {
+export function parseAddedClient(client: string | ScenarioClient): ScenarioClient {
   if (typeof client === 'string') return { name: client };
   checkOptionKeys('a client', client, ADDED_CLIENT_KEYS);
   return withoutUndefined(client);
@@ -86,7 +86,7 @@ export function scenarioText(scenario: object): string {
   return formatScenarioYaml(withoutUndefined({ ...scenario }));
 }
 
-function optionsToScenario(options: WithScript<SimulateOptions>): string {
+function optionsToScenario(options: Setup): string {
   const { servers, observers, clients = [], config = {}, ensemble = {}, network, ...rest } = options;
   if (!isRecord(ensemble)) throw new TypeError(`ensemble: must be an object, such as { servers: 5 }, but got ${JSON.stringify(ensemble)}`);
 
@@ -111,6 +111,11 @@ function settingOf([key, value]: readonly [string, string | number | boolean]): 
   const text = String(value);
   const withUnit = text + (key === 'purgeInterval' ? 'h' : 'ms');
   return [key, /^\d+$/.test(text) && accepts(withUnit) && !accepts(text) ? withUnit : text];
+}
+
+/** A scenario can write a list as text with commas. */
+function asList<T>(given: string | readonly T[]): readonly (string | T)[] {
+  return typeof given === 'string' ? given.split(',').map((each) => each.trim()) : given;
 }
 
 function withoutUndefined<T extends object>(data: T): T {

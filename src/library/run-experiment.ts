@@ -29,7 +29,8 @@ export async function runExperiment(given: string | Scenario, options: Experimen
   const { onProgress, signal } = options;
   if (onProgress !== undefined) checkFunctionArgument('onProgress', onProgress);
   await loadPrograms(scenario);
-  const experiment = readExperiment(scenario, options);
+  const isText = typeof given === 'string';
+  const experiment = readExperiment(scenario, isText ? 'runExperiment' : 'runExperiment()', options);
   const total = countRuns(experiment);
   const outcomes: RunOutcome[] = [];
   while (outcomes.length < total) {
@@ -44,12 +45,13 @@ export async function runExperiment(given: string | Scenario, options: Experimen
   printIdleFaults(scenario, outcomes);
 
   const explanations = results.ok ? null : await import('./explanations.ts');
+  const file = isText ? (loadedFileOf(scenario) ?? 'scenario') : experiment.file;
   let explanation: string | undefined;
   return {
     ...results,
     // It takes replays, which a test that expects the failure shouldn't pay for.
     get explanation() {
-      return (explanation ??= explanations?.explainExperiment(summary, loadedFileOf(scenario) ?? 'scenario') ?? '');
+      return (explanation ??= explanations?.explainExperiment(summary, file) ?? '');
     },
     table: tabulate(summary),
     csv: () => formatCsv(summary),
@@ -61,9 +63,9 @@ export async function runExperiment(given: string | Scenario, options: Experimen
   };
 }
 
-function readExperiment(scenario: string, { set = {}, seeds }: ExperimentOptions): Experiment {
+function readExperiment(scenario: string, file: string, { set = {}, seeds }: ExperimentOptions): Experiment {
   try {
-    return parseExperiment(scenario, 'runExperiment', {
+    return parseExperiment(scenario, file, {
       variables: Object.entries(set).map(([name, values]) => parseVariable(name, values)),
       ...(seeds === undefined ? {} : { seeds: parseSeeds(String(seeds)) }),
     });

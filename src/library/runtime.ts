@@ -464,8 +464,12 @@ export class ProgramRuntime {
 /** Writes an action as a line of the scenario language in JSON, without its time. Null if no line can express it. */
 function serializeAction({ world }: Ensemble, what: Action | ScriptLine): string | null {
   if ('verb' in what) return null;
+
+  // A drawn partition may list a client that the test doesn't have.
+  const exists = (node: number): boolean => node !== world.nodes.length;
+  const action = what.type === 'partition' ? { ...what, groups: what.groups.map((group) => group.filter(exists)) } : what;
   const line = actionToScriptLine(
-    what,
+    action,
     world.nodes.map(({ name }) => name),
   );
   if (line === null) return null;

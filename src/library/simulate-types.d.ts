@@ -1,6 +1,6 @@
 /**
  * The types of `zablab`: a simulated ZooKeeper ensemble in this process, in virtual time, with your own programs as its clients. This file imports
- * only the generated declarations, which are published with it.
+ * only declarations that are published with it.
  *
  *     const sim = simulate({ clients: ['alice', 'bob'] });
  *     sim.always('at most one lock holder', () => holders.size <= 1);
@@ -26,98 +26,29 @@ import type {
   WatchEventType,
 } from './names.generated.js';
 import type {
+  ClientFaultKind,
   ClientOptions,
-  EnsembleSettings,
-  NetworkSettings,
-  Scenario,
-  ScenarioOptions,
-  Scripted,
+  FaultKind,
+  Mutation,
+  MutationEdit,
+  SeedsOptions,
+  SeedsSetup,
   ServerOptions,
-} from './scenario.generated.js';
+  Setup,
+  SimulateOptions,
+} from './option-types.js';
+import type { EnsembleSettings, NetworkSettings, Scenario, ScenarioClient } from './scenario.generated.js';
 
-export type { ClientOptions, EnsembleSettings, Fault, NetworkSettings, Scenario, ScriptLine, ServerOptions };
+export type { ClientOptions, SeedsOptions, SeedsSetup, ServerOptions, Setup, SimulateOptions };
+export type { ClientFaultKind, FaultKind, Mutation, MutationEdit };
+export type { EnsembleSettings, Fault, NetworkSettings, Scenario, ScenarioClient, ScriptLine };
 export type { BugId, Command, Condition, Duration, ErrorCode, InvariantId, NoteType, Preset, ServerStateName, Target, WatchEventType };
 
-/**
- * Options of `simulate`: a scenario's keys, such as `seed`, `preset`, `clients`, `ensemble`, and `timing`, and those below. `Name` is the union of
- * the clients' names, which become the keys of `sim.clients`.
- */
-export interface SimulateOptions<Name extends string = string> extends ScenarioOptions<Name> {
-  /** Short for `ensemble.servers`: the number of voters, or a list of servers. Default: 3. */
-  readonly servers?: number | readonly ServerOptions[];
-  /** Short for `ensemble.observers`. Default: 0. */
-  readonly observers?: number;
-  /** Additional bugs to enable: IDs from `zablab list bugs`, or your own mutations. */
-  readonly mutations?: readonly (BugId | Mutation)[];
-  /** Like `ensemble`, but with zoo.cfg's units, such as `{ tickTime: 500 }`. Its keys are checked only at run time. */
-  readonly config?: { readonly [Key in keyof EnsembleSettings]: string | number | boolean } & Readonly<
-    Record<string, string | number | boolean>
-  >;
-  /** Latency and packet loss for all links, such as `{ latency: '5ms', loss: '1%' }`. Its keys are checked only at run time. */
-  readonly network?: Readonly<Record<string, string>>;
-  /** A scenario in YAML, whose script also runs. Of the other options, only `seed`, `preset`, `mutations`, `check`, and `page` then apply. */
-  readonly scenario?: string;
-  /** The web UI's URL, used in links to violations. Default: the ZABLAB_PAGE environment variable, or localhost. */
-  readonly page?: string;
-}
-
-/** Adds a scenario's `network.between` and its `script`, which runs as the test advances time. A line that fails prints a warning. */
-export type WithScript<Options, Name extends string = string> = Omit<Options, 'network'> &
-  Scripted<string extends Name ? never : Name> & { readonly network?: NetworkSettings | SimulateOptions['network'] };
-
-/** A deliberate bug that changes how the simulated servers or clients behave. `zablab list bugs` lists the built-in ones. */
-export interface Mutation {
-  readonly id: string;
-  readonly edits: readonly MutationEdit[];
-}
-
-/** One edit in a mutation. */
-export type MutationEdit =
-  /** Replaces a decision (a function or a constant) with `to`. */
-  | { readonly layer: 'zab' | 'server' | 'client' | 'kernel'; readonly set: string; readonly to: unknown }
-  /** Edits a plan: a list of named steps that a thread runs one at a time. */
-  | { readonly plan: string; readonly move: string; readonly before: string }
-  | { readonly plan: string; readonly move: string; readonly after: string }
-  | { readonly plan: string; readonly remove: string }
-  | { readonly plan: string; readonly replace: string; readonly by: string }
-  | { readonly plan: string; readonly insert: string; readonly before: string };
-
 /** Starts a simulated ensemble. Without a script, it returns when a leader is established and all clients are connected. */
-export declare function simulate<Name extends string = string>(options?: WithScript<SimulateOptions<Name>, Name>): Simulation<Name>;
+export declare function simulate<Name extends string = string>(options?: Setup<Name>): Simulation<Name>;
 
 /** Reads a scenario file and prepares its clients' programs to run. Pass the result to `simulate`, `forSeeds`, or `runExperiment`. */
 export declare function loadScenario(path: string | { readonly href: string }): Promise<string>;
-
-/**
- * Kinds of faults that `forSeeds` injects by default:
- *
- * - `crash`: a server process dies.
- * - `power-loss`: a server loses power, along with any writes that weren't synced to disk.
- * - `freeze`: a server process is paused for a while.
- * - `pause`: a client process is paused for a while.
- * - `partition`: the network is partitioned.
- * - `disconnect`: a client's connection breaks.
- * - `disk`: a server's disk is full, slow, or failing.
- * - `slow`: messages are delayed, or clients have high latency.
- */
-export type FaultKind = 'crash' | 'power-loss' | 'freeze' | 'pause' | 'partition' | 'disconnect' | 'disk' | 'slow';
-
-/**
- * Kinds of faults that `forSeeds` injects only if you list them. A client's own `faults` option can rule them out.
- *
- * - `crash-client`: a client that has a `program` dies, and runs it again after its restart.
- * - `cut-off`: a client can't reach any server for a while.
- * - `expire`: a client's session expires.
- * - `lose-reply`: a request takes effect, but the connection breaks before its reply.
- * - `lose-request`: the connection breaks before a request arrives.
- */
-export type ClientFaultKind = 'crash-client' | 'cut-off' | 'expire' | 'lose-reply' | 'lose-request';
-
-/** Options of `forSeeds`. */
-export interface SeedsOptions<Name extends string = string> extends SimulateOptions<Name> {
-  /** Kinds of faults to inject. Default: every FaultKind. An empty list injects none. */
-  readonly faults?: readonly (FaultKind | ClientFaultKind)[];
-}
 
 /**
  * Runs a test once per seed, each time with different random faults. A number `n` means seeds 1 through n. Faults stop after two minutes of
@@ -128,7 +59,7 @@ export interface SeedsOptions<Name extends string = string> extends SimulateOpti
  */
 export declare function forSeeds<Name extends string = string>(
   seeds: number | Iterable<number | string>,
-  options: WithScript<SeedsOptions<Name>, Name>,
+  options: SeedsSetup<Name>,
   test: (sim: Simulation<Name>) => Promise<void>,
 ): Promise<void>;
 
@@ -158,7 +89,7 @@ export interface Simulation<Name extends string = string> {
   sleep(ms: number): Promise<void>;
 
   /** Adds a client process to the running ensemble. */
-  addClient(client: string | Omit<ClientOptions, 'count' | 'spare' | 'start' | 'run' | 'program'>): Client;
+  addClient(client: string | Omit<ScenarioClient, 'count' | 'spare' | 'start' | 'run' | 'program'>): Client;
 
   /** Kills a server or client process, like `kill -9`. Returns its name. */
   kill(process: Target): string;
@@ -294,7 +225,7 @@ export declare function ignore(...codes: ErrorCode[]): (error: unknown) => void;
 /** A znode's data. Strings are encoded as UTF-8. */
 export type Data = string | Uint8Array;
 /** Called once with the event that triggers the watch, such as `{ type: 'NodeDeleted', path: '/a' }`. */
-export type Watcher = (event: { readonly type: WatchEventType; readonly path: string }) => void;
+export type Watcher = (event: { readonly type: string; readonly path: string }) => void;
 
 /** Kind of znode to create. Default: persistent. */
 export interface CreateOptions {
@@ -344,7 +275,7 @@ export interface ServerState {
   /**
    * LOOKING, FOLLOWING, LEADING, or OBSERVING while the server is running; otherwise `starting`, `down` (no process), or `off` (no power).
    */
-  readonly state: ServerStateName;
+  readonly state: string;
   readonly paused: boolean;
   /** The server's currentEpoch. */
   readonly epoch: number;
@@ -354,7 +285,7 @@ export interface ServerState {
 
 /** A trace event, with the same type and fields as in the output of `zablab run --trace`. */
 export interface Note {
-  readonly type: NoteType;
+  readonly type: string;
   /** The server or client where the event happened, or '' for hardware and network events. */
   readonly at: string;
   readonly [operand: string]: unknown;
@@ -365,9 +296,11 @@ export interface Warning {
   /** One of failed, never-fired, no-effect, unchecked-failure, no-samples, timeout-changed, misread, unfinished, no-history, members, left-out, too-early, releases-differ, not-modeled, or program. The list may grow. */
   readonly kind: string;
   readonly text: string;
-  /** Position in the scenario, or 0 if the cause isn't there. */
+  /** Position in the scenario's YAML, or 0 if the cause isn't there. */
   readonly line: number;
   readonly column: number;
+  /** If the scenario is an object, this names the entry of its `script` or `expect`, such as `script[2]`. */
+  readonly path?: string;
 }
 
 /** The effect of one script step. */
@@ -383,7 +316,7 @@ export interface Done {
 /** The error from a failed client call. If `run` rejects with it, `cause` gives the client, request, time, seed, why a connection was lost, and a link. */
 export declare class ZooKeeperError extends Error {
   /** ZooKeeper's error code: NONODE, NODEEXISTS, BADVERSION, CONNECTIONLOSS, SESSIONEXPIRED, and so on. */
-  readonly code: ErrorCode;
+  readonly code: string;
   /** Path of the znode, or '' if the call has none. */
   readonly path: string;
 }

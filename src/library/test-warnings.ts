@@ -14,11 +14,15 @@ import { describeUnfiredRule, listWarnings } from '../simulation/warnings/list-w
 import { NO_PLACE, type RunWarning } from '../simulation/warnings/warning.ts';
 import { groupFailures, timesClause } from '../text/failures.ts';
 import { scriptStateOf } from '../simulation/driver.ts';
+import type { ViolationRecord } from './errors.ts';
+import { findCaller } from './stack-frames.ts';
+import { recordProgress, type WatchedScenario } from './unfinished-scenarios.ts';
 import { isAboutIdleFault, makeSingleRunPrinter, type TestWarning, type WarningPrinter } from './warning-printer.ts';
 
 interface RunningTest {
   readonly run: Run;
   readonly simulation: ScenarioSimulation;
+  readonly violation: ViolationRecord | null;
 }
 
 export class TestWarnings {
@@ -35,6 +39,7 @@ export class TestWarnings {
   #firstDisturbedLine = Infinity;
   /** How far the scenario had come at the last printing, which most waits don't change. */
   #printedProgress = '';
+  #watched: WatchedScenario | null = null;
 
   constructor(test: RunningTest, forked?: TestWarnings) {
     const { source, lines, clicks, document } = test.run.scenario;
@@ -49,6 +54,15 @@ export class TestWarnings {
     this.#own.push(...forked.#own);
     this.#verdict = forked.#verdict;
     this.#firstDisturbedLine = forked.#firstDisturbedLine;
+    this.#watched = forked.#watched;
+  }
+
+  /** Call this if nobody will call `endTest`. */
+  watchForEarlyEnd(): void {
+    if (this.#verdict !== null) return;
+
+    this.#watched = { caller: findCaller() };
+    recordProgress(this.#watched, this.#findUnchecked());
   }
 
   /** Adds a warning about the test's own code, and prints it. */
@@ -77,6 +91,8 @@ export class TestWarnings {
 
   /** Prints what the scenario has got wrong so far. */
   printNew(): void {
+    if (this.#watched !== null) recordProgress(this.#watched, this.#findUnchecked());
+
     const { decided, account } = this.#test.simulation.monitor.outcome;
     const progress = `${decided.length} ${account.warnings.length} ${this.#verdict?.length}`;
     if (progress === this.#printedProgress) return;
@@ -103,6 +119,20 @@ export class TestWarnings {
 
   #print(warnings: readonly TestWarning[]): void {
     for (const warning of warnings) this.printer?.(warning, { source: this.#source, seed: this.#test.run.seed });
+  }
+
+  /** Names the first check that the scenario hasn't reached; null if there's none, or if the test has failed anyway. */
+  #findUnchecked(): string | null {
+    const { run, violation } = this.#test;
+    if (this.#verdict !== null || violation !== null) return null;
+
+    const { lines, document } = run.scenario;
+    const remaining = lines.slice(Math.max(0, scriptStateOf(run.ensemble.world).line));
+    const check = remaining.find(({ verb, expect }) => verb === 'check' || verb === 'until' || expect !== undefined);
+    if (check !== undefined) return `"${check.text}"`;
+
+    const key = (['expect', 'eventually'] as const).find((each) => (document[each] ?? []).length > 0);
+    return key === undefined ? null : `its scenario's "${key}"`;
   }
 
   #judge(): TestWarning[] {

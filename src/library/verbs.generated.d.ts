@@ -10,7 +10,7 @@ export interface Verbs {
   /** Kills processes, like kill -9. Unsynced data survives in the page cache. Alias: crash. In YAML: `kill: leader` */
   readonly kill: Target | ReadonlyArray<Target>;
   /** Cuts the power to servers. Unsynced data is lost, and peers don't see the connections close. In YAML: `power-loss: s1` */
-  readonly 'power-loss': Target | ReadonlyArray<Target> | {
+  readonly 'power-loss': string | ReadonlyArray<Target> | {
     readonly server: Target | ReadonlyArray<Target>;
     /** Which unsynced records reach the disk anyway: none, all, drawn (a random number), or a count for each file. Defaults to none. */
     readonly keep?: 'none' | 'all' | 'drawn' | Readonly<Record<string, number>>;
@@ -50,7 +50,7 @@ export interface Verbs {
   /** Heals all partitions and cut links, and lets clients that were cut off reach the servers again. In YAML: `heal: all` */
   readonly heal: 'all';
   /** Breaks the TCP connections between two servers or clients. They can reconnect right away. In YAML: `break: s1 - s2` */
-  readonly break: Target | ReadonlyArray<Target> | {
+  readonly break: string | ReadonlyArray<Target> | {
     readonly between: Target | ReadonlyArray<Target>;
     /** Breaks only the connections to this port. */
     readonly port?: 'election' | 'quorum' | 'client';
@@ -392,7 +392,7 @@ export interface Verbs {
     readonly to: Preset;
   };
   /** Restarts servers with the same data and, optionally, new settings, members, or another release. With `for`, they stay down that long. In YAML: `restart: s1` */
-  readonly restart: Target | ReadonlyArray<Target> | {
+  readonly restart: string | ReadonlyArray<Target> | {
     readonly server: Target | ReadonlyArray<Target>;
     /** The voters in the new zoo.cfg's `server.N=` lines. Defaults to the current ones. */
     readonly voters?: Target | ReadonlyArray<Target>;

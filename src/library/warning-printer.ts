@@ -1,4 +1,5 @@
 /** Prints the warnings that a test's author must see without asking, each only once. */
+import { isObjectSource } from '../base/place.ts';
 import { formatWarning, type RunWarning } from '../simulation/warnings/warning.ts';
 import { loadedFileOf } from './load-scenario.ts';
 
@@ -29,7 +30,7 @@ export function makeWarningPrinter(): WarningPrinter {
     printed.add(keyOf(warning));
 
     const { text, caller = '' } = warning;
-    const file = loadedFileOf(source) ?? 'scenario';
+    const file = isObjectSource(warning.place.file) ? warning.place.file : (loadedFileOf(source) ?? 'scenario');
     const where = caller === '' ? '' : `, at ${caller}`;
     console.warn(`${formatWarning({ text, place: { ...warning.place, file } })}\n  From Zablab, with seed ${seed}${where}`);
   };

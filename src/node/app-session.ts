@@ -15,7 +15,7 @@ import type { ProgramRuntime } from '../library/runtime.ts';
 import { warn, readAppSettings, type AppSettings } from './app-settings.ts';
 import { parseConnectString, FIRST_SERVER_ADDRESS } from './connect.ts';
 import type { SocketAddress } from './virtual-socket.ts';
-import type { TakeOverOptions } from './take-over-types.d.ts';
+import type { TakeOverSetup } from './take-over-types.d.ts';
 import { describeLaterPatches } from '../simulation/releases.ts';
 
 /** Wall-clock time at which every run begins: 2026-01-01 UTC, in microseconds since 1970. It is fixed, so that equal seeds give equal runs. */
@@ -30,7 +30,7 @@ export interface AppSession {
 }
 
 /** Opens a run for applications. Throws the same errors as `simulate` for invalid options. */
-export function openAppSession(all: TakeOverOptions): AppSession {
+export function openAppSession(all: TakeOverSetup): AppSession {
   checkOptionKeys('takeOver', all, { ...SIMULATE_OPTION_KEYS, connectString: true, properties: true });
   const settings = readAppSettings(all);
   const { connectString, properties: _, ...options } = { ...all, config: settings.config };

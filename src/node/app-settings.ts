@@ -2,9 +2,9 @@
 import type { SaslLogins } from '../gateway/secure/logins.ts';
 import { checkRequiredAuthSchemes, readSaslConfig } from '../gateway/secure/security.ts';
 import { readSettings, optionsToSettings, type ResolvedSettings } from '../zoocfg/zoo-cfg-settings.ts';
-import type { TakeOverOptions } from './take-over-types.d.ts';
+import type { TakeOverSetup } from './take-over-types.d.ts';
 
-type Values = NonNullable<TakeOverOptions['config']>;
+type Values = NonNullable<TakeOverSetup['config']>;
 
 export interface AppSettings extends Pick<ResolvedSettings, 'zoo' | 'server'> {
   readonly logins: SaslLogins | null;
@@ -24,7 +24,7 @@ export function warn(line: string): void {
 }
 
 /** Throws an Error for an invalid setting. */
-export function readAppSettings({ config = {}, properties = {}, preset = 'fixed' }: TakeOverOptions): AppSettings {
+export function readAppSettings({ config = {}, properties = {}, preset = 'fixed' }: TakeOverSetup): AppSettings {
   const tls = Object.keys({ ...config, ...properties }).find((key) => TLS.test(key));
   if (tls !== undefined)
     throw new TypeError(`${tls}: takeOver doesn't support TLS. Connect without it, or use startEnsemble from zablab/gateway.`);

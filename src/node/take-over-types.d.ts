@@ -12,7 +12,7 @@
  *       sim.release();
  *     }
  */
-import type { SeedsOptions, SimulateOptions, Simulation } from '../library/simulate-types.d.ts';
+import type { SeedsSetup, Setup, SimulateOptions, Simulation } from '../library/simulate-types.d.ts';
 
 /** Options of `takeOver`: those of `simulate`, the servers' addresses, and their system properties. */
 export interface TakeOverOptions extends SimulateOptions {
@@ -24,6 +24,9 @@ export interface TakeOverOptions extends SimulateOptions {
    */
   readonly properties?: Readonly<Record<string, string | number | boolean>>;
 }
+
+/** What `takeOver` takes: its own options, and any key of a `Setup` except `script`. */
+export type TakeOverSetup = Omit<Setup, 'script'> & Pick<TakeOverOptions, 'connectString' | 'properties'>;
 
 /**
  * A simulation that hosts applications in this process. A program's name works wherever a simulated client's does, in methods,
@@ -44,7 +47,7 @@ export interface TakenOver extends Omit<Simulation, 'addClient' | 'fork'> {
 }
 
 /** Starts a simulation for this process. Throws an Error for invalid options, or if another simulation has not been released. */
-export declare function takeOver(options?: TakeOverOptions): TakenOver;
+export declare function takeOver(options?: TakeOverSetup): TakenOver;
 
 /**
  * Runs a test once per seed, each time with different random faults. It works like `forSeeds` in `zablab`, but calls `takeOver` and
@@ -52,6 +55,6 @@ export declare function takeOver(options?: TakeOverOptions): TakenOver;
  */
 export declare function forSeeds(
   seeds: number | Iterable<number | string>,
-  options: TakeOverOptions & Pick<SeedsOptions, 'faults'>,
+  options: TakeOverSetup & Pick<SeedsSetup, 'faults'>,
   test: (sim: TakenOver) => Promise<void>,
 ): Promise<void>;

@@ -28,7 +28,7 @@ import { patchGlobals } from './patch-globals.ts';
 import { makeVirtualNetwork } from './virtual-network.ts';
 import { clearVirtualTimers } from './timer.ts';
 import { trackThreadPool } from './thread-pool.ts';
-import type { forSeeds as promisedSeeds, TakenOver, takeOver as promised, TakeOverOptions } from './take-over-types.d.ts';
+import type { forSeeds as promisedSeeds, TakenOver, takeOver as promised, TakeOverSetup } from './take-over-types.d.ts';
 
 /** Simulation that currently provides this process's timers and sockets; null if there is none. */
 let activeSimulation: AppSimulation | null = null;
@@ -45,7 +45,7 @@ export const forSeeds: typeof promisedSeeds = (seeds, { faults, ...options }, te
     test,
   );
 
-function open({ page, ...options }: TakeOverOptions): AppSimulation {
+function open({ page, ...options }: TakeOverSetup): AppSimulation {
   if (activeSimulation !== null)
     throw new Error("another simulation has already taken over this process's timers and sockets. Call its release() first.");
   activeSimulation = new AppSimulation(openAppSession(options), page);

@@ -1,12 +1,8 @@
 /** Error for invalid user input. The message says where the problem is, what's wrong, and what to do. */
+import { formatPlace, type Place } from '../base/place.ts';
 import { closestMatch, nearestVersion, escapeControlChars } from '../base/text.ts';
 
-export interface SourceLocation {
-  readonly file: string;
-  /** Line number from 1; 0 if the error concerns the whole input. */
-  readonly line: number;
-  readonly column: number;
-}
+export type SourceLocation = Place;
 
 /** Valid YAML that corrects an error. */
 export interface FixExample {
@@ -27,7 +23,7 @@ export class InputError extends Error {
 
   /** The example and the `choices` follow the message, each on its own line. */
   constructor(place: SourceLocation, message: string, choices: readonly string[] = [], example: FixExample | null = null) {
-    const at = place.line === 0 ? place.file : `${place.file}:${place.line}:${place.column}`;
+    const at = formatPlace(place);
     const what = example === null || /[.?]$/.test(message) ? message : `${message}.`;
     super(
       [

@@ -1,11 +1,6 @@
 /** The one wording of a failed line, for the terminal, JUnit, and Story. */
+import { nameLine, type Place } from '../base/place.ts';
 import { escapeControlChars, truncateText } from '../base/text.ts';
-
-interface Place {
-  readonly file: string;
-  readonly line: number;
-  readonly column: number;
-}
 
 interface FailedResult {
   readonly text: string;
@@ -46,7 +41,7 @@ export function groupFailures(results: readonly FailedResult[]): LineFailure[] {
 
 /** Returns the failure in one line. A click has no line number. */
 export function summarizeFailure({ line, place, mismatch, times }: LineFailure): string {
-  const where = place.line === 0 ? escapeControlChars(place.file) : `line ${place.line}`;
+  const where = place.line === 0 ? escapeControlChars(place.file) : nameLine(place);
   return `${line} (${where}${timesClause(times)})${mismatch === '' ? '' : `: ${mismatch}`}`;
 }
 

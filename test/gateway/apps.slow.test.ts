@@ -72,7 +72,7 @@ test.each(['let-back: active', 'let-back: nn1', 'heal: all'])('a new session sta
   ensemble.fault('cut-off: /lock');
   first.socket.destroy();
   await untilConnections(0);
-  ensemble.fault('expire: active');
+  ensemble.fault({ expire: 'active' });
   await owner('nn2', '/lock');
   expect(await attempt('nn1')).toBe(false);
   expect(ensemble.status().clients.map(({ name, cutOff }) => ({ name, cutOff }))).toEqual([

@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs';
 import { parseSync, type Comment, type Span } from 'oxc-parser';
 
 const ENTRY_POINTS = [
-  ['zablab', 'src/library/simulate-types.d.ts', '[Test with JavaScript](library.md)'],
-  ['zablab/node', 'src/node/take-over-types.d.ts', '[Run a Node application unchanged](library.md#run-a-node-application-unchanged)'],
-  ['zablab/gateway', 'src/gateway/library-types.d.ts', '[Test any client over TCP](real-clients.md)'],
+  ['zablab', ['src/library/simulate-types.d.ts', 'src/library/option-types.d.ts'], '[Test with JavaScript](library.md)'],
+  ['zablab/node', ['src/node/take-over-types.d.ts'], '[Run a Node application unchanged](library.md#run-a-node-application-unchanged)'],
+  ['zablab/gateway', ['src/gateway/library-types.d.ts'], '[Test any client over TCP](real-clients.md)'],
 ] as const;
 
 const INTRODUCTION = `This page follows the package's type declarations. Those of a scenario's parts are generated from its schema:
 
 | Type | Holds |
 |---|---|
-| \`Scenario\`, \`ClientOptions\`, \`ServerOptions\` | The keys of [a scenario](scenario-format.md), except those for lessons, saved runs, and \`explore\` |
+| \`Scenario\`, \`ScenarioClient\` | The keys of [a scenario](scenario-format.md), except those for lessons, saved runs, and \`explore\` |
 | \`Fault\`, \`ScriptLine\` | A [verb](reference/verbs.md) with its modifiers. A \`ScriptLine\` can also wait, check, or send a client's command |
-| \`Condition\`, \`Target\`, \`Preset\`, \`ErrorCode\`, and other names | Any string. Your editor suggests the known ones |`;
+| \`Condition\`, \`Target\`, \`Preset\`, \`ErrorCode\`, and other names | Any string. Your editor suggests the known ones in arguments, and after a cast such as \`error.code as ErrorCode\` |`;
 
 function sectionsOf(path: string): string[] {
   const source = readFileSync(path, 'utf8');
@@ -45,7 +45,7 @@ function sectionsOf(path: string): string[] {
 }
 
 export function apiPage(): string {
-  const parts = ENTRY_POINTS.flatMap(([name, path, guide]) => [`## ${name}`, `The guide is ${guide}.`, ...sectionsOf(path)]);
+  const parts = ENTRY_POINTS.flatMap(([name, paths, guide]) => [`## ${name}`, `The guide is ${guide}.`, ...paths.flatMap(sectionsOf)]);
   const page = ['# API reference', INTRODUCTION, ...parts].join('\n\n');
   return `${page}\n`;
 }

@@ -42,6 +42,11 @@ const union = (types: readonly string[]): string => [...new Set(types)].join(' |
 const literals = (values: readonly unknown[]): string => union(values.map(literal));
 /** Editors offer the values, but any string compiles. */
 const suggest = (values: readonly unknown[]): string => `${literals(values)} | (string & {})`;
+/**
+ * Beside an object type, `string & {}` makes editors offer a string's methods as keys. Such a union has a plain `string` instead, and its
+ * suggestions come from an alternative one level up, which uses this type.
+ */
+const KNOWN = `/** Only the suggested values. */\nexport type Known<Name> = Name extends unknown ? (string extends Name ? never : Name) : never;`;
 const listOf = (type: string): string => `ReadonlyArray<${type}>`;
 const oneOrMore = (type: string): string => `${type} | ${listOf(type)}`;
 const comment = (text?: string): string => (text === undefined ? '' : `/** ${text.replaceAll('*/', '*\\/')} */\n`);
@@ -103,13 +108,13 @@ export function nameTypes(): string {
     const lines = `| ${suggest(list())}`.match(/\|.{1,130}(?= \||$)/g)!;
     return `${comment(about)}export type ${name} =\n  ${lines.join('\n  ')};`;
   });
-  return `${[HEADER, ...types].join('\n\n')}\n`;
+  return `${[HEADER, ...types, KNOWN].join('\n\n')}\n`;
 }
 
 function fileOf(declarations: readonly string[], imports = ''): string {
   const body = declarations.join('\n\n');
   const code = body.replaceAll(/\/\*\*.*\*\//g, '');
-  const used = Object.keys(NAMES).filter((name) => new RegExp(`\\b${name}\\b`).test(code));
+  const used = [...Object.keys(NAMES), 'Known'].filter((name) => new RegExp(`\\b${name}\\b`).test(code));
   return `${HEADER}\n${imports}import type { ${used.join(', ')} } from './names.generated.js';\n\n${body}\n`;
 }
 
@@ -179,17 +184,23 @@ function mapType({ fields, short }: MapShape): string {
   return union([...(short === undefined ? [] : [shapeType(shapeOfField(fields[short]!))]), block(members)]);
 }
 
+function takesTargetOrObject(verb: VerbName): boolean {
+  return /^Target \|.* \{\n/.test(shapeType(VERBS_BY_NAME[verb].valueShape));
+}
+
 export function verbTypes(): string {
   const verbs = VERB_NAMES.map((verb) => {
     const { description, valueShape } = VERBS_BY_NAME[verb];
     const [example] = listVerbExamples(verb, { servers: SERVERS, clients: ['alice'] });
-    return member(verb, shapeType(valueShape), true, description + (example === undefined ? '' : ` In YAML: \`${verb}: ${example}\``));
+    const type = takesTargetOrObject(verb) ? shapeType(valueShape).replace('Target', 'string') : shapeType(valueShape);
+    return member(verb, type, true, description + (example === undefined ? '' : ` In YAML: \`${verb}: ${example}\``));
   });
   return fileOf([`${comment('The value that each verb takes.')}export interface Verbs ${block(verbs)}`]);
 }
 
 function lineType(verb: VerbName, modifiers: readonly string[]): string {
-  return `\n  | Line<'${verb}', ${literals(modifiers) || 'never'}>`;
+  const line = `\n  | Line<'${verb}', ${literals(modifiers) || 'never'}>`;
+  return takesTargetOrObject(verb) ? `${line}\n  | { ${member(verb, 'Known<Target>', true)} }` : line;
 }
 
 export function lineTypes(): string {
@@ -228,16 +239,16 @@ export function lineTypes(): string {
 /** By path: the parts that have names of their own, and the strings whose meaning JSON Schema doesn't know. */
 const TYPES_BY_PATH: Readonly<Record<string, string>> = {
   preset: 'Preset',
-  mutations: listOf('BugId'),
-  check: listOf('InvariantId'),
+  mutations: oneOrMore('BugId'),
+  check: oneOrMore('InvariantId'),
   vary: `Readonly<Record<string, ${oneOrMore(SCALAR)}>>`,
   ensemble: 'EnsembleSettings',
-  'ensemble.servers': `number | \`$\${string}\` | ${listOf('ServerOptions')}`,
+  'ensemble.servers': `number | \`$\${string}\` | ${listOf('ScenarioServer')}`,
   'ensemble.servers.preset': 'Preset',
   network: 'NetworkSettings',
-  clients: listOf('Name | ClientOptions<Name>'),
+  clients: listOf('Name | ScenarioClient<Name>'),
   'clients.name': 'Name',
-  'clients.servers': listOf('Target'),
+  'clients.servers': oneOrMore('Target'),
   script: listOf('ScriptLine<Declared<Name>>'),
   'script.expect': oneOrMore("'ok' | ErrorCode | number"),
   always: oneOrMore('Condition'),
@@ -245,6 +256,7 @@ const TYPES_BY_PATH: Readonly<Record<string, string>> = {
   'expect.violates': oneOrMore('InvariantId'),
   'expect.holds': oneOrMore('InvariantId'),
   'expect.state': 'Condition',
+  'expect.may-miss': 'Condition',
   'expect.times': 'number | string',
   'expect.trace': 'NotePattern',
   'expect.order': listOf('NotePattern'),
@@ -254,11 +266,11 @@ function schemaType(schema: Schema, path: string): string {
   const { type, anyOf, items, properties, additionalProperties, pattern } = schema;
   if (anyOf !== undefined) return union(anyOf.map((each) => schemaType(each, path)));
   if (schema.enum !== undefined) return literals(schema.enum);
+  if (items !== undefined && path === 'expect') return union([listOf(schemaType(items, path)), listOf('Known<Condition>')]);
   if (items !== undefined) return listOf(schemaType(items, path));
   if (properties !== undefined) return objectType(schema, path);
   if (typeof additionalProperties === 'object') return `Readonly<Record<string, ${schemaType(additionalProperties, path)}>>`;
   if (pattern === DURATION_PATTERN) return 'Duration';
-  if (path === 'expect') return 'Condition';
 
   // The schema allows any scalar as text, because YAML needs no quotes. Only a setting is really a number or a flag.
   const types = [type ?? 'unknown'].flat().map((each) => (each === 'integer' ? 'number' : each));
@@ -288,8 +300,8 @@ export function scenarioTypes(): string {
     `${comment('The keys that a scenario shares with the options of `simulate`.')}export interface ScenarioOptions${generic} ${pick(shared)}`,
     `export interface Scripted${generic} ${pick(['script'])}`,
     `${comment("A scenario file's content.")}export interface Scenario${generic} extends ScenarioOptions<Name>, Scripted<Name> ${pick(rest)}`,
-    `export interface ClientOptions${generic} ${objectType(clients!.items!.anyOf![1]!, 'clients')}`,
-    `export interface ServerOptions ${objectType(ensemble!.properties!['servers']!.anyOf![1]!.items!, 'ensemble.servers')}`,
+    `export interface ScenarioClient${generic} ${objectType(clients!.items!.anyOf![1]!, 'clients')}`,
+    `export interface ScenarioServer ${objectType(ensemble!.properties!['servers']!.anyOf![1]!.items!, 'ensemble.servers')}`,
     `export interface NetworkSettings ${objectType(network!, 'network')}`,
     `export interface EnsembleSettings ${objectType(ensemble!, 'ensemble', [groups])}`,
     `type NotePattern = { readonly note?: NoteType; readonly at?: Target } & Readonly<Record<string, ${SCALAR}>>;`,

@@ -2,8 +2,9 @@
 
 import { expect, test } from 'vitest';
 import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
-import type { Fault, Simulation } from '../../src/library/simulate-types.d.ts';
+import type { Fault, Scenario, Simulation } from '../../src/library/simulate-types.d.ts';
 import { takeOver } from '../../src/node/take-over.ts';
+import { readPlainOrNull } from '../../src/scenario/yaml-text.ts';
 import { generateFailure } from '../explain/generated-failures.ts';
 import { zablab } from '../support/command-line.ts';
 import { savedAs } from '../support/folder.ts';
@@ -87,4 +88,17 @@ test('a timeout explains itself after takeOver', async () => {
   const sim = takeOver();
   const error = await rejection(loseQuorum(sim)).finally(() => sim.release());
   expect(error.message).toMatch(/Why\? .*quorum/);
+});
+
+test("an object's explanation names the release's bug, and its lines by their paths", async () => {
+  const { mutations: _, expect: __, ...scenario } = readPlainOrNull(await loadScenario('scenarios/bugs/zookeeper-4643.yaml')) as Scenario;
+  const violated = await runExperiment({ ...scenario, preset: '3.8.0' });
+  expect(violated.explanation).toMatch(/comes from a known bug of 3.8.0:\s+ZOOKEEPER-4643[^]*\(script\[\d+\]/);
+
+  const failed = await runExperiment({
+    script: [{ until: 'all serving' }, { kill: 's1' }, { check: 's1 serving' }],
+    expect: ['no leader'],
+  });
+  expect(failed.explanation).toMatch(/\(script\[2\]\)[^]*script\[1\] \(kill\)[^]*\(expect\[0\]\)/);
+  expect(violated.explanation + failed.explanation).not.toMatch(/\blines? \d/i);
 });

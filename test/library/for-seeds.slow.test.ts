@@ -117,3 +117,22 @@ test('forSeeds works without clients, and with sites', async () => {
   const finished = run(6, { sites: { east: ['s1', 's2'], west: ['s3'] } }, (sim) => sim.advance(5000));
   await expect(finished).resolves.toBeUndefined();
 });
+
+test('a test without clients keeps the trace that it had in 0.11.0, and can be replayed', async () => {
+  await run([31], { faults: ['partition', 'disconnect'] }, async (sim) => {
+    await sim.advance(300);
+    expect(sim.events).toBe(399);
+    expect(sim.toScenario()).toContain('partition: [[s3]]');
+  });
+});
+
+test("a fault on a missing client's link doesn't hide the test's failure", async () => {
+  for (const seed of [1, 6]) {
+    const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
+      await sim.advance(1000);
+      expect(sim.warnings()).toEqual([]);
+      await sim.until('s1 is down', 100);
+    });
+    await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
+  }
+});

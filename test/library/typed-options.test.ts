@@ -1,6 +1,6 @@
 // Options and lines as objects. The type check is half of this test.
 
-import { expect, test } from 'vitest';
+import { expect, expectTypeOf, test } from 'vitest';
 import * as library from '../../src/index.ts';
 import type * as declared from '../../src/library/simulate-types.d.ts';
 
@@ -56,4 +56,28 @@ test('any string still compiles', () => {
   const sim: declared.Simulation = simulate(options satisfies declared.SimulateOptions);
 
   expect(sim.server(sim.kill(role)).state).toBe('down');
+});
+
+test('the fields that programs read are plain strings, so a Record of them may be incomplete', () => {
+  type Options = Required<declared.SeedsOptions>;
+  const tables: [
+    Record<declared.ZooKeeperError['code'], number>,
+    Record<declared.ServerState['state'], number>,
+    Record<declared.Note['type'], number>,
+    Record<Parameters<declared.Watcher>[0]['type'], number>,
+    Record<Options['preset'], number>,
+  ] = [{}, {}, {}, {}, {}];
+
+  expectTypeOf(tables).toExtend<Record<string, number>[]>();
+  expectTypeOf<Options['faults'][number]>().toEqualTypeOf<declared.FaultKind>();
+});
+
+test('a list of one needs no brackets, as in a file', () => {
+  const short = simulate({ mutations: 'fsync-lies', check: 'I-SYNC', clients: [{ name: 'a', servers: 's1' }] });
+  expect(short.toScenario()).toMatch(/mutations: .*fsync-lies/);
+});
+
+test('a mistake in an object has a path instead of a line number', () => {
+  expect(() => simulate({ script: [{ wait: '1s' }, { kill: 's9' }] })).toThrow(/^script\[1\]: unknown/);
+  expect(() => simulate().fault({ kill: 's9' })).toThrow(/^fault: unknown/);
 });

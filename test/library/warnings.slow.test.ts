@@ -1,6 +1,7 @@
 // What a passing test is told: its scenario's failed lines, its pending conditions, and its faults that did nothing.
 
 import { dirname } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunsJson } from '../../src/cli/run/run-json.ts';
 import { forSeeds, loadScenario, runExperiment, simulate, Violation } from '../../src/index.ts';
@@ -159,4 +160,21 @@ test('faults that forSeeds drew or preempted are quiet', async () => {
 test('crash-client warns if no client has a program', async () => {
   await forSeeds(2, { clients: ['alice'], faults: ['crash-client'] }, (sim) => sim.run(() => sim.clients['alice']!.sleep(20_000)));
   expect(printed).toEqual([expect.stringContaining('no client to crash')]);
+});
+
+test("a test that stops before its scenario's checks is told so once, and one that reaches them isn't", async () => {
+  await setImmediate();
+  const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
+
+  const finishing = simulate({ expect: ['no leader'] });
+  for (const seed of [1, 2]) await simulate({ seed, expect: ['no leader'] }).advance(100);
+  await finishing.fork().advance(5000);
+  simulate({ script: [{ check: 'no leader' }] });
+  await setImmediate();
+
+  expect(emitted.mock.calls.map(([text]) => /before checking (.*")/.exec(String(text))?.[1])).toEqual([
+    `its scenario's "expect"`,
+    '"check: no leader"',
+  ]);
+  expect(printed).toEqual([expect.stringContaining('(expect[0])')]);
 });

@@ -11,12 +11,11 @@ import type { Run } from '../../simulation/run-scenario.ts';
 import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { describeMeasurement } from '../../text/measurements.ts';
 import type { ExecutedRun } from './execute.ts';
-import type { ReleaseBugs } from './release-bugs.ts';
+import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../explain/release-bugs.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { failsRun } from '../../simulation/outcome.ts';
 import { formatWarning } from '../../simulation/warnings/warning.ts';
-import { isModelOnly, modelOnlyMark } from '../../text/bugs/model-only.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupFailures, summarizeFailure } from '../../text/failures.ts';
 
@@ -145,17 +144,6 @@ function describeWhatHeld({ preset }: Run, { expectations }: RunResult, known: R
       ? 'an invariant was violated'
       : `the run also hit ${known.bugs.length === 1 ? `a ${bugNoun(known)}` : `${bugNoun(known)}s`} of ${preset}`;
   return ` every expectation was met, but ${also}.`;
-}
-
-function bugNoun({ bugs }: ReleaseBugs): string {
-  return bugs.some(({ id }) => isModelOnly(id)) ? 'modeled bug' : 'known bug';
-}
-
-export function releaseBugsText({ preset }: Run, known: ReleaseBugs | null): string {
-  if (known === null) return '';
-  const { property, bugs, aside } = known;
-  const cause = bugs.length === 1 ? `a ${bugNoun(known)}` : `a combination of ${bugs.length} ${bugNoun(known)}s`;
-  return `  The ${property} violation comes from ${cause} of ${preset}:\n${bugs.map(({ id, title }) => `    ${title}${modelOnlyMark(id)}\n`).join('')}${aside === '' ? '' : `  ${aside}\n`}`;
 }
 
 /** A run passes with violations only if its scenario expects them, and "OK" would hide that something went wrong in it. */

@@ -1,4 +1,5 @@
 /** Puts the Why? of a failed line into words: the cause and the history from the run's record, and the verdicts of its replays. */
+import { nameLine } from '../../base/place.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import type { ExpectationResult } from '../../simulation/outcome.ts';
@@ -49,7 +50,7 @@ export function concludeLine(findings: LineFindings, { needed, sentences }: Pick
     ...findings.calls.slice(-1).flatMap(({ text }) => (text === '' ? [] : text)),
     ...(lateUs === null
       ? []
-      : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, line ${place.line} would have passed.`]),
+      : [`With ${timeSpanText(Math.max(1, lateUs))} more, and no further lines, ${nameLine(place)} would have passed.`]),
     ...(runLimit === null || lateUs === null ? [] : [`The run ended first, because ${describeRunLimit(runLimit)}.`]),
     ...(cause === null ? state : []),
     ...sentences,

@@ -1,4 +1,5 @@
 /** Finds the faults that a failed line passes without. A replay proves only whether the line passes, so its reasons are never read. */
+import { nameLine } from '../../base/place.ts';
 import { joinFirstFew, joinWithAnd } from '../../base/english.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { findFaultlessSeed, openFaultReplayer } from '../replay/needed-faults.ts';
@@ -109,13 +110,13 @@ function listCandidates({ log }: Replayer<LineOutcome>, { place }: LineFindings)
   const idle = listIdleFaults(log)
     .filter(isScriptLine)
     .filter((line) => !isSamePlace(line.place, place) && !faults.some(({ origins }) => origins.includes(line)));
-  return [...faults, ...idle.map((line) => ({ label: `line ${line.place.line} (${line.verb})`, origins: [line], events: [] }))];
+  return [...faults, ...idle.map((line) => ({ label: `${nameLine(line.place)} (${line.verb})`, origins: [line], events: [] }))];
 }
 
 function labelOf(suspect: Suspect): string {
   const line = lineOfSuspect(suspect);
   const [{ isClick, text, at }] = suspect.actions;
-  return line === undefined || isClick ? `"${line?.text ?? text}" at ${shortTimeText(at)}` : `line ${line.place.line} (${line.verb})`;
+  return line === undefined || isClick ? `"${line?.text ?? text}" at ${shortTimeText(at)}` : `${nameLine(line.place)} (${line.verb})`;
 }
 
 function replayWithout({ replay }: Replayer<LineOutcome>, some: readonly Candidate[]): Generator<void, Replay | Doubt> {

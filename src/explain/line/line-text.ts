@@ -10,8 +10,9 @@ export type ToldHistory = Pick<LineHistory, 'cause' | 'steps' | 'omitted' | 'rem
 
 /** Like the next function, this returns lines that each end with a line break. */
 export function lineVerdictText({ line, place, mismatch, times }: LineFailure, bold: (text: string) => string, width: number): string {
+  const where = place.path ?? `${escapeControlChars(place.file)}:${place.line}`;
   return joinLines([
-    `${bold(`✗ ${line}`)} (${escapeControlChars(place.file)}:${place.line}${timesClause(times)})`,
+    `${bold(`✗ ${line}`)} (${where}${timesClause(times)})`,
     ...wrapText(mismatch, width - 2).map((each) => `  ${each}`),
     '',
   ]);

@@ -1,4 +1,5 @@
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
+import { nameLine } from '../../base/place.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
@@ -45,15 +46,16 @@ export function* replayFailedLine(
 ): Generator<void, LineReplays> {
   const run = openRun(scenario, options);
   const budget = makeBudget(eventsMax);
-  const { line } = findings.place;
+  const { place } = findings;
+  const subject = place.path ?? `Line ${place.line}`;
 
   const faults = findings.hasFaults ? yield* findLineFaults({ scenario, options }, run.seed, findings, budget) : null;
   const blame = yield* findLineBugs(run, options, findings, budget);
 
   const bugs = blame?.bugs ?? [];
   const isComplete = faults !== 'budget' && blame !== null;
-  const sentences = bugs.length === 0 ? [] : [describeBugs(run, bugs, `line ${line}`)];
-  if (blame?.bugFreeSeed !== undefined) sentences.push(`Line ${line} also fails without any bug, with seed ${blame.bugFreeSeed}.`);
+  const sentences = bugs.length === 0 ? [] : [describeBugs(run, bugs, nameLine(place))];
+  if (blame?.bugFreeSeed !== undefined) sentences.push(`${subject} also fails without any bug, with seed ${blame.bugFreeSeed}.`);
 
   if (faults === null || typeof faults === 'string') {
     const isCallersLimit = faults === 'budget' && eventsMax !== undefined;
@@ -62,8 +64,8 @@ export function* replayFailedLine(
   }
 
   const { candidates, needed, clause, faultlessSeed } = faults;
-  if (faultlessSeed !== undefined) sentences.push(`Line ${line} also fails without any fault, with seed ${faultlessSeed}.`);
-  if (clause !== null) sentences.push(`With this seed, line ${line} ${clause}.`);
+  if (faultlessSeed !== undefined) sentences.push(`${subject} also fails without any fault, with seed ${faultlessSeed}.`);
+  if (clause !== null) sentences.push(`With this seed, ${nameLine(place)} ${clause}.`);
 
   return {
     sentences,

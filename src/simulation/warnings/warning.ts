@@ -1,4 +1,5 @@
 /** A warning says what didn't happen as the scenario was written. It never changes a run's verdict. */
+import { formatPlace } from '../../base/place.ts';
 import { escapeControlChars } from '../../base/text.ts';
 import type { SourceLocation } from '../../scenario/input-error.ts';
 
@@ -39,11 +40,11 @@ export function programWarning(text: string): RunWarning {
   return { kind: 'program', text, place: NO_PLACE };
 }
 
-export function formatWarning({ text, place: { file, line, column } }: Pick<RunWarning, 'text' | 'place'>): string {
-  return escapeControlChars(`Warning: ${text}${line === 0 ? '' : ` (${file}:${line}:${column})`}`);
+export function formatWarning({ text, place }: Pick<RunWarning, 'text' | 'place'>): string {
+  return escapeControlChars(`Warning: ${text}${place.line === 0 ? '' : ` (${formatPlace(place)})`}`);
 }
 
 /** The form that JSON and the library give. */
-export function exportWarning({ kind, text, place: { line, column } }: RunWarning) {
-  return { kind, text, line, column };
+export function exportWarning({ kind, text, place: { line, column, path } }: RunWarning) {
+  return { kind, text, line, column, ...(path === undefined ? {} : { path }) };
 }

@@ -5,8 +5,6 @@ import { splitIntoPassages } from './passages.ts';
 /** Pages and sections that have a new name. */
 const RENAMED = new Map(
   Object.entries({
-    'api#clientoptions': 'api#simulateoptions',
-    'api#serveroptions': 'api#simulateoptions',
     'benchmarks#applications': 'benchmarks#hunts',
     'benchmarks#whole-commands': 'benchmarks#simulator',
     'concepts#invariants': 'concepts#expectations-and-invariants',
