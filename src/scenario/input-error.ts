@@ -41,12 +41,9 @@ export class InputError extends Error {
 
 /** Several mistakes in one file. Its message lists them all, and its other fields are the first one's. */
 export class InputErrorList extends InputError {
-  readonly messages: readonly string[];
-
   constructor(first: InputError, others: readonly InputError[]) {
     super(first.place, first.what, first.choices, first.example);
-    this.messages = [first, ...others].map(({ message }) => message);
-    this.message = this.messages.join('\n');
+    this.message = [first, ...others].map(({ message }) => message).join('\n');
     // Node prints the stack of an uncaught error, which has the message from the time of construction.
     if (this.stack?.includes(this.message) === false) this.stack = this.stack.replace(first.message, () => this.message);
   }

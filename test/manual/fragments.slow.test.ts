@@ -9,8 +9,7 @@ import { runText } from '../support/run-text.ts';
 import { blocksOf, PAGES } from './blocks.ts';
 
 const problemsOf = ({ warnings, expectations, violation }: RunResult) => [
-  // The manual announces this one below its example of an overflow.
-  ...warnings.filter(({ text }) => !text.includes('sequence-number-sticks')),
+  ...warnings,
   ...expectations.filter(({ ok }) => !ok),
   ...(violation === null ? [] : [violation]),
 ];
@@ -21,9 +20,10 @@ const FRAGMENTS = PAGES.flatMap((page) =>
     .map(({ code }, i) => ({ page, number: i + 1, code })),
 );
 
-test.for(FRAGMENTS)('fragment $number of $page runs without a warning', ({ page, code }) => {
+test.for(FRAGMENTS)('fragment $number of $page gets only the warnings that the manual announces', ({ page, code }) => {
   const missing = ['name: fragment', 'clients: [alice]'].filter((line) => !new RegExp(`^${line.split(' ')[0]}`, 'm').test(code));
-  expect(problemsOf(runToEnd(openRun(parseScenario([...missing, code].join('\n'), page))))).toEqual([]);
+  const announced = code.includes('set-counter') ? [{ kind: 'releases-differ' }] : [];
+  expect(problemsOf(runToEnd(openRun(parseScenario([...missing, code].join('\n'), page))))).toMatchObject(announced);
 });
 
 test("each row of the guide's table of faults runs without a warning", () => {

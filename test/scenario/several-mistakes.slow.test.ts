@@ -71,19 +71,27 @@ test('one misspelled key in a built-in scenario is one error', () => {
   expect(lists.filter((messages) => messages.length > 1)).toEqual([]);
 });
 
-test("the command and the library list them, and JSON's message stays the first", async () => {
+test("the commands and the library list them, and JSON's message stays the first", async () => {
   const scenario = 'script: [kil: s1, kill: s9, until: s1 is ded]';
   const all = /:1:10: [^]*:1:25: [^]*:1:36: /;
   const folder = newFolder();
   writeFileSync(join(folder, 't.yaml'), scenario);
 
-  expect(await zablab(['run', '-'], { stdin: scenario })).toMatchObject({ code: 2, err: expect.stringMatching(all) });
+  for (const command of ['run', 'explain', 'hunt', 'explore', 'replay', 'shrink'])
+    expect(await zablab([command, '-'], { stdin: scenario }), command).toMatchObject({ code: 2, err: expect.stringMatching(all) });
+  expect((await zablab(['hunt', folder, '--sweep'])).out).toMatch(all);
   expect((await zablab(['run', folder])).out).toMatch(all);
   expect(JSON.parse((await zablab(['run', folder, '--json'])).out)).toMatchObject({
     unread: [{ message: expect.not.stringContaining('s9'), others: { length: 2 } }],
   });
   await expect(async () => simulate({ scenario })).rejects.toThrow(all);
   await expect(runExperiment(scenario)).rejects.toThrow(all);
+});
+
+test("serve doesn't list a real application's name as a mistake", async () => {
+  const { err } = await zablab(['serve', '-', '--port', '0', '--app', 'shop'], { stdin: 'script: [kil: s1, cut-off: shop]' });
+  expect(err).toContain('"kil"');
+  expect(err).not.toContain('shop');
 });
 
 const scriptWith = (lines: string): string =>

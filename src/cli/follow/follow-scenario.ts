@@ -6,6 +6,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { decodeTextFile } from '../../scenario/share/decode-text.ts';
 import { modificationFingerprint } from '../io/file-changes.ts';
 import { isLink } from '../io/link.ts';
+import { listMistakes } from '../io/mistakes.ts';
 import { describeInputError } from '../io/scenario-code.ts';
 import { statOf } from '../io/scenario-files.ts';
 import { readFileWithLimit } from '../io/scenario-input.ts';
@@ -31,7 +32,7 @@ export async function followScenario(request: FollowRequest, terminal: Terminal)
   let reported = '';
   await readFollowedContent(request, false, rereading).catch((error: unknown) => {
     if (!(error instanceof InputError) || !hasFile || error.place.file.startsWith('--')) throw error;
-    terminal.err(`zablab: ${describeInputError(error, rereading)}\n`);
+    for (const message of listMistakes(error, rereading)) terminal.err(`zablab: ${message}\n`);
     reported = revisionNow();
   });
 

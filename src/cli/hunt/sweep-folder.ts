@@ -7,6 +7,7 @@ import { InputError } from '../../scenario/input-error.ts';
 import { parseScenario } from '../../scenario/parse-scenario.ts';
 import { describeUntried, failsSweep } from '../../search/sweep/summary.ts';
 import { EXIT_CODE, type ExitCode } from '../io/exit-code.ts';
+import { listMistakes } from '../io/mistakes.ts';
 import { writeOutputFile } from '../io/output.ts';
 import { printResult } from '../io/printer.ts';
 import { scenariosIn } from '../io/scenario-files.ts';
@@ -19,6 +20,8 @@ import { formatSweep, saveFindings, type SweptScenario } from './sweep-report.ts
 interface UnsweptFile {
   readonly file: string;
   readonly message: string;
+  /** An invalid file's further mistakes. */
+  readonly others?: readonly string[];
 }
 
 interface FolderSweep {
@@ -55,7 +58,8 @@ export async function sweepFolder(
       if (one.isInterrupted) break;
     } catch (error) {
       if (!(error instanceof InputError) || COMMON_FLAGS.includes(error.place.file)) throw error;
-      unread.push({ file, message: error.message });
+      const others = listMistakes(error, terminal).slice(1);
+      unread.push({ file, message: error.message, ...(others.length > 0 && { others }) });
     }
   }
 
@@ -113,7 +117,7 @@ function formatFiles({ swept, unread, skipped }: FolderSweep, request: HuntReque
 
   return [
     '\n',
-    ...unread.map(({ file, message }) => section(red('ERROR '), file, `${message}\n`)),
+    ...unread.map(({ file, message, others = [] }) => section(red('ERROR '), file, `${[message, ...others].join('\n')}\n`)),
     ...reports,
     ...skipped.map(({ file, message }) => section('skipped', file, `${message}\n`)),
     untried,
@@ -126,7 +130,12 @@ function listTestCases({ swept, unread, skipped }: FolderSweep, files: readonly 
   const blank = { property: 'sweep', message: null, seconds: 0, repro: '' };
   return [
     ...swept.flatMap(({ file, testCases }) => testCases.map((each) => ({ ...each, name: `${file}: ${each.name}` }))),
-    ...unread.map(({ file, message }) => ({ ...blank, name: file, message: message.replaceAll(/\n */g, ' '), repro: message })),
+    ...unread.map(({ file, message, others = [] }) => ({
+      ...blank,
+      name: file,
+      message: message.replaceAll(/\n */g, ' '),
+      repro: [message, ...others].join('\n'),
+    })),
     ...skipped.map(({ file, message }) => ({ ...blank, name: file, skipped: message })),
     ...unfinished.map((file) => interruptedTestCase(file, 'sweep')),
   ];

@@ -1,18 +1,17 @@
 /** Prints the message for a failed command and returns its exit code. */
-import { InputError, InputErrorList } from '../../scenario/input-error.ts';
+import { InputError } from '../../scenario/input-error.ts';
 import { EXIT_CODE, type ExitCode } from './exit-code.ts';
 import { RunCrashedError } from '../run/execute.ts';
 import { reproduceCommand } from './run-options.ts';
 import { formatRunSettings } from '../run/run-report.ts';
 import type { Terminal } from './terminal.ts';
-import { describeInputError } from './scenario-code.ts';
+import { listMistakes } from './mistakes.ts';
 
 const STACK_LINES = 4;
 
 export function reportError(error: unknown, terminal: Terminal): ExitCode {
   if (error instanceof InputError) {
-    const messages = error instanceof InputErrorList ? error.messages : [describeInputError(error, terminal)];
-    for (const message of messages) terminal.err(`zablab: ${message}\n`);
+    for (const message of listMistakes(error, terminal)) terminal.err(`zablab: ${message}\n`);
     return EXIT_CODE.badInput;
   }
   if (error instanceof RunCrashedError) terminal.err(formatCrashReport(error));

@@ -41,6 +41,13 @@ export const SCENARIO_BYTES_MAX = 4_000_000;
 /** Directory of the built-in scenarios, both in a checkout and in the published package. */
 const scenarioFolder = join(packageFolder, 'scenarios');
 
+const latestInputs = new WeakMap<Terminal, ScenarioInput>();
+
+/** Returns the scenario that was last read with this terminal. */
+export function latestInputOf(terminal: Terminal): ScenarioInput | undefined {
+  return latestInputs.get(terminal);
+}
+
 /** Reads a scenario for a command that can't pick a setting. Throws InputError for an experiment with several. */
 export async function readScenarioInput(named: string, terminal: Terminal): Promise<ScenarioInput> {
   return selectSetting(await readScenarioOrExperiment(named, terminal), null);
@@ -49,6 +56,7 @@ export async function readScenarioInput(named: string, terminal: Terminal): Prom
 /** Reads the scenario and loads the code embedded in it. Throws InputError if it does not exist or is not text. */
 export async function readScenarioOrExperiment(named: string, terminal: Terminal): Promise<ScenarioInput> {
   const input = await readInput(named, terminal);
+  latestInputs.set(terminal, input);
   await loadScenarioCode(input.text, input.file, terminal);
   await loadPrograms(input.text);
   return input;

@@ -1,7 +1,6 @@
 /** Runs one file of a test suite, as a single run or an experiment, and reports its failure. */
 import { settingAt } from '../../experiment/experiment.ts';
 import { InputError } from '../../scenario/input-error.ts';
-import { listOtherErrors } from '../../simulation/other-errors.ts';
 import type { SharedThreads } from '../experiment/threads.ts';
 import { openRun } from '../../simulation/run-scenario.ts';
 import { parseRunInput } from '../io/run-input.ts';
@@ -15,7 +14,7 @@ import { buildExperimentJson, makeReplayCommand } from '../experiment/report.ts'
 import { hasPassed, type RunOutcome } from '../../experiment/outcome.ts';
 import { readScenarioOrExperiment } from '../io/scenario-input.ts';
 import type { Terminal } from '../io/terminal.ts';
-import { describeInputError } from '../io/scenario-code.ts';
+import { listMistakes } from '../io/mistakes.ts';
 import {
   countFailingRuns,
   introduceOtherFailure,
@@ -71,10 +70,8 @@ const OTHERS_MAX = 5;
 /** Returns null if Ctrl-C came before the file had a verdict. */
 export async function runFile(file: string, suite: Suite, isExplained: boolean): Promise<FileResult | null> {
   const { flags, terminal } = suite;
-  let source = '';
   try {
     const input = await readScenarioOrExperiment(file, terminal);
-    source = input.text;
     const plan = planExperiment(input, flags, terminal);
     if (plan !== null) return await runExperimentFile({ ...suite, file, plan }, isExplained);
 
@@ -90,7 +87,7 @@ export async function runFile(file: string, suite: Suite, isExplained: boolean):
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
 
-    const mistakes = [error, ...listOtherErrors(error, source)].map((each) => describeInputError(each, terminal));
+    const mistakes = listMistakes(error, terminal);
     const text = mistakes.join('\n');
     return { file, json: null, error, mistakes, failure: { summaries: text.split('\n'), text, command: '' } };
   }
