@@ -4,7 +4,7 @@ import type { Scenario } from '../scenario/parse-scenario.ts';
 import { findResponsibleBugs, repeatsViolation } from '../search/hunt/responsible-bugs.ts';
 import { openRun, type RunOptions } from '../simulation/run-scenario.ts';
 import { weighBugs } from './blame.ts';
-import { findBugFreeSeed } from './replay/bug-free-seed.ts';
+import { findOtherSeed } from './replay/other-seeds.ts';
 
 /** Leaves out bugs that the run may need only for their timing. Empty if it needs none, or is too long to tell. */
 export function* findBlamedBugs(scenario: Scenario, options: RunOptions, violation: Violation): Generator<void, readonly string[]> {
@@ -23,6 +23,8 @@ export function* findCausingBugs(scenario: Scenario, options: RunOptions, violat
   const isDemonstration = bugs.length === run.mutations.length && bugs.some(({ properties }) => properties.includes(violation.property));
   if (isOwnCode || isDemonstration) return ids;
 
-  const seed = yield* findBugFreeSeed(run, violation.event, (changes) => repeatsViolation(scenario, { ...options, ...changes }, violation));
+  const seed = yield* findOtherSeed(run, [], violation.event, (changes) =>
+    repeatsViolation(scenario, { ...options, ...changes }, violation),
+  );
   return seed === undefined ? ids : [];
 }

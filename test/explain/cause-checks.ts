@@ -173,6 +173,8 @@ const CLIENT_CHECKS: Checks<typeof CLIENT_WORDINGS> = {
   'served-alone': (facts, run) => isConnected(facts, run) && run.server(facts.server).serving,
   'read-only': ({ client }, run) => run.find('client-state', client).at(-1)!.note.why === 'established-read-only',
   'never-read-only': ({ client }, run) => !run.ensemble.spec.clients.find(({ name }) => name === client)!.canBeReadOnly,
+  'needs-leader': ({ client }, run) =>
+    run.client(client).state === 'CONNECTING' && run.commits.some(({ txn }) => txn.session === run.client(client).session),
   'unfit-server': isConnected,
   'unaware-client': (facts, run) => isConnected(facts, run) && !run.reaches(facts.client, facts.server),
   'unaware-of-server': (facts, run) => isConnected(facts, run) && !run.isRunning(facts.server),

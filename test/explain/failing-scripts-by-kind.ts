@@ -170,6 +170,12 @@ export const ROWS_BY_KIND: readonly Row[] = [
     'until: all serving, kill: s2, kill: s3, {until: a is read-only, within: 30s}, {a: create /a, expect: ok}',
     'read-only mode',
   ],
+  [
+    'a global session in read-only mode',
+    'ensemble: {readOnlyModeEnabled: true}\nclients: [{name: a, servers: s1, canBeReadOnly: true, timeout: 30s}]',
+    'until: all serving, a: create /a, kill: s2, kill: s3, {until: a is read-only, within: 10s}',
+    'without a leader',
+  ],
   ['a client that refuses read-only mode', 'clients: [a]', 'until: all serving, check: a is read-only', "doesn't allow"],
   [
     'two useless servers',

@@ -53,6 +53,20 @@ test("a check that comes too soon isn't blamed on a bug that shifts its timing",
   expect((await run('--seed', '3', '--quiet')).code).toBe(1);
 });
 
+test.for([
+  ['{ alice: set /a 2, expect: version = 0 }', false],
+  ['alice: set /a 2, check: /a has version 0', true],
+] as const)('a bug keeps its blame although "%s" can also lose a race', async ([lines, isSameFailure]) => {
+  const stdin = `clients: [alice]
+script: [until: all serving, alice: create /a, wait: 10ms, set-counter: { path: /a, version: -2 }, wait: 10ms,
+  kill: leader, until: new leader, ${lines}]`;
+  const { out } = await zablab(['explain', '-', '--preset', '3.9.5', '--seed', '3'], { stdin });
+
+  expect(out).toContain('ZOOKEEPER-4743');
+  expect(out).not.toContain('session 0x0');
+  expect(out.includes('without any bug')).toBe(isSameFailure);
+});
+
 test("a violation that needs no bug with another seed isn't blamed on one", () => {
   const text = `clients: [{ name: alice, servers: s3 }]
 script: [until: all serving, wait: 40s, alice: create /a, power-loss: all, wipe: s3, start: [s1, s3], wait: 2s]`;

@@ -1,10 +1,11 @@
 /** Explains what happened to a client's connection. */
 import { isServing } from '../../actions/server-states.ts';
-import { clientView, currentServers } from '../../ensemble/views.ts';
+import { clientView, currentServers, serverContextOf, serverView } from '../../ensemble/views.ts';
 import { operationText } from '../../text/narration/operations.ts';
 import { truncateText } from '../../base/text.ts';
 import type { CausalStep } from '../../view/causes/evidence.ts';
 import type { ExplainedLoss } from '../../view/causes/lost-connection.ts';
+import { needsLeaderToResume } from '../../zookeeper/server/connect-request.ts';
 import { isWrite, NO_SESSION } from '../../zookeeper/server/protocol.ts';
 import { cutsAmong, faultsAmong, isCut, lastFault, stepOf, stepsWhere, withSteps, type Account } from './account.ts';
 import { causeOf, type Cause } from './cause.ts';
@@ -75,7 +76,7 @@ function accountForConnecting(scene: Scene, node: number): Account {
   // Such a client doesn't need a quorum.
   const mayRead =
     ensemble.spec.clients.find(({ name }) => name === client)?.canBeReadOnly === true && ensemble.spec.zoo.readOnlyModeEnabled;
-  if (mayRead && running.length > 0) return { cause: null, steps: [...steps, ...quorumHistory(scene)] };
+  if (mayRead && running.length > 0) return { cause: explainUnresumed(scene, node, running), steps: [...steps, ...quorumHistory(scene)] };
   const isLimited = known.length < currentServers(ensemble).length;
   const cutOff = causeOf(
     'cut-off',
@@ -92,6 +93,14 @@ function accountForConnecting(scene: Scene, node: number): Account {
     ? causeOf('knows-only', { client, servers: known.map(names.node) }, { because })
     : causeOf('connecting', { client }, { because });
   return { cause: because && cause, steps: [...steps, ...(reachable.length === 0 ? [] : quorumHistory(scene))] };
+}
+
+/** Why a client that accepts read-only mode can't use it on any of these servers. */
+function explainUnresumed(scene: Scene, node: number, servers: readonly number[]): Cause | null {
+  const { name: client, session } = clientView(scene.ensemble, node);
+  const isRefused = servers.every((server) => needsLeaderToResume(serverContextOf(scene.ensemble, server), session));
+  const isLeaderless = servers.every((server) => serverView(scene.ensemble, server).state === 'LOOKING');
+  return isRefused && isLeaderless ? causeOf('needs-leader', { client }) : null;
 }
 
 /** Why none of the servers that a client can reach takes it. Their own trouble comes first, since a leader wouldn't end it. */

@@ -3,11 +3,13 @@ import { nameLine } from '../../base/place.ts';
 import { joinFirstFew } from '../../base/english.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
+import { RESULT_NAMES } from '../../scenario/result-match.ts';
 import { findSufficientBugs } from '../../search/hunt/responsible-bugs.ts';
 import { openRun, type Run, type RunOptions } from '../../simulation/run-scenario.ts';
 import { openSimulation } from '../../simulation/simulation.ts';
 import { markBugId } from '../../text/bugs/model-only.ts';
-import { findBugFreeSeed } from '../replay/bug-free-seed.ts';
+import { groupFailures, type LineFailure } from '../../text/failures.ts';
+import { findOtherSeed } from '../replay/other-seeds.ts';
 import type { RunSource } from '../replay/replay.ts';
 import { DOUBTS, makeBudget, type Budget, type Doubt } from '../replay/replayer.ts';
 import { isSamePlace } from '../replay/suspects.ts';
@@ -30,7 +32,7 @@ export interface LineReplays {
 
 interface LineBugs {
   readonly bugs: readonly string[];
-  /** Set if bugs only tipped a race, which the line also loses with this seed and all fixes. */
+  /** A seed with which the line fails in the same way with all fixes. */
   readonly bugFreeSeed?: string;
 }
 
@@ -94,27 +96,35 @@ function* findLineBugs(run: Run, options: RunOptions, findings: LineFindings, bu
       const verdict = yield* replay(only);
       if (verdict === 'budget') return null;
       // Unless the line passes with all fixes, no bug is to blame.
-      return verdict === 'unreached' ? only.mutations?.length === 0 : verdict !== 'passes';
+      return verdict === 'unreached' || verdict === 'fails-otherwise' ? only.mutations?.length === 0 : verdict !== 'passes';
     },
   );
   if (bugs === null) return null;
   if (bugs.length === 0) return { bugs };
 
-  const bugFreeSeed = yield* findBugFreeSeed(run, findings.event, function* (changes) {
+  const bugFreeSeed = yield* findOtherSeed(run, [], findings.event, function* (changes) {
     const verdict = yield* replay(changes);
     // A script that has already gone wrong says nothing about this line.
     return verdict === 'budget' ? null : verdict === 'fails-first';
   });
   if (bugFreeSeed === null) return null;
-  return bugFreeSeed === undefined ? { bugs } : { bugs: [], bugFreeSeed };
+  if (bugFreeSeed === undefined) return { bugs };
+
+  // A race can go either way, so bugs with which the line never passes do more than tip one.
+  const passingSeed = yield* findOtherSeed(run, bugs, findings.event, function* (changes) {
+    const verdict = yield* replay(changes);
+    return verdict === 'budget' ? null : verdict === 'passes';
+  });
+  return passingSeed === null ? null : { bugs: passingSeed === undefined ? bugs : [], bugFreeSeed };
 }
 
 function* replayLine(
   scenario: Scenario,
   options: RunOptions,
-  { event, place }: LineFindings,
+  findings: LineFindings,
   budget: Budget,
-): Generator<void, 'passes' | 'fails-first' | 'fails-later' | 'unreached' | 'budget'> {
+): Generator<void, 'passes' | 'fails-first' | 'fails-later' | 'fails-otherwise' | 'unreached' | 'budget'> {
+  const { event, place } = findings;
   if (event > budget.events) return 'budget';
   const run = openRun(scenario, options);
   const failure = yield* playToVerdict(run, openSimulation(run), place, budget.events);
@@ -123,9 +133,16 @@ function* replayLine(
   if (budget.events <= 0) return 'budget';
   if (failure === undefined) return 'unreached';
   if (failure === null) return 'passes';
+  if (groupFailures([failure]).some((each) => errorsIn(each) !== errorsIn(findings))) return 'fails-otherwise';
 
   const [first = failure] = listFailedLines(scenario, run.monitor.outcome.decided);
   return isSamePlace(first.place, place) ? 'fails-first' : 'fails-later';
+}
+
+/** Servers, times, and values vary with the seed, but another error code makes it another failure. */
+function errorsIn({ mismatch }: LineFailure): string {
+  const words: readonly string[] = mismatch.match(/[A-Z]+/g) ?? [];
+  return RESULT_NAMES.filter((name) => words.includes(name)).join();
 }
 
 function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {

@@ -56,7 +56,7 @@ function describeDifference(ensemble: Ensemble, node: number, decision: Decision
   const bug = presetMutations(NEWEST_RELEASE)?.find(({ edits }) => edits.some((edit) => decisionNameOf(edit) === decision));
   if (!isFixed || bug === undefined) return null;
 
-  const text = `releases differ from the preset "fixed" here. In ${NEWEST_RELEASE}, ${RELEASE_BEHAVIORS[decision]} (${bug.id})`;
+  const text = `releases differ from the preset "fixed" in this run. In ${NEWEST_RELEASE}, ${RELEASE_BEHAVIORS[decision]} (${bug.id})`;
   return { kind: 'releases-differ', text, place: NO_PLACE };
 }
 

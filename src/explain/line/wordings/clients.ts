@@ -110,6 +110,7 @@ export const CLIENT_WORDINGS = {
       ? `${f.client} was connected to ${f.server} in read-only mode, and ${f.server}'s tree may have had an uncommitted write. Only the preset "fixed" refuses such a read, and releases answer it`
       : `${f.client} was connected to ${f.server} in read-only mode, which refuses writes`,
   'never-read-only': (f: Client) => `${f.client} doesn't allow read-only connections`,
+  'needs-leader': (f: Client) => `${f.client} had a global session, which no server can resume without a leader, even in read-only mode`,
   'unfit-server': (f: Connection, { because }: Context) => because && `${f.client} was connected to ${f.server}, but ${because}`,
   'unaware-client': (f: Connection, { yet }: Context) => `${f.client} was cut off from ${f.server}, but hadn't noticed${yet}`,
   'unaware-of-server': (f: Connection, { because, yet }: Context) => because && `${f.client} hadn't noticed${yet} that ${because}`,

@@ -7,13 +7,14 @@ const SEEDS_MAX = 30;
 const EVENTS_MAX = 30_000;
 
 /**
- * Returns another seed with which the harm needs no bug, or undefined if none was found. The run took `events` to reach the harm.
- * `isHarmed` repeats it with these options, and returns null to give up, as this then does.
+ * Returns another seed whose run with only these bugs is a wanted one, or undefined if none was found. Each run takes about `events`.
+ * `isWanted` repeats the run with these options, and returns null to give up, as this then does.
  */
-export function* findBugFreeSeed(
+export function* findOtherSeed(
   run: Run,
+  bugs: readonly string[],
   events: number,
-  isHarmed: (changes: RunOptions) => Generator<void, boolean | null>,
+  isWanted: (changes: RunOptions) => Generator<void, boolean | null>,
 ): Generator<void, string | undefined | null> {
   // Clicks and schedules are tied to the events of their own seed.
   if (run.entries.length > 0 || run.scenario.document.schedule !== undefined) return undefined;
@@ -21,7 +22,7 @@ export function* findBugFreeSeed(
   const count = Math.max(SEEDS_MIN, Math.min(SEEDS_MAX, Math.floor(EVENTS_MAX / events)));
   const seeds = Array.from({ length: count }, (_, i) => String(i + 1)).filter((seed) => seed !== run.seed);
   for (const seed of seeds) {
-    const result = yield* isHarmed({ preset: 'fixed', mutations: [], seed });
+    const result = yield* isWanted({ preset: 'fixed', mutations: bugs, seed });
     if (result === null) return null;
     if (result) return seed;
   }
