@@ -8,7 +8,10 @@ import { setSelection } from './select.ts';
 /** Shows the exchange at the cursor. */
 export function showExchange(): void {
   if (getState().selection.kind === 'zxid') setSelection({ kind: 'event' });
-  update((draft) => void Object.assign(draft.spaceTime, { showsAll: false, begun: 0 }));
+  update((draft) => {
+    draft.spaceTime.showsAll = false;
+    draft.pinnedExchange = null;
+  });
   showPane('messages');
 }
 

@@ -10,12 +10,12 @@ import { useHighlight } from '../../run/highlight.ts';
 import { setSelection } from '../../run/select.ts';
 import { OUTSIDE_FRAMES, useQuery } from '../../run/use-query.ts';
 import { isRunPlaying } from '../../store/playback.ts';
-import { getState, useStore } from '../../store/store.ts';
+import { getState, update, useStore } from '../../store/store.ts';
 import { SEQUENCE_TEXT } from '../../text/messages.ts';
 import type { ExchangeSpan } from '../../worker/sequence-chart.ts';
 import { layOutSequence, type SequenceLayout } from './sequence-layout.ts';
 import { SequenceRows } from './SequenceRows.tsx';
-import { updateSpaceTimeView, WholeRunToggle } from './Toolbar.tsx';
+import { WholeRunToggle } from './Toolbar.tsx';
 import './sequence.css';
 
 /** How long a write stays during playback, in real microseconds. */
@@ -24,8 +24,8 @@ const READING_US = 2_000_000;
 const SERVERS_PER_FRAME_MAX = 9;
 
 export function SequenceView(): ReactElement {
-  const begun = useStore((state) => (isRunPlaying(state) ? 0 : state.spaceTime.begun));
-  const seen = useStore((state) => state.spaceTime.seen);
+  const begun = useStore((state) => (isRunPlaying(state) ? 0 : (state.pinnedExchange?.begun ?? 0)));
+  const seen = useStore((state) => state.pinnedExchange?.seen ?? 0);
   const zxid = useStore(({ selection }) => (selection.kind === 'zxid' ? (parseZxid(selection.zxid) ?? 0) : 0));
   const holdUs = useStore((state) => (isRunPlaying(state) ? Math.max(1, Math.round(state.pace.factor * READING_US)) : 0));
   const isLarge = useStore(({ stage }) => stage.servers.length > SERVERS_PER_FRAME_MAX);
@@ -85,7 +85,7 @@ function LineNames({ lines, layout }: { readonly lines: readonly ChartLine[]; re
 }
 
 function goWithin(begun: number, event: number, seen: number): void {
-  updateSpaceTimeView({ begun, seen });
+  update((draft) => void (draft.pinnedExchange = { begun, seen }));
   goTo(event);
 }
 

@@ -19,7 +19,7 @@ interface Props {
   readonly names: readonly string[];
 }
 
-export function updateSpaceTimeView(change: Partial<SpaceTimeView>): void {
+function updateSpaceTimeView(change: Partial<SpaceTimeView>): void {
   update((draft) => void Object.assign(draft.spaceTime, change));
 }
 
