@@ -63,6 +63,7 @@ export const WAIT_TEXT = {
   votes: 'waiting for votes',
   quorum: 'no quorum',
   reply: 'no reply',
+  ping: 'until the next ping',
   it: 'it',
   passes: 'later',
   soFar: (span: string): string => `${span} so far`,
@@ -77,9 +78,15 @@ export const WAIT_TEXT = {
   arrival: (message: string, nodes: Names, reason: string | null): string => `until ${acts(nodes, 'get')} ${message}${because(reason)}`,
 } as const;
 
+export const BLOCKAGE_TEXT = {
+  cut: (receivers: Names, sender: string): string => `${sender} is cut off from ${list(receivers)}`,
+  paused: (receivers: Names): string => `${list(receivers)} ${receivers.length === 1 ? 'is' : 'are'} paused`,
+  held: (receivers: Names): string => FATE_TEXT.held(receivers),
+} as const;
+
 export const MISHAP_REASONS = {
   loss: 'lost, then resent',
-  cut: 'counting the time cut off',
+  cut: 'TCP’s retry',
   rule: 'held',
   reset: 'connection reset',
 } as const;
@@ -114,8 +121,8 @@ export const FACT_TEXT = {
   noReply: (client: string): RowWords => ['No reply', `${client} is disconnected`],
   expires: (server: string, client: string): RowWords => ['Expiry', `${server} gives up on ${client}`],
   restartsTimeout: (leader: string): RowWords => ['New leader', `${leader} restarts the timeout`],
-  lastWord: (client: string): string => `the last word from ${client}`,
-  vouches: (server: string, client: string): string => `${server} reports ${client}’s last word`,
+  lastWord: (request: RowWords, client: string): RowWords => [request.join(' ').trim(), `${client}’s last word`],
+  vouches: (server: string, client: string): RowWords => ['PING', `${server} reports ${client}’s last word`],
   deletes: (paths: Names): RowWords => ['COMMIT', `deletes ${truncateText(list(paths, 'znode'), DETAIL_MAX)}`],
   setsWatch: (request: RowWords, earlierUs: number): RowWords => [
     request.join(' '),

@@ -50,7 +50,7 @@ const SYNC_REASONS: Readonly<Record<string, string>> = {
   behind: 'was behind',
   extra: 'had logged too much',
   diverged: 'had diverged',
-  'too-old': 'was too far behind for a DIFF',
+  'too-old': 'couldn’t catch up from the log',
 };
 
 export const JOIN_TITLES = {
@@ -64,7 +64,7 @@ export const JOIN_TITLES = {
     if (old === null) return { title: `${winner} becomes the leader`, summary };
     return { title: old === winner ? `${winner} becomes the leader again` : `${winner} takes over from ${old}`, summary };
   },
-  serves: (tookUs: number): string => `may serve after ${timeSpanText(tookUs)}`,
+  serves: (tookUs: number): string => `takes ${timeSpanText(tookUs)} to join`,
   notServing: (isOver: boolean): string => (isOver ? 'doesn’t get to serve this time' : 'isn’t serving yet'),
   rejoin(learner: string, leader: string | null, reason: string | undefined, outcome: string): Heading {
     const why = reason === undefined ? undefined : SYNC_REASONS[reason];

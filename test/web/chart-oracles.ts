@@ -78,6 +78,7 @@ function* compareRows(chart: SequenceChart | null, replay: Replay, cursor: numbe
     );
     if (row.kind === 'quorum' && !isQuorum) yield `${where} had no quorum`;
     if (row.durationUs < 0) yield `${where} ends before it begins`;
+    if (row.kind === 'wait' && row.marked.some((line) => row.lines[line] === 'down')) yield `${where} has a dead server wait`;
     for (const what of compareArrows(chart!, row, replay, cursor)) yield `${where} ${what}`;
   }
 }

@@ -44,6 +44,7 @@ test('each kind of exchange has its rows', async () => {
     takeover: atLast(playTo(killLeader(openLive()), 7), 'winner'),
     'five servers, whose first winner dies': atLast(playTo(playTo(killLeader(openLive(5)), 5.1, { kill: 's4' }), 8), 'winner'),
     'a takeover with a slow disk': atLast(script('{ disk: { server: s1, slow: 100 } }, { kill: s3 }'), 'winner'),
+    'a takeover that fails': chartAtCursor(script('{ kill: s3 }, { wait: 100ms }, { kill: s2 }'), {}).chart!,
     DIFF: atLast(played('sync/old-leader-diff'), 'up-to-date'),
     TRUNC: atLast(played('sync/old-leader-trunc'), 'up-to-date'),
     SNAP: atLast(played('sync/old-leader-snap'), 'up-to-date'),
@@ -67,6 +68,27 @@ test.for([
   const session = played(id!);
   const titles = logOf(session).commits.proposals.map(({ txn }) => chartAtCursor(session, { zxid: txn.zxid }).chart!.title);
   expect(titles).toContainEqual(expect.stringContaining(fate!));
+});
+
+test.for([
+  ['{ partition: [[s1, s2, bob], [s3, alice]] }', '{ heal: all }'],
+  ['{ pause: s1 }', '{ resume: s1 }'],
+  ['{ hold: { type: PROPOSAL, to: s1 } }', '{ release: { type: PROPOSAL } }'],
+])('after %s, each wait stands on its own side of the repair', ([fault, repair]) => {
+  const session = script(`${fault}, { alice: set /a 1, async: true }, { wait: 1s }, ${repair}`);
+  const { events } = replayRun(session);
+  const repaired = logOf(session).faultSnapshots.at(-1)!;
+  const waits = lastWrite(session).rows.filter(({ kind }) => kind === 'wait');
+
+  const [blocked, ...later] = waits;
+  expect(blocked!.event).toBeLessThanOrEqual(repaired.event);
+  expect(blocked!.durationUs / 1e6).toBeCloseTo(1, 1);
+  for (const { event, durationUs } of later) expect(events[event - 1]!.at - durationUs).toBeGreaterThanOrEqual(repaired.at);
+});
+
+test('a paused server is marked', () => {
+  const { lines } = lastWrite(script('{ pause: s1 }, { alice: set /a 1 }'));
+  expect(lines.filter(({ role }) => role === 'paused')).toMatchObject([{ name: 's1' }]);
 });
 
 test('a large ensemble shares lines and rows', () => {
@@ -112,6 +134,16 @@ test('later rows are muted and have no bars, and a question hides them and the o
   expect(asked.rows.map(({ name }) => name)).toEqual(['set', 'PROPOSAL', 'ACK']);
   expect(asked.title).toContain('is waiting');
 });
+
+test.for(['lessons/04-who-gets-the-crown', 'lessons/05-two-crowns'])(
+  'after a rewind, %s shows no more than it did the first time',
+  (id) => {
+    const [fresh, rewound] = [sessionAt(id, 0), played(id)];
+    const { steps } = logOf(rewound).live;
+    expect(steps.length).toBeGreaterThan(10);
+    for (const { event } of steps) expect(chartAt(rewound, event)).toEqual(chartAt(fresh, event));
+  },
+);
 
 test('despite a question, going back to a row keeps the rows that were showing, and adds none', () => {
   const session = script('{ alice: set /a 1 }', 'ask: Will it commit?');

@@ -69,7 +69,7 @@ export const SEQUENCE_TEXT = {
   logged: 'logged',
   applied: 'applied',
   picture: 'Messages, for a slide',
-  roles: { leader: 'leader', observer: 'observer', down: 'down', server: '', client: '' },
+  roles: { leader: 'leader', observer: 'observer', down: 'down', paused: 'paused', server: '', client: '' },
   summary: ({ summary, pastAt }: SequenceChart): string => (pastAt === null ? summary : `At ${tenthsText(pastAt)} · ${summary}`),
 } as const;
 

@@ -1,11 +1,19 @@
 /** The rows that say where the time went, since a chart isn't to scale: slow messages, silences, and faults. */
-import { FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
+import { BLOCKAGE_TEXT, FAULT_REASONS, faultEndWords, MISHAP_REASONS, VOTE_TEXT, WAIT_TEXT } from '../../text/sequence-rows.ts';
 import { timeSpanText } from '../../text/time.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { countUpToEvent } from '../record/binary-search.ts';
+import type { FaultSnapshot } from '../record/fault-spans.ts';
 import { isRead, type Message } from '../record/transcript.ts';
-import { recentCauses, type ChartSource } from './exchange.ts';
+import { recentCauses, type ChartSource, type Moment } from './exchange.ts';
 import { distinct, LONG_US, makeRow, sortRows, waitRow, type Row } from './rows.ts';
+
+/** A time in which a fault stopped a message altogether. */
+interface Blockage {
+  readonly kind: keyof typeof BLOCKAGE_TEXT;
+  readonly since: number;
+  readonly end: Moment;
+}
 
 /** A trace row's kind ends with the event's effect. */
 const DISK_EVENT = />(?:create|append|fsync|rename)$/;
@@ -14,22 +22,72 @@ export function isSlow(message: Message, { horizon }: ChartSource): boolean {
   return isRead(message, horizon.event) && message.receivedAt - message.at >= LONG_US;
 }
 
+function snapshotsDuring({ eventLog: { faultSnapshots } }: ChartSource, since: number, until: number): FaultSnapshot[] {
+  return faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, since) - 1), countUpToEvent(faultSnapshots, until));
+}
+
 /** Names the fault that held up a node, or the messages between two, in a range of events; null if none did. */
-export function faultReason({ eventLog, names }: ChartSource, nodes: readonly number[], since: number, until: number): string | null {
-  const { faultSnapshots } = eventLog;
-  const during = faultSnapshots.slice(Math.max(0, countUpToEvent(faultSnapshots, since) - 1), countUpToEvent(faultSnapshots, until));
+export function faultReason(source: ChartSource, nodes: readonly number[], since: number, until: number): string | null {
+  const during = snapshotsDuring(source, since, until);
   const faults = during.flatMap(({ active }) => active).filter((fault) => fault.nodes.every((node) => nodes.includes(node)));
 
   for (const [kind, isOnLink, describe] of FAULT_REASONS) {
     // A message that has left doesn't depend on its sender.
     const fault = faults.find((each) => each.kind === kind && (isOnLink ? nodes.length > 1 : each.nodes[0] === nodes.at(-1)));
-    if (fault !== undefined) return describe(names.node(nodes.at(-1) ?? null));
+    if (fault !== undefined) return describe(source.names.node(nodes.at(-1) ?? null));
   }
   return null;
 }
 
-/** Returns a row for each slow arrival. The copies of a broadcast share one if they arrived together. */
-export function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
+function blockageAt({ active, obstacles }: FaultSnapshot, { from, to }: Message): Blockage['kind'] | null {
+  const isOnRoute = (nodes: readonly number[]): boolean => nodes[0] === from && nodes[1] === to;
+  if (active.some(({ kind, nodes }) => kind === 'paused' && nodes[0] === to)) return 'paused';
+  if (obstacles.some(({ source, nodes }) => source === 'cut' && isOnRoute(nodes))) return 'cut';
+  return active.some(({ kind, nodes }) => kind === 'held' && isOnRoute(nodes)) ? 'held' : null;
+}
+
+/** Returns those that ended before the message arrived, oldest first. */
+function listBlockages(message: Message, source: ChartSource): Blockage[] {
+  const changes = snapshotsDuring(source, message.event, message.received)
+    .map((snapshot) => ({ snapshot, kind: blockageAt(snapshot, message) }))
+    .filter(({ kind }, i, all) => kind !== all[i - 1]?.kind);
+
+  return changes.flatMap(({ snapshot, kind }, i) => {
+    const end = changes[i + 1]?.snapshot;
+    return kind === null || end === undefined ? [] : { kind, since: Math.max(message.at, snapshot.at), end };
+  });
+}
+
+/** Returns the waits of slow messages. The time that a fault blocked them stands above its repair, and the rest below. */
+export function transitRows(rows: readonly Row[], source: ChartSource): Row[] {
+  return [...blockageRows(rows, source), ...arrivalRows(rows, source)].filter(({ durationUs }) => durationUs >= LONG_US);
+}
+
+/** The messages that one repair sets free share a row. */
+function blockageRows(rows: readonly Row[], source: ChartSource): Row[] {
+  const slow = rows.flatMap(({ messages }) => messages.filter((each) => isSlow(each, source))).sort((a, b) => a.event - b.event);
+  const blocked = slow.flatMap((message) => listBlockages(message, source).map((blockage) => ({ ...blockage, message })));
+
+  return groupByKey(blocked, ({ kind, end }) => `${kind} ${end.event}`).map((group) => {
+    const [{ kind, since, end, message }] = group;
+    const receivers = distinct(group.flatMap(({ message: { from, to } }) => (from === message.from ? to : []))).sort((a, b) => a - b);
+    const reason = BLOCKAGE_TEXT[kind](receivers.map(source.names.node), source.names.node(message.from));
+    return waitRow(since, end, reason, kind === 'cut' ? [message.from] : receivers);
+  });
+}
+
+/** Returns the start of a message's last stretch, in which nothing blocked it, and why that was slow. */
+function lastLeg(message: Message, source: ChartSource): { readonly since: number; readonly reason: string | null } {
+  const { from, to, received, mishap } = message;
+  const blockage = listBlockages(message, source).at(-1);
+  const { event, at: since } = blockage?.end ?? message;
+  if (blockage?.kind === 'cut') return { since, reason: MISHAP_REASONS.cut };
+  if (blockage === undefined && mishap !== null) return { since, reason: MISHAP_REASONS[mishap] };
+  return { since, reason: faultReason(source, [from, to], event, received) };
+}
+
+/** The copies of a broadcast share a row if they arrived together. */
+function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
   const sorted = sortRows(rows);
   return rows.flatMap((row) => {
     const { name, messages, parts } = row;
@@ -46,13 +104,13 @@ export function arrivalRows(rows: readonly Row[], source: ChartSource): Row[] {
     // Of folded votes, only the first to arrive ends a wait.
     const areFolded = areVotes && (parts.length > 0 || messages.some(({ from }) => from !== messages[0]?.from));
     return together.slice(areFolded ? -1 : 0).map((group) => {
-      const [{ event, at, from, to, received, receivedAt, mishap }] = group;
+      const [{ at, received, receivedAt }] = group;
       const nodes = distinct(group.map((each) => each.to)).sort((a, b) => a - b);
-      const reason = mishap === null ? faultReason(source, [from, to], event, received) : MISHAP_REASONS[mishap];
-      const isRightBelow = sorted[countUpToEvent(sorted, received - 1) - 1] === row;
+      const { since, reason } = lastLeg(group[0], source);
+      const isRightBelow = since === at && sorted[countUpToEvent(sorted, received - 1) - 1] === row;
       const single = isRightBelow ? WAIT_TEXT.it : name;
       const what = areFolded ? VOTE_TEXT.some : single;
-      return waitRow(at, { event: received, at: receivedAt }, WAIT_TEXT.arrival(what, nodes.map(source.names.node), reason), nodes);
+      return waitRow(since, { event: received, at: receivedAt }, WAIT_TEXT.arrival(what, nodes.map(source.names.node), reason), nodes);
     });
   });
 }

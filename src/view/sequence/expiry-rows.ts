@@ -7,7 +7,7 @@ import { recordedOwnerName } from '../record/session-owners.ts';
 import { messageSentBy } from '../record/transcript.ts';
 import { faultRows } from './delays.ts';
 import type { ChartSource, Exchange } from './exchange.ts';
-import { makeRow, messageRow, sortRows, waitRow, type Row } from './rows.ts';
+import { LONG_US, makeRow, messageRow, sortRows, waitRow, type Row } from './rows.ts';
 
 interface ExpiryPrelude {
   readonly client: string;
@@ -32,8 +32,11 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
   const lastWords = contacts.flatMap((contact) => {
     const message = messageSentBy(eventLog.transcript, traceRowAt(trace, contact.event)?.cause ?? 0);
     if (message === undefined) return [];
-    const detail = contact.learner === -1 ? FACT_TEXT.lastWord(client) : FACT_TEXT.vouches(names.node(contact.learner), client);
-    return messageRow([message], [packetWords(message.packet)[0], detail]);
+    const isOwn = contact.learner === -1;
+    return messageRow(
+      [message],
+      isOwn ? FACT_TEXT.lastWord(packetWords(message.packet), client) : FACT_TEXT.vouches(names.node(contact.learner), client),
+    );
   });
 
   const term = eventLog.processes.servers.findLast((each) => each.role === 'leader' && each.node === node && each.event < event);
@@ -44,5 +47,18 @@ export function expiryPrelude(exchange: Exchange, source: ChartSource): ExpiryPr
   const faults = faultRows(source, (lastWords.at(-1) ?? since).event, event, [eventLog.sessionOwners.get(note.session) ?? -1]);
 
   const timeoutMs = contacts[0]?.touches.find(({ session }) => session === note.session)?.timeoutMs ?? 0;
-  return { client, summary: REQUEST_TITLES.timedOut(timeoutMs), rows: sortRows([...lastWords, ...restart, ...faults, silence, decision]) };
+  return {
+    client,
+    summary: REQUEST_TITLES.timedOut(timeoutMs),
+    rows: sortRows([...lastWords, ...relayWaits(sortRows(lastWords)), ...restart, ...faults, silence, decision]),
+  };
+}
+
+/** A learner reports its clients only when it answers the leader's ping. */
+function relayWaits(lastWords: readonly Row[]): Row[] {
+  return lastWords.flatMap((report, i) => {
+    const heard = lastWords[i - 1]?.messages[0];
+    if (heard === undefined || report.at - heard.receivedAt < LONG_US) return [];
+    return waitRow(heard.receivedAt, report, WAIT_TEXT.ping, [heard.to]);
+  });
 }

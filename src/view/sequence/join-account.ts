@@ -5,18 +5,19 @@ import { JOIN_TITLES, LEADER_FAULTS } from '../../text/sequence-titles.ts';
 import { roleAt } from '../facts/processes.ts';
 import { groupByKey } from '../logs/collapse.ts';
 import { isRead, type Message, type NotedEvent } from '../record/transcript.ts';
-import { arrivalRows, faultRows, ongoingWait, withSilences } from './delays.ts';
+import { faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { handshakeRows, isSyncHeader } from './handshake-rows.ts';
 import { withPhases } from './phases.ts';
-import { foldRows, LONG_US, makeRow, sortRows, waitRow, type Account, type Row } from './rows.ts';
+import { distinct, foldRows, LONG_US, makeRow, sortRows, waitRow, type Account, type Row } from './rows.ts';
 import { voteRows } from './vote-rows.ts';
 
 export function joinAccount(exchange: Exchange, source: ChartSource): Account {
   const { eventLog, horizon, names, ensemble } = source;
   const end = findEnd(exchange, source);
   const until = end ?? horizon;
-  const sid = notesOfType(exchange, 'elected').at(-1)?.note.leader;
+  const decision = standingDecision(exchange);
+  const sid = decision?.note.leader;
   const leader = notesOfType(exchange, 'established')[0]?.node ?? ensemble.servers.find((server) => server.sid === sid)?.node;
 
   const isToDead = (vote: Message): boolean => !isRead(vote, horizon.event) && roleAt(eventLog.processes, vote.to, vote.event) === 'down';
@@ -39,9 +40,11 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
     ...faultRows(source, exchange.event, until.event, []),
   ].filter(({ event }) => event <= until.event);
   const sent = [...voteRows(exchange, votes, facts, source), ...handshakeRows(messagesOf(false), facts, source)];
-  // A vote that a partition kept back until after the election no longer matters.
-  const staleArrivals = new Set(votes.flatMap(({ received }) => (received > until.event ? received : [])));
-  const arrivals = arrivalRows(sent, source).filter(({ event }) => !staleArrivals.has(event));
+  // A vote that arrives after the election no longer matters.
+  const decided = Math.min(until.event, decision?.event ?? Infinity);
+  const matters = ({ packet, received }: Message): boolean => packet.type !== 'NOTIFICATION' || received <= decided;
+  const awaited = sent.map((row) => ({ ...row, messages: row.messages.filter(matters) }));
+  const arrivals = transitRows(awaited, source);
   const told = withSilences([...facts, ...sent, ...arrivals], source, (next) => explainPause(exchange, next, source), exchange.at);
 
   const late = sortRows([...handshakeRows(messagesOf(true), [], source), ...refusals.filter(({ event }) => event > until.event)]);
@@ -52,10 +55,27 @@ export function joinAccount(exchange: Exchange, source: ChartSource): Account {
       ? []
       : [foldRows([firstLate, ...otherLate], FACT_TEXT.latecomers(learners, firstLate.at - until.at))];
 
-  const waiting = end === undefined ? ongoingWait(told, source, describeWait(exchange, source), [leader ?? exchange.node]) : [];
+  const waiting = end === undefined ? ongoingWait(told, source, describeWait(exchange, source), listWaiters(exchange)) : [];
   const rows = withPhases([...sortRows([...told, ...latecomers]), ...waiting], exchange, until, source);
   const cast = { rows, leader, principals: [exchange.node] };
   return exchange.kind === 'takeover' ? headTakeover(cast, exchange, end, source) : headRejoin(cast, exchange, end, source);
+}
+
+/** Returns the latest choice of a leader, unless a server that had chosen has started over since. */
+function standingDecision(exchange: Exchange): NotedEvent<'elected'> | undefined {
+  const last = notesOfType(exchange, 'elected').at(-1);
+  const restart = notesOfType(exchange, 'election-started').findLast((each) => hadDecided(exchange, each));
+  return (restart?.event ?? 0) > (last?.event ?? 0) ? undefined : last;
+}
+
+function hadDecided({ notes }: Exchange, { node, event }: NotedEvent): boolean {
+  return notes.some((each) => each.note.type === 'elected' && each.node === node && each.event < event);
+}
+
+/** Returns the servers that have come as far as the election has. */
+function listWaiters(exchange: Exchange): number[] {
+  const turn = lastTurn(exchange, Infinity);
+  return turn === undefined ? [exchange.node] : distinct(notesOfType(exchange, turn.type).map(({ node }) => node));
 }
 
 /** A rejoin also ends if its server gives up, or if a takeover begins. */
@@ -130,10 +150,7 @@ function refusalRows(exchange: Exchange, { names, eventLog, ensemble }: ChartSou
 
 /** The departures that begin a takeover need no rows. Later ones say why an attempt failed, or whom it was waiting for. */
 function departureRows(exchange: Exchange, { names }: ChartSource): Row[] {
-  const elections = notesOfType(exchange, 'elected');
-  const hadDecided = ({ node, event }: NotedEvent<'left-role'>): boolean =>
-    elections.some((each) => each.node === node && each.event < event);
-  const departures = notesOfType(exchange, 'left-role').filter((each) => hadDecided(each) || each.at - exchange.at >= LONG_US);
+  const departures = notesOfType(exchange, 'left-role').filter((each) => hadDecided(exchange, each) || each.at - exchange.at >= LONG_US);
 
   return groupByKey(departures, ({ at, note }) => `${note.why} ${Math.floor(at / LONG_US)}`).map((group) => {
     const nodes = group.map(({ node }) => node).sort((a, b) => a - b);

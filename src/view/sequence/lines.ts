@@ -9,7 +9,7 @@ import type { Account } from './rows.ts';
 export interface ChartLine {
   readonly name: string;
   readonly nodes: readonly number[];
-  readonly role: 'leader' | 'server' | 'observer' | 'down' | 'client';
+  readonly role: 'leader' | 'server' | 'observer' | 'down' | 'paused' | 'client';
 }
 
 const LINES_MAX = 7;
@@ -20,6 +20,11 @@ export function cutsAt({ eventLog: { faultSnapshots } }: ChartSource, event: num
   const isBlocked = (from: number, to: number): boolean =>
     obstacles.some(({ source, nodes }) => source === 'cut' && nodes[0] === from && nodes[1] === to);
   return (a, b) => isBlocked(a, b) && isBlocked(b, a);
+}
+
+function isPaused({ eventLog: { faultSnapshots } }: ChartSource, node: number, event: number): boolean {
+  const active = faultSnapshots[countUpToEvent(faultSnapshots, event) - 1]?.active ?? [];
+  return active.some(({ kind, server }) => kind === 'paused' && server === node);
 }
 
 export function chartLines({ rows, leader, principals }: Account, start: number, source: ChartSource): ChartLine[] {
@@ -36,6 +41,7 @@ export function chartLines({ rows, leader, principals }: Account, start: number,
   const roleOf = (node: number): ChartLine['role'] => {
     if (clients.includes(node)) return 'client';
     if ([start, end].every((event) => roleAt(eventLog.processes, node, event) === 'down')) return 'down';
+    if ([start, end].every((event) => isPaused(source, node, event))) return 'paused';
     if (node === leader) return 'leader';
     return ensemble.servers.some((each) => each.node === node && each.learnerType === 'OBSERVER') ? 'observer' : 'server';
   };

@@ -10,7 +10,7 @@ import { groupByKey } from '../logs/collapse.ts';
 import { committedUpTo, isCommitted } from '../record/commits.ts';
 import { isRead, type Message } from '../record/transcript.ts';
 import { znodeChangesOf } from '../record/znode-changes.ts';
-import { arrivalRows, faultReason, faultRows, ongoingWait, withSilences } from './delays.ts';
+import { faultReason, faultRows, ongoingWait, transitRows, withSilences } from './delays.ts';
 import { notesOfType, type ChartSource, type Exchange, type Moment } from './exchange.ts';
 import { expiryPrelude } from './expiry-rows.ts';
 import { batchMessages, distinct, LONG_US, makeRow, messageRow, sortRows, waitRow, type Account, type Batch, type Row } from './rows.ts';
@@ -38,7 +38,7 @@ export function requestAccount(exchange: Exchange, source: ChartSource): Account
     makeRow('fact', each, FACT_TEXT.noReply(names.node(each.node)), { nodes: [each.node] }),
   );
   const sent = sentRows(exchange, write, source);
-  const own = sortRows([...sent, ...arrivalRows(sent, source), ...diskRows(exchange, write, source), ...(write?.rows ?? []), ...hangUps]);
+  const own = sortRows([...sent, ...transitRows(sent, source), ...diskRows(exchange, write, source), ...(write?.rows ?? []), ...hangUps]);
 
   const isAbandoned = hangUps.length > 0 || notesOfType(exchange, 'node-down').length > 0;
   const isOpen = write?.fate === 'open' || (messages[0]?.packet.type === 'OP' && reply === undefined && !isAbandoned);
@@ -49,7 +49,7 @@ export function requestAccount(exchange: Exchange, source: ChartSource): Account
   const [reason, waiter] = write?.fate === 'open' ? [WAIT_TEXT.quorum, write.leader] : [WAIT_TEXT.reply, exchange.node];
   const waiting = isOpen ? ongoingWait(told, source, reason, [waiter]) : [];
 
-  const rows = [...sortRows([...watchRows(exchange), ...(expiry?.rows ?? []), ...told]), ...waiting];
+  const rows = [...sortRows([...watchRows(exchange, expiry?.rows[0] ?? exchange), ...(expiry?.rows ?? []), ...told]), ...waiting];
   const leader =
     write?.leader ?? source.eventLog.processes.servers.findLast(({ role, event }) => role === 'leader' && event <= exchange.event)?.node;
   const cast = { rows, leader, principals: [exchange.node, ...messages.slice(0, expiry === null ? 1 : 0).map(({ to }) => to)] };
@@ -142,10 +142,11 @@ function diskRows(exchange: Exchange, write: Write | undefined, source: ChartSou
   });
 }
 
-function watchRows({ watches, at }: Exchange): Row[] {
+/** `start` is where the rest of the chart begins. */
+function watchRows({ watches }: Exchange, start: Moment): Row[] {
   const requests = distinct(watches.map(({ setBy }) => setBy)).sort((a, b) => a.event - b.event);
   return groupByKey(requests, ({ packet }) => packetWords(packet).join()).map((batch) =>
-    messageRow(batch, FACT_TEXT.setsWatch(packetWords(batch[0].packet), at - batch[0].at)),
+    messageRow(batch, FACT_TEXT.setsWatch(packetWords(batch[0].packet), start.at - batch[0].at)),
   );
 }
 

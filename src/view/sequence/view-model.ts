@@ -81,6 +81,8 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
 
   const rows = listed.map((row, i): ChartRow => {
     const reached = i === current && !isPast ? 'current' : 'past';
+    const states = statesAt(row, listed[i + 1]);
+    const marked = distinct(row.nodes.flatMap((node) => lineOf.get(node) ?? []));
     return {
       key: row.key,
       kind: row.kind,
@@ -92,9 +94,9 @@ export function sequenceChart(whole: Exchange, source: ChartSource, unfolded: re
       tense: i > current ? 'future' : reached,
       trouble: describeTrouble(row, source),
       arrows: placeArrows(row, lineOf, i > current ? horizon.event : cursor.event, source),
-      marked: distinct(row.nodes.flatMap((node) => lineOf.get(node) ?? [])),
-      lines: statesAt(row, listed[i + 1]),
-      barrier: findBarrier(lines, row.event, source),
+      marked: marked.filter((line) => row.kind !== 'wait' || states[line] !== 'down'),
+      lines: states,
+      barrier: findBarrier(lines, shownEvent(row), source),
     };
   });
   return { kind, event, title: account.title, summary: account.summary, pastAt: isPast ? exchange.at : null, lines, rows };
@@ -207,13 +209,18 @@ function makeLineStates(
     return lines.map(({ nodes }) => {
       const hasBegun = (starts: ReadonlyMap<number, number>): boolean =>
         nodes.every((node) => starts.has(node) && (starts.get(node) ?? 0) <= upTo);
-      const event = row.kind === 'wait' || row.kind === 'phase' ? row.event - 1 : row.event;
+      const event = shownEvent(row);
       if (nodes.every((node) => node !== source.ensemble.outside?.node && roleAt(eventLog.processes, node, event) === 'down'))
         return 'down';
       if (hasBegun(applied)) return 'applied';
       return hasBegun(logged) ? 'logged' : 'up';
     });
   };
+}
+
+/** A wait or a heading shows the world as it was before its event. */
+function shownEvent({ kind, event }: Row): number {
+  return kind === 'wait' || kind === 'phase' ? event - 1 : event;
 }
 
 function findBarrier(lines: readonly ChartLine[], event: number, source: ChartSource): number {

@@ -10,7 +10,7 @@ export interface SequenceLayout {
 
 const PITCH = { least: 27, most: 96 } as const;
 /** The width of the word above a name, in the name's larger letters. */
-const CAPTION_LETTERS = { observer: 7, down: 4.4, leader: 0, server: 0, client: 0 } as const;
+const CAPTION_LETTERS = { observer: 7, paused: 5.4, down: 4.4, leader: 0, server: 0, client: 0 } as const;
 const NAME_WIDTH_MAX = 64;
 /** Enough for the longest row of an ordinary takeover, with the margins. */
 const WORDS_WIDTH = 262;
