@@ -6,6 +6,7 @@ import { atLine } from '../../text/narration/programs.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { groupByKey } from '../../view/logs/collapse.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
+import { answerSteps } from './answer-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { isCleared, isCounted } from './cleared-faults.ts';
 import { clientOfSession, unique, type ViolationEvidence } from './evidence.ts';
@@ -140,6 +141,7 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
 
   return [
     ...data,
+    ...answerSteps(evidence),
     ...abandonedWriteSteps(evidence, check),
     ...recent.map((fault) => faultStep(evidence, fault)),
     ...expiries,

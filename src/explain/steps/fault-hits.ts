@@ -6,7 +6,7 @@ import { isCleared } from './cleared-faults.ts';
 import { clientOfSession, type ViolationEvidence } from './evidence.ts';
 import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
-import { notesOfType } from './history.ts';
+import { latestNote, notesOfType } from './history.ts';
 import { shortTimeText } from '../../text/time.ts';
 import { AT_ONCE_US } from './data-flow.ts';
 
@@ -115,6 +115,9 @@ export function withNextCall(evidence: ViolationEvidence, call: ProgramCall, ste
   const who = evidence.names.node(call.node);
   const [next] = callsAfter(evidence, call);
   if (next === undefined) return withSentences(step, `${who} makes no further call.`);
-  if (requestText(next) === requestText(call)) return withSentences(step, `${who} repeats the call.`);
+  if (requestText(next) === requestText(call)) {
+    const isPrompted = latestNote(evidence.history, 'call-received', call.node, next.sent.event)?.event === next.sent.event;
+    return isPrompted ? step : withSentences(step, `${who} repeats the call.`);
+  }
   return withSentences(step, `${withPlace(`${who}'s next call is ${truncateText(requestText(next), 80)}`, next.place)}.`);
 }

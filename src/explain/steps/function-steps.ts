@@ -6,7 +6,16 @@ import { shortTimeText } from '../../text/time.ts';
 import type { FunctionAct, FunctionTrace } from '../../zookeeper/client/function-trace.ts';
 import { isWrite } from '../../zookeeper/server/protocol.ts';
 import { bodyOf } from '../../zookeeper/server/tree/txn-body.ts';
-import { callTitle, fateSentences, foldRepeats, printSentences, PROGRAM_STEPS_MAX, SLOW_US, withPlace } from './call-steps.ts';
+import {
+  callTitle,
+  DOUBTFUL_ERRORS,
+  fateSentences,
+  foldRepeats,
+  printSentences,
+  PROGRAM_STEPS_MAX,
+  SLOW_US,
+  withPlace,
+} from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { findStaleWrite, traceData, type Write } from './data-flow.ts';
 import { changesText, staleSentence } from './data-steps.ts';
@@ -129,7 +138,7 @@ function callSteps(evidence: ViolationEvidence, sequence: RecordedSequence, role
   // Another function's read can't have had a part in the failure before its reply.
   const last = call.acts.findLast(({ kind }) => kind !== 'print');
   const isBystander = role === 'related' && call.end === null && last?.kind === 'request' && last.end === null && !isWrite(last.operation);
-  append([...printSentences(prints), ...endingSentences(call)], isBystander ? 0 : STEP_WEIGHTS.background);
+  append([...printSentences(prints), ...endingSentences(call, steps.at(-1))], isBystander ? 0 : STEP_WEIGHTS.background);
   return foldRepeats(steps);
 }
 
@@ -171,12 +180,22 @@ function waitStep(evidence: ViolationEvidence, call: TracedCall, act: Act<'watch
   return { ...blankStep(call, momentOf(call, act.turn), place, weight), title: withPlace(`${actorOf(evidence, call)}: ${text}`, place) };
 }
 
-function endingSentences({ name, end, state }: TracedCall): string[] {
+function endingSentences({ name, end, state, acts }: TracedCall, last: StepCandidate | undefined): string[] {
   if (end === null) return state.waits === null || state.waits === '' ? [] : [`Then ${name} waits, with a watch on ${state.waits}.`];
-  if (end.error !== 'OK') return [`Then ${name} fails with ${end.error === 'SYSTEMERROR' ? 'an error of its own' : end.error}.`];
+
+  const when = last !== undefined && end.at - last.at >= SLOW_US ? `At ${shortTimeText(end.at)},` : 'Then';
+  if (end.error === 'SYSTEMERROR') return [`${when} ${name} fails with an error of its own.`];
+  if (end.error !== 'OK') {
+    const isOwn = acts.every(
+      (act) => act.kind !== 'request' || act.end === null || errorThrownBy(act.operation, act.end.answer) !== end.error,
+    );
+    return [
+      `${when} ${name} fails with ${end.error}${isOwn && !DOUBTFUL_ERRORS.includes(end.error) ? ', which none of its calls threw' : ''}.`,
+    ];
+  }
 
   const [output] = end.output;
-  return [`Then ${name} returns ${output?.key === 'path' ? output.path : 'normally'}.`];
+  return [`${when} ${name} returns ${output?.key === 'path' ? output.path : 'normally'}.`];
 }
 
 /** How the znodes that the calls name came to be deleted. */

@@ -11,7 +11,7 @@ export interface HarmedItem extends Item {
   readonly hits: readonly FaultHit[];
   /** Its calls that changed what the check read. */
   readonly effects: readonly ProgramCall[];
-  /** For an item with too few effects, a call that an unharmed one got and it didn't. */
+  /** For an item with too few effects, the first call that an unharmed one got and it didn't. */
   readonly missing?: ProgramCall | undefined;
 }
 
@@ -72,7 +72,7 @@ function findDeviant(evidence: ViolationEvidence, check: FailedCheck, all: reado
     : (dropped.findLast(isHit) ?? (model && gone.findLast(isHit)) ?? dropped[0]);
   if (lost === undefined || lost === null) return null;
 
-  const missing = model?.effects.findLast((call) => !lost.calls.some((own) => siteOf(own) === siteOf(call)));
+  const missing = model?.effects.find((call) => !lost.calls.some((own) => siteOf(own) === siteOf(call)));
   return { ...lost, missing };
 }
 

@@ -70,12 +70,26 @@ function nearMissSteps(evidence: ViolationEvidence, wait: ProgramCall): StepCand
   const changes = traceData(evidence).writes.flatMap((write) => write.changes);
   if (awaited === undefined || changes.some(({ path }) => path === awaited)) return [];
 
-  const simplify = (path: string): string => path.toLowerCase().replaceAll(/\d{10}$|[-_./]/g, '');
+  const simplify = (path: string): string => path.toLowerCase().replaceAll(/[-_./]/g, '');
+  const isNear = (path: string): boolean => [path, path.replace(/\d{10}$/, '')].map(simplify).includes(simplify(awaited));
   const creation = listProgramCalls(evidence).findLast((call) =>
-    writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && simplify(path) === simplify(awaited)),
+    writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && isNear(path)),
+  );
+  if (creation === undefined) return siblingSteps(evidence, awaited);
+  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `No process creates ${truncateText(awaited)} itself.`)];
+}
+
+/** If ZooKeeper has passed over an awaited sequence number, returns the create that used it up. */
+function siblingSteps(evidence: ViolationEvidence, awaited: string): StepCandidate[] {
+  const [, parent, number] = /^(.*\/)[^/]*(\d{10})$/.exec(awaited) ?? [];
+  const creation = listProgramCalls(evidence).find((call) =>
+    writeOf(call)?.changes.some(({ path, body }) => {
+      const isSibling = path.slice(0, path.lastIndexOf('/') + 1) === parent;
+      return isSibling && body !== null && 'parentCVersion' in body && body.parentCVersion === Number(number) + 1;
+    }),
   );
   if (creation === undefined) return [];
-  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `No process creates ${truncateText(awaited)} itself.`)];
+  return [withSentences(programCallStep(evidence, creation, STEP_WEIGHTS.direct), `That uses up the sequence number ${number}.`)];
 }
 
 /** Whether a process rightly waits for a znode's first child, which another process keeps failing to write. */

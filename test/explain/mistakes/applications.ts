@@ -220,4 +220,67 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { script: [{ wait: '10s' }], eventually: ['requester reports done true'] },
     tells: [/exists \/res\/r- with a watch/, /create \/res\/r-0.*No process creates/],
   },
+  'a till compares versions, which start over with a new znode': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function publisher(zk) {
+       await zk.create('/rates', '10');
+       await zk.sleep(5200 - zk.now);
+       await zk.delete('/rates');
+       await zk.create('/rates', '12');
+       await zk.sleep(3000);
+       zk.assert((await zk.call('till', 'quote')) === '12', 'wrong quote');
+      }
+      export async function till(zk) {
+       let rate, version = -1;
+       zk.onCall(() => rate);
+       await zk.sleep(3000 - zk.now);
+       for (;;) {
+        const stat = await zk.exists('/rates');
+        if (stat && stat.version > version) { rate = (await zk.get('/rates')).text; version = stat.version; }
+        await zk.sleep(1000);
+       }
+      }`,
+    scenario: { script: [{ wait: '12s' }] },
+    tells: [/till: get \/rates.*last read/, /delete \/rates/, /create \/rates/, /exists \/rates.*version 0/],
+  },
+  'a reader expects sequence numbers without gaps': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function writer(zk) {
+       await zk.create('/log');
+       await zk.create('/log/e-', 'a', {sequential:true});
+       await zk.create('/log/meta', 'v1');
+       await zk.create('/log/e-', 'b', {sequential:true});
+       await zk.create('/log/e-', 'c', {sequential:true});
+      }
+      export async function reader(zk) {
+       await zk.sleep(3000);
+       for (let n = 0; ; n++) {
+        const path = '/log/e-' + String(n).padStart(10, '0');
+        await untilChange(zk, async (w) => (await zk.exists(path, w)) ? null : true);
+        await zk.get(path);
+        zk.report({read: n + 1});
+       }
+      }`,
+    scenario: { script: [{ wait: '10s' }], eventually: ['reader reports read 3'] },
+    tells: [/create \/log\/meta.*uses up/, /exists/],
+  },
+  'a proxy watches only in its first session': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function operator(zk) {
+       await zk.create('/backend', 'h1');
+       await zk.sleep(4000 - zk.now); await zk.set('/backend', 'h2');
+       await zk.sleep(20000 - zk.now); await zk.set('/backend', 'h3');
+       await zk.sleep(2000);
+       zk.assert((await zk.call('proxy', 'route')) === 'h3', 'bad gateway');
+      }
+      export async function proxy(zk) {
+       let host; zk.onCall(() => host);
+       await zk.sleep(3000 - zk.now);
+       const load = () => zk.get('/backend', load).then((r) => { host = r.text; }, () => {});
+       await load();
+       for (;;) { await zk.sessionEnd(); await zk.sleep(100); zk.open(); }
+      }`,
+    scenario: { script: [{ wait: '5s' }, { pause: 'proxy' }, { wait: '8s' }, { resume: 'proxy' }, { wait: '12s' }] },
+    tells: [/session expires/, /set \/backend "h3".*ends with its session/],
+  },
 };

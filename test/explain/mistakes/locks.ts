@@ -46,6 +46,16 @@ export const LOCK_MISTAKES: Readonly<Record<string, LockMistake>> = {
       /guardedSet: set \/till.*→ ok.*lock.ts:18.*made at 9/,
     ],
   },
+  'waits for a fixed time': {
+    run: 'write is on the way',
+    source: TERSE.replace('if (i == 0) return own;', 'if (i > 0) await zk.sleep(200); return own;'),
+    tells: [/sleep 200 ms.*At [\d.]+ s, acquire returns/],
+  },
+  'throws an error of ZooKeeper by itself': {
+    run: 'The reply is lost',
+    source: TERSE.replace('return own;', "throw { code: 'NONODE' };"),
+    tells: [/fails with NONODE, which none of its calls threw/],
+  },
   'drops an error': {
     run: 'expires just before request 4',
     source: TERSE,
