@@ -1,9 +1,10 @@
 /** Finds threads and sockets that a process has leaked. Only meaningful once the ensemble has been stable for a while. */
 import { peek } from '../../base/parts.ts';
-import { keyOf, kindOf } from '../../base/step.ts';
+import { keyOf, kindOf, type LinkId } from '../../base/step.ts';
 import type { Ensemble } from '../../ensemble/ensemble.ts';
 import { threadNameOf } from '../../ensemble/thread-names.ts';
 import { openLinks } from '../../kernel/network-faults.ts';
+import { nodeOf } from '../../kernel/node-index.ts';
 import type { World } from '../../kernel/world.ts';
 
 export interface ResourceLeak {
@@ -29,13 +30,23 @@ function leakedThread({ nodes, parts }: World): ResourceLeak | null {
 }
 
 function leakedSocket(world: World, settledAt: number, exempt: readonly string[]): ResourceLeak | null {
-  for (const { ends, flows, port } of openLinks(world)) {
+  for (const { id, ends, flows, port } of openLinks(world)) {
     for (const side of [0, 1] as const) {
       const isOver = (flows[side === 0 ? 1 : 0].end?.at ?? Infinity) < settledAt;
       const name = world.nodes[ends[side].node]?.name ?? '';
-      if (isOver && ends[side].state === 'open' && !exempt.includes(name))
+      if (isOver && ends[side].state === 'open' && !exempt.includes(name) && !awaitsListener(world, ends[side].node, port, id))
         return { name, what: `a socket on the ${port} port that the other side closed long ago` };
     }
   }
   return null;
+}
+
+/** The election port's listener reads each handshake itself, so a silent peer keeps later sockets in the backlog until that read times out. */
+function awaitsListener(world: World, node: number, port: string, id: LinkId): boolean {
+  const { ports, threads } = peek(world.parts, nodeOf(world, node).part);
+  if (port !== 'election' || ports.get(port)?.backlog.some(({ link }) => link === id) !== true) return false;
+
+  return [...threads.values()]
+    .map((slot) => peek(world.parts, slot))
+    .some(({ kind, waitsFor, waitsUntil }) => threadNameOf(kind) === 'Listener' && waitsFor === 'read' && waitsUntil < Infinity);
 }
