@@ -136,6 +136,7 @@ type VerbLine =
 
 /** If the clients' names are unknown, any key can be one. */
 type OperationLine<Name extends string> = Pick<Modifiers, 'at' | 'within' | 'as' | 'size' | 'expect' | 'async' | 'off'> & {
+  // oxlint-disable-next-line typescript/no-redundant-type-constituents -- Editors suggest the commands.
   readonly [Client in Name | `${Name}${number}` | `$${string}`]?: string extends Name ? Command | Modifiers[keyof Modifiers] : Command;
 };
 

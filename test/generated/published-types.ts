@@ -218,6 +218,7 @@ export function lineTypes(): string {
     `${comment('A script line that acts at once.')}export type Fault =${faults.join('')};`,
     `type VerbLine =${VERB_NAMES.map((verb) => lineType(verb, modifiersOf(verb))).join('')};`,
     `${comment("If the clients' names are unknown, any key can be one.")}type OperationLine<Name extends string> = Pick<Modifiers, ${literals(OPERATION_MODIFIERS)}> & {
+  // oxlint-disable-next-line typescript/no-redundant-type-constituents -- Editors suggest the commands.
   readonly [Client in Name | \`\${Name}\${number}\` | \`$\${string}\`]?: string extends Name ? Command | Modifiers[keyof Modifiers] : Command;
 };`,
     `interface RepeatLine<Name extends string> extends Pick<Modifiers, 'off'> ${block([

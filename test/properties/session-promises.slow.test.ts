@@ -13,7 +13,8 @@ import type * as SessionRuns from './session-runs.ts';
 const BREAKS = SESSION_PROMISES.flatMap(([, , ...breaks]) => breaks);
 const FIXED: HuntSettings = { preset: 'fixed', mutations: [], without: [], strategy: 'thorough', properties: [], ensemble: null };
 const built = await importWithPlantedBugs<typeof SessionRuns>(new URL('session-runs.ts', import.meta.url), BREAKS);
-const { withPlantedBug, runWithHuntedInvariants, runWithTimes, tellMinimized, makeSeedRunner } = built;
+const { withPlantedBug } = built;
+const { runWithHuntedInvariants, runWithTimes, tellMinimized, makeSeedRunner } = built.RUNNERS;
 
 test.for(BREAKS)('the break $id violates $property ($kind)', ({ id, property, kind, scenario }) => {
   expect(runWithHuntedInvariants(scenario)).toMatchObject({ ok: true, unexpected: [] });

@@ -7,7 +7,6 @@ import type { ConfirmJson } from '../../src/cli/serve/confirm-json.ts';
 import { findReference } from '../conformance/reference.ts';
 import { UNINTERRUPTED, zablab } from '../support/command-line.ts';
 import { newFolder } from '../support/folder.ts';
-import { repeats } from '../support/sample.ts';
 import { suite } from '../support/suites.ts';
 
 /** A hunt's counterexample. Its times assume a first election that takes a fraction of a second. */
@@ -46,7 +45,7 @@ suite('real server among simulated ones', findReference(), ({ jar }) => {
     expect(readFileSync(recording, 'utf8')).toContain('"hasSimulatedTiming":true');
   });
 
-  test.runIf(repeats(1, 0) > 0)('a control says so if the bug needs no exact timing', { timeout: 300_000 }, async () => {
+  test('a control says so if the bug needs no exact timing', { timeout: 300_000 }, async () => {
     const { out } = await zablab(['confirm', 'bugs/trunc-snapshot-not-fsynced', '--real', 's3'], UNINTERRUPTED);
     expect(out).toContain('I-REC is violated too, as in the model, because this bug needs no exact timing');
   });

@@ -113,7 +113,8 @@ function traceTerms(expectation: Expectation): Term[] {
   return [...expectedNotePatterns(expectation).flatMap(nodeTerms), ...(allowsNone ? operandTerms(expectation.trace) : [])];
 }
 
-function operandTerms({ note = '', at: _, ...operands }: NoteMatch): Term[] {
+function operandTerms(match: NoteMatch): Term[] {
+  const { note = '', at: _, ...operands } = match;
   return Object.entries(operands).flatMap(([key, value]): Term[] => {
     const operand = operandPath(key);
     // An inner object's fields depend on its kind, as an operation's do.

@@ -1,5 +1,4 @@
 /** Narrows a lesson's picture to one step: its own marks and replies, and nothing that gives its answer away. It runs in the page. */
-import type { WithheldDetail } from '../../scenario/lesson/beats.ts';
 import type { ApplicationCard } from '../application/picture/cards.ts';
 import { sequenceOf } from '../application/picture/sequence.ts';
 import type { Tie } from '../application/picture/ties.ts';
@@ -15,7 +14,7 @@ export interface StepScope {
   readonly recallsFrom: number;
   readonly pointed: readonly string[];
   readonly hasTree: boolean;
-  readonly withheld: readonly (WithheldDetail | 'countdowns')[];
+  readonly withheld: readonly ('watches' | 'sessions' | 'versions' | 'replies' | 'stale' | 'quorum' | 'panes' | 'countdowns')[];
 }
 
 const RECALLED_MAX = 2;

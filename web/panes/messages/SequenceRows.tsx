@@ -23,7 +23,8 @@ export function SequenceRows({ chart: { rows, lines, event }, layout, onGo, onTo
   const chosenIndex = rows.findIndex(({ key }) => key === chosen);
   const active = chosenIndex === -1 ? Math.max(0, current) : chosenIndex;
 
-  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event]);
+  // Another exchange needs scrolling too, even if its current row has the same index.
+  useEffect(() => reveal(list.current, Math.max(0, current)), [current, event]); // oxlint-disable-line react/exhaustive-effect-dependencies
 
   const go = (row: ChartRow): void => {
     setChosen(row.key);
