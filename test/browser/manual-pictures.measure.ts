@@ -103,7 +103,17 @@ const IMAGES: [string, string, (page: Page) => Promise<unknown>, string?][] = [
       for (let i = 0; i < 12; i++) await page.keyboard.press('ArrowRight', { delay: 500 });
     },
   ],
-  ['lab', '#labs=vote', (page) => page.locator('.cm-content').waitFor()],
+  [
+    'lab',
+    '#labs=vote',
+    async (page) => {
+      // The README shows this picture about 830 pixels wide, and its text must stay legible there.
+      await page.setViewportSize({ width: 1100, height: 686 });
+      await page.getByRole('button', { name: 'Grade' }).click();
+      await page.getByText('0 of 100 points').first().waitFor();
+      await page.getByRole('region', { name: 'Results' }).getByRole('figure').waitFor();
+    },
+  ],
   [
     'lesson',
     '#learn',
