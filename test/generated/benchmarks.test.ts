@@ -19,12 +19,12 @@ test('the page and the README both follow the saved measurements', () => {
   expect(benchmarksPage(changed)).toMatch(
     /570 seeds on .* 74,000 a minute[^]*it finds 3:[^]*finds 1 of 4 [^]*1 changed a run without violating an invariant, and 2 never/,
   );
-  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .*, and 1 of 4 .*\n.* 1,000 random runs showed .7 violations/);
+  expect(readmeWithFigures(README, changed)).toMatch(/ 3 of the .* We tuned the hunts/);
 });
 
 test("the README's comparison with a real server follows the page that records it", () => {
-  const fidelity = readFileSync('docs/fidelity.md', 'utf8').replace(/(?<=usually a follower \| )\d+ \| \d+ \| \d+/, '20 | 1 | 4');
-  expect(readmeWithFigures(README, SAVED, fidelity)).toMatch(/ 25 scenarios .* and 21 ended as predicted.* Another \d+ weren't compared/);
+  const fidelity = readFileSync('docs/fidelity.md', 'utf8').replace(/(?<=^\| 3\.8\.0 .*? )\d+ of \d+/m, '21 of 25');
+  expect(readmeWithFigures(README, SAVED, fidelity)).toContain('replies to 21 of 25 sequences');
 });
 
 test.for([

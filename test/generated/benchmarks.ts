@@ -152,6 +152,6 @@ export function findingSeeds(catalog: BenchJson): number[] {
   return catalog.hunts.map((bug) => bug.hunts[0]!).flatMap(({ property, runs }) => (property === null ? [] : runs));
 }
 
-export function countPlanted({ planted }: Measurements, outcome: string): number {
+function countPlanted({ planted }: Measurements, outcome: string): number {
   return planted.bugs.filter((bug) => bug.outcome === outcome).length;
 }

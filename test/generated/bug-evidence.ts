@@ -6,7 +6,7 @@ import { readVerdicts } from '../real/evidence/verdicts.ts';
 import { RELEASE_BUGS } from './bug-observations.ts';
 import { code, table, type Row } from './markdown.ts';
 
-export function countBugs(kind: BugEvidence['kind']): number {
+function countBugs(kind: BugEvidence['kind']): number {
   return RELEASE_BUGS.filter((bug) => bugEvidenceOf(bug).kind === kind).length;
 }
 

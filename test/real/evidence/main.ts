@@ -37,7 +37,7 @@ for (const { bug, trial } of plan) {
     }
   }
 }
-console.log('To publish the verdicts, run `npm run generate -- evidence.generated`, and then `npm run generate -- bug-evidence README`.');
+console.log('To publish the verdicts, run `npm run generate -- evidence.generated`, and then `npm run generate -- bug-evidence`.');
 
 function wasShown(id: string): boolean {
   const { earlier, runs = [] } = readVerdicts()[id] ?? {};
