@@ -16,7 +16,7 @@ export interface EnsembleOptions {
   /** Number of voting servers. 1 gives a standalone server. Default: 3. */
   readonly servers?: number;
   readonly observers?: number;
-  /** ZooKeeper release to simulate, such as `3.8.0`. Default: `fixed`, which has every known fix. */
+  /** ZooKeeper release to simulate, such as `3.8.0`. Default: `fixed`, which has no known bugs. */
   readonly preset?: string;
   /** IDs of additional bugs to enable. */
   readonly mutations?: readonly string[];
