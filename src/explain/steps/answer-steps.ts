@@ -19,7 +19,7 @@ export function findAnswerer({ history, clients: [node], violation }: ViolationE
   return answer && { node: answer.node, event: answer.event, call: answer.note.call };
 }
 
-/** The calls that it made for its answer or, if it answered from memory, its latest read that was out of date by then. */
+/** The calls that it made for its answer or, if it answered from memory, its only read that was out of date by then. */
 export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
   const answerer = findAnswerer(evidence);
   const received = notesOfType(evidence.history, 'call-received').findLast(({ note }) => note.call === answerer?.call);
@@ -32,8 +32,8 @@ export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
   const requests = calls.filter((call) => call.kind === 'request');
   const reads = requests.filter(({ operation, error }) => error === null && (operation.op === 'getData' || isListing(operation)));
   const latest = new Map(reads.map((read) => [`${read.operation.op} ${pathOf(read)}`, read]));
-  const outdated = [...latest.values()].findLast((read) => listMissed(evidence, read, answerer.event).length > 0);
-  if (outdated === undefined) return [];
+  const [outdated, other] = [...latest.values()].filter((read) => listMissed(evidence, read, answerer.event).length > 0);
+  if (outdated === undefined || other !== undefined) return [];
 
   const what = `${isListing(outdated.operation) ? 'children' : 'data'} of ${truncateText(pathOf(outdated))}`;
   const sentence = `That's ${evidence.names.node(answerer.node)}'s last read of the ${what} before it answers.`;
@@ -45,11 +45,11 @@ export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
   ];
 }
 
-/** The other processes' writes between a read and an event that changed what it read. */
-function listMissed(evidence: ViolationEvidence, { node, operation, reply }: RequestCall, event: number): ProgramCall[] {
+/** The writes between a read and an event that changed what it read. */
+function listMissed(evidence: ViolationEvidence, { operation, reply }: RequestCall, event: number): ProgramCall[] {
   return listProgramCalls(evidence).filter((call) => {
     const write = writeOf(call);
-    if (write === undefined || reply === undefined || call.node === node) return false;
+    if (write === undefined || reply === undefined) return false;
     return write.zxid > reply.note.zxid && write.proposal.event < event && affects(write, operation);
   });
 }

@@ -206,11 +206,14 @@ function isInert(evidence: ViolationEvidence, { reads }: FailedCheck, step: Step
 }
 
 /** Whether an expiry only cleaned up after a process that had stopped, and deleted nothing that the check read. */
-function isUnseen(evidence: ViolationEvidence, { isLate, reads }: FailedCheck, { node, event, paths = [] }: StepCandidate): boolean {
+function isUnseen(evidence: ViolationEvidence, { isLate, reads }: FailedCheck, expiry: StepCandidate): boolean {
+  const { node, event, paths = [] } = expiry;
   if (isLate || reads.length === 0) return false;
 
   const changes = traceData(evidence).writes.flatMap((write) => write.changes.filter(({ path }) => paths.includes(path)));
-  const isActive = listProgramCalls(evidence).some((call) => call.node === node && call.sent.event > event);
+  const crash = latestNote(evidence.history, 'node-down', node, event)?.event ?? 0;
+  const isLeftover = creationSteps(evidence, expiry).some((creation) => creation.event < crash);
+  const isActive = !isLeftover && listProgramCalls(evidence).some((call) => call.node === node && call.sent.event > event);
   return !isActive && !reads.some((read) => affects({ changes }, read));
 }
 

@@ -103,7 +103,8 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
   if (other === undefined || usual === undefined || shapeOf(usual) === shapeOf(call)) return [];
 
   const [actual] = nextActions(call);
-  if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || requestText(actual) === requestText(call))) return [];
+  if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual))))
+    return [];
   const action = withPlace(truncateText(requestText(usual), 80), usual.place);
   return [`At ${shortTimeText(other.sent.at)}, such a call is followed by ${action}, but this one isn't.`];
 }

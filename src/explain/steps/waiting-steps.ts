@@ -71,7 +71,9 @@ function nearMissSteps(evidence: ViolationEvidence, wait: ProgramCall): StepCand
   if (awaited === undefined || changes.some(({ path }) => path === awaited)) return [];
 
   const simplify = (path: string): string => path.toLowerCase().replaceAll(/[-_./]/g, '');
-  const isNear = (path: string): boolean => [path, path.replace(/\d{10}$/, '')].map(simplify).includes(simplify(awaited));
+  const withoutPrefix = (path: string): string => path.replace(/[^/]*(\d{10})$/, '$1');
+  const isNear = (path: string): boolean =>
+    withoutPrefix(path) === withoutPrefix(awaited) || [path, path.replace(/\d{10}$/, '')].map(simplify).includes(simplify(awaited));
   const creation = listProgramCalls(evidence).findLast((call) =>
     writeOf(call)?.changes.some(({ kind, path }) => kind === 'create' && isNear(path)),
   );

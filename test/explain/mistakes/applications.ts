@@ -283,4 +283,40 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { script: [{ wait: '5s' }, { pause: 'proxy' }, { wait: '8s' }, { resume: 'proxy' }, { wait: '12s' }] },
     tells: [/session expires/, /set \/backend "h3".*ends with its session/],
   },
+  'an installer takes its first znode for the whole setup': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function installer(zk) {
+       await zk.sleep(4000 - zk.now);
+       await retry(zk, async () => {
+        if (await zk.exists('/app')) return;
+        await zk.create('/app'); await zk.create('/app/db', 'pg1'); await zk.create('/app/port', '80');
+       });
+       await zk.create('/ready');
+      }
+      export async function web(zk) {
+       await untilChange(zk, async (w) => (await zk.exists('/ready', w)) ? null : true);
+       zk.assert(await zk.get('/app/db').catch(ignore('NONODE')), 'cannot start');
+      }`,
+    scenario: { script: [{ wait: '3s' }, { 'lose-reply': { client: 'installer', op: 'create', path: '/app' } }, { wait: '12s' }] },
+    tells: [/create \/app .*CONNECTIONLOSS/, /exists \/app → exists/],
+    innocent: /web: exists/,
+  },
+  'a cleanup from another line deletes the next holder’s znode': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      async function backup(zk, start, ms) {
+       await zk.sleep(start - zk.now);
+       while (!(await zk.create('/slot', '', {ephemeral:true}).catch(ignore('NODEEXISTS')))) await zk.sleep(1000);
+       await zk.sleep(ms);
+      }
+      export async function alpha(zk) { await backup(zk, 3000, 4000); await retry(zk, () => zk.delete('/slot')).catch(ignore('NONODE')); }
+      export async function beta(zk) { await backup(zk, 4000, 10000); zk.assert(await zk.exists('/slot'), 'backup invalid'); await zk.delete('/slot'); }`,
+    scenario: { script: [{ wait: '5s' }, { pause: 'alpha' }, { wait: '8s' }, { resume: 'alpha' }, { wait: '12s' }] },
+    tells: [/alpha: create \/slot(?!.*isn't)/, /alpha: delete \/slot → ok/],
+  },
+  'a cache misses its own update': {
+    source: `export async function c(zk){await zk.create('/x','1');const v=(await zk.get('/x')).text;zk.onCall(async m=>{if(m=='put'){await zk.set('/x','2');return 1}return v})}
+      export async function u(zk){await zk.sleep(4000);await zk.call('c','put');zk.assert(await zk.call('c','get')=='2','bad')}`,
+    scenario: { script: [{ wait: '10s' }] },
+    tells: [/get \/x.*last read/, /set \/x/],
+  },
 };
