@@ -6,7 +6,7 @@ import { explainViolationSteps, type ViolationSteps } from '../explain/steps.ts'
 import type { OutputFlags } from '../io/printer.ts';
 import type { Terminal } from '../io/terminal.ts';
 import type { ExecutedRun, RunWithName } from './execute.ts';
-import type { ReleaseBugs } from '../../explain/release-bugs.ts';
+import type { ReleaseBugs } from '../../simulation/release-bugs-text.ts';
 import { findReleaseBugs } from './release-bugs.ts';
 import { buildRunJson } from './run-json.ts';
 

@@ -9,7 +9,7 @@ import { watchCommand } from '../io/watch-command.ts';
 import type { ExecutedRun, RunWithName } from './execute.ts';
 import { findReleaseBugs } from './release-bugs.ts';
 import { describeFailures, describeUnexpected } from '../../simulation/failure-text.ts';
-import { releaseBugsText } from '../../explain/release-bugs.ts';
+import { releaseBugsText } from '../../simulation/release-bugs-text.ts';
 
 export interface FailedRun extends RunWithName {
   readonly options: RunOptions;

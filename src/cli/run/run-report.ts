@@ -11,7 +11,7 @@ import type { Run } from '../../simulation/run-scenario.ts';
 import { describeUnexpected, violatedText, violationsInEventOrder } from '../../simulation/failure-text.ts';
 import { describeMeasurement } from '../../text/measurements.ts';
 import type { ExecutedRun } from './execute.ts';
-import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../explain/release-bugs.ts';
+import { bugNoun, releaseBugsText, type ReleaseBugs } from '../../simulation/release-bugs-text.ts';
 import { reproduceCommand } from '../io/run-options.ts';
 import { formatTable, wrapText, type Terminal } from '../io/terminal.ts';
 import { failsRun } from '../../simulation/outcome.ts';

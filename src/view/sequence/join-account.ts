@@ -68,7 +68,7 @@ function standingDecision(exchange: Exchange): NotedEvent<'elected'> | undefined
   return (restart?.event ?? 0) > (last?.event ?? 0) ? undefined : last;
 }
 
-function hadDecided({ notes }: Exchange, { node, event }: NotedEvent): boolean {
+function hadDecided({ notes }: Exchange, { node, event }: Pick<NotedEvent, 'node' | 'event'>): boolean {
   return notes.some((each) => each.note.type === 'elected' && each.node === node && each.event < event);
 }
 
