@@ -122,6 +122,15 @@ export function parseRecordedAction(value: unknown): Action {
   return sessionAction.parse(value) as Action;
 }
 
+/** Returns all nodes that an action refers to, so that the caller can check that they exist. */
+export function nodesInAction(action: Action): number[] {
+  const fields: Readonly<Record<string, unknown>> = { ...action };
+  const single = ['node', 'endpoint', 'server', 'from', 'to', 'a', 'b'].map((name) => fields[name]);
+  const client = 'client' in action && 'node' in action.client ? [action.client.node] : [];
+  const grouped = action.type === 'partition' ? action.groups.flat() : [];
+  return [...single.filter((each) => typeof each === 'number'), ...grouped, ...client];
+}
+
 function isOperation(value: { readonly op: string }): boolean {
   if (value.op === 'unknown' || value.op === 'undecodable') return 'code' in value && Number.isInteger(value.code);
   if ('digestId' in value || 'outcome' in value) return authentication.safeParse(value).success;

@@ -10,7 +10,7 @@ import { guestAt } from '../kernel/node-index.ts';
 import type { RunOptions } from './run-scenario.ts';
 import type { RunMonitor, Simulation } from './simulation.ts';
 import { isRecordingFile } from './recording-format.ts';
-import { nodesInAction } from '../actions/action-nodes.ts';
+import { nodesInAction } from './recording-actions.ts';
 import { parseRecording, type RecordedRun, type RecordingHeader } from './recording-file.ts';
 import { lacksAnyCorrection, lacksCorrection } from '../base/corrections.ts';
 import { withTraceVersion } from '../scenario/trace-version.ts';

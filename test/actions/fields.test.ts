@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { Action } from '../../src/actions/action.ts';
 import { VERB_DEFINED_ACTION_TYPES, ACTION_RECORDS } from '../../src/actions/catalog.ts';
 import { NODE_INDEX_SCHEMA } from '../../src/actions/fields.ts';
-import { nodesInAction } from '../../src/actions/action-nodes.ts';
+import { nodesInAction } from '../../src/simulation/recording-actions.ts';
 
 test('nodesOf recognizes every record field that holds a node index', () => {
   const fields = VERB_DEFINED_ACTION_TYPES.flatMap((type) =>
