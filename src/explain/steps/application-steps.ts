@@ -24,6 +24,7 @@ import { listItems } from './items.ts';
 import { conflictSteps, lastingErrorSteps, listLastingErrors } from './lasting-errors.ts';
 import { isAction, listProgramCalls, siteOf, writeOf, type RequestCall } from './program-calls.ts';
 import { resetSteps } from './reset-steps.ts';
+import { skippedChangeSteps } from './skipped-changes.ts';
 import { abandonedWriteSteps, findUnawaitedWrite, isMadeUpFor, unawaitedWriteSteps } from './unseen-writes.ts';
 import { pollingSteps, waitingSteps } from './waiting-steps.ts';
 import { affects, traceData, type LostUpdate, type Write } from './data-flow.ts';
@@ -141,6 +142,7 @@ function followCheck(evidence: ViolationEvidence, findings: Findings): StepCandi
 
   return [
     ...data,
+    ...(check.isLate ? [] : skippedChangeSteps(evidence, data)),
     ...answerSteps(evidence),
     ...abandonedWriteSteps(evidence, check),
     ...recent.map((fault) => faultStep(evidence, fault)),

@@ -8,7 +8,7 @@ import { describeFaults, type FaultDescription } from './fault-steps.ts';
 import { callsAfter, callsUpTo, isAction, listProgramCalls, pathsOf, siteOf, writeOf, type ProgramCall } from './program-calls.ts';
 import { latestNote, notesOfType } from './history.ts';
 import { shortTimeText } from '../../text/time.ts';
-import { AT_ONCE_US } from './data-flow.ts';
+import { AT_ONCE_US, isEphemeralCreation } from './data-flow.ts';
 
 /** A call that failed or was held up after a fault, or a process's last call before a fault on that process. */
 export interface FaultHit {
@@ -87,10 +87,18 @@ function listNeighbors(evidence: ViolationEvidence, call: ProgramCall): ProgramC
 
   const later = callsAfter(evidence, call)
     .filter(({ error }) => !DOUBTFUL_ERRORS.includes(error))
+    .filter((each) => !isRepeatedSetup(evidence, call, each))
     .slice(0, NEIGHBORS_MAX);
   const action = later.findIndex(isAction);
   const isLost = call.error !== null && writeOf(call) === undefined;
   return [...before, ...later.slice(0, action === -1 && isLost ? 1 : action + 1)];
+}
+
+/** Whether a process that starts over only finds a permanent znode that it had created before the call that was hit. */
+function isRepeatedSetup(evidence: ViolationEvidence, hit: ProgramCall, call: ProgramCall): boolean {
+  if (call.error !== 'NODEEXISTS' || callsAfter(evidence, call).length === 0) return false;
+  const creation = callsUpTo(evidence, hit.node, hit.sent.event - 1).find((each) => requestText(each) === requestText(call));
+  return creation !== undefined && writeOf(creation)?.changes.some(isEphemeralCreation) === false;
 }
 
 /** Names the action that followed the same call at another time, if it doesn't follow now. */
@@ -98,7 +106,8 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
   const shapeOf = (each: ProgramCall): string =>
     `${siteOf(each)} ${each.kind === 'peer' ? '' : pathsOf(each.operation).join().replaceAll(/\d/g, '')}`;
   const nextActions = (each: ProgramCall): ProgramCall[] => callsAfter(evidence, each).slice(0, NEIGHBORS_MAX).filter(isAction);
-  const other = listProgramCalls(evidence).find((each) => each !== call && each.error === null && shapeOf(each) === shapeOf(call));
+  const mayBeRetry = ({ node, sent }: ProgramCall): boolean => node === call.node && sent.event >= call.sent.event;
+  const other = listProgramCalls(evidence).find((each) => !mayBeRetry(each) && each.error === null && shapeOf(each) === shapeOf(call));
   const [usual] = other === undefined || (writeOf(call) === undefined && call.end === null) || !isAction(call) ? [] : nextActions(other);
   if (other === undefined || usual === undefined || shapeOf(usual) === shapeOf(call)) return [];
 
@@ -106,7 +115,7 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
   if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual))))
     return [];
   const action = withPlace(truncateText(requestText(usual), 80), usual.place);
-  return [`At ${shortTimeText(other.sent.at)}, such a call is followed by ${action}, but this one isn't.`];
+  return [`This line's call at ${shortTimeText(other.sent.at)} is followed by ${action}, but this one isn't.`];
 }
 
 /** Adds how the process went on after an error, which shows whether it retried. */

@@ -79,7 +79,10 @@ function weigh({ hits, effects, calls, implied }: HarmedItem, call: ProgramCall)
   if (call.end === null && isAction(call)) return STEP_WEIGHTS.direct + 1;
 
   // Losing a race for a znode is routine, unless the process has a part in the harm.
-  const isInvolved = [...effects, ...hits.map((hit) => hit.call)].some(({ node }) => node === call.node);
+  const ownEffects = effects.filter(
+    (each) => each.sent.event > call.sent.event || siteOf(each) === siteOf(call) || call.error !== 'NODEEXISTS',
+  );
+  const isInvolved = [...ownEffects, ...hits.map((hit) => hit.call)].some(({ node }) => node === call.node);
   if (call.error !== null) return isInvolved ? STEP_WEIGHTS.direct : STEP_WEIGHTS.related;
 
   const write = writeOf(call);

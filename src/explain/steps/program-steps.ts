@@ -5,6 +5,7 @@ import { describeNote } from '../../text/narration/narrate.ts';
 import { sourceLineText } from '../../text/narration/programs.ts';
 import { programCallStep, SLOW_US } from './call-steps.ts';
 import { stepPosition, STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
+import { isNotified } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
 import { latestNote, notesOfType, type RecordedNote, type RecordedNoteOf } from './history.ts';
 import { callsUpTo, jsonFields, listProgramCalls } from './program-calls.ts';
@@ -26,7 +27,8 @@ export function hasCommit(history: ViolationEvidence['history'], zxid: number): 
 export function culpritSteps(evidence: ViolationEvidence, isTraced: boolean): StepCandidate[] {
   const { history, clients, violation } = evidence;
   const failure = { node: clients[0] ?? -1, event: violation.event };
-  const replies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
+  const lastReplies = lastTwo(evidence, notesOfType(history, 'client-returned'), failure);
+  const replies = lastReplies.filter((reply) => reply === lastReplies.at(-1) || !isNotified(evidence, reply, failure));
   // A call that came in long ago was merely the last.
   const isPrompted = violation.at - (latestNote(history, 'call-received', failure.node)?.at ?? -Infinity) < SLOW_US;
   const calls = lastTwo(

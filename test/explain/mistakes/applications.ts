@@ -319,4 +319,44 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     scenario: { script: [{ wait: '10s' }] },
     tells: [/get \/x.*last read/, /set \/x/],
   },
+  'a logger expects to see every value': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function sensor(zk) {
+       await zk.create('/door', '');
+       for (const [t, who] of [[4000, 'ann'], [5000, 'bo'], [5100, 'cy'], [5200, 'di']]) { await zk.sleep(t - zk.now); await zk.set('/door', who); }
+      }
+      export async function logger(zk) {
+       await zk.create('/log'); await zk.sleep(3000 - zk.now);
+       for (;;) await untilChange(zk, async (w) => {
+        const { text } = await zk.get('/door', w);
+        if (text) { await zk.sleep(400); await zk.create('/log/e-', text, {sequential:true}); }
+       });
+      }
+      export async function auditor(zk) {
+       await zk.sleep(8000 - zk.now);
+       zk.assert((await zk.children('/log')).length === 4, 'audit failed');
+      }`,
+    scenario: { script: [{ wait: '10s' }] },
+    tells: [/set \/door "cy"/, /get \/door.*2 changes/],
+  },
+  'an exporter saves its cursor first': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function exporter(zk) {
+       await zk.create('/out').catch(ignore('NODEEXISTS')); await zk.create('/cursor', '0').catch(ignore('NODEEXISTS'));
+       await zk.sleep(Math.max(0, 3500 - zk.now));
+       for (let i = Number((await zk.get('/cursor')).text); i < 4; i++) {
+        await zk.set('/cursor', String(i + 1));
+        await zk.sleep(1000);
+        await zk.create('/out/' + ['ash', 'elm', 'fir', 'oak'][i]).catch(ignore('NODEEXISTS'));
+       }
+       await zk.create('/done');
+      }
+      export async function reviewer(zk) {
+       await untilChange(zk, async (w) => (await zk.exists('/done', w)) ? null : true);
+       zk.assert((await zk.children('/out')).length === 4, 'review failed');
+      }`,
+    scenario: { script: [{ wait: '5s' }, { kill: 'exporter' }, { wait: '1s' }, { start: 'exporter' }, { wait: '10s' }] },
+    tells: [/set \/cursor "2"/, /get \/cursor → "2"/],
+    innocent: /NODEEXISTS/,
+  },
 };
