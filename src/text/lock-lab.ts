@@ -36,7 +36,7 @@ export const LOCK_TEXT = {
   loops: (requests: number, last: { readonly operation: { readonly op: string }; readonly error: string } | undefined): string =>
     last === undefined
       ? "It hasn't had a reply to any request."
-      : `It has made ${pluralize(requests, 'request')}, and the last one, ${method(last.operation.op)}, ${last.error === 'OK' ? 'succeeded' : `got ${last.error}`}.`,
+      : `It has finished ${pluralize(requests, 'request')}, and the last one, ${method(last.operation.op)}, ${last.error === 'OK' ? 'succeeded' : `got ${last.error}`}.`,
   watches: (path: string, exists: boolean): string => `It watches ${path}, which ${exists ? 'still exists' : "doesn't exist"}.`,
   watchesOwn: (path: string): string => `It watches ${path}, which it created itself.`,
   owner: (client: string, name: string, error: string | null, isEphemeral: boolean): string => {

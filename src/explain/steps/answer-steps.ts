@@ -1,6 +1,6 @@
 /** If a check fails on another process's answer, these steps show what that process had read. */
 import { truncateText } from '../../base/text.ts';
-import { programCallStep, withSentences } from './call-steps.ts';
+import { programCallStep, SLOW_US, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { affects, isListing, type Reader } from './data-flow.ts';
 import type { ViolationEvidence } from './evidence.ts';
@@ -10,10 +10,10 @@ import { callsUpTo, listProgramCalls, pathsOf, writeOf, type ProgramCall, type R
 const CALLS_MAX = 3;
 const WRITES_MAX = 2;
 
-/** Returns the process whose answer made the caller fail at once, at the moment when it answered. */
+/** Returns the process whose answer the caller got just before it failed, at the moment when it answered. */
 export function findAnswerer({ history, clients: [node], violation }: ViolationEvidence): (Reader & { readonly call: number }) | undefined {
   const ended = node === undefined ? undefined : latestNote(history, 'call-ended', node, violation.event);
-  if (ended?.at !== violation.at) return undefined;
+  if (ended === undefined || violation.at - ended.at >= SLOW_US) return undefined;
 
   const answer = notesOfType(history, 'call-answered').findLast(({ note }) => note.call === ended.note.call);
   return answer && { node: answer.node, event: answer.event, call: answer.note.call };
@@ -38,10 +38,13 @@ export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
   const what = `${isListing(outdated.operation) ? 'children' : 'data'} of ${truncateText(pathOf(outdated))}`;
   const sentence = `That's ${evidence.names.node(answerer.node)}'s last read of the ${what} before it answers.`;
   const lastLook = requests.filter((call) => pathOf(call) === pathOf(outdated)).slice(-1);
+  const lastWatch = requests
+    .filter(({ operation }) => 'watch' in operation && operation.watch && pathOf(outdated).startsWith(operation.path))
+    .slice(-1);
   const missed = listMissed(evidence, outdated, answerer.event).slice(-WRITES_MAX);
   return [
     withSentences(programCallStep(evidence, outdated, STEP_WEIGHTS.direct), sentence),
-    ...[...missed, ...lastLook].map((call) => programCallStep(evidence, call, STEP_WEIGHTS.direct)),
+    ...[...lastWatch, ...missed, ...lastLook].map((call) => programCallStep(evidence, call, STEP_WEIGHTS.direct)),
   ];
 }
 

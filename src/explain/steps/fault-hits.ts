@@ -89,7 +89,10 @@ function listNeighbors(evidence: ViolationEvidence, call: ProgramCall): ProgramC
     .filter(({ error }) => !DOUBTFUL_ERRORS.includes(error))
     .filter((each) => !isRepeatedSetup(evidence, call, each))
     .slice(0, NEIGHBORS_MAX);
-  const action = later.findIndex(isAction);
+  // What a process makes of a rejected retry shows only in its next action.
+  const isRejectedRetry = (each: ProgramCall): boolean => each.error !== null && requestText(each) === requestText(call);
+  const reaction = later.findIndex((each) => isAction(each) && !isRejectedRetry(each));
+  const action = reaction === -1 ? later.findIndex(isAction) : reaction;
   const isLost = call.error !== null && writeOf(call) === undefined;
   return [...before, ...later.slice(0, action === -1 && isLost ? 1 : action + 1)];
 }
@@ -110,6 +113,9 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
   const other = listProgramCalls(evidence).find((each) => !mayBeRetry(each) && each.error === null && shapeOf(each) === shapeOf(call));
   const [usual] = other === undefined || (writeOf(call) === undefined && call.end === null) || !isAction(call) ? [] : nextActions(other);
   if (other === undefined || usual === undefined || shapeOf(usual) === shapeOf(call)) return [];
+
+  // If that action also came before the first such call, it belongs to the loop's next turn.
+  if (callsUpTo(evidence, other.node, other.sent.event).some((each) => shapeOf(each) === shapeOf(usual))) return [];
 
   const [actual] = nextActions(call);
   if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual))))

@@ -359,4 +359,63 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
     tells: [/set \/cursor "2"/, /get \/cursor → "2"/],
     innocent: /NODEEXISTS/,
   },
+  'a board watches only the list of its flights': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function dispatcher(zk) {
+       await zk.create('/flights'); await zk.create('/flights/oslo', 'A1');
+       await zk.sleep(4000 - zk.now); await zk.create('/flights/rome', 'B2');
+       await zk.sleep(1000); await zk.set('/flights/oslo', 'C7');
+      }
+      export async function board(zk) {
+       const gates = {};
+       zk.onCall((f) => gates[f]);
+       await zk.sleep(3000 - zk.now);
+       for (;;) await untilChange(zk, async (w) => {
+        for (const f of await zk.children('/flights', w)) gates[f] = (await zk.get('/flights/' + f)).text;
+       });
+      }
+      export async function traveler(zk) {
+       await zk.sleep(7000 - zk.now);
+       const gate = await zk.call('board', 'oslo');
+       zk.assert(gate === (await zk.get('/flights/oslo')).text, 'trip failed');
+      }`,
+    scenario: { script: [{ wait: '9s' }] },
+    tells: [/children \/flights with a watch/, /board: get \/flights\/oslo.*last read/],
+  },
+  'a guest takes its own reservation for a rival': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      async function reserve(zk, at) {
+       await zk.sleep(at - zk.now);
+       for (const room of ['attic', 'garden', 'tower']) {
+        if (await retry(zk, () => zk.create('/rooms/' + room, zk.name)).catch(ignore('NODEEXISTS'))) return;
+       }
+      }
+      export async function ada(zk) { await reserve(zk, 4000); }
+      export async function ben(zk) { await reserve(zk, 11000); }
+      export async function desk(zk) {
+       await zk.create('/rooms'); await zk.sleep(13000 - zk.now);
+       zk.assert((await zk.children('/rooms')).length === 2, 'check failed');
+      }`,
+    scenario: { script: [{ wait: '3s' }, { 'lose-reply': { client: 'ada', op: 'create', path: '/rooms/attic' } }, { wait: '12s' }] },
+    tells: [/NODEEXISTS/, /ada: create \/rooms\/garden/],
+  },
+  'a biller resets its counter': {
+    source: `import {ignore,retry,untilChange} from 'zablab';
+      export async function biller(zk) {
+       if (await zk.exists('/number')) await zk.set('/number', '0'); else await zk.create('/number', '0');
+       for (;;) {
+        await zk.sleep(1200);
+        const { text, stat } = await zk.get('/number');
+        const n = Number(text) + 1;
+        await zk.set('/number', String(n), stat.version);
+        await zk.call('accountant', n);
+       }
+      }
+      export function accountant(zk) {
+       const books = new Set();
+       zk.onCall((n) => { zk.assert(!books.has(n), 'invoice rejected'); books.add(n); });
+      }`,
+    scenario: { script: [{ wait: '6s' }, { kill: 'biller' }, { wait: '1s' }, { start: 'biller' }, { wait: '8s' }] },
+    tells: [/call accountant 4(?!.*isn't)/, /set \/number .0/],
+  },
 };
