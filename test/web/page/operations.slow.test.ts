@@ -52,6 +52,19 @@ test('Pause takes effect at once, and a quick second press of Space pauses again
   expect(page.getState()).toMatchObject({ playback: { kind: 'paused' }, clicks: [{ line: '{"kill":"s1"}' }] });
 });
 
+test('an exchange that was clicked in Messages outlives a jump, but not its run', async () => {
+  const page = await openPage(SCRIPT, SLOW);
+  const clicked = { begun: 10, seen: 420 };
+  page.update((draft) => void (draft.pinnedExchange = clicked));
+  page.goTo(20);
+  await page.settle();
+  expect(page.getState().pinnedExchange).toEqual(clicked);
+
+  page.openFromLibrary('failures/leader-crash');
+  await page.settle();
+  expect(page.getState()).toMatchObject({ scenario: { id: 'failures/leader-crash' }, pinnedExchange: null });
+});
+
 test('drags replace each other, and a held key has a limit', async () => {
   const page = await openPage(SCRIPT, SLOW);
   const before = page.worker.requests;
