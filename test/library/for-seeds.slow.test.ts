@@ -126,13 +126,18 @@ test('a test without clients keeps the trace that it had in 0.11.0, and can be r
   });
 });
 
-test("a fault on a missing client's link doesn't hide the test's failure", async () => {
-  for (const seed of [1, 6]) {
-    const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
-      await sim.advance(1000);
-      expect(sim.warnings()).toEqual([]);
-      await sim.until('s1 is down', 100);
-    });
-    await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
-  }
+test.for([
+  { seed: 1, events: 32 },
+  { seed: 6, events: 52 },
+])("a fault on a missing client's link stays in the trace, and doesn't hide the test's failure: $seed", async ({ seed, events }) => {
+  const counts: number[] = [];
+  const failed = run([seed], { servers: 1, faults: ['partition', 'slow'] }, async (sim) => {
+    await sim.advance(1000);
+    counts.push(sim.events);
+    expect(sim.warnings()).toEqual([]);
+    await sim.until('s1 is down', 100);
+  });
+
+  await expect(failed).rejects.toThrow(/^timed out[^]*Open it in the web UI/);
+  expect(counts[0]).toBe(events);
 });
