@@ -52,7 +52,9 @@ function describeDifference(ensemble: Ensemble, node: number, decision: Decision
   if (decision === null || findServer(ensemble, node)?.preset !== 'fixed') return null;
 
   const { decide } = serverContextOf(ensemble, node);
-  const isFixed = { ...decide.zab, ...decide.server }[decision] === { ...BUG_FREE_DECISIONS.zab, ...BUG_FREE_DECISIONS.server }[decision];
+  // Hunts and explanations observe which decisions a run reads, so this must read no other.
+  const layer = decision in decide.zab ? 'zab' : 'server';
+  const isFixed = Reflect.get(decide[layer], decision) === Reflect.get(BUG_FREE_DECISIONS[layer], decision);
   const bug = presetMutations(NEWEST_RELEASE)?.find(({ edits }) => edits.some((edit) => decisionNameOf(edit) === decision));
   if (!isFixed || bug === undefined) return null;
 
