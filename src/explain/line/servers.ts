@@ -156,6 +156,9 @@ export function explainStopped(scene: Scene, nodes: readonly number[]): Cause | 
 
 function findStop(scene: Scene, node: number): Stop | null {
   const { ensemble } = scene;
+  // A real application has no simulated process.
+  if (ensemble.world.nodes[node] === undefined) return null;
+
   if (isRemoved(ensemble, node)) return 'removed';
   const power = processStatus(ensemble.world, node);
   if (power === 'starting') return peek(ensemble.world.parts, nodeOf(ensemble.world, node).part).paused ? 'paused' : 'starting';
