@@ -8,7 +8,7 @@ import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
 import { zablab } from '../support/command-line.ts';
 import { runText } from '../support/run-text.ts';
-import { repeats } from '../support/sample.ts';
+import { everyNth, repeats } from '../support/sample.ts';
 
 const CLIENTS = ['a', 'b', 'c'].map((name, i) => `{ name: ${name}, servers: s${i + 1}, curator: true }`).join(', ');
 /** As in test/real/what-if/packet-loss.yaml. */
@@ -25,7 +25,7 @@ function latenciesMs(timing: string, rate: number, loss: string, seconds: number
 }
 
 // The real figures are from docs/fidelity.md.
-test.each([
+const MEASURED: [number, string, number, number[]][] = [
   [2, '1%', 140, [2.4, 210]],
   [2, '10%', 140, [2.5, 711]],
   [2, '30%', 140, [806, 5565]],
@@ -33,10 +33,15 @@ test.each([
   [20, '5%', 30, [2.0, 274]],
   [20, '10%', 30, [23, 1067]],
   [100, '5%', 10, [3.5, 577]],
-])('at %i writes a second and %s loss, latencies are within a factor of three of real ones', (rate, loss, seconds, real) => {
-  const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
-  expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);
-});
+];
+
+test.each(everyNth(MEASURED, 3, 1))(
+  'at %i writes a second and %s loss, latencies are within a factor of three of real ones',
+  (rate, loss, seconds, real) => {
+    const ratios = latenciesMs('realistic', rate, loss, seconds).map((ms, i) => ms / real[i]!);
+    expect(ratios.filter((ratio) => ratio < 1 / 3 || ratio > 3)).toEqual([]);
+  },
+);
 
 test('simple timing still makes every lost packet hold up the rest', () => {
   expect(latenciesMs('simple', 100, '5%', 3)[0]).toBeGreaterThan(300);

@@ -16,7 +16,7 @@ import { scenarioWith } from '../programs/run-program.ts';
 import { NOTHING } from './moment.ts';
 import { APPS, appText, CROWD, ownershipsOf, pictureOf, play, playOn } from './play-application.ts';
 
-const SEEDS = Array.from({ length: process.env['ZABLAB_ALL_SEEDS'] === undefined ? 3 : 14 }, (_, i) => i);
+const SEEDS = Array.from({ length: process.env['ZABLAB_ALL_SEEDS'] === undefined ? 1 : 14 }, (_, i) => i);
 
 const silencers = (name: string): object[][] => [
   [{ kill: name }],

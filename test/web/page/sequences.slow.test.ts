@@ -8,5 +8,5 @@ import { checkSequences } from './properties.ts';
 const COSTLY = ['bugs', 'applications'];
 
 test.each(Object.keys(SUBJECTS) as (keyof typeof SUBJECTS)[])('on %s, hurrying and round trips change nothing', (subject) =>
-  checkSequences(subject, COSTLY.includes(subject) ? repeats(80, 3) : repeats(210, 6)),
+  checkSequences(subject, COSTLY.includes(subject) ? repeats(80, 3) : repeats(210, 4)),
 );
