@@ -62,6 +62,19 @@ suite('browser', findChromium(), (chromium) => {
     expect(problems).toEqual([]);
   });
 
+  test('help closes when a shorter scenario replaces the text', async () => {
+    const page = await openAt(700);
+    await openScript(page);
+    // The editor places the help at the next frame. Without frames, it does so at the next click.
+    await page.evaluate(() => void (window.requestAnimationFrame = () => 0));
+    await editor(page).getByText('ensemble', { exact: true }).hover();
+    await page.locator('.cm-help').waitFor();
+
+    await dropText(page, 'name: Short\n');
+    await editor(page).getByText('Short').click();
+    expect(problems).toEqual([]);
+  });
+
   test('an error appears below its line with an example, which fixes it', async () => {
     const page = await openAt(100);
     await openScript(page);

@@ -5,7 +5,7 @@ import { yaml } from '@codemirror/lang-yaml';
 import { Compartment, EditorState, type Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { CODE_TEXT } from '../../text/code.ts';
-import { baseExtensions } from '../editor/editor-base.ts';
+import { baseExtensions, replaceEditorState } from '../editor/editor-base.ts';
 
 export interface LineMark {
   readonly line: number;
@@ -47,7 +47,7 @@ export class CodeEditor {
     this.#file = file;
     const state = this.#states.get(file.name) ?? this.#createState(file);
     this.#states.set(file.name, state);
-    if (this.#view?.state !== state) this.#view?.setState(state);
+    if (this.#view !== null && this.#view.state !== state) replaceEditorState(this.#view, state);
     const effects = this.#readOnly.reconfigure(EditorState.readOnly.of(file.onChange === null));
     // A scenario doesn't keep the blank lines at a file's end, but the user may be about to type there.
     const isSame = state.doc.toString().trimEnd() === file.source.trimEnd();

@@ -180,8 +180,9 @@ function loadScenario({ text, clicks, key }: NonNullable<typeof known>): void {
 /** Undo mustn't bring another scenario's text into one that has a saved draft, because that would overwrite the draft. */
 function loadText(text: string, isUndoable: boolean): void {
   if (isUndoable) return replaceAll(text);
-  state = EditorState.create({ doc: text, extensions });
-  if (view !== null) replaceEditorState(view, state);
+  const loaded = EditorState.create({ doc: text, extensions });
+  if (view !== null) replaceEditorState(view, loaded);
+  state = loaded;
   draft.set({ text: state.doc.toString() });
 }
 

@@ -69,9 +69,11 @@ function replaceSelected(event: InputEvent, view: EditorView): boolean {
   return true;
 }
 
-/** Shows another text. CodeMirror would continue a drag from its place in the old one, so this first reports that no button is down. */
+/** Shows another text. CodeMirror would go on using places in the old one, so this first ends any drag and finishes the layout. */
 export function replaceEditorState(view: EditorView, state: EditorState): void {
   view.dom.ownerDocument.dispatchEvent(new MouseEvent('mousemove', { buttons: 0 }));
+  // Reading the layout runs the measurements that wait for a frame, such as a tooltip's.
+  view.lineBlockAtHeight(0);
   view.setState(state);
 }
 
