@@ -86,6 +86,14 @@ test.for(Object.entries(APPLICATION_MISTAKES))('%s', ([, { source, scenario, tel
   expectTold(steps, tells, innocent);
 });
 
+test('of three lost attempts, the one that took effect is told, and so is the rejected retry', () => {
+  const { source, tells } = APPLICATION_MISTAKES['a guest takes its own reservation for a rival']!;
+  const lose = { 'lose-reply': { client: 'ada', op: 'create', path: '/rooms/attic' } };
+  const again = [{ until: 'ada is not connected' }, lose, { until: 'ada is connected' }];
+  const { steps } = failApplication(source, { script: [{ wait: '3s' }, lose, ...again, ...again, { wait: '12s' }] });
+  expectTold(steps, [/CONNECTIONLOSS.*commits the write anyway/, ...tells]);
+});
+
 test.for([0, 1, 2, 3])('whichever letter the fault hits is the one that is followed and marked: %i', (skip) => {
   const { source } = APPLICATION_MISTAKES['a mailer sends before it removes the letter']!;
   const script = [{ wait: '2s' }, { 'lose-request': { client: 'mailer', op: 'delete', skip } }, { wait: '9s' }];

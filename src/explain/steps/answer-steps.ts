@@ -1,5 +1,6 @@
 /** If a check fails on another process's answer, these steps show what that process had read. */
 import { truncateText } from '../../base/text.ts';
+import { isAtOrBelow } from '../../properties/ghost/persistent-watches.ts';
 import { programCallStep, SLOW_US, withSentences } from './call-steps.ts';
 import { STEP_WEIGHTS, type StepCandidate } from './candidate.ts';
 import { affects, isListing, type Reader } from './data-flow.ts';
@@ -39,7 +40,7 @@ export function answerSteps(evidence: ViolationEvidence): StepCandidate[] {
   const sentence = `That's ${evidence.names.node(answerer.node)}'s last read of the ${what} before it answers.`;
   const lastLook = requests.filter((call) => pathOf(call) === pathOf(outdated)).slice(-1);
   const lastWatch = requests
-    .filter(({ operation }) => 'watch' in operation && operation.watch && pathOf(outdated).startsWith(operation.path))
+    .filter(({ operation }) => 'watch' in operation && operation.watch && isAtOrBelow(pathOf(outdated), operation.path))
     .slice(-1);
   const missed = listMissed(evidence, outdated, answerer.event).slice(-WRITES_MAX);
   return [

@@ -67,7 +67,8 @@ function isDisturbed({ kind, error, sent, end }: ProgramCall, now: number): bool
 export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[]): StepCandidate[] {
   const firsts = new Map(hits.toReversed().map(({ call, fault }) => [`${fault.event} ${call.node} ${call.error === null}`, call]));
   const isLostWrite = (call: ProgramCall): boolean => call.error !== null && call.kind === 'request' && isAction(call);
-  const ranked = [...firsts.values()].sort((a, b) => Number(isLostWrite(b)) - Number(isLostWrite(a)));
+  const attempts = new Set([...firsts.values()].map((call) => findAppliedAttempt(evidence, call) ?? call));
+  const ranked = [...attempts].sort((a, b) => Number(isLostWrite(b)) - Number(isLostWrite(a)));
 
   return ranked.slice(0, HITS_MAX).flatMap((call, rank) => {
     const weight = (isLostWrite(call) ? STEP_WEIGHTS.direct + 1 : STEP_WEIGHTS.cause - 2) - 10 * rank;
@@ -77,6 +78,13 @@ export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[])
       ...listNeighbors(evidence, call).map((each) => programCallStep(evidence, each, weight - (isAction(each) ? 2 : 8))),
     ];
   });
+}
+
+/** If a write was lost several times in a row, the attempt that matters is the latest one that took effect. */
+function findAppliedAttempt(evidence: ViolationEvidence, call: ProgramCall): ProgramCall | undefined {
+  const calls = callsUpTo(evidence, call.node, call.sent.event);
+  const isLostAttempt = (each: ProgramCall): boolean => DOUBTFUL_ERRORS.includes(each.error) && requestText(each) === requestText(call);
+  return calls.slice(calls.findLastIndex((each) => !isLostAttempt(each)) + 1).findLast((each) => writeOf(each) !== undefined);
 }
 
 /** The earlier calls in the same turn of the process's loop, and the later ones up to its next write. */
@@ -121,7 +129,8 @@ function skippedSentences(evidence: ViolationEvidence, call: ProgramCall): strin
   if (actual !== undefined && (shapeOf(actual) === shapeOf(usual) || [call, usual].map(requestText).includes(requestText(actual))))
     return [];
   const action = withPlace(truncateText(requestText(usual), 80), usual.place);
-  return [`This line's call at ${shortTimeText(other.sent.at)} is followed by ${action}, but this one isn't.`];
+  const caller = evidence.names.node(other.node);
+  return [`At ${shortTimeText(other.sent.at)}, ${caller}'s call from this line is followed by ${action}, but this one isn't.`];
 }
 
 /** Adds how the process went on after an error, which shows whether it retried. */

@@ -64,7 +64,7 @@ function addExpectedEvent(client: ClientWatches, { table, armed, since }: Tracke
   client.due.push({ path, table, event, since, due: zxid, fired: false, overdueAt: -1, seen: -1, armed: true, needsRestoring: false });
 }
 
-function isAtOrBelow(path: string, ancestor: string): boolean {
+export function isAtOrBelow(path: string, ancestor: string): boolean {
   return path === ancestor || path.startsWith(ancestor === '/' ? '/' : `${ancestor}/`);
 }
 

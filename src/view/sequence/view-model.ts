@@ -126,9 +126,9 @@ function listRows(rows: readonly Row[], unfolded: readonly string[], { cursor }:
 
 function clipRows(rows: readonly ListedRow[], current: number): ListedRow[] {
   const [first, last] = [Math.max(0, current - ROWS_AROUND), current + ROWS_AROUND];
-  const stub = (row: ListedRow | undefined, count: number): ListedRow[] =>
+  const summarize = (row: ListedRow | undefined, count: number): ListedRow[] =>
     row === undefined ? [] : [{ ...makeRow('fact', row, FACT_TEXT.more(count)), key: row.key, fold: 'none' }];
-  return [...stub(rows[first - 1], first), ...rows.slice(first, last), ...stub(rows[last], rows.length - last)];
+  return [...summarize(rows[first - 1], first), ...rows.slice(first, last), ...summarize(rows[last], rows.length - last)];
 }
 
 function findCurrent(rows: readonly Row[], { cursor }: ChartSource): number {

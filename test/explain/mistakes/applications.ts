@@ -356,7 +356,7 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
        zk.assert((await zk.children('/out')).length === 4, 'review failed');
       }`,
     scenario: { script: [{ wait: '5s' }, { kill: 'exporter' }, { wait: '1s' }, { start: 'exporter' }, { wait: '10s' }] },
-    tells: [/set \/cursor "2"/, /get \/cursor → "2"/],
+    tells: [/set \/cursor "2".*exporter's call from this line is followed by create \/out\/ash/, /get \/cursor → "2"/],
     innocent: /NODEEXISTS/,
   },
   'a board watches only the list of its flights': {
@@ -398,6 +398,21 @@ export const APPLICATION_MISTAKES: Readonly<Record<string, ApplicationMistake>> 
       }`,
     scenario: { script: [{ wait: '3s' }, { 'lose-reply': { client: 'ada', op: 'create', path: '/rooms/attic' } }, { wait: '12s' }] },
     tells: [/NODEEXISTS/, /ada: create \/rooms\/garden/],
+  },
+  'a cache also watches a znode with a shorter name': {
+    source: `export async function cache(zk) {
+       await zk.create('/job-10', 'old');
+       const { text } = await zk.get('/job-10', () => {});
+       await zk.exists('/job-1', () => {});
+       zk.onCall(() => text);
+      }
+      export async function user(zk) {
+       await zk.sleep(4000); await zk.set('/job-10', 'new'); await zk.sleep(1000);
+       zk.assert(await zk.call('cache', 'get') === 'new', 'bad');
+      }`,
+    scenario: { script: [{ wait: '10s' }] },
+    tells: [/get \/job-10.*last read/, /set \/job-10/],
+    innocent: /exists/,
   },
   'a biller resets its counter': {
     source: `import {ignore,retry,untilChange} from 'zablab';
