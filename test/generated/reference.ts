@@ -175,7 +175,7 @@ export async function settingsPage(): Promise<string> {
       ),
     )}`,
     `## Metrics\n\nZablab models the following metrics of ZooKeeper's \`mntr\` command, and a scenario can use them in conditions and under \`show\`: ${METRIC_NAMES.map(code).join(', ')}.\n`,
-    `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is ZooKeeper's \`master\` branch with every known fix.\n\nThe presets are ${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}.\n`,
+    `## Presets\n\nA preset makes the servers behave like a ZooKeeper release, including [its known bugs](../operating.md#known-bugs-by-release). The default, \`fixed\`, is ZooKeeper's \`master\` branch with every known fix, including [Zablab's own](../concepts.md#bugs-and-presets).\n\nThe presets are ${(lists.presets ?? []).map(({ id }) => code(id)).join(', ')}.\n`,
   ].join('\n');
 }
 
