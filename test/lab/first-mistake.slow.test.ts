@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
 import { gradeInSandbox } from '../../src/lab/sandbox/grade-task.ts';
 import { zablab } from '../support/command-line.ts';
@@ -72,4 +72,11 @@ test("another valid tie-break isn't blamed for a wrong quorum", async () => {
     ['> voters.length / 2', '>= voters.length / 2'],
   ]);
   expect((await gradeOf('vote', source, 1)).marks[2]?.call).toMatch(/^containsQuorum/);
+});
+
+test("under a lab's `npm test`, advice puts its flags where npm passes them on", async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv('npm_lifecycle_event', 'test');
+  vi.stubEnv('npm_lifecycle_script', 'tsc -p . && zablab lab grade . --out runs');
+  expect(await report('sync', starterOf('sync'))).toContain('in full, run npm test -- --level detail');
 });

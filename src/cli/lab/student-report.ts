@@ -60,7 +60,7 @@ function formatFeedback(item: Item, reasons: readonly string[], view: readonly s
     ...(call?.split('\n') ?? []),
     ...(output.length === 0 ? [] : ['Your code printed:', ...output.flatMap((each) => each.split('\n')).map((each) => `  ${each}`)]),
     ...(steps.length === 0 ? [] : ['What happened:', ...steps]),
-    ...(rerun === undefined ? [] : [`For every event, add --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
+    ...(rerun === undefined ? [] : [`For every event, ${howToAddFlags()} --step ${rerun.step} --seed ${rerun.seed} --level detail`]),
     ...(view ?? []),
   ];
   return indentLines(lines, indent) + (story === '' ? '' : `\n${indentLines(story.split('\n'), '  ')}\n`);
@@ -68,13 +68,19 @@ function formatFeedback(item: Item, reasons: readonly string[], view: readonly s
 
 function listAdvice(marks: GradeJson['marks'], files: readonly (string | null)[], isMore: boolean): string[] {
   const howToStep = files.some((file) => file !== null)
-    ? 'To step through a failing run, start `npx zablab page`, open the address that it prints, and drop the file on the page.'
+    ? 'To step through a failing run, open its file with `npx zablab page FILE`.'
     : 'To step through the failing runs, save them by adding --out runs';
   return [
     ...(marks.some(({ withheld }) => withheld !== undefined) ? [LAB_TEXT.withheld] : []),
-    ...(isMore ? ['For every failure in full, add --level detail'] : []),
+    ...(isMore ? [`For every failure in full, ${howToAddFlags()} --level detail`] : []),
     ...(linkOf(marks) === '' ? [] : [howToStep]),
   ];
+}
+
+/** A lab's `npm test` passes flags on only after `--`. */
+function howToAddFlags(): string {
+  const { npm_lifecycle_event: name, npm_lifecycle_script: script = '' } = process.env;
+  return name === 'test' && script.includes('zablab lab grade') ? 'run npm test --' : 'add';
 }
 
 function indentLines(lines: readonly string[], indent: string): string {
@@ -87,7 +93,7 @@ export function formatPoints({ student, lab, points, of }: GradeJson, isClass: b
 
 function howToViewRun(lab: string, file: string): string {
   if (file.endsWith('.svg')) return `Space-time diagram: ${file}`;
-  return `zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${quotePath(file)}`;
+  return `npx zablab ${lab === BUG_FINDING_LAB.id ? 'explain' : 'run'} ${quotePath(file)}`;
 }
 
 export function formatUngradedSubmission(ungraded: GradingReportJson['notJudged'][number], { colors }: Terminal): string {
