@@ -127,7 +127,7 @@ suite('browser', findChromium(), (chromium) => {
     await page.locator('.scene-sign[aria-label*="30% loss"]').waitFor();
     await page.screenshot({
       path: 'docs/images/workbench-link.png',
-      clip: { x: 0, y: 88, width: 1114, height: 506 },
+      clip: { x: 0, y: 88, width: 1096, height: 506 },
       animations: 'disabled',
     });
   });
