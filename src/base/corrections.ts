@@ -66,6 +66,8 @@ const CORRECTIONS = {
   'dead-connections': { release: '0.11.0', sign: /^(?=[^]*\b(kill|crash|power-loss|chaos|program)\b)(?=[^]* connected to )/ },
   /** An observer that's about to vote logs its DIFF even if a bug changes how followers log theirs. */
   'observer-beside-bugs': { release: '0.12.0', sign: /^(?=[^]*observer)(?=[^]*(reconfigEnabled|\bvoters\b))/ },
+  /** In `fixed`, a leader doesn't synchronize from its log across writes that only reached its snapshot before a crash. */
+  'crash-holes': { release: '0.12.0', sign: /snapCount|mutations/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

@@ -1,7 +1,8 @@
-// Runs that 0.10.0 saved on `fixed`, which then still had several of ZooKeeper's bugs.
+// Runs that earlier versions saved on `fixed`, which then still had several of ZooKeeper's bugs.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { parseScenarioOrRecording } from '../../src/simulation/recording-run.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
@@ -38,6 +39,16 @@ test.for([
   const today = play(asCurrent(text));
   expect(today.traceHash).not.toBe(link.hash);
   expect(today.violated).toBeNull();
+});
+
+test("a leader reads across a crash's hole in its log only with the bug, or as 0.11.0 ran it", () => {
+  const text = kept('crash-hole-0.11.0.yaml');
+  expect(text).toContain(play(text).traceHash);
+  expect(mayHaveRunDifferently('0.11.0', text)).toBe(true);
+
+  const today = text.replace('traceVersion: 0.11.0', '');
+  const versions = [text, today, `${today}mutations: log-read-across-holes`];
+  expect(versions.map((each) => play(each).violated)).toEqual(['I-PO', null, 'I-PO']);
 });
 
 test("a recording of an ended session's write replays without an objection", () => {

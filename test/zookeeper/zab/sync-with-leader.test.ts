@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { threadId, type Item } from '../../../src/base/step.ts';
 import type { ZabDecisions } from '../../../src/zookeeper/zab/decisions.ts';
-import { lastHole } from '../../../src/zookeeper/zab/snapshot-file.ts';
+import { lastCrashHole, lastHole } from '../../../src/zookeeper/zab/snapshot-file.ts';
 import { QUORUM_PEER, SYNC } from '../../../src/zookeeper/zab/thread-kinds.ts';
 import {
   z,
@@ -182,6 +182,19 @@ describe('SNAP', () => {
     expect(lastHole(server.ctx)).toBe(z(2, 4));
     storeSnapshot(server, 'snapshot.200000006', [z(2, 6)]);
     expect(lastHole(server.ctx)).toBe(z(2, 4));
+  });
+
+  test('a periodic snapshot marks a gap exactly if the log resumed without its transaction', () => {
+    const history = [z(1, 1), z(1, 2), z(1, 3), z(2, 1), z(2, 2), z(3, 1)];
+    for (let applied = 1; applied < history.length; applied++) {
+      const server = makeLearner();
+      const last = history[applied - 1]!;
+      storeSnapshot(server, `snapshot.${last.toString(16)}`, history.slice(0, applied));
+      for (let logged = 1; logged <= applied; logged++) {
+        const log = [...history.slice(0, logged), ...history.slice(applied)].map((zxid) => txnAt(zxid));
+        expect(lastCrashHole(server.ctx, log)).toBe(logged < applied ? last : 0);
+      }
+    }
   });
 
   test('interrupted before NEWLEADER it clears the database, and the next vote loads the files [SYNC-52]', () => {
