@@ -29,6 +29,7 @@ import {
   give,
   LINK,
   losePower,
+  makeTxn,
   notesOf,
   receive,
   runThread,
@@ -191,7 +192,7 @@ describe('SNAP', () => {
       const last = history[applied - 1]!;
       storeSnapshot(server, `snapshot.${last.toString(16)}`, history.slice(0, applied));
       for (let logged = 1; logged <= applied; logged++) {
-        const log = [...history.slice(0, logged), ...history.slice(applied)].map((zxid) => txnAt(zxid));
+        const log = [...history.slice(0, logged), ...history.slice(applied)].map((zxid) => makeTxn(zxid));
         expect(lastCrashHole(server.ctx, log)).toBe(logged < applied ? last : 0);
       }
     }
