@@ -67,7 +67,7 @@ const CORRECTIONS = {
   /** An observer that's about to vote logs its DIFF even if a bug changes how followers log theirs. */
   'observer-beside-bugs': { release: '0.12.0', sign: /^(?=[^]*observer)(?=[^]*(reconfigEnabled|\bvoters\b))/ },
   /** In `fixed`, a leader doesn't synchronize from its log across writes that only reached its snapshot before a crash. */
-  'crash-holes': { release: '0.12.0', sign: /snapCount|mutations/ },
+  'crash-holes': { release: '0.12.0', sign: /snapCount|mutations|\bdata\W{0,3}:/ },
 } as const satisfies Record<string, Correction>;
 
 export type CorrectionName = keyof typeof CORRECTIONS;

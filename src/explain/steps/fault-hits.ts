@@ -80,9 +80,9 @@ export function hitSteps(evidence: ViolationEvidence, hits: readonly FaultHit[])
   });
 }
 
-/** If a write was lost several times in a row, the attempt that matters is the latest one that took effect. */
+/** Of this lost write and the lost attempts right before it, returns the latest that took effect. */
 function findAppliedAttempt(evidence: ViolationEvidence, call: ProgramCall): ProgramCall | undefined {
-  const calls = callsUpTo(evidence, call.node, call.sent.event);
+  const calls = [...callsUpTo(evidence, call.node, call.sent.event - 1), call];
   const isLostAttempt = (each: ProgramCall): boolean => DOUBTFUL_ERRORS.includes(each.error) && requestText(each) === requestText(call);
   return calls.slice(calls.findLastIndex((each) => !isLostAttempt(each)) + 1).findLast((each) => writeOf(each) !== undefined);
 }
