@@ -13,7 +13,19 @@ import { largeTree } from '../view/large-tree.ts';
 import { findChromium } from './chromium.ts';
 import { measureFirstFrame } from './first-frame.ts';
 import { longestFrame, memoryOf, panMessages, seekTimes } from './measuring.ts';
-import { atEvent, confirmedWrites, dropText, eventOf, openPanel, play, region, workbench, showEvents } from './workbench.ts';
+import {
+  atEvent,
+  confirmedWrites,
+  dropText,
+  eventOf,
+  openPanel,
+  play,
+  region,
+  workbench,
+  showEvents,
+  showLanes,
+  titled,
+} from './workbench.ts';
 
 const SERVERS = 9;
 const CLIENTS = 5;
@@ -89,7 +101,8 @@ suite('browser', findChromium(), (chromium) => {
     const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=5');
     await atEvent(page, 5);
     await dropText(page, scenario);
-    await pause(page);
+    await titled(page, 'Load').waitFor();
+    await showLanes(page);
     await page.getByRole('button', { name: RUN_UNTIL_TEXT.button }).click();
     await page.locator('#watch').fill(`/n${ENTRIES} exists on all`);
     await page.keyboard.press('Enter');
@@ -120,7 +133,8 @@ suite('browser', findChromium(), (chromium) => {
       const page = await bench.openWindow('#s=basics/first-steps&seed=1&e=5');
       await atEvent(page, 5);
       await dropText(page, largeTree(thousands));
-      await pause(page);
+      await titled(page, 'A large tree').waitFor();
+      await showLanes(page);
       await page.getByRole('button', { name: RUN_UNTIL_TEXT.button }).click();
       await page.locator('#watch').fill('/ready exists on leader');
       await page.keyboard.press('Enter');
