@@ -255,7 +255,7 @@ async function showAllPanes(page: Page): Promise<void> {
 
 async function showAllMessages(page: Page): Promise<void> {
   await openPanel(page, 'Messages');
-  await page.getByRole('button', { name: SPACE_TIME_TEXT.wholeRun }).click();
+  await page.getByRole('button', { name: SPACE_TIME_TEXT.wholeRun, exact: true }).click();
   await page.locator('.space-time-box canvas').first().waitFor();
 }
 
