@@ -28,7 +28,8 @@ function installZablab(): void {
   const vitest = `#!/bin/sh\nexec '${join(modules, 'vitest/vitest.mjs')}' "$@" --testTimeout=120000\n`;
   writeFileSync(join(modules, '.bin/vitest'), vitest, { mode: 0o755 });
   // The real npx would look for a missing command in the registry.
-  writeFileSync(join(modules, '.bin/npx'), '#!/bin/sh\nexec "$(dirname "$0")/$@"\n', { mode: 0o755 });
+  const npx = '#!/bin/sh\nexport npm_lifecycle_event=npx npm_lifecycle_script="$1"\nexec "$(dirname "$0")/$@"\n';
+  writeFileSync(join(modules, '.bin/npx'), npx, { mode: 0o755 });
 }
 
 /** Links a package from this checkout, so that the test needs no registry. */
@@ -47,6 +48,12 @@ test("a site that an instructor publishes has Zablab's license and notice", () =
   const site = join(newFolder(), 'site');
   execFileSync(process.execPath, [join(root, 'src/cli/zablab.mjs'), 'page', '--out', site]);
   for (const name of ['LICENSE', 'NOTICE']) expect(readFileSync(join(site, name), 'utf8')).toBe(readFileSync(name, 'utf8'));
+});
+
+test('a suggested command starts with npx exactly if the real npx ran Zablab', () => {
+  const run = (command, ...args) => execFileSync(command, [...args, 'run', 'basics/watch'], { cwd: project, encoding: 'utf8' });
+  expect(run('npx', '--offline', 'zablab')).toContain('To rerun: npx zablab run ');
+  expect(run(join(project, 'node_modules/.bin/zablab'))).toContain('To rerun: zablab run ');
 });
 
 const GUIDES = readFileSync('README.md', 'utf8').split('\n## Manual\n')[1]!;

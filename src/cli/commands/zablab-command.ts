@@ -79,7 +79,9 @@ export class ZablabCommand extends Command {
 
   #unknownOptionMessage(flag: string): string {
     const known = this.options.map((option) => option.long ?? option.flags);
-    const near = this.#findSiblingAlias(flag) ?? this.options[known.indexOf(nearestName(flag, known) ?? '')];
+    const completions = known.filter((name) => name.startsWith(flag));
+    const meant = nearestName(flag, known) ?? (completions.length === 1 ? completions[0] : null);
+    const near = this.#findSiblingAlias(flag) ?? this.options[known.indexOf(meant ?? '')];
     const guess = near === undefined ? '.' : `: did you mean ${near instanceof AliasOption ? near.preferred : near.long}?`;
     return `unknown option "${flag}"${guess} Run \`${`zablab ${this.#path()}`.trim()} --help\` to see the options.`;
   }

@@ -1,5 +1,6 @@
 /** All output of the commands passes through here. It's made safe for a terminal and wrapped at the terminal's width. */
 import { escapeControlChars, truncateText } from '../../base/text.ts';
+import { addNpx } from './pasted-commands.ts';
 import type { Terminal } from './terminal.ts';
 import { wrapLines } from './wrap-lines.ts';
 
@@ -25,10 +26,11 @@ const FORMATTING = new RegExp(String.raw`(${ESCAPE}\[(?:[12]|22|3[1-3]|39)m|\r${
 
 /** Returns the terminal that commands print to. While `isData` holds, stdout is for a program, so it isn't wrapped. */
 export function makePrinter(bare: Terminal, isData: () => boolean): Terminal {
+  const forReader = (text: string, width: number): string => fitToWidth(bare.isUnderNpx ? addNpx(text) : text, width);
   return {
     ...bare,
-    out: (text) => bare.out(fitToWidth(sanitize(text), isData() ? Infinity : bare.outWidth)),
-    err: (text) => bare.err(fitToWidth(sanitize(text), bare.errWidth)),
+    out: (text) => bare.out(isData() ? sanitize(text) : forReader(sanitize(text), bare.outWidth)),
+    err: (text) => bare.err(forReader(sanitize(text), bare.errWidth)),
     data: (text) => bare.data(sanitize(text)),
   };
 }

@@ -20,6 +20,8 @@ export interface Terminal {
   readonly colors: Colors;
   readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
+  /** Whether the user typed `npx zablab`, so that their shell may not find `zablab` alone. */
+  readonly isUnderNpx: boolean;
   /** Maximum line length for prose. */
   readonly columns: number;
   /** Reads stdin, but stops once it has more bytes than `limitOf` allows for an input that starts that way. */
@@ -76,6 +78,7 @@ export function processTerminal(): Terminal {
     colors: pc.createColors(outIsTerminal && pc.isColorSupported),
     outIsTerminal,
     errIsTerminal,
+    isUnderNpx: process.env['npm_lifecycle_event'] === 'npx' && /^['"]?zablab\b/.test(process.env['npm_lifecycle_script'] ?? ''),
     columns: Math.min(COLUMNS_MAX, widthOf(stdout)),
     readStdin: (limitOf) => atOnce(() => readUpTo(limitOf)),
     stdin: () => process.stdin,

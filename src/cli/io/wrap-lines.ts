@@ -1,10 +1,9 @@
 /** Fits finished output to the terminal's width. Lines break between words, under the column where their text starts. */
+import { isCommandLine } from './pasted-commands.ts';
 
 const ESCAPE = '\u001B';
 const COLOR = new RegExp(String.raw`${ESCAPE}\[\d+m`, 'g');
 const WIDE = /[\u1100-\u115F\u2E80-\uA4CF\uAC00-\uD7A3\uF900-\uFAFF\uFF01-\uFF60\u{20000}-\u{3FFFD}\p{Emoji_Presentation}]/gu;
-/** A line that ends with a command to paste: the command alone, or after a label such as "To rerun:". */
-const COMMAND_LINE = /^\s*(?:[A-Z][\w ]*: )?(?:npx )?zablab [a-z]+ (?!.* {2})/;
 /** Least room for text beside a hanging indent. */
 const TEXT_COLUMNS_MIN = 24;
 
@@ -25,7 +24,7 @@ function displayWidth(text: string): number {
 function wrapLine(line: string, width: number): string {
   const plain = line.replace(COLOR, '');
   // No way of continuing a line works in every shell.
-  if (COMMAND_LINE.test(plain)) return line;
+  if (isCommandLine(plain)) return line;
   const indent = ' '.repeat(hangingColumn(plain, width));
   const [first = '', ...words] = line.match(/\s*\S+/g) ?? [];
   const lines: string[] = [];

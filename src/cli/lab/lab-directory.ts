@@ -34,7 +34,7 @@ export function requireLab(name: string, where: string): LoadedLab {
   const known = LABS.map(({ id }) => id);
   const message = /[/\\]/.test(name)
     ? `there's no directory "${name}". A lab's directory contains ${MANIFEST}.`
-    : unknownNameMessage('lab', name, known);
+    : `${unknownNameMessage('lab', name, known)}. Run \`zablab lab list\` to see their subjects.`;
   throw new InputError(wholeFileLocation(where), message);
 }
 

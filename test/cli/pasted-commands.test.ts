@@ -1,0 +1,33 @@
+// Suggestions work when they're pasted into the shell that started Zablab.
+
+import { expect, test } from 'vitest';
+import { makePrinter } from '../../src/cli/io/printer.ts';
+import { memoryTerminal, zablab } from '../support/command-line.ts';
+
+function print(text, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {
+  const printed = { out: '', err: '' };
+  makePrinter({ ...memoryTerminal(printed), isUnderNpx }, () => isData)[stream](text);
+  return printed.out + printed.err;
+}
+
+test.for(['', '  ', 'To rerun: ', 'FAILED\n\u001B[2mTo watch: '])('under npx, a command after %j starts with npx, once', (before) => {
+  const command = "zablab run 'my zablab run.yaml'\n";
+  const withNpx = `${before}npx ${command}`;
+  expect(print(before + command)).toBe(withNpx);
+  expect(print(before + command, { stream: 'err' })).toBe(withNpx);
+  expect(print(withNpx)).toBe(withNpx);
+});
+
+test.for([{ isUnderNpx: false }, { isData: true }, { stream: 'data' }])('a command stays as it is with %j', (how) => {
+  expect(print('zablab run a.yaml\n', how)).toBe('zablab run a.yaml\n');
+});
+
+test.for(['   0.447  alice  set /a "Try: zablab run a.yaml"', 'zablab: run: needs <scenario>.'])("%j isn't a command", (text) => {
+  expect(print(text)).toBe(text);
+});
+
+test('a shortened flag and an unknown lab lead to the right name', async () => {
+  expect((await zablab(['lab', 'start', 'log', '--lang', 'go'])).err).toContain('did you mean --language?');
+  expect((await zablab(['lab', 'start', 'raft'])).err).toContain('`zablab lab list`');
+  expect((await zablab(['lab', 'list'])).out).toMatch(/\blog\b.*Raft/);
+});
