@@ -40,6 +40,7 @@ test.for([
   ['partial credit', 'reference/course#how-points-are-given'],
   ['figure 8', 'reference/course#what-lab-7s-grader-catches'],
   ['how long does grading take', 'grading#how-long-grading-takes'],
+  ['plagiarism', 'grading'],
   ['undo a fault or go back in time', 'reference/workbench#branches'],
   ['slow down the animation', 'reference/workbench#follow-the-pace'],
   ['how do I get the value of a znode as a string', 'api#client'],
