@@ -1,6 +1,6 @@
 // A grade starts with one wrong call, its arguments, its worst result, and its run.
 
-import { writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { requireLab } from '../../src/cli/lab/lab-directory.ts';
@@ -79,4 +79,21 @@ test("under a lab's `npm test`, advice puts its flags where npm passes them on",
   vi.stubEnv('npm_lifecycle_event', 'test');
   vi.stubEnv('npm_lifecycle_script', 'tsc -p . && zablab lab grade . --out runs');
   expect(await report('sync', starterOf('sync'))).toContain('in full, run npm test -- --level detail');
+});
+
+test("a failing run's replay says whose code it runs, and that it's a copy", async () => {
+  const runs = newFolder();
+  await report('vote', starterOf('vote'), '--out', runs);
+  const file = join(
+    runs,
+    readdirSync(runs).find((name) => name.endsWith('-1.yaml'))!,
+  );
+
+  const { out } = await zablab(['run', file]);
+  expect(out).toMatch(/passes without your code \(vote@/);
+  expect(out).toContain('the code that is saved in the scenario');
+
+  const withoutCode = await zablab(['run', file, '--bug', 'none', '--until', '1ms']);
+  expect(withoutCode.code).toBe(1);
+  expect(withoutCode.out).not.toContain('saved in the scenario');
 });

@@ -91,11 +91,18 @@ export function formatRunAnswer(run: Run, played: ExecutedRun, known: ReleaseBug
     played.isComplete && played.result.violation === null ? describeEndState(findEndState(run.ensemble, run.monitor.checker)) : [];
   const lines = [
     ...state.map((text) => `At the end: ${escapeControlChars(text)}`),
+    ...(!played.result.ok && runsSavedCode(run) ? ['This run uses the code that is saved in the scenario, not your source file.'] : []),
     ...warnings.slice(0, WARNINGS_SHOWN).map(formatWarning),
     ...more,
   ];
   const caveat = timingCaveat === null ? '' : `  ${timingCaveat}\n`;
   return answerText(run, played, known, terminal) + lines.map((line) => `  ${terminal.colors.yellow(line)}\n`).join('') + caveat;
+}
+
+/** A grade or a hunt saves a copy of the user's code with a run, and names it with its hash. */
+function runsSavedCode({ scenario, mutations }: Run): boolean {
+  const named = scenario.document.mutations ?? [];
+  return mutations.some(({ id, code, isSealed }) => named.includes(id) && code !== undefined && isSealed !== true);
 }
 
 function answerText(run: Run, { result, isComplete }: ExecutedRun, known: ReleaseBugs | null, { colors }: Terminal): string {

@@ -1,6 +1,7 @@
 /** Replays a run without its faults and its bugs, to find those that a failed line needed. */
 import { nameLine } from '../../base/place.ts';
 import { joinFirstFew } from '../../base/english.ts';
+import { customMutationRules } from '../../mutations/custom-mutations.ts';
 import { presetMutations } from '../../mutations/presets.ts';
 import type { Scenario } from '../../scenario/parse-scenario.ts';
 import { RESULT_NAMES } from '../../scenario/result-match.ts';
@@ -147,7 +148,8 @@ function errorsIn({ mismatch }: LineFailure): string {
 
 function describeBugs({ preset, mutations }: Run, bugs: readonly string[], line: string): string {
   const isReleased = (presetMutations(preset) ?? []).filter(({ id }) => bugs.includes(id)).length === bugs.length;
-  const subject = `the ${bugs.length === 1 ? 'bug' : 'bugs'} ${joinFirstFew(bugs.map(markBugId))}${isReleased ? ` of ${preset}` : ''}`;
+  const named = `the ${bugs.length === 1 ? 'bug' : 'bugs'} ${joinFirstFew(bugs.map(markBugId))}${isReleased ? ` of ${preset}` : ''}`;
+  const subject = bugs.every((id) => customMutationRules(id).length > 0) ? `your code (${joinFirstFew(bugs)})` : named;
   if (bugs.length === mutations.length) return `With this seed, ${line} passes without ${subject}.`;
   return `With this seed, ${line} passes with all fixes, and fails with only ${subject}.`;
 }

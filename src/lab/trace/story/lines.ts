@@ -19,7 +19,7 @@ export function formatRows({ events }: LabTrace, { opening }: TraceStory, rows: 
   });
 
   const start = rows.find(({ event }) => event === opening);
-  const advice = start === undefined || start === rows.at(-1) ? [] : [`Look at step ${start.step} first: ${start.text}`];
+  const advice = start === undefined || start === rows.at(-1) ? [] : [`Look at number ${start.step} first: ${start.text}`];
   return [...lines, ...advice].map((line) => escapeControlChars(line));
 }
 
