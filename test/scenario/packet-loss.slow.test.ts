@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { mayHaveRunDifferently } from '../../src/base/corrections.ts';
 import { parseScenario } from '../../src/scenario/parse-scenario.ts';
 import { readFragment } from '../../src/scenario/share/fragment.ts';
 import { openRun, runToEnd } from '../../src/simulation/run-scenario.ts';
@@ -109,6 +110,19 @@ test('loss together with other faults raises no false alarm', () => {
   fc.assert(property, { numRuns: repeats(100, 12), endOnFailure: true });
 });
 
+test.for([
+  ['network: { loss: 60% }', 'wait: 1s', 'calm: all'],
+  ['{ network: { loss: 60% }, for: 1s }', 'wait: 1s'],
+  ['{ link: { from: a, to: s1, loss: 60% }, for: 1s }', 'wait: 1s'],
+])("after %s ends, a write waits only for TCP's next timeout", ([loss, ...rest]) => {
+  const setup = 'timing: realistic\nensemble: { servers: 1 }\nclients: [{ name: a, timeout: 40s }]';
+  const writes = [1, 2, 3].map((n) => `{ a: create /k${n}, async: true }`);
+  // A timeout doubles, so the one that's pending after a second of losses ends within another 1.2 s.
+  const script = ['a: create /k', loss, ...writes, ...rest, 'wait: 1500ms', 'check: /k3 exists on all'];
+  for (let seed = 1; seed <= repeats(200, 20); seed++)
+    expect(runText(setup, script, { seed: String(seed), traced: false }).result.ok, `seed ${seed}`).toBe(true);
+});
+
 const kept = (name: string): string => readFileSync(`test/kept/${name}`, 'utf8').trim();
 
 test('a counterexample from 0.9 replays as it ran, because of its version', () => {
@@ -132,4 +146,14 @@ test.each(['packet-loss', 'many-watches', 'live-ensemble'])('the link to %s from
 
 test('an old run under loss says how to get the corrected result', async () => {
   expect((await zablab(['run', kept('packet-loss-0.9.0.fragment')])).out).toContain('Remove "traceVersion"');
+});
+
+test('a vote stays lost after the loss has ended only as 0.11.0 ran it', () => {
+  const text = kept('ended-loss-0.11.0.yaml');
+  const play = (source: string) => runToEnd(openRun(parseScenario(source, 'old')));
+  const { traceHash, violation } = play(text);
+  expect(text).toContain(traceHash);
+  expect(violation?.id).toBe('I-LIVE');
+  expect(mayHaveRunDifferently('0.11.0', text)).toBe(true);
+  expect(play(text.replace('traceVersion: 0.11.0', '')).violation).toBeNull();
 });

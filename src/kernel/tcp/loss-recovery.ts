@@ -1,5 +1,6 @@
 /** Connects a direction of a connection to Linux's sender (sender.ts), which decides when its packets arrive while the path loses some. */
 import { at, lengthOf, push } from '../../base/deque.ts';
+import { own, peek } from '../../base/parts.ts';
 import { drawBelow, subStream } from '../../base/random.ts';
 import { otherSide } from '../link-index.ts';
 import { dropsOf, firstTimeoutUs, qualityOn, RESEND_DRAW, retriesMax, roundTripUs } from '../link-path.ts';
@@ -7,7 +8,17 @@ import type { Flow, InFlight, LinkPart, LinkQuality, Side } from '../network-sta
 import { wakeReader } from '../wake.ts';
 import type { World } from '../world.ts';
 import type { Retransmission } from './backoff.ts';
-import { catchUp, enqueue, makeSender, makeSenderAfterCut, predictArrivals, type Path, type Segment, type Sender } from './sender.ts';
+import {
+  catchUp,
+  endLosses,
+  enqueue,
+  makeSender,
+  makeSenderAfterCut,
+  predictArrivals,
+  type Path,
+  type Segment,
+  type Sender,
+} from './sender.ts';
 
 /** Substreams of a direction's random stream. The lower ones decide how often each packet is lost. */
 const DRAWS = { delay: 0x100, repeatLoss: 0x101, ackDelay: 0x102, ackLoss: 0x103 } as const;
@@ -73,6 +84,33 @@ export function loseTransmission(world: World, link: LinkPart, side: Side, index
     enqueue(sender, path, leftAt, entry.n, entry.drops + (i === index ? 1 : 0));
   }
   scheduleArrivals(world, link, side, sender, path);
+}
+
+/**
+ * Calls `change`, which sets the delays or losses of some paths. Senders have predicted their arrivals from the old paths, so each catches up
+ * on its old one, and then predicts again.
+ */
+export function changePaths<T>(world: World, change: () => T): T {
+  if (!recoversLosses(world) || world.config.network.keepsPredictions === true) return change();
+
+  const senders = listSenders(world);
+  for (const { link, side, sender } of senders) catchUp(sender, makePath(world, link, side), world.now);
+  const lossy = senders.filter(({ link, side }) => qualityOn(world, link, side).lossPerMillion > 0);
+
+  const result = change();
+  for (const { link, side, sender } of lossy) if (qualityOn(world, link, side).lossPerMillion === 0) endLosses(sender);
+  for (const { link, side, sender } of senders) scheduleArrivals(world, link, side, sender, makePath(world, link, side));
+  return result;
+}
+
+function listSenders({ parts, links }: World): { link: LinkPart; side: Side; sender: Sender }[] {
+  return [...peek(parts, links).slots.values()].flatMap((slot) => {
+    const link = own(parts, slot);
+    return ([0, 1] as const).flatMap((side) => {
+      const { sender } = link.flows[side];
+      return sender === null ? [] : [{ link, side, sender }];
+    });
+  });
 }
 
 /** Leaves the packets in flight with the arrivals that they have now. */

@@ -27,7 +27,7 @@ export interface Segment {
   readonly first: number;
   last: number;
   /** How many of its transmissions the path loses before one arrives. */
-  readonly drops: number;
+  drops: number;
   /** The times of its transmissions, up to the first that arrives. */
   triedAt: readonly number[];
   /** The number of its latest transmission among all of the sender's; 0 if it has had none. */
@@ -112,6 +112,11 @@ export function enqueue(sender: Sender, path: Path, now: number, n: number, drop
 
 export function catchUp(sender: Sender, path: Path, now: number): void {
   while (nextEventAt(sender) <= now) handleNextEvent(sender, path);
+}
+
+/** The path has stopped losing packets, so each segment's next transmission arrives. */
+export function endLosses({ segments }: Sender): void {
+  for (const segment of segments) segment.drops = Math.min(segment.drops, segment.triedAt.length);
 }
 
 /** Returns the sender's segments, each with its transmissions and its arrival if nothing more is sent. */
