@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { makePrinter } from '../../src/cli/io/printer.ts';
+import { runCli } from '../../src/cli/program.ts';
 import { memoryTerminal, zablab } from '../support/command-line.ts';
 
 function print(text, { isUnderNpx = true, isData = false, stream = 'out' } = {}) {
@@ -24,6 +25,12 @@ test.for([{ isUnderNpx: false }, { isData: true }, { stream: 'data' }])('a comma
 
 test.for(['   0.447  alice  set /a "Try: zablab run a.yaml"', 'zablab: run: needs <scenario>.'])("%j isn't a command", (text) => {
   expect(print(text)).toBe(text);
+});
+
+test('help is the same under npx', async () => {
+  const printed = { out: '', err: '' };
+  await runCli(['fault', '--help'], { ...memoryTerminal(printed), isUnderNpx: true });
+  expect(printed.out).toBe((await zablab(['fault', '--help'])).out);
 });
 
 test('a shortened flag and an unknown lab lead to the right name', async () => {
