@@ -68,7 +68,7 @@ const CORRECTIONS = {
   'observer-beside-bugs': { release: '0.12.0', sign: /^(?=[^]*observer)(?=[^]*(reconfigEnabled|\bvoters\b))/ },
   /** In `fixed`, a leader doesn't synchronize from its log across writes that only reached its snapshot before a crash. */
   'crash-holes': { release: '0.12.0', sign: /snapCount|mutations|\bdata\W{0,3}:/ },
-  /** With realistic timing, a retransmission takes the path as it is then, so it isn't lost after the loss has ended. */
+  /** With realistic timing, TCP predicts its data's arrival again when a path changes, and loses no more once the loss is 0%. */
   'tcp-path-changes': { release: '0.12.0', sign: /^(?=[^]*realistic)(?=[^]*(loss|resend|chaos))/ },
 } as const satisfies Record<string, Correction>;
 

@@ -112,6 +112,7 @@ test('loss together with other faults raises no false alarm', () => {
 
 test.for([
   ['network: { loss: 60% }', 'wait: 1s', 'calm: all'],
+  ['network: { loss: 90% }', 'wait: 1s', 'network: { loss: 0% }'],
   ['{ network: { loss: 60% }, for: 1s }', 'wait: 1s'],
   ['{ link: { from: a, to: s1, loss: 60% }, for: 1s }', 'wait: 1s'],
 ])("after %s ends, a write waits only for TCP's next timeout", ([loss, ...rest]) => {

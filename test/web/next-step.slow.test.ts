@@ -213,7 +213,7 @@ test('a write’s drops are among its steps, in order, starting with that of its
       "request: s2 sends ACK 1.11 to s3, but the network drops it once, so TCP will retransmit it.",
       "request: s1 and s3 fsynced and acked 1.11. That’s a quorum, so s3 commits it.",
       "request: s3 sends COMMIT 1.11 to s2, but the network drops it once, so TCP will retransmit it.",
-      "request: s3 sends COMMIT 1.11 to s1, but the network drops it twice, so TCP will retransmit it.",
+      "request: s3 sends COMMIT 1.11 to s1, but the network drops it (twice, if the loss lasts), so TCP will retransmit it.",
       "request: s1 has applied 1.11, so it confirms alice’s “create /x 1”: created /x.",
     ]
   `);

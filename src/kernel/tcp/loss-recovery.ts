@@ -1,6 +1,5 @@
 /** Connects a direction of a connection to Linux's sender (sender.ts), which decides when its packets arrive while the path loses some. */
 import { at, lengthOf, push } from '../../base/deque.ts';
-import { own, peek } from '../../base/parts.ts';
 import { drawBelow, subStream } from '../../base/random.ts';
 import { otherSide } from '../link-index.ts';
 import { dropsOf, firstTimeoutUs, qualityOn, RESEND_DRAW, retriesMax, roundTripUs } from '../link-path.ts';
@@ -86,31 +85,19 @@ export function loseTransmission(world: World, link: LinkPart, side: Side, index
   scheduleArrivals(world, link, side, sender, path);
 }
 
-/**
- * Calls `change`, which sets the delays or losses of some paths. Senders have predicted their arrivals from the old paths, so each catches up
- * on its old one, and then predicts again.
- */
-export function changePaths<T>(world: World, change: () => T): T {
-  if (!recoversLosses(world) || world.config.network.keepsPredictions === true) return change();
-
-  const senders = listSenders(world);
-  for (const { link, side, sender } of senders) catchUp(sender, makePath(world, link, side), world.now);
-  const lossy = senders.filter(({ link, side }) => qualityOn(world, link, side).lossPerMillion > 0);
-
-  const result = change();
-  for (const { link, side, sender } of lossy) if (qualityOn(world, link, side).lossPerMillion === 0) endLosses(sender);
-  for (const { link, side, sender } of senders) scheduleArrivals(world, link, side, sender, makePath(world, link, side));
-  return result;
+/** Brings this side's sender up to the present. Call it before its path changes. */
+export function catchUpSender(world: World, link: LinkPart, side: Side): void {
+  const { sender } = link.flows[side];
+  if (sender !== null) catchUp(sender, makePath(world, link, side), world.now);
 }
 
-function listSenders({ parts, links }: World): { link: LinkPart; side: Side; sender: Sender }[] {
-  return [...peek(parts, links).slots.values()].flatMap((slot) => {
-    const link = own(parts, slot);
-    return ([0, 1] as const).flatMap((side) => {
-      const { sender } = link.flows[side];
-      return sender === null ? [] : [{ link, side, sender }];
-    });
-  });
+/** Predicts this side's arrivals again, after its path has changed. */
+export function predictAgain(world: World, link: LinkPart, side: Side, hasLossEnded: boolean): void {
+  const { sender } = link.flows[side];
+  if (sender === null) return;
+
+  if (hasLossEnded) endLosses(sender);
+  scheduleArrivals(world, link, side, sender, makePath(world, link, side));
 }
 
 /** Leaves the packets in flight with the arrivals that they have now. */

@@ -1,0 +1,31 @@
+/** Effects of new delays and losses on the data that Linux's TCP has yet to deliver. A SYN, a FIN, or a reset keeps its arrival. */
+import { own, peek } from '../base/parts.ts';
+import { afterPathChange } from './link-cut.ts';
+import { qualityOn } from './link-path.ts';
+import type { Flow } from './network-state.ts';
+import { catchUpSender, predictAgain, recoversLosses } from './tcp/loss-recovery.ts';
+import type { World } from './world.ts';
+
+/** Calls `change`, which sets the delays or losses of some paths, and corrects the arrivals that were predicted from the old ones. */
+export function changePaths<T>(world: World, change: () => T): T {
+  if (!recoversLosses(world) || world.config.network.keepsPredictions === true) return change();
+
+  const directions = [...peek(world.parts, world.links).slots.values()].flatMap((slot) => {
+    const link = own(world.parts, slot);
+    return ([0, 1] as const).map((side) => ({ slot, link, side, wasLossy: qualityOn(world, link, side).lossPerMillion > 0 }));
+  });
+  for (const { link, side } of directions) catchUpSender(world, link, side);
+
+  const result = change();
+  for (const { slot, link, side, wasLossy } of directions) {
+    const hasLossEnded = wasLossy && qualityOn(world, link, side).lossPerMillion === 0;
+    predictAgain(world, link, side, hasLossEnded);
+    if (hasLossEnded && isHeldBack(link.flows[side])) afterPathChange(world, slot, side);
+  }
+  return result;
+}
+
+/** A packet that would lose every retransmission waits as it does in a cut. */
+function isHeldBack({ queue }: Flow): boolean {
+  return queue.items.slice(queue.head).some(({ held }) => held === 'partition');
+}
