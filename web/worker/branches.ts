@@ -94,7 +94,8 @@ export function undoAction(session: Session, before: number): void {
   const last = findLastAction(branch, before);
   if (last === undefined) return;
 
-  if (branch.parent !== -1 && branch.from === last.after) {
+  const parent = session.branches[branch.parent];
+  if (parent !== undefined && branch.from === last.after && !hasActionAt(parent, last)) {
     chooseBranch(session, branch.parent, last.after);
   } else {
     goTo(session, last.after);
@@ -103,6 +104,11 @@ export function undoAction(session: Session, before: number): void {
     activeBranch(session).chaos = null;
   }
   restAt(session, last.at);
+}
+
+/** Such an action was undone or replaced earlier, and a return to its branch would bring it back. */
+function hasActionAt({ simulation }: Branch, moment: ManualAction): boolean {
+  return simulation.log.some(({ written, behind, at }) => written !== undefined && behind === moment.after && at <= moment.at);
 }
 
 /** An action that comes from another version of the run has that version's `after`, so this returns where it really happened. */

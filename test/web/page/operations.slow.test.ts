@@ -40,6 +40,16 @@ test('a playing run loses no action and no Undo, and ends up playing only if tha
   await fc.assert(property, { numRuns: repeats(100, 15) });
 });
 
+test("undoing a second fault doesn't bring back the one that was undone before it", async () => {
+  const page = await openPage(LIVE, SLOW);
+  for (const server of ['s1', 's2']) {
+    void page.performLine('isolate', server);
+    page.undo();
+    await page.settle();
+    expect(page.getState().clicks).toEqual([]);
+  }
+});
+
 test('Pause takes effect at once, and a quick second press of Space pauses again', async () => {
   const page = await openPage(LIVE, SLOW);
   void page.performLine('kill', 's1');
